@@ -156,12 +156,12 @@ export class Borrower {
   private classifySize(reserve: Reserve, shares: Shares): 'large' | 'small' | 'right' {
     const { ledger, lastLoan } = this;
     const countUnsold = (event: string) => ledger.unsoldNumbers(reserve, event).length;
-    const keepOf = (event: string) => this.deps.tickets().inventory.get(event)!.spec.keep ?? 0;
-    if (reserve.items.some(({ event }) => countUnsold(event) > Math.min(keepOf(event), 2 * (shares.get(event) ?? 0)))) return 'large';
+    const reserveLimit = (event: string) => this.deps.tickets().inventory.get(event)!.spec.keep ?? 0;
+    if (reserve.items.some(({ event }) => countUnsold(event) > Math.min(reserveLimit(event), 2 * (shares.get(event) ?? 0)))) return 'large';
     // Keep a reserve that this run has borrowed if nothing has been sold from it and the shares have not changed. The pool has already lent
     // all that it could, so borrowing again would not help.
     if (lastLoan?.reserve === reserve.id && lastLoan.shares === [...shares].join() && !ledger.hasSoldFrom(reserve.id)) return 'right';
-    return [...shares].some(([event, n]) => countUnsold(event) < this.countLendable(event, n === keepOf(event) ? n : n / 2))
+    return [...shares].some(([event, n]) => countUnsold(event) < this.countLendable(event, n === reserveLimit(event) ? n : n / 2))
       ? 'small'
       : 'right';
   }

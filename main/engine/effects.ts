@@ -69,7 +69,7 @@ export type Event =
   /** This kiosk has learned that it was removed or entered as stolen. */
   | { readonly type: 'fence'; readonly kind: FenceKind; readonly cause: { reason: LocalizedMessage } | { removedFrom: Slot } }
   /** Code outside the engine has found a reason not to sell, or has cleared it if `reason` is null. Unlike a fence, it is not saved. */
-  | { readonly type: 'obstacle'; readonly reason: LocalizedMessage | null }
+  | { readonly type: 'blocker'; readonly reason: LocalizedMessage | null }
   /** A peer has described its log in a handshake. The two kiosks do not link if their logs have diverged through a recovery. */
   | { readonly type: 'handshake'; readonly from: Identity; readonly status: LogStatus; readonly linked: boolean }
   /** The time of the newest command in the archive, in ms since 1970. It is needed only if the journal holds no command. */

@@ -249,8 +249,8 @@ export class Engine {
       case 'fence':
         this.fences.raise(event.kind, event.cause);
         return;
-      case 'obstacle':
-        this.guard.onObstacle(event.reason);
+      case 'blocker':
+        this.guard.onBlocker(event.reason);
         return;
       case 'fences-saved':
         this.fences.onSaved(event.fences);

@@ -42,7 +42,7 @@ export class LedgerWriter {
   /** Sends the responses whose records are durable, and starts the next write. */
   flush(): void {
     const { rules, emit } = this.deps;
-    while (this.responses.length > 0 && rules.mayAnswer(this.responses[0]!.after, this.durable)) {
+    while (this.responses.length > 0 && rules.mayRespond(this.responses[0]!.after, this.durable)) {
       const { command, result } = this.responses.shift()!;
       this.requests.onLedgerResult(command, result);
     }

@@ -9,7 +9,7 @@ export interface EngineRules extends Rules {
   /** Whether the application may be restored from another kiosk's snapshot: only once that snapshot is on disk. */
   mayInstall(saved: boolean): boolean;
   /** Whether a response may reveal the ledger's records up to `after`: only once they are durable. */
-  mayAnswer(after: number, durable: number): boolean;
+  mayRespond(after: number, durable: number): boolean;
   /** Whether a closed reserve may be given back: only once the whole ledger is durable (Barbará and Garcia-Molina, 1992). */
   maySettle(written: number, durable: number): boolean;
   /** Whether a kiosk may end a reserve whose sales may be missing from its ledger: only if the reserve has no numbers left to free. */
@@ -40,7 +40,7 @@ export const ENGINE_RULES: EngineRules = {
   ...RULES,
   mayLeave: (after, durable) => after <= durable,
   mayInstall: (saved) => saved,
-  mayAnswer: (after, durable) => after <= durable,
+  mayRespond: (after, durable) => after <= durable,
   maySettle: (written, durable) => written <= durable,
   mayEndLost: (isEmpty) => isEmpty,
   mayPrintOffline: (isOwner) => isOwner,

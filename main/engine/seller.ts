@@ -7,7 +7,7 @@ import type { LocalReserveView, Reserve } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import { CLOCK_SKEW_MAX_MS, type Millis } from '../paxos';
-import { createRefusal, type Ledger, type Refused, saleId, subjectOf } from '../tickets';
+import { createRefusal, deriveSubject, type Ledger, type Refused, saleId } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
 import type { LedgerWriter } from './ledgerWriter';
@@ -196,7 +196,7 @@ export class Seller {
     const isOtherScan = ({ command }: TimedCommand) =>
       command.op === 'admit' &&
       command.requestId !== scan.requestId &&
-      subjectOf(command) === subjectOf(scan) &&
+      deriveSubject(command) === deriveSubject(scan) &&
       tickets().knownResult(command) === null;
     return !rules.maySendScan([...this.proposed.values()].some(isOtherScan));
   }

@@ -50,12 +50,12 @@ it('a recovery is dated after the last sale, even if the wall clock is behind', 
   expect(recoveryTime(EPOCH + HOUR, EPOCH)).toBeGreaterThan(EPOCH + HOUR);
 });
 
-it('an obstacle stops all sales, also from the reserve, only for as long as it lasts', () => {
+it('a blocker stops all sales, also from the reserve, only for as long as it lasts', () => {
   const { guard, effects } = startGuard({}, [1]);
   const reason = localized('lost_kiosk_runs', 2);
-  guard.onObstacle(reason);
+  guard.onBlocker(reason);
   expect([guard.problem, guard.maySellOffline]).toEqual([reason, false]);
-  guard.onObstacle(null);
+  guard.onBlocker(null);
   expect([guard.problem, guard.maySellOffline]).toEqual([null, true]);
   expect(effects.map(({ type }) => type)).toEqual(['log', 'log']);
 });

@@ -16,7 +16,7 @@ const DECISION_INTERVAL_MS = 100;
 
 /**
  * Decides whether this kiosk may sell. It must not sell while the site uses another log (see `OtherLogs`), while the members' states
- * differ, while its disk does not respond, or while an `obstacle` event has given a reason not to. All times are by the monotonic clock,
+ * differ, while its disk does not respond, or while a `blocker` event has given a reason not to. All times are by the monotonic clock,
  * except `soldAt`.
  */
 export class SplitBrainGuard {
@@ -35,7 +35,7 @@ export class SplitBrainGuard {
   private leaderReachedAt: Millis = 0;
   private decidedAt: Millis = 0;
   private isLeaving = false;
-  private obstacle: LocalizedMessage | null = null;
+  private blocker: LocalizedMessage | null = null;
   /** When the site started selling from this log; null if it has not sold since this run began or since the last recovery. */
   private openSince: Millis | null = null;
   /** When this kiosk first saw each recovery. The recovery can't have happened later than that, whatever the wall clock says. */
@@ -87,8 +87,8 @@ export class SplitBrainGuard {
     this.openSince = null;
   }
 
-  onObstacle(reason: LocalizedMessage | null): void {
-    this.obstacle = reason;
+  onBlocker(reason: LocalizedMessage | null): void {
+    this.blocker = reason;
     this.reevaluate();
   }
 
@@ -138,7 +138,7 @@ export class SplitBrainGuard {
     this.problem =
       this.fence('other_log', otherLogReason) ??
       this.fence('states_differ', rules.isDisputed(disputedBy) ? localized('states_differ', kiosk, disputedBy) : null) ??
-      this.obstacle ??
+      this.blocker ??
       (diskMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null) ??
       (now - this.leaderReachedAt > OTHER_LOG_TTL_MS ? successorReason : null);
     if (otherLogReason !== null) this.openSince = null;

@@ -120,7 +120,7 @@ class Kiosk implements DriverListener {
   private housekeepingTimer: NodeJS.Timeout | undefined;
   private reloadTimer: NodeJS.Timeout | undefined;
   private hasFailed = false;
-  private obstacle: LocalizedMessage | null = null;
+  private blocker: LocalizedMessage | null = null;
   private finishWork: (limitMs: number) => Promise<void> = () => Promise.resolve();
   private stopPromise: Promise<void> | null = null;
   private resolveStopped: (status: number) => void = () => {};
@@ -145,7 +145,7 @@ class Kiosk implements DriverListener {
     this.files = new SiteFiles(options.sitePath, siteFiles, {
       onKeyring: () => {
         this.links.tick();
-        this.checkObstacles();
+        this.checkBlockers();
       },
       onSite: (site) => this.links.learnSite(site),
       log,
@@ -164,7 +164,7 @@ class Kiosk implements DriverListener {
       onChange: () => feed.changed(),
       log,
     });
-    this.links = new Links({ self, files, history, engine, driver, feed, log, onLostKiosk: () => this.checkObstacles() });
+    this.links = new Links({ self, files, history, engine, driver, feed, log, onLostKiosk: () => this.checkBlockers() });
     const { links } = this;
     this.requests = new Requests({ self, files, history, engine, driver, links, feed, log, kiosk: this });
     this.service = this.requests;
@@ -249,7 +249,7 @@ class Kiosk implements DriverListener {
     const lastSoldAt = engine.guard.soldAt ?? (await this.history.lastSoldAt());
     if (lastSoldAt !== null) driver.input({ type: 'last-sale', at: lastSoldAt });
     this.learnRoster();
-    this.checkObstacles();
+    this.checkBlockers();
     void this.reload();
     this.status.onOpen();
     try {
@@ -339,22 +339,22 @@ class Kiosk implements DriverListener {
   }
 
   /**
-   * Tells the engine when an obstacle to selling appears or disappears. There are two: a kiosk from before a restore is still running, or
+   * Tells the engine when sales become blocked or unblocked. There are two causes: a kiosk from before a restore is still running, or
    * the site's clock shows a time before `EARLIEST_TIME`.
    */
-  private checkObstacles(): void {
+  private checkBlockers(): void {
     const lostKiosk = this.links.findLostKiosk();
     const { siteTime } = this.engine;
     const clockError =
       siteTime < EARLIEST_TIME ? localized('not_valid_now', this.options.kiosk, new Date(siteTime).toISOString().slice(0, 10)) : null;
     const reason = lostKiosk === null ? clockError : localized('lost_kiosk_runs', lostKiosk);
-    if (isDeepStrictEqual(reason, this.obstacle)) return;
-    this.obstacle = reason;
-    this.driver.input({ type: 'obstacle', reason });
+    if (isDeepStrictEqual(reason, this.blocker)) return;
+    this.blocker = reason;
+    this.driver.input({ type: 'blocker', reason });
   }
 
   private tick(): void {
-    this.checkObstacles();
+    this.checkBlockers();
     this.status.tick();
     if (!this.hasFailed) this.links.historyExchange.tick();
   }

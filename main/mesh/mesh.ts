@@ -15,7 +15,7 @@ import { LINK_REFUSED_EVENT, MESSAGE_EVENT, REMOVED_GRACE_MS } from './settings'
 const KNOWN_TYPES: ReadonlySet<string> = new Set(messageSchema.options.map((option) => option.shape.t.value));
 
 interface Link {
-  readonly wire: LinkSocket;
+  readonly socket: LinkSocket;
   readonly hello: Hello;
   readonly key: PeerKey | null;
   isSilent: boolean;
@@ -92,7 +92,7 @@ export class Mesh {
   /** Sends a message without queueing it, and returns false if there is no link. Delivery is not guaranteed. */
   send(to: KioskId, message: Message): boolean {
     invariant(to !== this.options.hello.kiosk, 'a kiosk sends a message to itself');
-    const socket = this.links.get(to)?.wire;
+    const socket = this.links.get(to)?.socket;
     if (socket === undefined || !socket.connected) return false;
     socket.emit(MESSAGE_EVENT, message);
     return true;
@@ -137,7 +137,7 @@ export class Mesh {
 
   /** Drops all links so that they are redialled. Call it when a new handshake is needed, as after a recovery. */
   relink(): void {
-    for (const [kiosk, { wire: socket }] of [...this.links]) this.drop(kiosk, socket);
+    for (const [kiosk, { socket }] of [...this.links]) this.drop(kiosk, socket);
   }
 
   /**
@@ -146,7 +146,7 @@ export class Mesh {
    */
   closeDisallowedLinks(): void {
     const now = performance.now();
-    for (const [kiosk, { wire: socket, hello, key }] of [...this.links]) {
+    for (const [kiosk, { socket, hello, key }] of [...this.links]) {
       const keyRefusal = findKeyRefusal(checkKey(this.options, key));
       const refusal = keyRefusal ?? this.options.linkRefusal(hello);
       const since = this.disallowedSince.get(socket) ?? now;
@@ -180,7 +180,7 @@ export class Mesh {
   private shutDown(): Promise<void> {
     for (const dialer of [...this.dialers.values()].flat()) dialer.stop();
     this.dialers.clear();
-    for (const { wire: socket } of this.links.values()) socket.disconnect(true);
+    for (const { socket } of this.links.values()) socket.disconnect(true);
     this.links.clear();
     return this.listener.close();
   }
@@ -188,22 +188,22 @@ export class Mesh {
   /** Accepts a connection unless there is already a live link with the same incarnation of that kiosk. */
   private shouldAccept({ kiosk, incarnation }: Hello): boolean {
     const link = this.links.get(kiosk);
-    return link === undefined || !link.wire.connected || link.hello.incarnation !== incarnation;
+    return link === undefined || !link.socket.connected || link.hello.incarnation !== incarnation;
   }
 
   /** Makes a connection the link with a kiosk. It replaces any old link, which may be dead without this side having noticed. */
   private link(socket: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void {
     const oldLink = this.links.get(hello.kiosk);
-    if (this.closed || oldLink?.wire === socket) return;
+    if (this.closed || oldLink?.socket === socket) return;
     if (oldLink !== undefined) {
       if (oldLink.hello.incarnation !== hello.incarnation) {
         this.refusals.add(`kiosk ${hello.kiosk} runs twice, with two data folders: end one of the two`);
       }
       this.links.delete(hello.kiosk);
       this.options.onDisconnected(hello.kiosk);
-      oldLink.wire.disconnect(true);
+      oldLink.socket.disconnect(true);
     }
-    this.links.set(hello.kiosk, { wire: socket, hello, key, isSilent: false });
+    this.links.set(hello.kiosk, { socket, hello, key, isSilent: false });
     socket.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, socket, value));
     for (const dialer of this.findDialers(hello.kiosk)) dialer.onLinked(socket);
     this.options.onConnected(hello, address);
@@ -215,7 +215,7 @@ export class Mesh {
   }
 
   private unlink(kiosk: KioskId, socket: LinkSocket): void {
-    if (this.closed || this.links.get(kiosk)?.wire !== socket) return;
+    if (this.closed || this.links.get(kiosk)?.socket !== socket) return;
     this.links.delete(kiosk);
     for (const dialer of this.findDialers(kiosk)) dialer.start();
     this.options.onDisconnected(kiosk);
@@ -223,7 +223,7 @@ export class Mesh {
 
   private receive(kiosk: KioskId, socket: LinkSocket, value: unknown): void {
     const link = this.links.get(kiosk);
-    if (this.closed || link?.wire !== socket) return;
+    if (this.closed || link?.socket !== socket) return;
     const parsed = messageSchema.safeParse(value);
     if (parsed.success) {
       this.options.onMessage({ kiosk, incarnation: link.hello.incarnation }, parsed.data);

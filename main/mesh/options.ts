@@ -84,8 +84,8 @@ export interface LinkCallbacks {
   shouldAccept(hello: Hello): boolean;
   /** Called with each IP address that a peer's host name resolves to. */
   onFound(address: string): void;
-  onLink(wire: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void;
-  onUnlink(kiosk: KioskId, wire: LinkSocket): void;
+  onLink(socket: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void;
+  onUnlink(kiosk: KioskId, socket: LinkSocket): void;
   onRefused(message: string): void;
   /** Called when the peer refuses the link. `value` is the `LinkRefusal` that it sent, not yet validated. */
   onRefusedBy(kiosk: KioskId, value: unknown): void;

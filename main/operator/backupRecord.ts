@@ -47,10 +47,10 @@ export function readRecord(file: string): BackupRecord {
 
 /** Returns the backups that are no longer worth keeping. `backups` must be ordered oldest first. The newest one is always kept. */
 export function selectSurplus(backups: readonly GoodBackup[], now: number): readonly GoodBackup[] {
-  const periodOf = ({ file, at }: GoodBackup) => {
+  const findPeriod = ({ file, at }: GoodBackup) => {
     if (now - at < KEEP_ALL_MS) return file;
     return now - at < KEEP_DAILY_MS ? `day ${Math.floor(at / DAY_MS)}` : `week ${Math.floor(at / (7 * DAY_MS))}`;
   };
-  const lastOfPeriod = new Map(backups.map((backup) => [periodOf(backup), backup]));
-  return backups.filter((backup) => lastOfPeriod.get(periodOf(backup)) !== backup);
+  const lastOfPeriod = new Map(backups.map((backup) => [findPeriod(backup), backup]));
+  return backups.filter((backup) => lastOfPeriod.get(findPeriod(backup)) !== backup);
 }

@@ -46,8 +46,8 @@ async function describeFile(file: string, drive: string): Promise<readonly Found
 
 /** Finds the data folders at most `depth` levels below a folder, and the data that their kiosks have set aside in order to rejoin. */
 async function findDataFolders(folder: string, depth: number): Promise<readonly FoundBackup[]> {
-  const aside = path.join(folder, QUARANTINE_FOLDER);
-  const candidates = [folder, ...(await listFolder(aside)).map((name) => path.join(aside, name))];
+  const quarantine = path.join(folder, QUARANTINE_FOLDER);
+  const candidates = [folder, ...(await listFolder(quarantine)).map((name) => path.join(quarantine, name))];
   const names = depth === 0 || (await readOwner(folder)) !== null ? [] : await listFolder(folder);
   const below = names.filter((name) => name !== QUARANTINE_FOLDER).map((name) => findDataFolders(path.join(folder, name), depth - 1));
   return (await Promise.all([...candidates.map(describeDataFolder), ...below])).flat();

@@ -111,10 +111,10 @@ export async function restoreAsNewSite(
   const { site: siteId, uid } = summary;
   const { enrolments, stolen } = keyring.export();
   const oldKiosks = enrolments.map(({ kiosk }) => kiosk).sort((a, b) => a - b);
-  const folderOf = (kiosk: KioskId) => data ?? path.join(home, siteId, `kiosk-${kiosk}`);
+  const dataFolderFor = (kiosk: KioskId) => data ?? path.join(home, siteId, `kiosk-${kiosk}`);
   const nextKiosk = Math.max(...oldKiosks, ...stolen, ...facts.members.map(({ kiosk }) => kiosk)) + 1;
   let kiosk = self.id ?? nextKiosk;
-  while (self.id === undefined && data === undefined && (await isInUse(folderOf(kiosk)))) kiosk += 1;
+  while (self.id === undefined && data === undefined && (await isInUse(dataFolderFor(kiosk)))) kiosk += 1;
   if (kiosk > KIOSK_ID_MAX) return refused(localized('restore_failed', `all ${KIOSK_ID_MAX} kiosk numbers are used up`));
   if (keyring.trust(kiosk) !== 'unknown')
     return refused(`kiosk ${kiosk} had other keys, and a number is never used twice: restore as kiosk ${nextKiosk}`);
@@ -126,7 +126,7 @@ export async function restoreAsNewSite(
   const { locality, events } = facts.bootstrap;
   const site: SiteFile = { site: siteId, uid, ...locality, kiosks: [{ id: kiosk, ...member, keys: pin }], members: [kiosk], events };
 
-  const folder = folderOf(kiosk);
+  const folder = dataFolderFor(kiosk);
   const marker = path.join(folder, UNFINISHED_FILE);
   const source = await openSource(backup, code);
   if (!source.ok) return source;

@@ -89,11 +89,11 @@ async function join({ code: typedCode, address: typedAddress, name: typedName, e
   const inviter = await (address === null ? findInviter(code, linkKeys) : authenticate(address, code, linkKeys));
   const { channel } = inviter;
   channel.send(request);
-  const answer = await channel.read(welcomeSchema.or(refusalSchema), WELCOME_TIMEOUT_MS, WELCOME_BYTES_MAX);
+  const response = await channel.read(welcomeSchema.or(refusalSchema), WELCOME_TIMEOUT_MS, WELCOME_BYTES_MAX);
   channel.socket.destroy();
-  if (answer === null) throw appError('join_interrupted');
-  if ('refusal' in answer) throw new AppError(explainRefusal(answer, expectedSite));
-  return buildFiles(answer, keys, inviter.address);
+  if (response === null) throw appError('join_interrupted');
+  if ('refusal' in response) throw new AppError(explainRefusal(response, expectedSite));
+  return buildFiles(response, keys, inviter.address);
 }
 
 /** Parses `host`, `host:port`, an IPv6 address, or `[IPv6 address]:port`. @throws AppError */
@@ -137,11 +137,11 @@ async function authenticate(address: Address, code: Uint8Array, keys: LinkKeys):
   const channel = await dial(address, keys);
   if (channel === null) throw appError('join_unreachable', addressText);
   channel.send({ proof: channel.prove('joiner', code) });
-  const answer = await channel.read(proofSchema.or(wrongCodeSchema));
-  if (answer !== null && 'proof' in answer && channel.verify('inviter', code, answer.proof)) return { address, channel };
+  const response = await channel.read(proofSchema.or(wrongCodeSchema));
+  if (response !== null && 'proof' in response && channel.verify('inviter', code, response.proof)) return { address, channel };
   channel.socket.destroy();
-  if (answer === null) throw appError('join_not_invited', addressText);
-  throw 'proof' in answer ? appError('join_impostor', addressText) : appError('join_code_wrong');
+  if (response === null) throw appError('join_not_invited', addressText);
+  throw 'proof' in response ? appError('join_impostor', addressText) : appError('join_code_wrong');
 }
 
 /** Opens a pairing connection, or returns null if no kiosk answers. The joiner knows no key of the site yet, so it accepts any. */

@@ -103,10 +103,10 @@ export function wrapText(
 }
 
 function truncate(content: string, width: number, size: number, spacing = 0): string {
-  const widthOf = (candidate: string) => measureText(candidate) * size + spacing * candidate.length;
-  if (widthOf(content) <= width) return content;
+  const measure = (candidate: string) => measureText(candidate) * size + spacing * candidate.length;
+  if (measure(content) <= width) return content;
   const letters = [...content];
-  while (letters.length > 0 && widthOf(`${letters.join('')}…`) > width) letters.pop();
+  while (letters.length > 0 && measure(`${letters.join('')}…`) > width) letters.pop();
   return `${letters.join('').trimEnd()}…`;
 }
 

@@ -281,16 +281,16 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
       printOrderSchema,
       (order) => queue.add({ ...order, sale: findSale(order.sale), clerk: currentClerkId() }),
     ),
-    printAnswer: route(
-      ({ id, answer: decision }) => {
+    printDecision: route(
+      ({ id, decision }) => {
         const job = queue.find(id);
         // Clerks may always finish their own failed print.
         return decision === 'copy' && job !== undefined && job.clerk !== session.clerk?.id
           ? printAccess(job.sale, job.tickets, job.kind === 'receipt')
           : PRINT_ACCESS;
       },
-      z.strictObject({ id: z.string().max(60), answer: z.enum(PRINT_DECISIONS) }),
-      ({ id, answer: decision }) => queue.decide(id, decision),
+      z.strictObject({ id: z.string().max(60), decision: z.enum(PRINT_DECISIONS) }),
+      ({ id, decision }) => queue.decide(id, decision),
     ),
     printChoice: route(PRINT_ACCESS, printChoiceSchema, (choice) => queue.setChoice(choice)),
     printQueue: route(PRINT_ACCESS, noArgument, () => queue.view()),

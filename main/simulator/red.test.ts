@@ -262,7 +262,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
 
 const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   { name: 'settles before the closing record is durable', rules: { maySettle: () => true }, caughtBy: /closed first/ },
-  { name: 'answers before the sale is durable', rules: { mayAnswer: () => true }, caughtBy: /ledger first/ },
+  { name: 'answers before the sale is durable', rules: { mayRespond: () => true }, caughtBy: /ledger first/ },
   {
     name: 'deletes its ledger once the settle is answered',
     firstSeed: 45,

@@ -2,7 +2,7 @@ export type { RecallingCommand } from './commands/recall';
 export { cancelTarget } from './commands/reversal';
 export { checkTheft } from './commands/roster';
 export { chainHash, FIRST_HASH } from './hashChain';
-export { Ledger, subjectOf } from './ledger';
+export { deriveSubject, Ledger } from './ledger';
 export { createRefusal, type Refused, unknownEventMessage } from './refusals';
 export { ALARM_MS, numbersIn, numbersOfReserve, reserveOfSale } from './reserves';
 export { type SaleFacts, SaleMatcher } from './saleRow';

@@ -43,7 +43,7 @@ export class Ledger {
   private readonly closedReserves = new Set<string>();
   /** The ledger is complete for the reserves and sales from this slot on. Records about earlier ones may have been lost. */
   private completeFrom = 0;
-  /** The sales (by id) and commands (grouped by `subjectOf`) that were not yet in the log when last checked, oldest first. */
+  /** The sales (by id) and commands (grouped by `deriveSubject`) that were not yet in the log when last checked, oldest first. */
   private readonly salesToReport = new Set<string>();
   private readonly commandsToReport = new Map<string, OfflineCommand[]>();
 
@@ -105,7 +105,7 @@ export class Ledger {
   /** Returns an unreported sale marked as printed and without an owner. It is used when this ledger's print commands can't be reported. */
   toStandaloneSale(sale: ReserveSale): ReserveSale {
     const tickets = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => `${event} ${number}`));
-    const commands = this.unreportedFor(subjectOf({ op: 'print', sale: sale.sale }));
+    const commands = this.unreportedFor(deriveSubject({ op: 'print', sale: sale.sale }));
     const printedTickets = commands.flatMap((command) =>
       command.op === 'confirm' && command.missing === undefined ? command.tickets : [],
     );
@@ -117,7 +117,7 @@ export class Ledger {
   /** Stops reporting a sale that the log can't record, and its print claims. They are tried again after the next start. */
   skipReporting(name: string): void {
     this.salesToReport.delete(name);
-    this.commandsToReport.delete(subjectOf({ op: 'print', sale: name }));
+    this.commandsToReport.delete(deriveSubject({ op: 'print', sale: name }));
   }
 
   /** Returns the offline commands that are not yet in the log. Commands with the same subject are listed oldest first. */
@@ -127,7 +127,7 @@ export class Ledger {
 
   /**
    * Returns up to `limit` commands that are ready to be reported, and that may be applied in any order. These are the oldest unreported
-   * command of each subject (see `subjectOf`), except where the command refers to a sale that has to be reported first.
+   * command of each subject (see `deriveSubject`), except where the command refers to a sale that has to be reported first.
    */
   nextReports(limit: number): readonly OfflineCommand[] {
     const reports: OfflineCommand[] = [];
@@ -142,7 +142,7 @@ export class Ledger {
   /** Reports whether the ledger must decide this command, because it has unreported work on the same ticket, sale or drawer. */
   mustDecide(command: OfflineCommand): boolean {
     const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.unreportedSale(command.sale) !== null;
-    return isOwnPrint || this.unreportedFor(subjectOf(command)).length > 0;
+    return isOwnPrint || this.unreportedFor(deriveSubject(command)).length > 0;
   }
 
   /** Returns the command with which a clerk has opened a shift that the log does not have yet, or null. */
@@ -244,15 +244,15 @@ export class Ledger {
   planCommand(request: OfflineCommand, at: number, inFlight: readonly Command[]): CommandRecord | Refused {
     const requestId = `offline:${request.kiosk}:${at.toString(36)}:${this.length}`;
     const command = { ...request, requestId, offline: request.requestId, at };
-    const subject = subjectOf(command);
+    const subject = deriveSubject(command);
     const claims = inFlight.filter((other) => other.op === 'print' || (other.op === 'admit' && other.action === 'in')) as OfflineCommand[];
-    const result = this.execute(command, [...claims.filter((other) => subjectOf(other) === subject), ...this.unreportedFor(subject)]);
+    const result = this.execute(command, [...claims.filter((other) => deriveSubject(other) === subject), ...this.unreportedFor(subject)]);
     return result.ok ? { t: 'command', command, result: { ...result, slot: this.state().applied, offline: true } } : result;
   }
 
   /** Decides a scan by the applied log and the unreported scans, without recording it. */
   checkScan(scan: Scan): ReturnType<typeof checkAtGate> {
-    return checkAtGate(this.state(), scan, this.unreportedFor(subjectOf({ op: 'admit', ...scan })) as AdmitCommand[]);
+    return checkAtGate(this.state(), scan, this.unreportedFor(deriveSubject({ op: 'admit', ...scan })) as AdmitCommand[]);
   }
 
   /** Returns the result of a request that the ledger already has, or null if its id is unknown here. */
@@ -279,7 +279,7 @@ export class Ledger {
 
   /** Returns the print marks of a sale if the ledger knows more about it than the log, and otherwise null. */
   findMarks(name: string): PrintMarks | null {
-    const commands = this.unreportedFor(subjectOf({ op: 'print', sale: name }));
+    const commands = this.unreportedFor(deriveSubject({ op: 'print', sale: name }));
     const sale = commands.length > 0 || this.unreportedSale(name) !== null ? this.findSale(name) : null;
     return sale === null ? null : replayPrints(sale, commands).marks;
   }
@@ -318,7 +318,7 @@ export class Ledger {
 
   private addCommand(record: CommandRecord): void {
     const { command } = record;
-    const subject = subjectOf(command);
+    const subject = deriveSubject(command);
     this.commands.set(command.offline!, record);
     this.commandsToReport.set(subject, [...(this.commandsToReport.get(subject) ?? []), command]);
     if (command.op === 'shift') this.openings.set(command.clerk, command);
@@ -375,7 +375,7 @@ const NO_ROW = { row: -1, index: 0, claimsAt: 0 };
  * Returns the subject of a command: a key for the drawer, ticket or sale printout that it affects. Only earlier commands with the same
  * subject can change a command's result.
  */
-export function subjectOf(
+export function deriveSubject(
   command:
     | { op: 'print' | 'confirm'; sale: string }
     | Pick<AdmitCommand, 'op' | 'sale' | 'event' | 'number'>

@@ -100,7 +100,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const isFinished = stage === 'printed' || stage === 'under_way';
   const confirmAllPrinted = () => {
     setPrintError(null);
-    const responses = unconfirmedJobs.map(({ id }) => call('printAnswer', { id, answer: 'printed' }));
+    const responses = unconfirmedJobs.map(({ id }) => call('printDecision', { id, decision: 'printed' }));
     Promise.all(responses).catch(showError);
   };
 

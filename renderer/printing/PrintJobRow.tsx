@@ -54,9 +54,9 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
   const [refundOpen, setRefundOpen] = useState(false);
   const sale = useSaleView(refundOpen ? job.sale : null);
   const showError = (error: unknown) => setError(toDisplayError(error));
-  const respond = async (answer: PrintDecision) => {
+  const decide = async (decision: PrintDecision) => {
     try {
-      await call('printAnswer', { id: job.id, answer });
+      await call('printDecision', { id: job.id, decision });
       setError(null);
     } catch (failure) {
       showError(failure);
@@ -89,7 +89,7 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
       </div>
       <div className="open-actions">
         {job.file !== null && <OpenButton file={job.file} onError={showError} />}
-        <JobActions job={job} claimed={claimed} onResponse={(answer) => void respond(answer)} onVoid={() => setRefundOpen(true)} />
+        <JobActions job={job} claimed={claimed} onDecision={(decision) => void decide(decision)} onVoid={() => setRefundOpen(true)} />
       </div>
       {sale !== null && <VoidDialog sale={sale} view={view} reason={messages.print.voidReason} onClose={() => setRefundOpen(false)} />}
     </li>
@@ -100,13 +100,13 @@ interface JobActionsProps {
   readonly job: PrintJobView;
   /** True if the log has already assigned a copy number to one of the job's tickets. */
   readonly claimed: boolean;
-  readonly onResponse: (answer: PrintDecision) => void;
+  readonly onDecision: (decision: PrintDecision) => void;
   readonly onVoid: () => void;
 }
 
-function JobActions({ job, claimed, onResponse, onVoid }: JobActionsProps) {
-  const actionButton = (answer: PrintDecision, label: string, primary = false) => (
-    <Button kind={primary ? 'primary' : undefined} onClick={() => onResponse(answer)}>
+function JobActions({ job, claimed, onDecision, onVoid }: JobActionsProps) {
+  const actionButton = (decision: PrintDecision, label: string, primary = false) => (
+    <Button kind={primary ? 'primary' : undefined} onClick={() => onDecision(decision)}>
       {label}
     </Button>
   );

@@ -53,7 +53,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
     validArgument: { sale: '2.1', tickets: [{ event: 'match', number: 1 }], receipt: false, printer: null, paper: 'ticket' },
     optional: ['tickets', 'receipt'],
   },
-  printAnswer: { roles: PRINT_ROLES, validArgument: { id: 'own', answer: 'copy' } },
+  printDecision: { roles: PRINT_ROLES, validArgument: { id: 'own', decision: 'copy' } },
   printChoice: { roles: PRINT_ROLES, validArgument: { printer: 'front', paper: 'a4' } },
   printQueue: { roles: PRINT_ROLES, validArgument: undefined },
   openSales: { roles: PRINT_ROLES, validArgument: undefined },
