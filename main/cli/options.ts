@@ -17,7 +17,7 @@ export function integerParser(name: string, min: number, max = Number.MAX_SAFE_I
 
 export const parseKioskId: (text: string) => KioskId = integerParser('a kiosk id', 1, KIOSK_ID_MAX);
 
-/** Resolves a path relative to the folder in which the user typed the command. */
+/** Resolves a path relative to the folder in which the user typed the command. @throws UsageError if it is empty or is an option */
 export function parsePath(text: string): string {
   if (text === '') throw new UsageError('the name of a file or folder is empty');
   // Commander takes whatever follows an option as its value, as in `--data --rejoin`.

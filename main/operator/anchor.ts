@@ -100,6 +100,7 @@ export const UNANCHORED = {
   old: `it is of version 0.1.0, and its signature is not checked: add --site FILE, with ${OLD_KEYS_FILE} of that version next to that file`,
 };
 
+/** Checks a backup's signature against the keys that the anchor trusts. If that fails, `problem` in the result says why. */
 export function checkSignature(head: BackupHeader, tail: BackupTrailer, anchor: Anchor): SignatureCheck {
   const fail = (problem: string, signer: Signer | null = null) => ({ signature: 'not_checked', signer, problem }) as const;
   if (tail.signature === null) return fail('it is not signed: the kiosk that wrote it had no key of the site');

@@ -37,6 +37,7 @@ export async function isEmptyMountPoint(folder: string, folders: readonly string
   return folders.includes(path.dirname(path.resolve(folder))) && !(await isMounted(folder)) && (await listFolder(folder)).length === 0;
 }
 
+/** Returns the name under which a drive is shown: the last part of its mount point, or all of it for a root such as `E:\`. */
 export function nameDrive(mountPoint: string): string {
   return path.basename(mountPoint) || mountPoint;
 }

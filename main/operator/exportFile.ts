@@ -77,6 +77,7 @@ function signedMessage(uid: string, { slots, hash, digest }: Omit<BackupTrailer,
  * @param code encrypts the backup; null for no encryption
  * @param offline the kiosk's offline sales; only those that are not yet in the entries are written
  * @returns the last line and the number of offline sales written, or the reason why nothing was written
+ * @throws the system's error if the file can't be written
  */
 export async function writeBackupFile(
   file: string,

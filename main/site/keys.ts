@@ -18,10 +18,12 @@ export interface PrivateKeys {
 
 export type PublicKeys = Pick<Enrolment, 'link' | 'signing'>;
 
+/** Generates a kiosk's two private keys: P-256 for its TLS links, and Ed25519 for signatures. */
 export function generateKeys(): PrivateKeys {
   return { link: generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey, signing: generateKeyPairSync('ed25519').privateKey };
 }
 
+/** Returns the public keys in the form in which they are enrolled: the hash of the TLS key, and the signing key itself. */
 export function derivePublicKeys({ link, signing }: PrivateKeys): PublicKeys {
   return { link: hashLinkKey(createPublicKey(link)), signing: encodeSigningKey(createPublicKey(signing)) };
 }
@@ -33,6 +35,7 @@ export function hashLinkKey(publicKey: KeyObject): string {
     .digest('base64url');
 }
 
+/** Returns the 32 bytes of a public Ed25519 key in base64url. */
 export function encodeSigningKey(publicKey: KeyObject): string {
   return publicKey.export({ format: 'jwk' }).x!;
 }
@@ -68,6 +71,7 @@ export function formatFingerprint(uid: string, root: Enrolment): string {
   return toBase32(hash.subarray(0, FINGERPRINT_BYTES)).replace(/.{4}(?=.)/g, '$&-');
 }
 
+/** Returns the private keys as unencrypted PKCS #8 in PEM. */
 export function exportKeys({ link, signing }: PrivateKeys): Record<keyof PrivateKeys, string> {
   const toPem = (key: KeyObject) => key.export({ type: 'pkcs8', format: 'pem' }).toString();
   return { link: toPem(link), signing: toPem(signing) };

@@ -24,6 +24,7 @@ export interface PeerKey {
   readonly chain: readonly Enrolment[];
 }
 
+/** Encodes the first `CHAIN_LENGTH_MAX` enrolments as a URI for a certificate's subjectAltName, where `readPeerKey` finds them. */
 export function encodeChain(chain: readonly Enrolment[]): string {
   return CHAIN_SCHEME + Buffer.from(JSON.stringify(chain.slice(0, CHAIN_LENGTH_MAX))).toString('base64url');
 }

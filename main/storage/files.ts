@@ -114,7 +114,7 @@ export async function createDurably(file: string, contents: FileContents): Promi
   }
 }
 
-/** On Windows, repeats an action for about two seconds while another program has its file open. */
+/** On Windows, repeats an action for about two seconds while another program has its file open. @throws the action's last error */
 export async function retryWhileBusy<T>(action: () => Promise<T>): Promise<T> {
   for (const ms of process.platform === 'win32' ? BUSY_RETRY_DELAYS_MS : []) {
     try {

@@ -14,7 +14,7 @@ export const NAME_LENGTH_MAX = 120;
 /** The error for an invalid command line. `parseLine` catches it and returns its message. */
 export class ParseError extends Error {}
 
-/** Parses `--id`, `--timeout` and `--clerk`. */
+/** Parses `--id`, `--timeout` (in ms) and `--clerk`. @throws ParseError if one of them is invalid */
 export function parseRequestOptions(options: ReadonlyMap<string, string>): { id?: string; timeoutMs?: number; clerk?: string } {
   const id = options.get('id');
   const timeout = options.get('timeout');
@@ -51,7 +51,7 @@ export function splitOptions(words: readonly string[], allowed: readonly string[
   return { positional, options };
 }
 
-/** Parses an integer in [min, max]. `option` and `unit` are used in the error message. */
+/** Parses an integer in [min, max]. `option` and `unit` are used in the error message. @throws ParseError for any other text */
 export function parseInteger(text: string, option: string, min: number, max: number, unit = ''): number {
   const value = parseDigits(text);
   if (Number.isNaN(value) || value < min || value > max) {
@@ -61,18 +61,21 @@ export function parseInteger(text: string, option: string, min: number, max: num
   return value;
 }
 
+/** Returns `text` if it is a valid id. `label` says what it identifies, such as an event. @throws ParseError if it is not */
 export function parseNameId(text: string, label: string): string {
   if (!nameIdSchema.safeParse(text).success)
     throw new ParseError(`${quote(text)} is not a valid ${label} id: 1 to 64 letters, digits, dots, dashes and underscores`);
   return text;
 }
 
+/** Returns `text` if it is the id of a sale, such as 12.1. @throws ParseError if it is not */
 export function parseSaleId(text: string): string {
   if (!saleIdSchema.safeParse(text).success)
     throw new ParseError(`${quote(text)} is not a valid sale: it has a slot and a number, for example 12.1`);
   return text;
 }
 
+/** Returns `text` if it is the id of a hold, such as 12.1. @throws ParseError if it is not */
 export function parseHoldId(text: string): string {
   if (!saleIdSchema.safeParse(text).success)
     throw new ParseError(`${quote(text)} is not a valid hold: it has a slot and a number, for example 12.1; show lists them`);
@@ -93,7 +96,7 @@ export function parseAmount(text: string, label: string, currency: string | null
 
 const SIMPLE_PAYMENT_KINDS = ['cash', 'card', 'free'] as const;
 
-/** Parses a payment method: `cash`, `card`, `free`, or a split payment such as `cash=10,card`. */
+/** Parses `cash`, `card`, `free`, or a split payment such as `cash=10,card`. @throws ParseError for any other text */
 export function parsePaymentKind(text: string, currency: string | null): Payment {
   const [, cashPart] = /^cash=(.*),card$/.exec(text) ?? [];
   if (cashPart !== undefined) return { kind: 'split', cash: parseAmount(cashPart, 'the part in cash', currency) };
@@ -102,7 +105,7 @@ export function parsePaymentKind(text: string, currency: string | null): Payment
   return { kind };
 }
 
-/** Splits off an option such as `--reason`, whose value is the rest of the line. */
+/** Splits off an option such as `--reason`, whose value is the rest of the line. @throws ParseError if that is empty or too long */
 export function splitFreeText(
   words: readonly string[],
   option: string,
@@ -128,6 +131,7 @@ export function requireOneArgument(positional: readonly string[], usage: string)
   return word;
 }
 
+/** Returns the only positional word as a ticket code, without verifying it. @throws ParseError if there is no such word or it is too long */
 export function parseTicketCode(positional: readonly string[], op: string): string {
   const text = requireOneArgument(positional, `say which code: ${op} <code>, as it is printed on the ticket`);
   if (text.length > CODE_LENGTH_MAX) throw new ParseError(`a code has at most ${CODE_LENGTH_MAX} letters`);
@@ -149,12 +153,13 @@ export function unexpectedWordText(word: string | undefined): string {
   return word === undefined ? '' : `, not ${quote(word)}`;
 }
 
+/** Returns the request of a command that takes no arguments. @throws ParseError if there are any */
 export function parseWithoutArguments<Op extends string>(op: Op, words: readonly string[]): { op: Op } {
   if (words.length > 0) throw new ParseError(`${op} stands alone; what is ${quote(words.join(' '))}?`);
   return { op };
 }
 
-/** Parses a kiosk id and an optional host:port. `command` is used in error messages. */
+/** Parses a kiosk id and an optional host:port. `command` is used in error messages. @throws ParseError if either is invalid */
 export function parseKioskAndAddress(command: string, positional: readonly string[]): { kiosk: number; host?: string; port?: number } {
   const [id, address, ...extra] = positional;
   if (id === undefined) throw new ParseError(`say which kiosk: ${command} <kiosk_id>, a whole number from 1 to 255`);
@@ -177,7 +182,7 @@ function parseAddress(text: string): { host: string; port: number } {
   return { host, port: port.data };
 }
 
-/** Parses `event=N`, where N is a ticket number. */
+/** Parses `event=N`, where N is a ticket number. @throws ParseError if either part is invalid */
 export function parseEventUpTo(word: string): { event: string; upTo: number } {
   const [event = '', upTo = ''] = word.split(/=(.*)/s);
   return { event: parseNameId(event, 'event'), upTo: parseInteger(upTo, `${event}=N`, 0, MAX_CAPACITY) };

@@ -53,6 +53,7 @@ export function checkClock(offsetMs: number, { ready: { clock } }: Texts): Findi
   return (Math.abs(offsetMs) > SKEW_BAD_MS ? bad : warning)(what, clock.remedy);
 }
 
+/** Checks a kiosk's free disk space, in MB. `silent` means that the disk does not respond. */
 export function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }: Texts): Finding {
   if (freeMb === 'silent') return bad(disk.silent, disk.silentRemedy);
   const what = disk.free(freeMb < MB_PER_GB ? `${freeMb} MB` : `${(freeMb / MB_PER_GB).toLocaleString(locale)} GB`);

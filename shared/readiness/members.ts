@@ -18,6 +18,7 @@ export function isOnline({ chosen }: KioskSummary): boolean {
   return chosen !== null;
 }
 
+/** Reports whether a kiosk is known to be at most `LAG_MAX_SLOTS` behind in the log. */
 export function isCaughtUp({ lag }: KioskSummary): boolean {
   return lag !== null && lag <= LAG_MAX_SLOTS;
 }
