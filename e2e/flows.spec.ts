@@ -140,6 +140,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       expect(await readdir(path.join(newcomers.dataFolder(2), 'aside'))).toEqual(['1']);
       await goToScreen(page, 'Kiosks');
       await tapButtons(page, 'Add kiosk 2');
+      await enterManagerPin(page, PIN);
       await expect(page.getByTestId('change-result')).toContainText('Members now: 1 2');
     });
 

@@ -50,9 +50,11 @@ async function stallNextChange(cluster: Cluster): Promise<void> {
     const handlers = (ipcMain as unknown as { _invokeHandlers: Map<string, Handler> })._invokeHandlers;
     const handle = handlers.get(channel)!;
     handlers.set(channel, (event, route, argument) => {
-      if (route !== 'execute' || !('id' in argument)) return handle(event, route, argument);
+      const request = route === 'approve' ? (argument as { request: object }).request : argument;
+      if (!['execute', 'approve'].includes(route) || !('id' in request)) return handle(event, route, argument);
       handlers.set(channel, handle);
-      return handle(event, route, { ...argument, timeoutMs: 500 });
+      const hurried = { ...request, timeoutMs: 500 };
+      return handle(event, route, route === 'approve' ? { ...argument, request: hurried } : hurried);
     });
   }, CALL_CHANNEL);
 }
@@ -95,6 +97,13 @@ async function tapDuringStall(
   if ((await outcome.getAttribute('data-testid')) === 'delayed-action') await button(outcome, 'OK').click();
   await expect.poll(async () => (await call(page, 'actions')).actions).toEqual([]);
   await expect.poll(() => countLoggedRequests(cluster)).toBe(requestCount + 1);
+}
+
+/** Presses a button that needs the manager's PIN, and enters it. Returns the button that sends the request. */
+async function fillPinFor(page: Page, name: string): Promise<Locator> {
+  await button(page, name).click();
+  await dialog(page).getByLabel('PIN', { exact: true }).fill('4711');
+  return button(dialog(page), 'Continue');
 }
 
 async function fillDrawerDialog(page: Page, step: 'Pay in' | 'Pay out', cents: number): Promise<Locator> {
@@ -236,12 +245,12 @@ test('the actions of a manager', async ({ cluster }) => {
   cluster.launchHeadless(4);
   await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'learner');
   const progress = page.locator('[data-state=working]');
-  await tapDuringStall(cluster, button(page, 'Add kiosk 4'), text('Members now: 1 2 3 4'), progress);
+  await tapDuringStall(cluster, await fillPinFor(page, 'Add kiosk 4'), text('Members now: 1 2 3 4'), progress);
   await cluster.kill(4);
   await cluster.deleteData(4);
   cluster.launchHeadless(4);
   await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'lost');
-  await tapDuringStall(cluster, button(page, 'Readmit kiosk 4'), text('Kiosk 4 can vote again'), progress);
+  await tapDuringStall(cluster, await fillPinFor(page, 'Readmit kiosk 4'), text('Kiosk 4 can vote again'), progress);
   // Only the leader that proposed a hand-over carries it out. If the stall makes that leader step down, the screen reports the failure.
   const handOver = page.getByText(/Kiosk 4 (is now|has not become) the leader/i).first();
   await tapDuringStall(cluster, button(page, 'Make kiosk 4 the leader'), handOver, progress);
@@ -252,7 +261,7 @@ test('the actions of a manager', async ({ cluster }) => {
   // Make kiosk 2 the leader. If kiosk 1 led, it would refuse its own pending change as soon as it lost its majority.
   await cluster.makeLeader(2);
   // Kiosk 5 is not running, so this change waits until it is withdrawn.
-  await button(page, 'Add kiosk 5').click();
+  await (await fillPinFor(page, 'Add kiosk 5')).click();
   await expect(progress).toContainText('Waiting for kiosk 5');
   await tapDuringStall(cluster, button(page, 'Withdraw'), text('Withdrawn. Kiosk 5 was not added'), text('Withdrawing'));
 });

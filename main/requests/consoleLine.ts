@@ -31,7 +31,8 @@ export async function runConsoleLine(execute: Execute, line: string, currency: s
     request.op === 'show' ? await collectShowResponse((page) => execute(page, onProgress), request) : await execute(request, onProgress);
   lines.push(formatResponse(response, currency));
   if (response.ok && response.op === 'show' && request.op === 'show') lines.push(...describeOmissions(request, response));
-  return { text: lines.join('\n'), ok: response.ok, requestId: 'requestId' in response ? response.requestId : undefined };
+  const requestId = 'requestId' in response ? response.requestId : undefined;
+  return { text: lines.join('\n'), ok: response.ok, requestId, needsPin: !response.ok && response.said?.code === 'needs_pin' };
 }
 
 function formatRefusal(response: Extract<Response, { ok: false }>, currency: string): ConsoleOutput {

@@ -192,8 +192,9 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
       z.strictObject({ request: pageRequestSchema, approval: signInSchema }),
       ({ request, approval }) => service.handle(request, { kind: 'clerk', approval }),
     ),
-    console: route(['kiosks'], z.string().max(2_000), (line) =>
-      runConsoleLine((request, onProgress) => service.handle(request, CLERK_ACTOR, onProgress), line, service.currency),
+    /** Runs a line of the console. The session checks each command, as it does for `execute` and `approve`. */
+    console: route(['kiosks'], approvedSchema.extend({ line: z.string().max(2_000) }), ({ line, approval }) =>
+      runConsoleLine((request, onProgress) => service.handle(request, { kind: 'clerk', approval }, onProgress), line, service.currency),
     ),
     actions: route('clerk', noArgument, () => actions.view(isVisible)),
     /** Records that the clerk has seen the outcome of an action, and returns the remaining actions. */

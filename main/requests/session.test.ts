@@ -24,10 +24,10 @@ const OPEN_COMMANDS: Readonly<Record<string, object>> = {
 };
 
 /** A kiosk that carries out every permitted request at once. */
-async function createKiosk(demo = false) {
+async function createKiosk({ demo = false, hasLog = true } = {}) {
   const tickets = new Tickets();
   const freeEvent = { ...event('gift', 100), categories: [{ id: 'adult', name: 'Adult', price: 0 }] };
-  tickets.apply(1, bootstrap(event('match', 100), freeEvent));
+  if (hasLog) tickets.apply(1, bootstrap(event('match', 100), freeEvent));
   const fake = {
     now: 0,
     offline: false,
@@ -132,9 +132,6 @@ describe('a kiosk that knows no clerks', () => {
     fake.offline = true;
     for (const request of [openShift, addClerk('eve', '1111', PERMISSIONS)])
       expect(await run(request)).toMatchObject({ ok: false, reason: 'signed_out', message: expect.stringMatching(/does not know yet/) });
-    // If the majority is lost for good, that confirmation never comes, so the refusal of `recover` points to the command-line client.
-    const recoverResponse = await run({ op: 'recover', site: 'test' });
-    expect(recoverResponse).toMatchObject({ ok: false, reason: 'signed_out', message: expect.stringMatching(/command-line client/) });
     expect(fake.executed).toEqual([]);
     for (const op of ['status', 'show', 'stop', 'exit'] as const) await run({ op });
     await run({ op: 'cancel', target: 'x1' });
@@ -146,6 +143,19 @@ describe('a kiosk that knows no clerks', () => {
     // After one confirmed read no other is needed, because new clerks would arrive through the log.
     fake.offline = true;
     expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'no_majority' });
+  });
+
+  it('can do without a majority what is needed to get one back, but only if it has a log', async () => {
+    const repairs: readonly Request[] = [
+      { op: 'recover', site: 'test' },
+      { op: 'change', change: 'address', kiosk: 2, host: '10.0.0.2', port: 7401 },
+    ];
+    for (const hasLog of [true, false]) {
+      const { fake, run } = await createKiosk({ hasLog });
+      fake.offline = true;
+      for (const request of [...repairs, { op: 'stolen', kiosks: [2] } satisfies Request]) await run(request);
+      expect(fake.executed.map(({ request }) => request.op)).toEqual(hasLog ? ['recover', 'change'] : []);
+    }
   });
 
   it('asks the majority as soon as it reaches a leader, before the first sale', async () => {
@@ -355,6 +365,10 @@ describe('the guided flows', () => {
     ...(
       [
         { op: 'invite' },
+        { op: 'add_kiosk', kiosk: 4, id: 'a1' },
+        { op: 'change', change: 'add', kiosk: 4, id: 'a2' },
+        { op: 'change', change: 'readmit', kiosk: 2, id: 'a3' },
+        { op: 'import', file: '/media/stick/ledger.db', id: 'a4' },
         { op: 'change', change: 'remove', kiosk: 2, id: 'r1' },
         { op: 'change', change: 'address', kiosk: 2, host: '10.0.0.2', port: 7401, id: 'r2' },
         { op: 'stolen', kiosks: [2], id: 'r3' },
@@ -411,7 +425,7 @@ describe('the guided flows', () => {
   });
 
   it('let a kiosk without a log rejoin, or leave and keep its data, without a PIN, and nothing else', async () => {
-    const kiosk = await createKiosk();
+    const kiosk = await createKiosk({ hasLog: false });
     kiosk.fake.offline = true;
     expect(await countEffects(kiosk, null)).toBe(2);
     kiosk.fake.offline = false;
@@ -454,13 +468,14 @@ describe("a manager's unlocked screen", () => {
 
 describe('a demo', () => {
   it('begins with a clerk and an open shift as soon as the site has a majority, and finds them again later', async () => {
-    const { session, fake, tickets, run } = await createKiosk(true);
+    const { session, fake, tickets, run } = await createKiosk({ demo: true });
     fake.offline = true;
     expect(await session.trySignInDemoClerk()).toBe(false);
     fake.offline = false;
     expect(await session.trySignInDemoClerk()).toBe(true);
     expect(session.view()).toMatchObject({ state: 'signed_in', clerk: { id: 'demo' }, shift: { shift: 1, float: 10_000 }, demo: true });
     expect(await run(buyRequest)).toMatchObject({ ok: true });
+    expect(await run({ op: 'add_kiosk', kiosk: 4 })).toMatchObject({ ok: true });
     session.signOut();
     const { applied } = tickets;
     expect(await session.trySignInDemoClerk()).toBe(true);
@@ -494,9 +509,10 @@ it('every command is checked for every role, and refused when signed out or lock
   const cases: readonly (readonly [op: Request['op'], roles: string, fields?: object])[] = [
     ['backups', 'kiosks'] as const,
     ...(['buy', 'refunds', 'hold'] as const).map((op) => [op, 'sell'] as const),
-    ...(['show', 'status', 'add_kiosk', 'change', 'import', 'stop', 'exit'] as const).map((op) => [op, 'kiosks'] as const),
+    ...(['show', 'status', 'stop', 'exit'] as const).map((op) => [op, 'kiosks'] as const),
     // These need a PIN from everybody.
-    ...(['invite', 'stolen', 'write-off', 'recover'] as const).map((op) => [op, ''] as const),
+    ...(['invite', 'add_kiosk', 'change', 'stolen', 'import', 'write-off', 'recover'] as const).map((op) => [op, ''] as const),
+    ['change', 'kiosks', { change: 'leader' }],
     ['cancel', anyClerk, { target: 'own' }],
     ['cancel', 'clerks', { target: 'colleague' }],
     ['cancel', 'kiosks', { target: 'addition' }],

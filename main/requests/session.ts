@@ -100,10 +100,9 @@ export class ClerkSession {
     const { state, clerk } = this.view();
     const { op } = request;
     if (state === 'set_up') {
-      const isAllowed = ALWAYS_ALLOWED.has(op) || (await this.confirmNoClerks()) || (this.clerks.length === 0 && NEEDS_MAJORITY.has(op));
-      if (isAllowed) return { request: withClerk(request, OPERATOR) };
+      if (await this.isAllowedWithoutClerks(request)) return { request: withClerk(request, OPERATOR) };
       // Either the site has turned out to have clerks, or this kiosk can't tell yet because it is new or has been offline.
-      return refusal(request, 'signed_out', this.clerks.length === 0 ? explainUnknownClerks(request) : messageFields('signed_out'));
+      return refusal(request, 'signed_out', messageFields(this.clerks.length === 0 ? 'clerks_unknown' : 'signed_out'));
     }
     // Stopping the kiosk with the PIN of a clerk who has the `kiosks` permission works even when the screen is locked or signed out.
     if (op === 'stop' && approval !== null) return this.checkApproval(request, 'kiosks', approval);
@@ -113,7 +112,7 @@ export class ClerkSession {
     const permission = this.findRequiredPermission(request, clerk.id);
     if (permission === 'operator')
       return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
-    if (needsFreshPin(request, this.clerks) && !this.deps.demo) {
+    if (needsFreshPin(request, permission, this.clerks) && !this.deps.demo) {
       // Managers approve the change of their own PIN with the old one, whichever of the managers' permissions they have.
       const needs = permission === 'clerk' ? (MANAGER_PERMISSIONS.find((own) => clerk.permissions.includes(own)) ?? 'kiosks') : permission;
       if (approval !== null) return this.checkApproval(clerkRequest, needs, approval);
@@ -141,6 +140,15 @@ export class ClerkSession {
     if (approval === null) throw appError('needs_pin');
     const result = await this.checkApproval({ op: 'stop' }, 'kiosks', approval);
     if ('ok' in result) throw new AppError(result.said!);
+  }
+
+  /** Decides on a request at a kiosk that knows no clerks. The site may have some that this kiosk has not learned of yet. */
+  private async isAllowedWithoutClerks(request: Request): Promise<boolean> {
+    if (ALWAYS_ALLOWED.has(request.op) || (await this.confirmNoClerks())) return true;
+    if (this.clerks.length > 0) return false;
+    // A site that is created in the window has its manager in the first slot, so every kiosk with a log asks for a PIN there.
+    const hasLog = this.deps.engine.tickets.applied > 0;
+    return NEEDS_MAJORITY.has(request.op) || (hasLog && restoresMajority(request));
   }
 
   private findRequiredPermission(request: Request, id: string): RequiredPermission {
@@ -270,38 +278,45 @@ const ALWAYS_ALLOWED: ReadonlySet<Operation> = new Set(['show', 'status', 'help'
 /** More operations that are allowed before this kiosk knows whether the site has clerks. They are safe because they need a majority. */
 const NEEDS_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
 
+/** Reports whether a request serves to get a majority back. Such a request can't wait for a majority to confirm that there are no clerks. */
+function restoresMajority(request: Request): boolean {
+  return request.op === 'recover' || (request.op === 'change' && request.change === 'address');
+}
+
 const MANAGER_PERMISSIONS: readonly Permission[] = ['clerks', 'kiosks'];
 
 /**
- * Reports whether a request needs a PIN even from a manager who is signed in. These requests enrol a new machine, shut one out, redirect
- * the backups or risk selling tickets twice, so a passer-by at an unlocked screen must not be able to make them. Nor must a passer-by be
- * able to get a PIN that would do.
+ * Reports whether a request needs a PIN even from a manager who is signed in. A passer-by at an unlocked screen must not be able to let a
+ * machine in, shut one out, redirect the backups or risk selling tickets twice, nor to get a PIN that would do.
  *
- * `add_kiosk`, `change add`, `change readmit` and `import` are not covered, and need only the `kiosks` permission. So a passer-by can give a
- * vote to a machine that is already enrolled, including a retired one. See docs/security.md.
+ * Every request that needs the `kiosks` permission is covered unless it is exempted here, so a new command can't be forgotten.
  */
-function needsFreshPin(request: Request, clerks: readonly Clerk[]): boolean {
-  if (request.op === 'clerk') {
-    const { action } = request;
-    const letsIn = action.pin !== undefined || (action.kind === 'change' && action.active === true);
-    return isManager(action) || (letsIn && clerks.some((clerk) => clerk.id === action.target && isManager(clerk)));
+function needsFreshPin(request: Request, permission: RequiredPermission, clerks: readonly Clerk[]): boolean {
+  switch (request.op) {
+    case 'clerk': {
+      const { action } = request;
+      const letsIn = action.pin !== undefined || (action.kind === 'change' && action.active === true);
+      return isManager(action) || (letsIn && clerks.some((clerk) => clerk.id === action.target && isManager(clerk)));
+    }
+    case 'show':
+    case 'status':
+    case 'cancel':
+    case 'stop':
+    case 'exit':
+      return false;
+    case 'backups':
+      return request.target !== undefined;
+    case 'invite':
+      return request.cancel !== true;
+    case 'change':
+      return request.change !== 'leader';
+    default:
+      return permission === 'kiosks';
   }
-  if (request.op === 'backups') return request.target !== undefined;
-  if (request.op === 'invite') return request.cancel !== true;
-  if (request.op === 'change') return request.change === 'remove' || request.change === 'address';
-  return request.op === 'stolen' || request.op === 'recover' || request.op === 'write-off';
 }
 
 function isManager({ permissions = [] }: { readonly permissions?: readonly Permission[] | undefined }): boolean {
   return permissions.some((permission) => MANAGER_PERMISSIONS.includes(permission));
-}
-
-/**
- * Explains why a request is refused while this kiosk can't tell whether the site has clerks. Only a majority can settle that, so `recover`,
- * which is for a lost majority, has to come from the command-line client.
- */
-function explainUnknownClerks({ op }: Request): MessageFields {
-  return op === 'recover' ? messageFields('recover_by_client') : messageFields('clerks_unknown');
 }
 
 /** Overwrites the clerk of a request, so that the page can't act in another clerk's name. */

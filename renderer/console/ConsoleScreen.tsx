@@ -1,6 +1,7 @@
 import { type FormEvent, type KeyboardEvent, useRef, useState } from 'react';
 import { COMMAND_NAMES, COMMAND_OPTIONS } from '../../shared/api/commandLine';
 import type { KioskView } from '../../shared/api/service';
+import { ManagerPinDialog } from '../features/ApprovalDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
@@ -9,7 +10,7 @@ import { EMPTY_LINE, editLine, recallLine } from './consoleHistory';
 import type { ConsoleLog } from './useConsole';
 
 /** A console that accepts the commands of the command-line client and prints the same output. */
-export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog; view: KioskView }) {
+export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log: ConsoleLog; view: KioskView }) {
   const [line, setLine] = useState(EMPTY_LINE);
   const [choices, setChoices] = useState<readonly string[]>([]);
   const output = useRef<HTMLDivElement>(null);
@@ -87,6 +88,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
           {messages.commandConsole.run}
         </Button>
       </form>
+      {pinPrompt !== null && <ManagerPinDialog title={messages.approval.own.title} onEnd={pinPrompt.onEnd} />}
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react';
+import type { Approval } from '../../shared/api/session';
 import { call } from '../api/call';
 import { acknowledge } from '../features/useAction';
 import { useEffect } from '../ui/effects';
@@ -27,6 +28,15 @@ export function useConsole(visible: boolean) {
   }, [visible]);
   const [entries, setEntries] = useState<readonly ConsoleEntry[]>([]);
   const lastKey = useRef(0);
+  const [pinPrompt, setPinPrompt] = useState<{ readonly onEnd: (approval: Approval | null) => void } | null>(null);
+  /** Sends a line. If it needs a manager's PIN, this asks for one and sends the line again. */
+  const send = async (line: string) => {
+    const output = await call('console', { line, approval: null });
+    if (!output.needsPin) return output;
+    const approval = await new Promise<Approval | null>((onEnd) => setPinPrompt({ onEnd }));
+    setPinPrompt(null);
+    return approval === null ? output : call('console', { line, approval });
+  };
   const run = async (line: string) => {
     lastKey.current += 1;
     const key = lastKey.current;
@@ -34,7 +44,7 @@ export function useConsole(visible: boolean) {
       setEntries((old) => old.map((entry) => (entry.key === key ? { ...entry, text, ok } : entry)));
     setEntries((old) => [...old, { key, line, text: null, ok: true }].slice(-ENTRIES_MAX));
     try {
-      const { text, ok, requestId } = await call('console', line);
+      const { text, ok, requestId } = await send(line);
       setOutput(text, ok);
       // Mark the outcome as seen only if the console is visible. Otherwise it is shown in the Messages dialog.
       if (requestId !== undefined && isVisible.current) void acknowledge(requestId);
@@ -42,5 +52,5 @@ export function useConsole(visible: boolean) {
       setOutput(toDisplayError(error).format(), false);
     }
   };
-  return { entries, run };
+  return { entries, run, pinPrompt };
 }

@@ -63,13 +63,18 @@ export function ManagerGate({ title, isOpen = false, onClose, children }: Manage
   const [approval, setApproval] = useState<Approval>();
   const isExempt = isOpen || session.state === 'set_up' || (session.demo && hasAccess(session, ['kiosks']));
   if (approval !== undefined || isExempt) return children(approval);
+  return <ManagerPinDialog title={title} onEnd={(entered) => (entered === null ? onClose() : setApproval(entered))} />;
+}
+
+/** Asks for a manager's PIN until it is correct. `onEnd` receives it, or null if the dialog was closed. */
+export function ManagerPinDialog({ title, onEnd }: { title: string; onEnd: (approval: Approval | null) => void }) {
   const check = (entered: Approval) =>
     call('checkManager', entered).then(() => {
-      setApproval(entered);
+      onEnd(entered);
       return null;
     }, toDisplayError);
   const texts = { title, text: messages.flows.pin, allow: messages.flows.next };
-  return <PinDialog needs="kiosks" texts={texts} onSubmit={check} onClose={onClose} />;
+  return <PinDialog needs="kiosks" texts={texts} onSubmit={check} onClose={() => onEnd(null)} />;
 }
 
 /** Asks for the name and the PIN of somebody who has a permission. */

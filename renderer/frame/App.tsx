@@ -280,6 +280,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
         )}
       </div>
       {sale.dialog}
+      {membershipChange.pinDialog}
       <Suspense>{flow !== null && <FlowHost flow={flow} view={view} onFlow={setFlow} />}</Suspense>
       {messagesOpen && (
         <OpenSalesDialog open={openSales} view={view} onPrint={onPrint} onClose={() => setMessagesOpen(false)}>

@@ -27,6 +27,8 @@ type ChangeState =
   | { readonly kind: 'taken_back'; readonly kiosk: KioskId }
   | { readonly kind: 'refused'; readonly refusal: Pick<Refusal, 'message' | 'said'> };
 
+const NO_CHANGE: ChangeState = { kind: 'none' };
+
 /** The kind of change. `add_kiosk` is the same as `change add`. */
 export function changeKind(request: ChangeRequest): Change['kind'] {
   return request.op === 'add_kiosk' ? 'add' : request.change;
@@ -63,7 +65,7 @@ export type ChangeController = ReturnType<typeof useMembershipChange>;
  * @param visible whether the Kiosks screen is open; if it is not, the outcome is shown as a toast
  */
 export function useMembershipChange(visible: boolean) {
-  const [state, setState] = useState<ChangeState>({ kind: 'none' });
+  const [state, setState] = useState<ChangeState>(NO_CHANGE);
   const change = useAction();
   const withdrawal = useAction();
   // biome-ignore lint/correctness/useExhaustiveDependencies: a later change of `visible` must not show the toast again
@@ -73,17 +75,21 @@ export function useMembershipChange(visible: boolean) {
     if (state.kind === 'refused') toast(refusalError(state.refusal));
   }, [state]);
   const { progress = null, cancelling = false } = change.delayed ?? {};
+  const currentState: ChangeState = state.kind === 'working' ? { ...state, progress, withdrawing: cancelling } : state;
   return {
-    state: state.kind === 'working' ? { ...state, progress, withdrawing: cancelling } : state,
+    /** A change that is still waiting for a PIN has not begun. */
+    state: change.approval ? NO_CHANGE : currentState,
+    /** The dialog that asks for a manager's PIN. Whoever calls `run` without one must render it. */
+    pinDialog: change.approval,
     async run(request: ChangeRequest, approval?: Approval) {
       if (change.busy) return;
       const id = newRequestId();
       setState({ kind: 'working', request, id, progress: null, withdrawing: false });
       const response = await change.run({ ...request, id }, approval);
-      setState(response === null ? { kind: 'none' } : stateAfterResponse(request, response));
+      setState(response === null ? NO_CHANGE : stateAfterResponse(request, response));
     },
     /** Hides the outcome of the last change. It is called before a guided flow, which would make that outcome out of date. */
-    dismiss: () => setState((old) => (old.kind === 'working' ? old : { kind: 'none' })),
+    dismiss: () => setState((old) => (old.kind === 'working' ? old : NO_CHANGE)),
     async withdraw(target: string) {
       const response = await withdrawal.run({ op: 'cancel', target });
       if (response?.ok === false) toast(refusalError(response));

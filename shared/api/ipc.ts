@@ -67,6 +67,8 @@ export interface ConsoleOutput {
   readonly ok: boolean;
   /** Set if the command changes the state of the site. */
   readonly requestId?: string | undefined;
+  /** True if the command was refused, but would be accepted with a manager's PIN. */
+  readonly needsPin?: boolean;
 }
 
 export interface ExportedFile {

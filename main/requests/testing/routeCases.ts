@@ -27,7 +27,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   lock: { roles: 'anyone', validArgument: undefined },
   execute: { roles: 'clerk', validArgument: { op: 'reprint', sale: '2.1', id: 'r1', timeoutMs: 1_000 }, optional: ['timeoutMs'] },
   approve: { roles: 'clerk', validArgument: { request: { op: 'void', sale: '2.1', id: 'r1' }, approval: { clerk: 'mia', pin: '4711' } } },
-  console: { roles: 'kiosks', validArgument: 'help', anyText: true },
+  console: { roles: 'kiosks', validArgument: { line: 'help', approval: { clerk: 'mia', pin: '4711' } } },
   actions: { roles: 'clerk', validArgument: undefined },
   acknowledge: { roles: 'clerk', validArgument: 'r1' },
   freshness: { roles: 'anyone', validArgument: undefined },

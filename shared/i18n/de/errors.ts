@@ -311,14 +311,12 @@ export const errors: Catalogue['errors'] = {
     }; der Standort versucht es weiter, bis es zurückgenommen wird`,
   stopped: () => 'dieser Kiosk wurde gestoppt; neu starten',
 
-  recover_by_client: () =>
-    'dieser Kiosk weiß noch nicht, ob Mitarbeiter angelegt sind; recover an diesem Kiosk in der Kommandozeile ausführen',
   watch_by_client: () => '--watch funktioniert nur in der Kommandozeile; stattdessen die Seite Kioske öffnen',
   clerks_unknown: () => 'dieser Kiosk weiß noch nicht, ob Mitarbeiter angelegt sind; erneut versuchen, sobald der Verkauf läuft',
   signed_out: () => 'an diesem Kiosk ist niemand angemeldet; bitte zuerst anmelden',
   locked: () => 'der Bildschirm ist gesperrt; bitte die PIN eingeben',
   not_permitted: (permission) => `keine Berechtigung ${PERMITTED_ACTIONS[permission]}; von der Leitung per PIN genehmigen lassen`,
-  needs_pin: () => 'dafür ist die PIN der Leitung nötig; bitte unter „Kioske“ oder „Mitarbeiter“ ausführen, dort wird sie abgefragt',
+  needs_pin: () => 'dafür ist die PIN der Leitung nötig; erneut versuchen und sie bei der Abfrage eingeben',
   only_member_rejoins: () =>
     'dieser Kiosk ist das einzige Mitglied, das seine Daten hat und nicht gestohlen ist, kein anderer könnte ihm die Verkäufe zurückgeben; sind seine Daten beschädigt, den Standort verlassen, die Daten behalten und auf dem ersten Bildschirm wiederherstellen',
   no_pin_to_check: () =>

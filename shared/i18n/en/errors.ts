@@ -315,15 +315,13 @@ export const errors = {
   stopped: () => 'this kiosk has stopped; restart it',
 
   // Messages for requests made in the kiosk's window.
-  recover_by_client: () =>
-    'this kiosk does not know yet whether the site has clerks: run recover with the command-line client at this kiosk',
   watch_by_client: () => '--watch only works in the command-line client; see the Kiosks screen instead',
   clerks_unknown: () => 'this kiosk does not know yet whether the site has clerks: try again once it is selling',
   signed_out: () => 'nobody is signed in at this kiosk; sign in first',
   locked: () => 'the screen is locked; enter your PIN',
   not_permitted: (permission: keyof typeof PERMITTED_ACTIONS) =>
     `you don't have permission for ${PERMITTED_ACTIONS[permission]}; ask a manager for a PIN`,
-  needs_pin: () => "this needs a manager's PIN; do it under Kiosks or Clerks, where you are asked for it",
+  needs_pin: () => "this needs a manager's PIN; try again, and enter it when you are asked",
   only_member_rejoins: () =>
     "this kiosk is the site's only member that has its data and is not stolen, so no other could give it the sales back; if its data is damaged, leave the site, keep the data, and choose Restore on the first screen",
   no_pin_to_check: () =>
