@@ -411,12 +411,12 @@ test(
     await machine.kill();
 
     const installedFile = path.join(machine.quorumHome, 'installed.json');
-    const startWithDamaged = async (file: string, message: string, folder: string) => {
+    const startWithDamaged = async (file: string, logged: string, folder: string) => {
       await writeFile(file, '{');
       // Under systemd, the program restarts by exiting with a failure.
       const instance = await machine.start({ QUORUM_KIOSK_SUPERVISED: '1' });
-      await expect(instance.page.getByRole('status')).toContainText(message, { timeout: START_TIMEOUT_MS, ignoreCase: true });
-      expect(await readLog(folder)).toContain(message);
+      await expect(instance.page.getByRole('status')).toContainText(`${file} is missing or damaged`, { timeout: START_TIMEOUT_MS });
+      expect(await readLog(folder)).toContain(logged);
       return { ...instance, ended: once(instance.app.process(), 'exit') };
     };
     const terminatedRun = await startWithDamaged(keyFile, 'are damaged', 'e2e/kiosk-1');
@@ -436,7 +436,7 @@ test(
     const closeButton = closedRun.page.getByRole('button', { name: 'Close' });
     await closeButton.click().catch(() => undefined);
     expect(await closedRun.ended).toEqual([0, null]);
-    const unconfiguredRun = await startWithDamaged(installedFile, 'is damaged: set this kiosk up again', 'assistant');
+    const unconfiguredRun = await startWithDamaged(installedFile, 'damaged: set this kiosk up again', 'assistant');
     await expect(unconfiguredRun.page.getByRole('button', { name: 'Set up again' })).toBeVisible();
     unconfiguredRun.app.process().kill('SIGTERM');
     expect(await unconfiguredRun.ended).toEqual([0, null]);

@@ -3,9 +3,17 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
-import { type KioskFiles, pin } from './create';
+import { type KioskFiles, pin, writeKioskFiles } from './create';
 import { formerSitesFolder, installationFile, restoredDataFolder } from './folders';
-import { finishLeaving, install, leaveSite, readInstallation, readOldInstallation, writeInstallation } from './installation';
+import {
+  finishLeaving,
+  type Installation,
+  install,
+  leaveSite,
+  readInstallation,
+  readOldInstallation,
+  writeInstallation,
+} from './installation';
 import { readKeys } from './keyFiles';
 import { EMPTY_KEYRING } from './keyring';
 import { enrolRoot, generateKeys } from './keys';
@@ -19,10 +27,10 @@ beforeEach(async () => {
 });
 afterEach(() => rm(home, { recursive: true, force: true }));
 
-function makeFiles(kiosk: number): KioskFiles {
+function makeFiles(kiosk: number, siteId = 'gate'): KioskFiles {
   const keys = { ...generateKeys(), backupCode: 'code' };
   const site = {
-    site: 'gate',
+    site: siteId,
     uid: 'abcdefgh',
     currency: 'EUR',
     timeZone: 'UTC',
@@ -87,6 +95,24 @@ describe('install', () => {
     expect(await readFormerSales()).toBe('sales');
     expect(readKeys(path.join(home, 'gate'), 2).ok).toBe(true);
   });
+
+  it.each<[string, (installation: Installation) => Promise<void>]>([
+    ['is damaged', () => writeFile(installationFile(home), '{')],
+    ['was never written because of a crash', () => rm(installationFile(home))],
+    [
+      'is from release 0.1.0',
+      async (installation) => {
+        await rm(path.join(home, 'gate', 'installation-copy.json'), { force: true });
+        await writeInstallation({ ...installation, version: 1 }, home);
+      },
+    ],
+  ])('deletes the keys of an earlier site with another name if installed.json %s, but not those of a checkout', async (_what, spoil) => {
+    await spoil(await installWithSales());
+    await writeKioskFiles(path.join(home, 'demo'), makeFiles(1, 'demo'));
+    await install(makeFiles(1, 'hall'), CHOICES, { home });
+    expect((await listKeyFiles()).map((file) => file.split(path.sep)[0]).sort()).toEqual(['demo', 'hall']);
+    expect(await readFormerSales()).toBe('sales');
+  });
 });
 
 describe('leaving a site', () => {
@@ -130,7 +156,16 @@ describe('leaving a site', () => {
     }
   });
 
-  it('works if installed.json is damaged', async () => {
+  it.each([false, true])('deletes the keys even if installed.json is damaged (erase: %s)', async (erase) => {
+    await installWithSales();
+    await writeFile(installationFile(home), '{');
+    await leaveSite({ erase }, home);
+    expect(await listKeyFiles()).toEqual([]);
+    await finishLeaving(home);
+    expect(await readdir(home)).toEqual(erase ? [] : ['_former']);
+  });
+
+  it('works if installed.json is damaged, and no site is left', async () => {
     await writeFile(installationFile(home), '{');
     expect(await readInstallation(home)).toMatchObject({ ok: false, said: { code: 'setup_damaged' } });
     await leaveSite({ erase: false }, home);

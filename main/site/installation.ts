@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { settingsSchema } from '../../shared/api/settings';
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { portSchema, siteIdSchema } from '../../shared/domain/site';
-import { localized } from '../../shared/i18n/messages';
+import { AppError, localized } from '../../shared/i18n/messages';
 import { tryParseJson } from '../json';
 import { FOLDER_MODE, fileSize, makeFolder, retryWhileBusy, syncFolder, writeDurably } from '../storage/files';
 import { type KioskFiles, writeKioskFiles } from './create';
@@ -35,6 +35,12 @@ export type InstallationChoices = Pick<Installation, 'kioskMode' | 'startAtLogin
 /** The folder in which `install` assembles a site's files before moving them into place. Its name is not a valid site id. */
 const STAGING_FOLDER = '_unfinished';
 
+/**
+ * A copy of installed.json, as it was first written, in the site's folder. It shows which folder holds this machine's keys if installed.json
+ * is damaged or missing. The other folders in the home folder, such as the demo's, are not the installed app's to change.
+ */
+const COPY_FILE = 'installation-copy.json';
+
 /** Reads how this machine was set up. The value is null if it has not been set up, has left its site, or was set up by release 0.1.0. */
 export async function readInstallation(home: string = homeFolder()): Promise<Result<Installation | null>> {
   const saved = await readInstallationFile(home);
@@ -54,8 +60,9 @@ export interface InstallOptions {
 }
 
 /**
- * Makes this machine a kiosk of a site that it has created, joined or restored. If the site already has a folder, that one is moved to the
- * former sites. installed.json is written last, so a crash leaves either a machine that is not set up or a complete kiosk.
+ * Makes this machine a kiosk of a site that it has created, joined or restored. The folder of any site that this machine was set up
+ * for before, and any folder with the new site's name, loses its private keys and is moved to the former sites. installed.json is written
+ * last, so a crash leaves either a machine that is not set up or a complete kiosk.
  * @throws the system's error
  */
 export async function install(
@@ -65,15 +72,17 @@ export async function install(
 ): Promise<Installation> {
   const { site } = files.site;
   const staging = path.join(home, STAGING_FOLDER);
+  const installation: Installation = { version: 2, site, kiosk: files.kiosk, ...choices, metrics: null };
   await finishLeaving(home);
   await makeFolder(home, FOLDER_MODE);
   await writeKioskFiles(staging, files);
+  await writeDurably(path.join(staging, COPY_FILE), JSON.stringify(installation));
   if (data !== undefined) await retryWhileBusy(() => rename(data, path.join(staging, `kiosk-${files.kiosk}`)));
   await syncFolder(staging);
-  await setAside(site, home);
+  for (const earlier of [await readOldInstallation(home), await findCopy(home), installation])
+    if (earlier !== null) await setAside(earlier.site, home);
   await retryWhileBusy(() => rename(staging, path.join(home, site)));
   await syncFolder(home);
-  const installation: Installation = { version: 2, site, kiosk: files.kiosk, ...choices, metrics: null };
   await writeInstallation(installation, home);
   return installation;
 }
@@ -85,15 +94,16 @@ export async function writeInstallation(installation: Installation, home: string
 
 /**
  * Records that this machine has left its site, and deletes its private keys. The kiosk may still be running, so the site's folder stays
- * until `finishLeaving` moves or erases it at the next start. If installed.json is damaged, only that file is deleted.
- * @throws the system's error
+ * until `finishLeaving` moves or erases it at the next start. This works even if installed.json is damaged.
+ * @throws AppError if installed.json can't be read, or the system's error
  */
 export async function leaveSite({ erase }: { readonly erase: boolean }, home: string = homeFolder()): Promise<void> {
   const saved = await readInstallationFile(home);
-  if (!saved.ok && saved.isUnreadable) throw new Error(saved.message);
-  if (!saved.ok || saved.value === null) return rm(installationFile(home), { force: true });
-  await writeInstallation({ ...saved.value, left: erase ? 'erase' : 'keep' }, home);
-  await deleteKeys(path.join(home, saved.value.site), saved.value.kiosk);
+  if (!saved.ok && saved.isUnreadable) throw new AppError(saved.said);
+  const installation = (saved.ok ? saved.value : null) ?? (await findCopy(home));
+  if (installation === null) return rm(installationFile(home), { force: true });
+  await writeInstallation({ ...installation, left: erase ? 'erase' : 'keep' }, home);
+  await deleteKeys(path.join(home, installation.site), installation.kiosk);
 }
 
 /**
@@ -141,14 +151,27 @@ async function setAside(site: string, home: string): Promise<void> {
   await syncFolder(formerSites);
 }
 
-async function readInstallationFile(home: string): Promise<Result<Installation | null>> {
-  const file = installationFile(home);
+/** Returns the copy of installed.json that a site's folder has, or null. There is at most one, because `install` sets the previous one aside. */
+async function findCopy(home: string): Promise<Installation | null> {
+  if ((await fileSize(home)) === null) return null;
+  for (const name of await readdir(home)) {
+    const copy = await readInstallationFrom(path.join(home, name, COPY_FILE));
+    if (copy.ok && copy.value?.site === name) return copy.value;
+  }
+  return null;
+}
+
+function readInstallationFile(home: string): Promise<Result<Installation | null>> {
+  return readInstallationFrom(installationFile(home));
+}
+
+async function readInstallationFrom(file: string): Promise<Result<Installation | null>> {
   try {
     const parsed = installationSchema.safeParse(tryParseJson(await readFile(file, 'utf8')));
     return parsed.success ? { ok: true, value: parsed.data } : refused(localized('setup_damaged', file));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return { ok: true, value: null };
-    return unreadable(`${file} can't be read (${code ?? String(error)}): give this user the right to read it`);
+    return unreadable(file, error);
   }
 }

@@ -10,7 +10,7 @@ import { FOLDER_MODE, fileSize, makeFolder, writeDurably } from '../storage/file
 import { ignoreInGit } from '../storage/gitignore';
 import { EMPTY_KEYRING, Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
 import { derivePublicKeys, exportKeys, importKeys, type PrivateKeys } from './keys';
-import { type Result, refused, unreadable } from './load';
+import { damaged, type Failure, type Result, siteFileIn, unreadable } from './load';
 import { replacementRemedy, toolCommand } from './remedies';
 
 export const KEYS_FILE = 'keys.json';
@@ -58,7 +58,7 @@ export function readKeys(siteFolder: string, kiosk: KioskId): Result<KioskKeys> 
     if (!new X509Certificate(certificate).checkPrivateKey(keys.link)) throw new Error('the certificate is for another key');
     return { ok: true, value: { ...keys, certificate, backupCode } };
   } catch (error) {
-    return describeFault(`the keys of kiosk ${kiosk} in ${file}`, error);
+    return describeFault(`the keys of kiosk ${kiosk}`, file, error);
   }
 }
 
@@ -95,7 +95,7 @@ export function readKeyring(siteFolder: string, kiosk: KioskId): Result<SavedKey
     return { ok: true, value: savedKeyringSchema.parse(tryParseJson(readFileSync(file, 'utf8'))) };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return { ok: true, value: EMPTY_KEYRING };
-    return describeFault(`the other kiosks' keys in ${file}`, error);
+    return describeFault("the other kiosks' keys", file, error);
   }
 }
 
@@ -109,19 +109,19 @@ export function loadKeys(
   const pins = listPins(site);
   if (pins.length === 0) {
     const remedy = replacementRemedy(folder, `restore its data as a new site (${toolCommand('restore')} --help), or make a new site`);
-    return refused(`the site file in ${siteFolder} pins no keys, so it is a template or was made by version 0.1.0; ${remedy}`);
+    const problem = `the site file in ${siteFolder} pins no keys, so it is a template or was made by version 0.1.0`;
+    return damaged(siteFileIn(siteFolder), `${problem}; ${remedy}`);
   }
   const remedy = replacementRemedy(folder, `copy site.json and keys/kiosk-${kiosk} from where the site was made`);
   const keys = readKeys(siteFolder, kiosk);
-  if (!keys.ok) return { ...keys, ...refused(`${keys.message}; ${remedy}`) };
+  if (!keys.ok) return withRemedy(keys, remedy);
   if (!isPinned(site, kiosk, keys.value))
-    return refused(`the keys in ${folder} are not those that the site file pins for kiosk ${kiosk}; ${remedy}`);
+    return damaged(
+      keysFile(siteFolder, kiosk),
+      `the keys in ${folder} are not those that the site file pins for kiosk ${kiosk}; ${remedy}`,
+    );
   const saved = readKeyring(siteFolder, kiosk);
-  if (!saved.ok)
-    return {
-      ...saved,
-      ...refused(`${saved.message}; ${replacementRemedy(folder, `copy ${KEYRING_FILE} from another kiosk of this site`)}`),
-    };
+  if (!saved.ok) return withRemedy(saved, replacementRemedy(folder, `copy ${KEYRING_FILE} from another kiosk of this site`));
   return { ok: true, value: { keys: keys.value, keyring: new Keyring(site.uid, pins, saved.value) } };
 }
 
@@ -131,8 +131,13 @@ export function isPinned(site: SiteFile, kiosk: KioskId, keys: PrivateKeys): boo
   return listPins(site).some((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
 }
 
-function describeFault(what: string, error: unknown): Result<never> {
+function describeFault(what: string, file: string, error: unknown): Failure {
   const { code, syscall } = error as NodeJS.ErrnoException;
-  if (syscall === undefined) return refused(`${what} are damaged`);
-  return code === 'ENOENT' ? refused(`${what} are missing`) : unreadable(`${what} can't be read (${code})`);
+  if (syscall === undefined) return damaged(file, `${what} in ${file} are damaged`);
+  return code === 'ENOENT' ? damaged(file, `${what} in ${file} are missing`) : unreadable(file, error);
+}
+
+/** Adds advice on how to replace a file, unless the file may be intact. */
+function withRemedy(failure: Failure, remedy: string): Failure {
+  return failure.isUnreadable ? failure : { ...failure, message: `${failure.message}; ${remedy}` };
 }

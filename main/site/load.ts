@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { type KioskSpec, parseSite, type SiteFile } from '../../shared/domain/site';
-import { describeError, type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
+import { describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { isInstalled, replacementRemedy, toolCommand } from './remedies';
 
-/** A value or an error. `message` is the error in English, and `said` is the same error in a form that can be translated. */
+/** A value or an error. `message` is the error in English, and `said` is the same error, or a summary, in a form that can be translated. */
 export type Result<T> = { readonly ok: true; readonly value: T } | Failure;
 
-interface Failure {
+export interface Failure {
   readonly ok: false;
   readonly message: string;
   readonly said: LocalizedMessage;
@@ -21,8 +21,18 @@ export function refused(reason: string | LocalizedMessage): Failure {
   return { ok: false, message: toEnglish(said), said };
 }
 
-export function unreadable(reason: string): Failure {
-  return { ...refused(reason), isUnreadable: true };
+/**
+ * Returns the failure for a file that a kiosk needs in order to start, and that is missing or damaged. A window only names the file.
+ * @param message the details and the remedy, for the log file and the command line
+ */
+export function damaged(file: string, message: string): Failure {
+  return { ok: false, message, said: localized('setup_damaged', file) };
+}
+
+/** Returns the failure for a file that exists, but that the system could not read. */
+export function unreadable(file: string, error: unknown): Failure {
+  const code = (error as NodeJS.ErrnoException).code ?? String(error);
+  return { ...refused(localized('file_failed', 'load', file, code)), isUnreadable: true };
 }
 
 export function siteFileIn(folder: string): string {
@@ -43,14 +53,14 @@ export function parseSiteText(file: string, text: string): Result<SiteFile> {
   const parsed = parseSite(text.replace(/^\uFEFF/, ''));
   if (parsed.ok) return { ok: true, value: parsed.site };
   const remedy = replacementRemedy(file, '');
-  return refused(`the site file ${file} is invalid: ${parsed.message}${remedy === '' ? '' : `; ${remedy}`}`);
+  return damaged(file, `the site file ${file} is invalid: ${parsed.message}${remedy === '' ? '' : `; ${remedy}`}`);
 }
 
 export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Result<KioskSpec> {
   const spec = site.kiosks.find(({ id }) => id === kiosk);
   if (spec !== undefined) return { ok: true, value: spec };
   const knownIds = site.kiosks.map(({ id }) => id).join(', ');
-  return refused(`kiosk ${kiosk} is not in the site file ${file}; it names kiosks ${knownIds}`);
+  return damaged(file, `kiosk ${kiosk} is not in the site file ${file}; it names kiosks ${knownIds}`);
 }
 
 /** Reads a text file synchronously, because during start-up, waiting for the thread pool takes longer than reading a small file. */
@@ -59,8 +69,8 @@ function readText(file: string, what: string, remedy: string): Result<string> {
     return { ok: true, value: readFileSync(file, 'utf8') };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT') return refused(`there is no ${what} ${file}; ${remedy}`);
-    if (code === 'EISDIR') return refused(`the ${what} ${file} is a folder; name the file in it`);
-    return unreadable(`the ${what} ${file} can't be read (${code ?? String(error)})`);
+    if (code === 'ENOENT') return damaged(file, `there is no ${what} ${file}; ${remedy}`);
+    if (code === 'EISDIR') return damaged(file, `the ${what} ${file} is a folder; name the file in it`);
+    return unreadable(file, error);
   }
 }

@@ -131,7 +131,7 @@ export async function startKioskInWorker(
   let startResult = await start();
   while (!startResult.ok) {
     if (installed === null && startResult.said.code !== 'file_failed') return exitWithError(startResult.message);
-    await showStartFailure(kioskWindow, startResult.said, installed !== null);
+    await showStartFailure(kioskWindow, startResult, installed !== null);
     startResult = await start();
   }
 

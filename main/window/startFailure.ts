@@ -1,5 +1,5 @@
-import { type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
 import { attachLogFile, log } from '../kiosk/failStop';
+import type { Failure } from '../site/load';
 import { LogFile } from '../status/logFile';
 import { exitApp } from './exit';
 import { type KioskWindow, relaunch } from './window';
@@ -7,9 +7,8 @@ import { type KioskWindow, relaunch } from './window';
 const RETRY_MS = 5_000;
 
 /** Shows and logs why the kiosk could not start. Resolves when it is time to try again. */
-export async function showStartFailure(kioskWindow: KioskWindow, reason: LocalizedMessage, isInstalled: boolean): Promise<void> {
+export async function showStartFailure(kioskWindow: KioskWindow, { message, said: reason }: Failure, isInstalled: boolean): Promise<void> {
   const { window, ipc, folder } = kioskWindow;
-  const message = toEnglish(reason);
   if (message !== kioskWindow.failure) {
     attachLogFile(new LogFile(folder));
     log(`the kiosk can't start; trying again every ${RETRY_MS / 1_000} s: ${message}`);

@@ -182,6 +182,13 @@ describe.each(LANGUAGES)('the window’s messages in %s', (language) => {
   const commandPattern =
     /--rejoin|write-off|add_kiosk|change (readmit|remove|address)|: (recover|void|clerk|shift) |status (lists|zeigt)|=N/;
 
+  it('send nobody to the command line, except from the console', () => {
+    const codes = Object.entries(errors)
+      .filter(([, text]) => /command.line|Kommandozeile|npm run|quorum-kiosk/.test(String(text)))
+      .map(([code]) => code);
+    expect(codes).toEqual(['watch_by_client', 'operator_only']);
+  });
+
   it('name no command', () => {
     const rejoinNeeded = localized('older_generation', 1, 2, 3);
     const plainMessages = Object.entries(errors)

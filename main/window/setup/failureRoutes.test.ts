@@ -4,7 +4,8 @@ import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { localized } from '../../../shared/i18n/messages';
 import { cli } from '../../cli/testing/run';
-import { writeInstallation } from '../../site/installation';
+import { readInstallation, writeInstallation } from '../../site/installation';
+import { readSiteFiles } from '../../site/siteFiles';
 import { createFailureRouter } from './failureRoutes';
 
 let home: string;
@@ -12,7 +13,7 @@ beforeEach(async () => {
   home = await mkdtemp(path.join(os.tmpdir(), 'qk-failure-'));
   vi.stubEnv('QUORUM_HOME', home);
   await cli('site', 'create', path.join(home, 'one'), '--site', 'one', '--kiosks', '1');
-  const choices = { kioskMode: false, startAtLogin: false, language: null, printsAtOnce: false };
+  const choices = { kioskMode: false, startAtLogin: false, language: 'de', printsAtOnce: false } as const;
   await writeInstallation({ version: 2, site: 'one', kiosk: 1, ...choices, metrics: null });
 });
 afterEach(async () => {
@@ -28,11 +29,28 @@ it
   async (name) => {
     const file = path.join(home, name);
     const isOffered = () => createFailureRouter(localized('foreign_page'), () => {})('maySetUpAgain', undefined);
+    const readFiles = async () => {
+      const installation = await readInstallation();
+      return installation.ok ? readSiteFiles(path.join(home, 'one', 'site.json'), 1) : installation;
+    };
     await writeFile(file, '{');
+    expect(await readFiles()).toMatchObject({ said: localized('setup_damaged', file) });
     expect(await isOffered()).toEqual({ ok: true, value: true });
     // A link to itself causes a read error even for root.
     await rm(file);
     await symlink(file, file);
+    expect(await readFiles()).toMatchObject({ said: localized('file_failed', 'load', file, 'ELOOP') });
     expect(await isOffered()).toEqual({ ok: true, value: false });
   },
 );
+
+it.each(['site.json', 'keys/kiosk-1/keys.json'])('can say in any language that %s is missing', async (name) => {
+  const file = path.join(home, 'one', name);
+  await rm(file);
+  expect(await readSiteFiles(path.join(home, 'one', 'site.json'), 1)).toMatchObject({ said: localized('setup_damaged', file) });
+});
+
+it('gives the page the language that was chosen at the setup', async () => {
+  const router = createFailureRouter(localized('foreign_page'), () => {});
+  expect(await router('settings', undefined)).toMatchObject({ value: { language: 'de' } });
+});

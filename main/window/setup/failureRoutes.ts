@@ -1,4 +1,6 @@
 import { z } from 'zod';
+import { DEFAULT_SETTINGS } from '../../../shared/api/defaults';
+import type { Settings } from '../../../shared/api/settings';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import { log } from '../../kiosk/failStop';
 import { createRouter, type Router, route } from '../../requests/routes';
@@ -10,6 +12,11 @@ export type FailureRoutes = ReturnType<typeof createFailureRoutes>;
 /** The routes of an installed kiosk that can't start. They need no PIN, because no PIN can be checked. */
 function createFailureRoutes(relaunch: () => void) {
   return {
+    /** Returns the language that was chosen at the setup. The kiosk's own settings are in a folder that it may be unable to open. */
+    settings: route('anyone', z.void(), async (): Promise<Settings> => {
+      const installation = await readInstallation();
+      return { ...DEFAULT_SETTINGS, language: installation.ok ? (installation.value?.language ?? null) : null };
+    }),
     maySetUpAgain: route('anyone', z.void(), isBeyondRepair),
     /** Leaves the site, keeps its data, and restarts on the first screen. */
     setUpAgain: route('anyone', z.void(), async () => {

@@ -74,7 +74,7 @@ async function waitForRepair(firstResult: Result<Installation | null>): Promise<
   const folder = path.join(homeFolder(), 'assistant');
   const kioskWindow = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
   if (kioskWindow === null) return;
-  for (let result = firstResult; !result.ok; result = await findInstallation()) await showStartFailure(kioskWindow, result.said, true);
+  for (let result = firstResult; !result.ok; result = await findInstallation()) await showStartFailure(kioskWindow, result, true);
   relaunchAfterFailure(kioskWindow);
 }
 

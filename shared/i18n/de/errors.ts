@@ -471,7 +471,7 @@ export const errors: Catalogue['errors'] = {
   setup_out_of_order: () => 'dieser Schritt ist gerade nicht möglich: einen Moment warten oder das Programm schließen und neu öffnen',
   setup_unwritable: (folder, code) =>
     `dieses Gerät wurde nicht eingerichtet, weil sich in ${folder} nichts speichern lässt (${code}): Speicherplatz freigeben und noch einmal versuchen`,
-  setup_damaged: (file) => `die Datei ${file}, die angibt, welcher Kiosk dieses Gerät ist, ist beschädigt: diesen Kiosk neu einrichten`,
+  setup_damaged: (file) => `die Datei ${file} fehlt oder ist beschädigt: diesen Kiosk neu einrichten`,
   page_not_taken: (printer, detail) =>
     `der Drucker ${printer} hat die Seite nicht angenommen${detail === '' ? '' : `: ${typeof detail === 'string' ? systemMessage(detail) : formatMessage(detail)}`}`,
 };

@@ -473,7 +473,7 @@ export const errors = {
   setup_out_of_order: () => 'this step is not possible now: wait a moment, or close the program and open it again',
   setup_unwritable: (folder: string, code: string) =>
     `this machine was not set up, because nothing can be saved in ${folder} (${code}): make room on its disk, and try again`,
-  setup_damaged: (file: string) => `the file ${file}, which says which kiosk this machine is, is damaged: set this kiosk up again`,
+  setup_damaged: (file: string) => `the file ${file} is missing or damaged: set this kiosk up again`,
   page_not_taken: (printer: string, detail: LocalizedMessage | string): string =>
     `the printer ${printer} refused the page${detail === '' ? '' : `: ${typeof detail === 'string' ? detail : formatMessage(detail)}`}`,
 } as const;
