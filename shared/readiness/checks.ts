@@ -80,6 +80,9 @@ export function checkSales({ kiosk, kiosks, why }: SiteFacts, { ready: { sales }
 /** Checks that at least one member has a recent backup. One is enough, because every backup contains the sales of the whole site. */
 export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { backup } }: Texts): Finding {
   const newest = findNewestBackup(kiosks, now);
+  // Reports are not saved. After a restart, nothing is known of the backups at a kiosk that has been unreachable since.
+  const unheard = kiosks.filter((kiosk) => isMember(kiosk) && kiosk.stolen === null && !isOnline(kiosk) && kiosk.report === null);
+  if (newest === null && unheard.length > 0) return warning(backup.unknown(listIds(unheard)), backup.unknownRemedy);
   if (newest === null) return warning(backup.noneInSite, backup.siteRemedy);
   const what = backup.newest(formatMs(newest.ageMs), newest.kiosk);
   return newest.ageMs < BACKUP_OLD_MS ? good(what) : warning(what, backup.remedy);

@@ -78,6 +78,12 @@ it('shows what was last known of an unreachable member first, and leaves out a r
   expect(kiosks[0]!.checks).toContainEqual(expect.objectContaining({ name: 'disk', what: '100 MB free', isLastKnown: true }));
 });
 
+it('does not claim after a restart that the site has no backups while a member has not been heard from', () => {
+  const { site, kiosks } = assess([{}, {}, { ...AWAY, heardMs: null, report: null }]);
+  expect(kiosks[0]!.checks.map(({ name }) => name)).toEqual(['links']);
+  expect(site[1]).toMatchObject({ state: 'warning', what: 'No backup is known here, but kiosk 3 has not been heard from' });
+});
+
 it('says that a kiosk without a majority does not sell', () => {
   const faults = listFaults([BACKED_UP, AWAY, AWAY], { why: { kind: 'no_majority', reached: 1, members: 3 } });
   expect(faults.map((fault) => fault.split(':')[0])).toEqual(['sales, bad', '2 links, bad', '3 links, bad', '1 links, bad']);

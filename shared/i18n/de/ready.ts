@@ -88,6 +88,8 @@ export const ready: Catalogue['ready'] = {
     failed: (last) => `Der letzte Versuch ist fehlgeschlagen. ${last}`,
     remedy: 'Prüfen Sie, ob das Laufwerk an diesem Kiosk steckt und Platz hat. Sichern Sie dann dort unter „Kioske“.',
     newest: (age, kiosk) => `Zuletzt vor ${age}, an Kiosk ${kiosk}`,
+    unknown: (kiosks) => `Hier ist keine Sicherung bekannt, aber Kiosk ${kiosks} hat sich nicht gemeldet`,
+    unknownRemedy: 'Verbinden Sie zuerst alle Kioske. Vielleicht macht einer von ihnen die Sicherungen.',
     noneInSite: 'Kein Kiosk hat eine Sicherung gemeldet',
     siteRemedy: 'Stecken Sie einen USB-Stick in einen Kiosk und wählen Sie ihn dort unter „Kioske“ für die Sicherungen.',
   },

@@ -86,6 +86,8 @@ export const ready = {
     failed: (last: string) => `The latest attempt failed. ${last}`,
     remedy: 'Check that the backup drive is plugged in at that kiosk and has room. Then back up there, on the Kiosks screen.',
     newest: (age: string, kiosk: number) => `Last one ${age} ago, at kiosk ${kiosk}`,
+    unknown: (kiosks: string) => `No backup is known here, but kiosk ${kiosks} has not been heard from`,
+    unknownRemedy: 'Get all kiosks linked first. One of them may be making the backups.',
     noneInSite: 'No kiosk has reported a backup',
     siteRemedy: 'Plug a USB stick into one kiosk, and choose it for backups on the Kiosks screen there.',
   },
