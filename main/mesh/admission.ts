@@ -20,14 +20,16 @@ type KeyOptions = Pick<MeshOptions, 'keyring' | 'acceptsVouched' | 'onLostKey'>;
 /** Decides, right after the TLS handshake, whether to exchange anything with a peer. */
 export function checkKey({ keyring, acceptsVouched, onLostKey }: KeyOptions, peer: PeerKey | null): KeyCheck {
   if (peer === null) return refused('it is not a kiosk: it shows no key');
-  const kiosk = keyring.identify(peer.link, peer.chain);
-  if (kiosk === null) {
+  const identity = keyring.identify(peer.link, peer.chain);
+  if (identity === null) {
     return refused(
       peer.chain.length === 0
         ? 'it is not a kiosk, or one of version 0.1.0, which must be updated and join the site again'
         : 'its key is not known here: it belongs to another site, or a stolen kiosk has enrolled it',
     );
   }
+  keyring.vouchFor(identity);
+  const { kiosk } = identity;
   const trust = keyring.trust(kiosk);
   if (trust === 'lost') {
     onLostKey(kiosk);

@@ -36,8 +36,10 @@ function makeKeyring(saved: Partial<SavedKeyring> = {}): Keyring {
 
 /** Shows a machine's key to a keyring, and returns its number and its trust, or null. */
 function show(keyring: Keyring, { enrolment, chain }: Machine): string | null {
-  const kiosk = keyring.identify(enrolment.link, chain);
-  return kiosk === null ? null : `${kiosk} ${keyring.trust(kiosk)}`;
+  const identity = keyring.identify(enrolment.link, chain);
+  if (identity === null) return null;
+  keyring.vouchFor(identity);
+  return `${identity.kiosk} ${keyring.trust(identity.kiosk)}`;
 }
 
 describe('a key', () => {
@@ -47,6 +49,8 @@ describe('a key', () => {
 
   it('is vouched for by a chain to a pinned key, which is not saved', () => {
     const keyring = makeKeyring();
+    expect(keyring.identify(five.enrolment.link, five.chain)).toEqual({ kiosk: 5, unpinned: [five.enrolment, four.enrolment] });
+    expect(keyring.trust(5)).toBe('unknown');
     expect([show(keyring, five), keyring.trust(4), show(keyring, four)]).toEqual(['5 vouched', 'vouched', '4 vouched']);
     expect(keyring.chain(5)).toEqual(five.chain);
     expect([keyring.save(), keyring.export().enrolments]).toEqual([EMPTY_KEYRING, sitePins]);

@@ -22,6 +22,13 @@ export const EMPTY_KEYRING: SavedKeyring = { enrolments: [], stolen: [], lost: [
  */
 export type Trust = 'pinned' | 'vouched' | 'stolen' | 'lost' | 'unknown';
 
+/** The kiosk to which a peer's key belongs. */
+export interface Identity {
+  readonly kiosk: KioskId;
+  /** The enrolments that connect the key to a pinned one, starting with its own. Empty if the key is pinned, or counts as a lost kiosk's. */
+  readonly unpinned: readonly Enrolment[];
+}
+
 /** The public keys of a site's kiosks, as far as one kiosk knows them. It does no I/O. */
 export class Keyring {
   private sitePins = new Map<KioskId, Enrolment>();
@@ -68,26 +75,33 @@ export class Keyring {
   }
 
   /**
-   * Returns the kiosk that owns the link key `link`, or null if the key does not belong to the site. The caller must still check `trust`.
-   * If an unpinned key was enrolled by a lost kiosk, the lost kiosk's number is returned, because the number in the enrolment may have been
-   * reassigned since the restore.
-   * @param chain the enrolments in the peer's certificate, starting with its own. If they lead to a pinned key, they are remembered as
-   * `vouched`. They never replace a pinned key
+   * Returns the kiosk that owns the link key `link`, or null if the key does not belong to the site. It changes nothing: pass the result
+   * to `vouchFor`, and then check `trust`.
+   * @param chain the enrolments in the peer's certificate, starting with its own
    */
-  identify(link: string, chain: readonly Enrolment[]): KioskId | null {
+  identify(link: string, chain: readonly Enrolment[]): Identity | null {
     const pinned = this.pinned().find((enrolment) => enrolment.link === link);
-    if (pinned !== undefined) return pinned.kiosk;
+    if (pinned !== undefined) return { kiosk: pinned.kiosk, unpinned: [] };
+
     const [own] = chain;
     if (own?.link !== link) return null;
-    const anchorIndex = chain.findIndex((enrolment) => this.isSigned(enrolment, this.getPinned(enrolment.by)));
-    const shown = chain.slice(0, anchorIndex + 1);
-    if (shown.length === 0 || !shown.slice(1).every((signer, index) => this.isSigned(shown[index]!, signer))) return null;
-    if (shown.some(({ by }) => this.stolen.has(by!))) return null;
-    const anchor = shown.at(-1)!.by!;
-    if (this.lost.has(anchor)) return anchor;
-    if (byKiosk(shown).size < shown.length || shown.some((enrolment) => this.isTakenByOthers(enrolment))) return null;
-    for (const enrolment of shown) this.vouched.set(enrolment.kiosk, enrolment);
-    return own.kiosk;
+    const unpinned = this.traceToPinned(chain);
+    if (unpinned === null) return null;
+
+    const signers = unpinned.map(({ by }) => by!);
+    if (signers.some((signer) => this.stolen.has(signer))) return null;
+    // A key that a lost kiosk has enrolled counts as that kiosk's, because its own number may have been reassigned since the restore.
+    const pinnedSigner = signers.at(-1)!;
+    if (this.lost.has(pinnedSigner)) return { kiosk: pinnedSigner, unpinned: [] };
+
+    const repeatsNumber = byKiosk(unpinned).size < unpinned.length;
+    if (repeatsNumber || unpinned.some((enrolment) => this.isTakenByOthers(enrolment))) return null;
+    return { kiosk: own.kiosk, unpinned };
+  }
+
+  /** Remembers the unpinned enrolments of a peer that `identify` has just accepted. They become `vouched`. */
+  vouchFor({ unpinned }: Identity): void {
+    for (const enrolment of unpinned) this.vouched.set(enrolment.kiosk, enrolment);
   }
 
   /** Returns all pinned enrolments, including those of stolen and lost kiosks. */
@@ -135,6 +149,18 @@ export class Keyring {
 
   private getPinned(kiosk: KioskId | null): Enrolment | undefined {
     return kiosk === null ? undefined : (this.logPins.get(kiosk) ?? this.sitePins.get(kiosk));
+  }
+
+  /**
+   * Returns the start of a chain, up to and including the first enrolment that a pinned kiosk has signed. Returns null if there is none, or
+   * if an earlier enrolment is not signed by the next one.
+   */
+  private traceToPinned(chain: readonly Enrolment[]): readonly Enrolment[] | null {
+    for (const [index, enrolment] of chain.entries()) {
+      if (this.isSigned(enrolment, this.getPinned(enrolment.by))) return chain.slice(0, index + 1);
+      if (!this.isSigned(enrolment, chain[index + 1])) return null;
+    }
+    return null;
   }
 
   /**
