@@ -28,11 +28,8 @@ export async function tapInFlow(page: Page, name: string | RegExp): Promise<void
 /** Waits for a flow's message of success, and closes its dialog. */
 export async function finishFlow(page: Page, text: string | RegExp): Promise<void> {
   await expect(page.getByTestId('flow-done')).toContainText(text);
-  // Tap again if the dialog stays open, which has happened on a busy machine. It would block the next step until the test times out.
-  await expect(async () => {
-    if (await flowDialog(page).isVisible()) await tapInFlow(page, 'Close');
-    await expect(flowDialog(page)).toBeHidden({ timeout: 10_000 });
-  }).toPass({ timeout: 90_000 });
+  await tapInFlow(page, 'Close');
+  await expect(flowDialog(page)).toBeHidden();
 }
 
 export async function enterManagerPin(page: Page, pin: Pin): Promise<void> {
@@ -43,7 +40,7 @@ async function showKiosks(page: Page): Promise<void> {
   await tapButtons(page.getByRole('navigation'), 'Kiosks');
 }
 
-async function tick(page: Page, label: string | RegExp): Promise<void> {
+export async function tick(page: Page, label: string | RegExp): Promise<void> {
   await tap(flowDialog(page).locator('label', { hasText: label }));
 }
 

@@ -1,7 +1,20 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { CDPSession, Locator, Page } from '@playwright/test';
 import { expect } from '../harness/cluster';
 
 const sessions = new WeakMap<Page, Promise<CDPSession>>();
+
+/** Chromium counts two taps as a double tap if they are within 400 ms and 20 px of each other. These values leave a margin. */
+const DOUBLE_TAP = { ms: 500, px: 30 };
+
+interface Tap {
+  readonly target: string;
+  readonly x: number;
+  readonly y: number;
+  readonly at: number;
+}
+
+const lastTaps = new WeakMap<Page, Tap>();
 
 /** Touches an element with a finger, once it is enabled and nothing covers it. */
 export async function tap(target: Locator): Promise<void> {
@@ -9,16 +22,28 @@ export async function tap(target: Locator): Promise<void> {
   await touch(target);
 }
 
+/**
+ * Waits if a tap on another element would complete a double tap. The page ignores such a tap if the first one has brought up a new step or
+ * dialog. A person needs longer to read that step, but a test may not.
+ */
+async function avoidDoubleTap(last: Tap | undefined, { target, x, y }: Omit<Tap, 'at'>): Promise<void> {
+  if (last === undefined || last.target === target || Math.hypot(x - last.x, y - last.y) > DOUBLE_TAP.px) return;
+  await sleep(Math.max(0, last.at + DOUBLE_TAP.ms - performance.now()));
+}
+
 async function touch(target: Locator): Promise<void> {
   const page = target.page();
   const { x, y, width, height } = (await target.boundingBox())!;
+  const point = { x: x + width / 2, y: y + height / 2 };
+  await avoidDoubleTap(lastTaps.get(page), { target: String(target), ...point });
   if (!sessions.has(page)) sessions.set(page, page.context().newCDPSession(page));
   const devtools = await sessions.get(page)!;
-  await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: x + width / 2, y: y + height / 2 }] });
+  await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [point] });
   await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] }).catch((error: unknown) => {
     // The tap may have closed the window.
     if (!/closed/.test(String(error))) throw error;
   });
+  lastTaps.set(page, { target: String(target), ...point, at: performance.now() });
 }
 
 export async function tapButtons(within: Page | Locator, ...names: readonly (string | RegExp)[]): Promise<void> {
