@@ -16,7 +16,8 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
   const nameField = page.getByLabel('Name');
   const holdButton = page.getByRole('button', { name: 'Hold', exact: true });
   await press(page, ...'Zox', 'Delete', 'àé', 'ë', 'Space', ...'Mc', 'Shift key', ...'Coy');
-  await expect(nameField).toHaveValue('Zoë McCoy');
+  await press(page, 'Space', 'M', 'àé', ...'üller-Pe', 'àé', ...'ña');
+  await expect(nameField).toHaveValue('Zoë McCoy Müller-Peña');
   await page.screenshot({ path: info.outputPath('keyboard.png') });
   await checkThemes(page, 'keyboard');
   for (const [width, height] of VIEWPORT_SIZES) {
@@ -34,7 +35,7 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
   await expect(page.getByLabel('Until')).toHaveValue(/T18:05$/);
   await checkThemes(page, 'date keys');
   await tap(holdButton);
-  await expect(page.getByRole('button', { name: 'Sell to Zoë McCoy' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Sell to Zoë McCoy Müller-Peña' })).toBeVisible();
   await expect(keyboard(page)).toBeHidden();
 
   // A mouse click also opens the on-screen keyboard, because some touchscreens report themselves as a mouse.
