@@ -4,6 +4,8 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { joinSite } from '../main/pairing/joiner';
 import { install } from '../main/site/installation';
+import { writeKeyring } from '../main/site/keyFiles';
+import { EMPTY_KEYRING } from '../main/site/keyring';
 import { findFreePorts } from '../scripts/ports.mjs';
 import type { OpenInvitation } from '../shared/commands/invite';
 import { resolveTestPage } from './harness/chromium';
@@ -30,6 +32,7 @@ import {
   readInvitation,
   retireKiosk,
   tapInFlow,
+  tick,
 } from './helpers/flows';
 import { tapButtons } from './helpers/touch';
 
@@ -167,6 +170,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       const { code, addresses } = (await site.askUntilOk(4, { op: 'invite' })) as unknown as OpenInvitation;
       await newcomers.enrol({ code, address: addresses[0]! }, 'Thief');
       await enterAsStolen(page, 4, PIN, [5]);
+      await expect(dialog).toContainText(/The thief has the backup code.*kiosk 4 stolen/);
       await finishFlow(page, 'Kiosk 4 (South) is locked out.');
       await expect(page.getByTestId('majority-bar')).toContainText('2 of 2 kiosks');
       await expect(card(4)).toHaveAttribute('data-standing', 'none');
@@ -210,4 +214,31 @@ test('a theft without a majority leads on to a recovery, and is then entered in 
   await confirmRecovery(page, [2], { match: 3 });
   await expect.poll(async () => (await call(page, 'view')).kiosks[2]).toMatchObject({ id: 3, stolen: 'logged' });
   await expect(page.getByRole('dialog')).toBeHidden();
+});
+
+test('a kiosk from before a restore stops the sales until it is entered as stolen', async ({ cluster }) => {
+  await cluster.editSite((site) => ({ ...site, members: [1] }));
+  await writeKeyring(cluster.siteFolder, 1, { ...EMPTY_KEYRING, lost: [2] });
+  const { page } = await cluster.open(1);
+  await cluster.waitUntilSelling(1);
+  await createManager(page, 'Maria', PIN);
+  await cluster.start(2);
+  await expect(page.locator('.notices')).toContainText(/kiosk 2 from before the restore/i);
+  await openFlowFromNotice(page, 'Stolen', PIN);
+  const dialog = flowDialog(page);
+  await expect(dialog).toContainText('switch it off instead');
+  await expect(button(dialog, 'Enter as stolen')).toBeDisabled();
+  await tick(page, 'It is not in our hands');
+  await tapInFlow(page, 'Enter as stolen');
+  await expect(dialog).toContainText(/no longer holds up sales here.*has the old backup code/);
+  await tapInFlow(page, 'Change the PINs');
+  await expect(page.getByTestId('clerk-maria')).toBeVisible();
+  await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
+
+  // The console asks for the PIN too, and the kiosk stays locked out.
+  await goToScreen(page, 'Console');
+  await page.getByRole('textbox', { name: 'Command' }).fill('add_kiosk 2');
+  await page.keyboard.press('Enter');
+  await enterManagerPin(page, PIN);
+  await expect(page.getByRole('log')).toContainText('kiosk 2 is entered as stolen and stays locked out');
 });

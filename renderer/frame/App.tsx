@@ -281,7 +281,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
       </div>
       {sale.dialog}
       {membershipChange.pinDialog}
-      <Suspense>{flow !== null && <FlowHost flow={flow} view={view} onFlow={setFlow} />}</Suspense>
+      <Suspense>{flow !== null && <FlowHost flow={flow} view={view} onFlow={setFlow} onScreen={setScreen} />}</Suspense>
       {messagesOpen && (
         <OpenSalesDialog open={openSales} view={view} onPrint={onPrint} onClose={() => setMessagesOpen(false)}>
           <NoticeRows notices={notices.filter(({ id }) => id !== 'open-sales')} onDone={() => setMessagesOpen(false)} />

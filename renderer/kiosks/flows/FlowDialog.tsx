@@ -14,6 +14,9 @@ import { type Flow, lacksMajority } from './flow';
 
 /** The frame of every flow, and the parts that several flows use. */
 
+/** The screens to which a flow can lead. */
+export type FlowScreen = 'clerks' | 'shift';
+
 interface FlowState {
   readonly view: KioskView;
   readonly title: string;
@@ -23,6 +26,8 @@ interface FlowState {
   readonly action: Action;
   /** Goes on to another flow with the same PIN, or closes the dialog. */
   readonly onFlow: (flow: Flow | null) => void;
+  /** Closes the dialog, and shows another screen. */
+  readonly onScreen: (screen: FlowScreen) => void;
 }
 
 export const FlowContext = createContext<FlowState | null>(null);

@@ -8,7 +8,7 @@ import { Button } from '../../ui/Button';
 import { BackupsDialog } from '../Backups';
 import { AddFlow, ReplaceFlow } from './AddFlow';
 import { AddressFlow } from './AddressFlow';
-import { FlowContext, FlowDialog, useFlow } from './FlowDialog';
+import { FlowContext, FlowDialog, type FlowScreen, useFlow } from './FlowDialog';
 import { describeKiosk, type Flow } from './flow';
 import { RecoverFlow } from './RecoverFlow';
 import { LeaveFlow, RejoinFlow } from './RestartFlows';
@@ -21,18 +21,23 @@ interface FlowHostProps {
   readonly flow: Flow;
   readonly view: KioskView;
   readonly onFlow: (flow: Flow | null) => void;
+  readonly onScreen: (screen: FlowScreen) => void;
 }
 
 /** Asks for a manager's PIN, and then shows a flow. */
-export function FlowHost({ flow, view, onFlow }: FlowHostProps) {
+export function FlowHost({ flow, view, onFlow, onScreen: showScreen }: FlowHostProps) {
   const action = useAction();
   // Backups asks for the PIN itself, and only for the steps that need it.
   if (flow.kind === 'backups') return <BackupsDialog view={view} onClose={() => onFlow(null)} />;
   const title = findTitle(flow, view);
+  const onScreen = (screen: FlowScreen) => {
+    onFlow(null);
+    showScreen(screen);
+  };
   return (
     <ManagerGate title={title} isOpen={flow.kind === 'menu'} onClose={() => onFlow(null)}>
       {(approval) => (
-        <FlowContext.Provider value={{ view, title, approval, action, onFlow }}>
+        <FlowContext.Provider value={{ view, title, approval, action, onFlow, onScreen }}>
           <CurrentFlow key={JSON.stringify(flow)} flow={flow} />
         </FlowContext.Provider>
       )}

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { hasAccess } from '../../../shared/api/access';
 import type { KioskSummary } from '../../../shared/api/service';
 import { isMember, isOnline } from '../../features/members';
 import { messages } from '../../messages';
@@ -57,18 +58,39 @@ export function StolenFlow({ id }: { id: number }) {
         <>
           <Success text={doneText(name)} />
           <MajorityWarning />
-          <p>{texts.pins}</p>
-          <p>{texts.shift}</p>
         </>
       )}
       {enrolled.length > 0 && <p>{texts.enrolled}</p>}
       {enrolled.map((other) => (
         <Checkbox key={other.id} label={describeEnrolled(other)} {...checkbox(other.id)} />
       ))}
+      {stolen !== null && <NextSteps id={id} isLost={isLost} />}
       {stopsSales && <Warning text={texts.stopsSales} />}
       {toRetire && (
         <Button onClick={() => onFlow({ kind: 'retire', kiosk: toRetire.id, isStolen: true })}>{texts.retireFirst(toRetire.id)}</Button>
       )}
     </FlowDialog>
+  );
+}
+
+/** Tells the manager what the thief still has, and leads to the screens on which something can be done about it. */
+function NextSteps({ id, isLost }: { id: number; isLost: boolean }) {
+  const { view, onScreen } = useFlow();
+  const texts = messages.flows.stolen;
+  const hasClerks = view.session.clerks.length > 0;
+  return (
+    <>
+      <ol className="flow-list">
+        <li>{isLost ? texts.oldBackups : texts.backups(id)}</li>
+        {hasClerks && <li>{texts.pins}</li>}
+        {hasClerks && <li>{texts.shift}</li>}
+      </ol>
+      {hasClerks && hasAccess(view.session, ['clerks']) && (
+        <div className="flow-buttons">
+          <Button onClick={() => onScreen('clerks')}>{texts.changePins}</Button>
+          {hasAccess(view.session, ['reports']) && <Button onClick={() => onScreen('shift')}>{texts.showShifts}</Button>}
+        </div>
+      )}
+    </>
   );
 }

@@ -101,6 +101,12 @@ export const flows: Catalogue['flows'] = {
     confirmMore: 'Auch diese als gestohlen eintragen',
     done: (kiosk) => `${kiosk} ist ausgesperrt.`,
     onlyHere: (kiosk) => `${kiosk} ist an diesem Kiosk ausgesperrt. Die anderen folgen, sobald eine Mehrheit verbunden ist.`,
+    backups: (id) =>
+      `Der Dieb hat den Sicherungscode und könnte jede Sicherung lesen, die er in die Hände bekommt, auch eine spätere. Schließen Sie die Sicherungen weg und notieren Sie „Kiosk ${id} gestohlen“ auf dem Notfallblatt, damit niemand eine von ihm signierte Sicherung wiederherstellt.`,
+    oldBackups:
+      'Jener Rechner hat den alten Sicherungscode. Schließen Sie die Sicherungen aus der Zeit vor der Wiederherstellung weg oder vernichten Sie sie. Die neuen kann er nicht öffnen.',
+    changePins: 'PINs ändern',
+    showShifts: 'Schichten anzeigen',
     pins: 'Ein Dieb kann die PINs aus der Festplatte ermitteln. Geben Sie daher unter „Mitarbeiter“ allen eine neue PIN.',
     shift:
       'Ist dort noch eine Schicht offen, wählen Sie sie unter „Schicht“ und schließen Sie sie ab. Zählen Sie 0, wenn das Bargeld weg ist.',

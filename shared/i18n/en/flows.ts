@@ -96,6 +96,12 @@ export const flows = {
     confirmMore: 'Enter these as stolen too',
     done: (kiosk: string) => `${kiosk} is locked out.`,
     onlyHere: (kiosk: string) => `${kiosk} is locked out at this kiosk. The others follow as soon as a majority is connected.`,
+    backups: (id: number) =>
+      `The thief has the backup code, and could read any backup that he gets hold of, even a later one. Keep the backups locked away, and write “kiosk ${id} stolen” on the recovery sheet, so that nobody restores a backup that it has signed.`,
+    oldBackups:
+      'That machine has the old backup code. Lock away or destroy the backups from before the restore. It can’t open the new ones.',
+    changePins: 'Change the PINs',
+    showShifts: 'Show the shifts',
     pins: 'A thief can work out the PINs from its disk, so give everybody a new PIN under Clerks.',
     shift: 'If a shift is still open there, select it under Shift and close it. Count 0 if its cash is gone.',
   },
