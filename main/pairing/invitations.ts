@@ -1,6 +1,7 @@
 import os from 'node:os';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { InviteRequest } from '../../shared/commands/invite';
+import { KIOSK_NAME_LENGTH_MAX } from '../../shared/constants';
 import { OPERATOR } from '../../shared/domain/clerks';
 import type { KioskSpec } from '../../shared/domain/site';
 import { type MessageFields, messageFields, toEnglish } from '../../shared/i18n/messages';
@@ -42,7 +43,8 @@ export async function handleInvite(
   if (!members.some(({ kiosk }) => kiosk === self.id)) return refuse('not_allowed', messageFields('members_only', self.id));
   if (members.length >= MEMBERS_MAX) return refuse('not_allowed', messageFields('site_full', MEMBERS_MAX));
   const inviting = { clerk: request.clerk ?? OPERATOR, ...(approver === undefined ? {} : { approver }) };
-  const enrol: Enrol = (joiner) => enrolJoiner({ ...joiner, name: request.name ?? joiner.name }, inviting, deps);
+  const enrol: Enrol = (joiner) =>
+    enrolJoiner({ ...joiner, name: request.name ?? chooseName(joiner.name, engine.tickets.members) }, inviting, deps);
   return { ok: true, op: 'invite', ...inviter.open(listAddresses(deps), enrol) };
 }
 
@@ -53,9 +55,25 @@ export function listAddresses({ self, files, links }: Pick<HandlerDeps, 'self' |
   return (hosts.length > 0 ? hosts : [self.host]).map((host) => `${host.includes(':') ? `[${host}]` : host}:${links.port}`);
 }
 
+/**
+ * Returns the name that a joiner has asked for, with a number appended if a member has that name. Equal names are reserved for Replace: the
+ * window takes the newer kiosk for the successor of the older one, and offers to retire that.
+ */
+function chooseName(wanted: string | null, members: readonly { readonly name: string }[]): string | null {
+  if (wanted === null) return null;
+  let name = wanted;
+  for (let number = 2; members.some((member) => member.name === name); number++) {
+    const suffix = ` (${number})`;
+    name = wanted.slice(0, KIOSK_NAME_LENGTH_MAX - suffix.length) + suffix;
+  }
+  return name;
+}
+
 async function enrolJoiner(joiner: Joiner, inviting: Pick<Newcomer, 'clerk' | 'approver'>, deps: HandlerDeps): ReturnType<Enrol> {
   const { link, signing, name, address, ports } = joiner;
   const { self, engine, driver, links } = deps;
+  // A code ends when the kiosk that shows it is retired.
+  if (deps.feed.view.role === 'removed') return 'used';
   // Check for a majority first, because a failed enrolment uses the code up.
   if (!(await driver.confirm())) return 'no_majority';
   // A joiner on this same machine gets this kiosk's host. Its port must differ from those of the machine's other kiosks, which look free to

@@ -6,6 +6,7 @@ import { LiveSite, valueOrSkip } from '../../e2e/harness/liveSite';
 import { programCommand, TestProcess } from '../../e2e/harness/process';
 import type { LaunchOptions, SiteOptions } from '../../e2e/harness/site';
 import type { OpenInvitation } from '../../shared/commands/invite';
+import { unwrap } from '../cli/command';
 import { joinSite } from './joiner';
 import { Stranger } from './testing/stranger';
 
@@ -154,6 +155,19 @@ it('a site on one machine takes a new kiosk despite crashes and a flood of guess
   const texts = await Promise.all(files.map((file) => readFile(path.join(file.parentPath, file.name), 'latin1').catch(() => '')));
   for (const text of [log, site.stderr(1), site.stderr(4), ...texts])
     expect(text.replaceAll('-', '')).not.toContain(code.replaceAll('-', ''));
+
+  // Only Replace gives a new kiosk the name of a member.
+  const joinAs = async (name: string, inviterName?: string) => {
+    const { code } = await site.invite(1, inviterName);
+    return unwrap(await joinSite({ code, address, name, expectedSite: null })).site.kiosks.at(-1)!.name;
+  };
+  expect([await joinAs('Gate 4'), await joinAs('Other', 'Gate 4')]).toEqual(['Gate 4 (2)', 'Gate 4']);
+
+  // A code ends when its kiosk is retired.
+  const lastInvitation = await site.invite(1);
+  await site.askUntilOk(4, { op: 'change', change: 'remove', kiosk: 1, id: 'retire' });
+  await site.expectStatus(1, { role: 'removed' });
+  expect(await joinInMemory(lastInvitation.code)).toMatchObject({ said: { code: 'join_code_used' } });
 });
 
 it('a machine finds the inviting kiosk by mDNS', async () => {
