@@ -92,7 +92,7 @@ export class Status {
     const isDiskStalled = diskMs > DISK_STALL_MS || findStalledWrite(WRITE_STALLED_MS) !== null;
     links.reports.announce({
       version: APP_VERSION,
-      isSelling: engine.canPropose,
+      isSelling: engine.online,
       hasHistory: history.firstSlot <= 1,
       clockOffMs: Math.round(clockOffMs / MINUTE_MS) * MINUTE_MS,
       disk: isDiskStalled ? 'silent' : this.disk.read(),
