@@ -34,4 +34,11 @@ it('kiosks link with their clocks in 1970 and 2100, and the one in 1970 sells on
   await Promise.all([site.start(2), startIn(3, 2100)]);
   await site.expectStatus(1, { connected: [2, 3], problem: null });
   for (const kiosk of [1, 3]) await site.sellWithRetry(kiosk);
+
+  // Kiosk 2 has the only correct clock. It warns that the site needs it, and it is right.
+  await expect
+    .poll(async () => JSON.stringify(await site.ask(2, { op: 'status', checks: true })))
+    .toContain('Keep it on. Without it, the site would go by a wrong clock');
+  await site.killKiosks([2]);
+  await expect.poll(async () => (await site.status(3)).problem).toContain('1970');
 });

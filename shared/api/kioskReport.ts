@@ -6,7 +6,7 @@ export const kioskReportSchema = z.object({
   version: z.string().max(40),
   /** Whether the kiosk can sell as part of a majority. Selling offline from its reserve does not count. */
   isSelling: z.boolean(),
-  /** Whether the kiosk has the whole log, from the first slot on. */
+  /** Whether the kiosk's log begins at the first slot. The kiosk may still lack the newest entries. */
   hasHistory: z.boolean(),
   /** How far the kiosk's clock is ahead of the site's time, in ms, rounded to whole minutes. */
   clockOffMs: z.int(),

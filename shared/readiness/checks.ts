@@ -28,7 +28,7 @@ const SPACE_BAD_MB = 200;
 const MB_PER_GB = 1_000;
 /** Thresholds for clock skew. A wrong clock affects the times in reports, and the time at which an offline kiosk stops selling an event. */
 const SKEW_WARNING_MS = 5_000;
-const SKEW_BAD_MS = 300_000;
+export const SKEW_BAD_MS = 300_000;
 const MS_PER_SECOND = 1_000;
 
 /** The checks for each kiosk, in display order. A check returns null if the kiosk has not reported the facts that the check needs. */
@@ -107,6 +107,7 @@ function findBackupAge({ backup, clockOffMs }: KioskReport, now: number): number
 }
 
 function checkLinks({ site, kiosk }: KioskFacts, { ready: { links } }: Texts): Finding {
+  if (kiosk.stolen !== null) return bad(links.stolen, links.stolenRemedy);
   if (!isOnline(kiosk)) return bad(kiosk.heardMs === null ? links.unseen : links.away(formatMs(kiosk.heardMs)), links.awayRemedy);
   if (kiosk.standing === 'lost') return bad(links.lost, links.lostRemedy);
   if (!isMember(kiosk)) return warning(links.noMember, links.noMemberRemedy);

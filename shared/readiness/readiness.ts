@@ -59,7 +59,7 @@ function assessKiosk(site: SiteFacts, kiosk: KioskSummary, now: number, texts: T
   });
   const switchOff = judgeSwitchOff(site, kiosk);
   const reasons = texts.ready.switchOff;
-  const text = switchOff.kind === 'majority' ? reasons.majority(switchOff.awaited.join(', ')) : reasons[switchOff.kind];
+  const text = 'awaited' in switchOff ? reasons[switchOff.kind](switchOff.awaited.join(', ')) : reasons[switchOff.kind];
   return { kiosk, state: findWorstState(checks), checks, switchOff: { kind: switchOff.kind, text } };
 }
 

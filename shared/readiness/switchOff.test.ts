@@ -12,11 +12,14 @@ const STATES: readonly { name: string; kiosk: Differences; seat: boolean; vote: 
   { name: 'no history', kiosk: { report: { hasHistory: false } }, seat: true, vote: true, history: false },
   { name: 'unreported', kiosk: { report: { unreported: 2 } }, seat: true, vote: true, history: true },
   { name: 'away', kiosk: AWAY, seat: true, vote: false, history: false },
-  { name: 'behind', kiosk: { lag: 900 }, seat: true, vote: false, history: true },
+  { name: 'behind', kiosk: { lag: 900 }, seat: true, vote: false, history: false },
   { name: 'lost', kiosk: { standing: 'lost' }, seat: true, vote: false, history: true },
   { name: 'learner', kiosk: { standing: 'learner' }, seat: false, vote: false, history: false },
 ];
 
+const YEAR_MS = 365 * 86_400_000;
+const BEHIND = { report: { clockOffMs: -YEAR_MS } };
+const AHEAD = { report: { clockOffMs: YEAR_MS } };
 const CHANGE = { requestId: 'r', op: 'change', at: 0, target: null } as const;
 
 function combinations<T>(choices: readonly T[], length: number): T[][] {
@@ -67,6 +70,12 @@ it.each<[string, readonly Differences[], object]>([
   ['three members and two that were retired', [{}, {}, {}, { ...AWAY, standing: 'none' }, { ...AWAY, standing: 'none' }], { kind: 'yes' }],
   ['a kiosk that hangs with its link open', [{}, { chosen: null }, {}], { kind: 'majority', awaited: [2] }],
   ['a hanging disk', [{}, {}, { report: { disk: 'silent' } }], { kind: 'majority', awaited: [3] }],
+  ['a full disk', [{}, {}, { report: { disk: 0 } }], { kind: 'majority', awaited: [3] }],
+  ['a disk that is not measured yet', [{}, {}, { report: { disk: null } }], { kind: 'yes' }],
+  ['the earlier of two remaining clocks being wrong', [{}, {}, BEHIND], { kind: 'wrongClock', awaited: [3] }],
+  ['the later of two remaining clocks being wrong', [{}, {}, AHEAD], { kind: 'yes' }],
+  ['a wrong clock that stays outvoted', [{}, {}, {}, BEHIND], { kind: 'yes' }],
+  ['the kiosk with the wrong clock', [BEHIND, {}, {}], { kind: 'yes' }],
   ['a kiosk that does not sell', [{}, {}, { report: { isSelling: false } }], { kind: 'majority', awaited: [3] }],
   ['a kiosk that has not reported yet', [{}, {}, { report: null }], { kind: 'majority', awaited: [3] }],
   ['a busy site', [{}, { lag: 12 }, { lag: 30 }], { kind: 'yes' }],

@@ -1,7 +1,10 @@
 import type { KioskSummary } from '../api/service';
 import type { KioskId } from '../ballot';
-import type { SiteFacts } from './checks';
+import { type SiteFacts, SKEW_BAD_MS } from './checks';
 import { isCaughtUp, isMember, isOnline } from './members';
+
+/** A disk with less free space than this may fill up while another kiosk is off. */
+const DISK_FULL_MB = 20;
 
 /**
  * Whether a kiosk can be switched off or updated now and, if not, why. If several reasons apply, this is the one that will last longest.
@@ -9,7 +12,9 @@ import { isCaughtUp, isMember, isOnline } from './members';
 export type SwitchOff =
   | { readonly kind: 'yes' | 'unreachable' | 'onlyKiosk' | 'twoKiosks' | 'changing' | 'onlyHistory' | 'unreported' | 'weakLinks' }
   /** The other members could not form a majority. `awaited` lists those that can't vote now. */
-  | { readonly kind: 'majority'; readonly awaited: readonly KioskId[] };
+  | { readonly kind: 'majority'; readonly awaited: readonly KioskId[] }
+  /** The other members would take the site's time from a wrong clock. `awaited` lists those whose clocks must be corrected. */
+  | { readonly kind: 'wrongClock'; readonly awaited: readonly KioskId[] };
 
 /**
  * Decides whether the site would keep selling, and keep all its data, if `kiosk` were switched off. The answer assumes that no other kiosk
@@ -29,16 +34,37 @@ export function judgeSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | '
     // One of the remaining voters must be able to lead, which requires direct links to enough voters for a majority.
     const canLead = (leader: KioskSummary) => voters.filter((voter) => voter === leader || areLinked(leader, voter)).length >= majority;
     if (!voters.some(canLead)) return { kind: 'weakLinks' };
+    // The site's time is the median of the running members' clocks, and of two clocks it is the earlier one. So a clock that is outvoted
+    // now may set the time afterwards. If its battery is empty, that time is years ago, and all kiosks stop selling.
+    const running = others.filter((other) => isOnline(other) && other.standing !== 'lost');
+    const byClock = running.toSorted((a, b) => clockOffMs(a) - clockOffMs(b));
+    if (hasWrongClock(byClock[(byClock.length - 1) >> 1]!))
+      return { kind: 'wrongClock', awaited: running.filter(hasWrongClock).map(({ id }) => id) };
   }
   // Wait for a membership change to finish, because the old and the new members may need different majorities.
   if (pending.some(({ op }) => op === 'change') || kiosks.some(isChanging)) return { kind: 'changing' };
-  if (kiosk.report?.hasHistory && !others.some((other) => isOnline(other) && other.report?.hasHistory)) return { kind: 'onlyHistory' };
+  if (kiosk.report?.hasHistory && !others.some(hasWholeLog)) return { kind: 'onlyHistory' };
   return { kind: (kiosk.report?.unreported ?? 0) > 0 ? 'unreported' : 'yes' };
 }
 
+/** Reports whether a member can be relied on to vote. An idle kiosk with a full disk still looks healthy, but fails at the next sale. */
 function canVote(kiosk: KioskSummary): boolean {
   const { standing, report } = kiosk;
-  return standing !== 'lost' && isOnline(kiosk) && isCaughtUp(kiosk) && report?.isSelling === true && report.disk !== 'silent';
+  if (standing === 'lost' || !isOnline(kiosk) || !isCaughtUp(kiosk) || !report?.isSelling) return false;
+  return report.disk === null || (report.disk !== 'silent' && report.disk >= DISK_FULL_MB);
+}
+
+/** `hasHistory` alone is not enough: it only says that the log has no gap at its start, which is also true of an empty log. */
+function hasWholeLog(kiosk: KioskSummary): boolean {
+  return isOnline(kiosk) && isCaughtUp(kiosk) && kiosk.report?.hasHistory === true;
+}
+
+function clockOffMs({ report }: KioskSummary): number {
+  return report?.clockOffMs ?? 0;
+}
+
+function hasWrongClock(kiosk: KioskSummary): boolean {
+  return Math.abs(clockOffMs(kiosk)) > SKEW_BAD_MS;
 }
 
 function areLinked(a: KioskSummary, b: KioskSummary): boolean {

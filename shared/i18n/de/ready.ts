@@ -39,6 +39,8 @@ export const ready: Catalogue['ready'] = {
     none: 'Mit keinem anderen Kiosk verbunden',
     missing: (kiosks) => `Keine Verbindung mit Kiosk ${kiosks}`,
     missingRemedy: 'Prüfen Sie die Kabel, und ob alle Kioske im selben Netzwerk sind.',
+    stolen: 'Als gestohlen eingetragen, aber noch Mitglied',
+    stolenRemedy: 'Lassen Sie die anderen Kioske eingeschaltet. Sie entfernen ihn, sobald mehr als die Hälfte aller Kioske verbunden ist.',
     lost: 'Er hat seine Daten verloren und stimmt nicht mit ab',
     lostRemedy: 'Nehmen Sie ihn unter „Kioske“ wieder auf.',
     noMember: 'Kein Mitglied des Standorts',
@@ -103,6 +105,7 @@ export const ready: Catalogue['ready'] = {
     twoKiosks:
       'Bei zwei Kiosken sind beide nötig. Der andere verkauft sonst nur seinen Vorrat. Warten Sie bis Kassenschluss, oder fügen Sie einen dritten hinzu.',
     majority: (kiosks) => `Ohne ihn bleiben zu wenige Kioske zum Verkaufen. Nehmen Sie zuerst wieder in Betrieb: Kiosk ${kiosks}.`,
+    wrongClock: (kiosks) => `Ohne ihn ginge der Standort nach einer falschen Uhr. Stellen Sie zuerst Datum und Uhrzeit an Kiosk ${kiosks}.`,
     weakLinks: 'Den anderen fehlen Verbindungen, um ohne ihn zu verkaufen. Stellen Sie diese zuerst her.',
     changing: 'Ein Kiosk wird gerade hinzugefügt oder entfernt. Warten Sie das ab.',
     onlyHistory: 'Kein anderer laufender Kiosk hat alle früheren Verkäufe. Warten Sie, bis sie kopiert sind.',
