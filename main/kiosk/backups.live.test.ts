@@ -1,7 +1,9 @@
 import { mkdir, readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { LiveSite } from '../../e2e/harness/liveSite';
+import { DiskSite } from '../../e2e/harness/diskSite';
+import { LiveSite, valueOrSkip } from '../../e2e/harness/liveSite';
+import { Namespace } from '../../e2e/harness/namespace';
 import { unwrap } from '../cli/command';
 import { BACKUPS_FOLDER } from '../operator/exportFile';
 import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
@@ -36,4 +38,52 @@ it('a site is restored from its automatic backup on a new machine, which another
   await site.expectStatus(6, { members: [6, 7] });
   expect(await site.sellWithRetry(7, 'joined')).toEqual([99]);
   expect(await site.firstEvent(7)).toMatchObject({ sold: 4 });
+});
+
+it('a kiosk sells on while its backup drive hangs or fails, and backs up again afterwards', async (context) => {
+  const site = await DiskSite.make(1, valueOrSkip(context, await Namespace.open()));
+  // The stick is the disk of a kiosk that does not exist.
+  const stick = 9;
+  const reason = await site.mount(stick, 'EIO');
+  if (reason !== null) valueOrSkip(context, reason);
+  const expectState = (state: object) => expect.poll(() => site.ask(1, { op: 'backups' })).toMatchObject(state);
+  const chooseStick = async () => {
+    await site.askUntilOk(1, { op: 'backups', target: site.dataFolder(stick) });
+    await expectState({ isRunning: false, error: null });
+  };
+  await site.start(1);
+  await site.sellWithRetry(1);
+  await chooseStick();
+
+  await site.freezeDisk(stick);
+  for (const line of ['shift open 0', 'shift close 0']) expect(await site.runJsonCommand(1, line)).toMatchObject({ ok: true });
+  await expectState({ isRunning: true });
+  await site.sell(1, 100);
+  await expectState({ isRunning: true });
+
+  // The device fails under the write that has been waiting for it.
+  await site.failDisk(stick, 'EIO');
+  await site.thawDisk();
+  await expectState({ isRunning: false, error: { code: 'backup_target_unwritable' } });
+  await site.sell(1, 1);
+
+  await site.repairDisk(stick, 'EIO');
+  await chooseStick();
+  await site.checkLogs([1]);
+});
+
+it('a kiosk sells on while its backup drive is full, and keeps the last good backup', async (context) => {
+  const mounts = valueOrSkip(context, await Namespace.open());
+  const site = await DiskSite.make(1, mounts);
+  const stick = path.join(site.folder, 'stick');
+  await mounts.run('mkdir $1; mount -t tmpfs -o size=4k none $1', stick);
+  await site.start(1);
+  await site.sellWithRetry(1);
+  // The stick has room for one page, which the first backup takes.
+  for (const error of [null, { code: 'backup_target_full' }]) {
+    await site.askUntilOk(1, { op: 'backups', target: stick });
+    await expect.poll(() => site.ask(1, { op: 'backups' })).toMatchObject({ isRunning: false, error });
+    await site.sell(1, 1);
+  }
+  expect(await readdir(mounts.toHostPath(path.join(stick, BACKUPS_FOLDER)))).toEqual([expect.stringMatching(/\.backup$/)]);
 });

@@ -146,6 +146,23 @@ describe('an automatic backup', () => {
     expect(await listStick()).toEqual([]);
   });
 
+  it('fails within a minute on a drive that hangs, and is made once the drive responds again', async () => {
+    let isHanging = false;
+    const backups = await startOnStick(async (name, argument, limitMs) => {
+      if (!isHanging) return runHere(name, argument, limitMs);
+      vi.advanceTimersByTime(limitMs);
+      throw appError('backup_target_silent');
+    });
+    isHanging = true;
+    const startedAt = Date.now();
+    await backups.backUp();
+    expect(backups.state.error).toEqual(localized('backup_target_silent'));
+    expect(Date.now() - startedAt).toBeLessThanOrEqual(MINUTE_MS);
+    isHanging = false;
+    await attemptsAfter(backups, HOUR_MS);
+    expect(backups.state).toMatchObject({ lastGoodAt: Date.now(), error: null });
+  });
+
   it('is given up if its process hangs or crashes, and does not hold up the end of the kiosk', async () => {
     const runScript = (script: string) => createJobRunner([process.execPath, '-e', script, '--']);
     const hang = runScript('setInterval(() => {}, 1_000)');

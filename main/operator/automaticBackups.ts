@@ -14,8 +14,11 @@ const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
 /** After its start, a kiosk has this long to catch up with the others before it makes a backup that is due. */
 export const START_DELAY_MS = MINUTE_MS / 2;
-/** The time limit for writing and verifying a backup. All other jobs get `LOOK_LIMIT_MS`. */
+/** The time limit for writing and verifying a backup. */
 const BACKUP_LIMIT_MS = 30 * MINUTE_MS;
+/** The time limit for the test write before each backup. Without that write, a drive that hangs would be noticed only at the limit above. */
+const PROBE_LIMIT_MS = MINUTE_MS;
+/** The time limit for the jobs that a manager is waiting for. */
 const LOOK_LIMIT_MS = 20_000;
 /**
  * The delay before a failed backup is retried. It is long, because an attempt reads the whole history. A missing USB stick is retried
@@ -126,6 +129,7 @@ export class AutomaticBackups {
   private async attempt(target: string, signal: AbortSignal): Promise<void> {
     const { siteFile: site, kiosk, dataFolder: data, log } = this.deps;
     try {
+      await this.deps.runJob('probe', { target }, PROBE_LIMIT_MS, signal);
       const closedShifts = this.deps.countClosedShifts();
       await this.deps.flush();
       const { made, removed } = await this.deps.runJob('backUp', { site, kiosk, data, target, now: Date.now() }, BACKUP_LIMIT_MS, signal);

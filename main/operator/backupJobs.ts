@@ -21,6 +21,7 @@ import { openSource } from './source';
 export const BACKUP_JOBS = {
   drives: async (_: null) => ({ ok: true, value: await listDrives() }) as const,
   prepare: prepareTarget,
+  probe: probeTarget,
   backUp,
 };
 export type BackupJobs = typeof BACKUP_JOBS;
@@ -33,16 +34,27 @@ export type BackupJobs = typeof BACKUP_JOBS;
 async function prepareTarget({ target, data }: Pick<BackupOrder, 'target' | 'data'>): Promise<Result<{ readonly isOnOwnDisk: boolean }>> {
   if (!path.isAbsolute(target) || (await isEmptyMountPoint(target))) return refused(localized('backup_folder_unknown', target));
   const folder = path.join(target, BACKUPS_FOLDER);
-  const probe = path.join(folder, `probe-${process.pid}`);
   try {
     await mkdir(folder).catch((error: NodeJS.ErrnoException) => (error.code === 'EEXIST' ? null : Promise.reject(error)));
-    await writeDurably(probe, '');
-    await rm(probe);
+    await writeProbe(folder);
     return { ok: true, value: { isOnOwnDisk: (await stat(folder)).dev === (await stat(data)).dev } };
   } catch (error) {
     const said = describeTargetError(error);
     return refused(said.code === 'backup_target_missing' ? localized('backup_folder_unknown', target) : said);
   }
+}
+
+/** Checks that the backups folder in `target` responds to a write. A full drive passes, because the backup makes room on it. */
+async function probeTarget({ target }: Pick<BackupOrder, 'target'>): Promise<Result<null>> {
+  const problem = await writeProbe(path.join(target, BACKUPS_FOLDER)).then(() => null, describeTargetError);
+  return problem === null || problem.code === 'backup_target_full' ? { ok: true, value: null } : refused(problem);
+}
+
+/** Creates and deletes an empty file in a folder. @throws the system's error */
+async function writeProbe(folder: string): Promise<void> {
+  const probe = path.join(folder, `probe-${process.pid}`);
+  await writeDurably(probe, '');
+  await rm(probe);
 }
 
 export interface BackupOrder {
