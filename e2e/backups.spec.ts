@@ -46,5 +46,6 @@ test('a manager chooses a place once, and a closed shift is backed up there', as
   await rename(stick, `${stick}-unplugged`);
   await press(dialog, 'Back up now');
   await expect(dialog).toContainText('plug the drive in');
+  await expect(page.getByTestId('backup')).toContainText('The last backup failed');
   await auditScreen(page, 'backups-missing');
 });

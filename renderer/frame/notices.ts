@@ -83,16 +83,22 @@ export function stateNotices(
   return notices;
 }
 
-/** Warns a manager if the site has no recent backup. `now` is the site's time, in ms since 1970. */
+/**
+ * Warns a manager if the site has no recent backup, or if this kiosk's last one has failed.
+ * @param now the site's time, in ms since 1970
+ */
 export function backupNotices(view: KioskView, now: number, onFlow: (flow: Flow) => void): readonly NoticeItem[] {
   const { session, kiosks, site } = view;
   if (session.state !== 'signed_in' || session.demo || !hasAccess(session, ['kiosks'])) return [];
   const ageMs = findNewestBackup(kiosks, now)?.ageMs ?? null;
-  if (ageMs !== null && ageMs < BACKUP_OLD_MS) return [];
-  const { none, noneText, old, oldText } = messages.backups;
-  const [title, text] = ageMs === null ? [none, noneText] : [old(formatDate(now - ageMs, site.timeZone)), oldText];
+  const { none, noneText, old, failed, seeWhy } = messages.backups;
   const flow = { kind: 'backups' } as const;
-  return [{ id: 'backup', kind: 'note', title, text, action: { label: offerText(flow), run: () => onFlow(flow) } }];
+  const warn = (title: string, text: string): readonly NoticeItem[] => [
+    { id: 'backup', kind: 'note', title, text, action: { label: offerText(flow), run: () => onFlow(flow) } },
+  ];
+  if (ageMs !== null && ageMs >= BACKUP_OLD_MS) return warn(old(formatDate(now - ageMs, site.timeZone)), seeWhy);
+  if (view.backup.error !== null) return warn(failed, seeWhy);
+  return ageMs === null ? warn(none, noneText) : [];
 }
 
 /**

@@ -117,7 +117,8 @@ export const backups: Catalogue['backups'] = {
   none: 'Kein laufender Kiosk hat gesichert',
   noneText: 'Siehe Kioske, Sicherungen.',
   old: (date) => `Keine Sicherung seit dem ${date}`,
-  oldText: 'Den Grund sehen Sie unter Kioske, Sicherungen.',
+  failed: 'Die letzte Sicherung ist fehlgeschlagen',
+  seeWhy: 'Den Grund sehen Sie unter Kioske, Sicherungen.',
 };
 
 export const recoverySheet: Catalogue['recoverySheet'] = {

@@ -108,7 +108,8 @@ export const backups = {
   none: 'No backup at the running kiosks',
   noneText: 'Set it up under Kiosks, Backups.',
   old: (date: string) => `No backup since ${date}`,
-  oldText: 'See why under Kiosks, Backups.',
+  failed: 'The last backup failed',
+  seeWhy: 'See why under Kiosks, Backups.',
 };
 
 export const recoverySheet = {
