@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Site } from '../../../e2e/harness/site';
 import { LOGGED_COMMANDS } from '../../../shared/commands';
 import type { BuyResponse } from '../../../shared/commands/buy';
@@ -12,6 +13,7 @@ import type { AppliedEntry } from '../../log/appliedEntry';
 import { commandsIn } from '../../log/values';
 import { joinSite } from '../../pairing/joiner';
 import { readArchive } from '../../storage';
+import { LEDGER_FILE } from '../../storage/ledgerFile';
 import { bundleCli } from './bundle';
 import { encodeTicket, readSaleSecret } from './codes';
 import { type RecordedResponses, saveRelease } from './keptRelease';
@@ -20,6 +22,10 @@ import { schemaFieldPaths, valueFieldPaths } from './schemaFields';
 
 const MEMBERS = [1, 2, 3];
 const TEMPORARY_KIOSK = 4;
+/** Kiosk 5 stays unused, because the upgrade test needs a kiosk that has never been a member. */
+const LOST_KIOSK = 6;
+const WAIT_LIMIT_MS = 60_000;
+const POLL_INTERVAL_MS = 50;
 
 // This runs during the import, because Vite's module runner can't serve dynamic imports afterwards.
 await keepRelease();
@@ -36,7 +42,7 @@ async function keepRelease(): Promise<void> {
     await bundleCli(earlySnapshotBuild, [['main/kiosk/timing.ts', 'SNAPSHOT_SLOTS = 4_096', 'SNAPSHOT_SLOTS = 40']]);
     site = await new Site(undefined, releaseBuild).createFiles({
       events: ['match=100000:1200'],
-      kiosks: TEMPORARY_KIOSK,
+      kiosks: LOST_KIOSK,
       members: MEMBERS.length,
     });
     await saveRelease(site, path.join(releaseBuild, 'cli.js'), await runWorkload(site, earlySnapshotBuild, releaseBuild));
@@ -67,6 +73,7 @@ async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild:
   await site.startAll(MEMBERS);
   await enrolStranger(site);
   await runOfficeDay(site, 3, 'third');
+  await sellFromReserves(site);
   await site.askUntilOk(1, { op: 'change', change: 'leader', kiosk: 2, id: 'leader' });
   const { sale, requestId, event, tickets } = await site.askUntilOk<BuyResponse>(1, {
     op: 'buy',
@@ -82,6 +89,40 @@ async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild:
   await site.killKiosks(MEMBERS, 'SIGTERM');
   await checkCommands(site.dataFolder(1));
   return { show: { state, log }, refunds, code };
+}
+
+/** Sells from two reserves. Kiosk 3 reports its sale. Another kiosk is lost, so its ledger is imported and its reserve written off. */
+async function sellFromReserves(site: Site): Promise<void> {
+  const event = 'match';
+  const keep = (n: number) => site.askUntilOk(1, { op: 'event', action: { kind: 'change', event, keep: n }, id: `keep-${n}` });
+  const listReserves = async () => (await site.status(1)).reserves ?? [];
+  const sellers = [3, LOST_KIOSK];
+  await site.start(LOST_KIOSK);
+  await site.askUntilOk(1, { op: 'add_kiosk', kiosk: LOST_KIOSK, id: 'add-lost' });
+  await keep(10);
+  await waitUntil('every kiosk has a reserve', async () => (await listReserves()).length === MEMBERS.length + 1);
+  await site.waitForConvergence([...MEMBERS, LOST_KIOSK]);
+  const reserve = (await listReserves()).find(({ kiosk }) => kiosk === LOST_KIOSK)!.id;
+
+  // Two of four kiosks are no majority.
+  await site.killKiosks([1, 2]);
+  const [, lostSale] = await Promise.all(
+    sellers.map((kiosk) => site.askUntilOk<BuyResponse>(kiosk, { op: 'buy', items: [{ n: 2, event }], id: `offline-${kiosk}` })),
+  );
+  await site.kill(LOST_KIOSK);
+  await site.startAll([1, 2]);
+  await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: LOST_KIOSK, id: 'remove-lost' });
+  await site.askUntilOk(1, { op: 'import', file: path.join(site.dataFolder(LOST_KIOSK), LEDGER_FILE), id: 'import' });
+  await site.askUntilOk(1, { op: 'write-off', reserve, soldUpTo: [{ event, upTo: lostSale!.tickets.at(-1)! }], id: 'write-off' });
+  // Return the reserves, so that kiosks which start with these data add nothing to the log by themselves.
+  await keep(0);
+  await waitUntil('all reserves are returned', async () => (await listReserves()).length === 0);
+}
+
+/** @throws if `condition` is still false after a minute */
+async function waitUntil(what: string, condition: () => Promise<boolean>): Promise<void> {
+  for (const deadline = performance.now() + WAIT_LIMIT_MS; !(await condition()); await sleep(POLL_INTERVAL_MS))
+    if (performance.now() > deadline) throw new Error(`waited in vain until ${what}`);
 }
 
 /** Enrols a machine that never starts, and enters it as stolen. */
