@@ -6,6 +6,7 @@ import { listPins } from '../../shared/domain/site';
 import { unwrap } from '../cli/command';
 import { cli, failure } from '../cli/testing/run';
 import { unpackReleaseData } from '../kiosk/testing/keptRelease';
+import oldBackup from '../kiosk/testing/releases/backup-0.1.0.json';
 import { readCodeAtGate } from '../requests/codes';
 import { writeKioskFiles } from '../site/create';
 import { readKeys } from '../site/keyFiles';
@@ -144,5 +145,35 @@ describe('the data of version 0.1.0', () => {
     expect(site.oldTicketsBefore).toBe(tickets.memberships.at(-2)!.slot);
     expect(readCodeAtGate(said.code, files, new Tickets())).toMatchObject({ ok: false });
     expect(readCodeAtGate(said.code, { ...files, site: {} }, tickets)).toMatchObject({ ok: false });
+  });
+});
+
+describe('a backup that version 0.1.0 has written', () => {
+  const file = () => inRoot('media/STICK/old.backup');
+  beforeEach(() => writeFile(file(), oldBackup.backup, 'base64'));
+
+  async function expectTicketValid(folder: string, kiosk: number): Promise<void> {
+    const site = unwrap(await loadSite(siteFileIn(folder)));
+    const tickets = new Tickets(await new SnapshotFolder(path.join(folder, `kiosk-${kiosk}`)).load());
+    const check = readCodeAtGate(oldBackup.ticket, { site, keyring: new Keyring(site.uid, listPins(site)) }, tickets);
+    expect(check).toMatchObject({ ok: true, event: 'match', number: 2, secret: tickets.saleSecret('2.1') });
+  }
+
+  it('is restored on a new machine, where its printed tickets stay valid', async () => {
+    expect(await findBackups(inRoot('new'), [inRoot('media')])).toMatchObject([{ path: file(), isEncrypted: true }]);
+    const { summary, folder, kiosk } = await restoreIn('new', file(), oldBackup.code);
+    expect(summary).toMatchObject({ site: 'old', sales: 1, fingerprint: null });
+    await expectTicketValid(folder, kiosk);
+  });
+
+  it("is audited and restored with the old site's folder, whose key has signed it", async () => {
+    await mkdir(inRoot('site'));
+    await writeFile(inRoot('site/site.json'), JSON.stringify(oldBackup.site));
+    await writeFile(inRoot('site/tickets.pub'), oldBackup.ticketKey);
+    await writeFile(inRoot('code'), oldBackup.code);
+    const args = ['--code-file', inRoot('code'), '--site', inRoot('site/site.json')];
+    expect(await cli('audit', file(), ...args)).toMatchObject({ status: 0, stdout: expect.stringContaining('a key of version 0.1.0') });
+    expect(await cli('restore', file(), '1', '--nothing-since', ...args, '--data', inRoot('site/kiosk-1'))).toMatchObject({ status: 0 });
+    await expectTicketValid(inRoot('site'), 1);
   });
 });
