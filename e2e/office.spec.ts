@@ -404,6 +404,8 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await scan(code);
   await expect(verdict).toContainText('Already used');
   await expect(page.getByTestId('gate-events')).toContainText('1 inside');
+  await page.getByRole('button', { name: 'Undo earlier check-in' }).click();
+  await expect(page.getByRole('dialog')).toContainText(/checked in .* at kiosk 1/);
   await page.getByRole('button', { name: 'Undo scan' }).click();
   await expect(verdict).toContainText('Undone');
   await expect(page.getByTestId('gate-events')).not.toContainText('1 inside');

@@ -8,6 +8,7 @@ import { send } from '../api/call';
 import { siteTime } from '../api/clock';
 import { useSettings } from '../api/useSettings';
 import { isGateConflict } from '../features/offline';
+import { findName } from '../features/orderText';
 import { playSound } from '../features/sound';
 import { acknowledge, useAction, useUnwatchedActions } from '../features/useAction';
 import { ignoreDoubleTap } from '../input/touch';
@@ -16,7 +17,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { SegmentedControl } from '../ui/fields';
-import { capitalize, formatTime } from '../ui/format';
+import { capitalize, formatTime, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { GateEvents, useGateEvents } from './GateEvents';
 import { isUndoable, ResponseVerdict, Verdict, verdictTitle, verdictTone } from './Verdict';
@@ -127,23 +128,19 @@ export function GateScreen({ view }: { view: KioskView }) {
           ) : lastScan === undefined ? (
             <Verdict tone="wait" title={messages.gate.ready} text={messages.gate.readyText} />
           ) : (
-            <ResponseVerdict response={lastScan.response} view={view} />
+            <ResponseVerdict response={lastScan.response} view={view} hasEvents={events.length > 0} />
           )}
         </section>
         <ScrollRegion className="gate-earlier" aria-label={messages.gate.earlier}>
           <div className="gate-actions">
-            <Button
-              icon={Undo2}
-              disabled={action.busy || lastScan === undefined || !isUndoable(lastScan.response)}
-              onClick={() => lastScan && void undo(lastScan)}
-            >
-              {messages.gate.undo}
-            </Button>
+            <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={(undone) => void undo(undone)} />
             <Conflicts view={view} />
           </div>
           <DelayedScans />
-          {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.scansToReport(unreportedCount)}</p>}
-          <h3>{messages.gate.earlier}</h3>
+          <h3>
+            {messages.gate.earlier}
+            {unreportedCount > 0 && <span className="gate-unreported"> · {messages.reserve.scansToReport(unreportedCount)}</span>}
+          </h3>
           {earlierScans.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
           <ul>
             {earlierScans.map(({ key, at, response }) => (
@@ -160,6 +157,47 @@ export function GateScreen({ view }: { view: KioskView }) {
       </div>
       {action.approval}
     </div>
+  );
+}
+
+interface UndoButtonProps {
+  readonly scan: Scan | undefined;
+  readonly view: KioskView;
+  readonly busy: boolean;
+  readonly onUndo: (scan: Scan) => void;
+}
+
+/** Undoes the last scan. If that scan found the ticket already used, the button undoes the earlier check-in instead, and asks first. */
+function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
+  const [scanToConfirm, setScanToConfirm] = useState<Scan | null>(null);
+  const checkIn = scan?.response.ok === false ? scan.response.first : undefined;
+  const close = () => setScanToConfirm(null);
+  return (
+    <>
+      <Button
+        icon={Undo2}
+        disabled={busy || scan === undefined || !isUndoable(scan.response)}
+        onClick={() => scan && (checkIn === undefined ? onUndo(scan) : setScanToConfirm(scan))}
+      >
+        {checkIn === undefined ? messages.gate.undo : messages.gate.undoEarlier}
+      </Button>
+      {checkIn !== undefined && scanToConfirm === scan && (
+        <Dialog title={messages.gate.undoEarlier} onClose={close}>
+          <p>
+            {messages.gate.undoEarlierText(formatTimestamp(checkIn.at, view.site.timeZone), checkIn.kiosk, findName(view.session.clerks, checkIn.clerk))}
+          </p>
+          <DialogActions
+            focusClose
+            danger
+            confirm={messages.gate.undo}
+            onConfirm={() => {
+              close();
+              onUndo(scanToConfirm);
+            }}
+          />
+        </Dialog>
+      )}
+    </>
   );
 }
 

@@ -74,7 +74,14 @@ export function isUndoable(response: Response): boolean {
   return response.ok ? response.op === 'admit' && response.action !== 'undo' : response.reason === 'already_used';
 }
 
-export function ResponseVerdict({ response, view }: { readonly response: Response; readonly view: KioskView }) {
+interface ResponseVerdictProps {
+  readonly response: Response;
+  readonly view: KioskView;
+  /** False if the gate is set to today's events and there are none, so that it refuses every ticket. */
+  readonly hasEvents: boolean;
+}
+
+export function ResponseVerdict({ response, view, hasEvents }: ResponseVerdictProps) {
   const tone = verdictTone(response);
   const title = verdictTitle(response);
   if (response.ok) {
@@ -95,7 +102,7 @@ export function ResponseVerdict({ response, view }: { readonly response: Respons
         tone={tone}
         title={title}
         text={<EventLine event={ticketEvent} timeZone={view.site.timeZone} />}
-        detail={messages.gate.notUsedUp}
+        detail={hasEvents ? messages.gate.notUsedUp : messages.gate.chooseEvent}
       />
     );
   const error = refusalError(response);

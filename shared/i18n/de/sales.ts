@@ -82,6 +82,9 @@ export const gate: Catalogue['gate'] = {
   earlierNone: 'Keine früheren Scans.',
   done: { in: 'Eingelassen', out: 'Auslass erfasst', undo: 'Zurückgenommen' },
   undo: 'Scan zurücknehmen',
+  undoEarlier: 'Früheren Einlass zurücknehmen',
+  undoEarlierText: (at, kiosk, clerk) =>
+    `Dieses Ticket wurde am ${at} an Kiosk ${kiosk} von ${clerk} entwertet. Nehmen Sie das nur zurück, wenn niemand eingelassen wurde, denn das Ticket wird wieder gültig.`,
   notInside: 'Nicht eingelassen',
   good: 'Ticket gültig',
   signatureOnly: 'Ticket echt',
@@ -97,6 +100,7 @@ export const gate: Catalogue['gate'] = {
   inside: (n) => `${n} anwesend`,
   ticket: (number, event, sale) => `Ticket ${number}, ${event}, Verkauf ${sale}`,
   first: (at, kiosk, clerk) => `Eingelassen ${at} an Kiosk ${kiosk} von ${clerk}. Kein weiterer Einlass.`,
+  chooseEvent: 'Heute ist keine Veranstaltung. Für den Einlass diese unter „Einlass für“ wählen und erneut scannen.',
   notUsedUp: 'Hier kein Einlass. Das Ticket wurde nicht entwertet.',
   undone: (at, kiosk, clerk) => `Erstattet am ${at} an Kiosk ${kiosk} von ${clerk}. Kein Einlass.`,
 };

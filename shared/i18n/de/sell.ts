@@ -161,7 +161,7 @@ export const reserve: Catalogue['reserve'] = {
   likewise: (n) => `Das gilt auch für ${n === 1 ? 'einen weiteren Verkauf' : `${n} weitere Verkäufe`}.`,
   alarm: 'Schichtleitung informieren',
   unreported: 'Noch nicht gemeldet',
-  atGate: 'An einem getrennten Kiosk verkauft und noch nicht gemeldet. Kategorie auf dem Ticket prüfen.',
+  atGate: 'Das Ticket ist echt, aber der Verkauf ist hier noch nicht bekannt. Kategorie auf dem Ticket prüfen.',
   gateOffline: 'Dieser Einlass hat selbst entschieden, weil er getrennt war.',
   scansToReport: (n) => `${n === 1 ? '1 Scan' : `${n} Scans`} noch nicht gemeldet`,
   conflicts: 'Konflikte getrennter Einlässe',

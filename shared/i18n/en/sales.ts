@@ -81,6 +81,9 @@ export const gate = {
   earlierNone: 'No earlier scans.',
   done: { in: 'Checked in', out: 'Checked out', undo: 'Undone' },
   undo: 'Undo scan',
+  undoEarlier: 'Undo earlier check-in',
+  undoEarlierText: (at: string, kiosk: number, clerk: string) =>
+    `This ticket was checked in ${at} at kiosk ${kiosk} by ${clerk}. Undo that only if nobody went in, because the ticket becomes valid again.`,
   notInside: 'Not checked in',
   good: 'Valid ticket',
   signatureOnly: 'Genuine ticket',
@@ -96,6 +99,7 @@ export const gate = {
   inside: (n: string) => `${n} inside`,
   ticket: (number: number, event: string, sale: string) => `Ticket ${number}, ${event}, sale ${sale}`,
   first: (at: string, kiosk: number, clerk: string) => `Checked in ${at} at kiosk ${kiosk} by ${clerk}. Do not admit.`,
+  chooseEvent: 'There is no event today. To admit this ticket, choose its event under “Entry for” and scan it again.',
   notUsedUp: 'Do not admit here. This scan did not use up the ticket.',
   undone: (at: string, kiosk: number, clerk: string) => `Refunded ${at} at kiosk ${kiosk} by ${clerk}. Do not admit.`,
 };

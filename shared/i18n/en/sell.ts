@@ -162,7 +162,7 @@ export const reserve = {
   likewise: (n: number) => `The same goes for ${n === 1 ? 'one more sale' : `${n} more sales`}.`,
   alarm: 'Tell a manager',
   unreported: 'Not yet reported',
-  atGate: 'Sold at a kiosk that was cut off, and not yet reported. Check the category on the ticket.',
+  atGate: 'The ticket is genuine, but this gate has no record of its sale yet. Check the category on the ticket.',
   gateOffline: 'This gate decided by itself, because it was cut off.',
   scansToReport: (n: number) => `${n === 1 ? '1 scan' : `${n} scans`} not yet reported`,
   conflicts: 'Conflicts from offline gates',
