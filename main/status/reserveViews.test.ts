@@ -28,6 +28,18 @@ it('has one alarm for a sale of a lost event, until it is entered', () => {
   expect(office.tickets.events()[1]).toMatchObject({ capacity: 4, sold: 1, remaining: 2 });
 });
 
+it('lists conflicts at the gates in the order in which they happened, not in the order of their reports', () => {
+  const { tickets } = new TestBoxOffice();
+  const scan = (at: number) => ({ kiosk: 1, at: tickets.now + at });
+  const ticket = { event: 'match', sale: '4.1' };
+  tickets.reserves.alarms.push(
+    { at: tickets.now, note: { kind: 'admitted_twice', ...ticket, number: 3, scan: scan(-9), otherScan: scan(-1) } },
+    { at: tickets.now, note: { kind: 'admitted_invalid', ...ticket, number: 2, scan: scan(-2) } },
+    { at: tickets.now, note: { kind: 'admitted_twice', ...ticket, number: 1, scan: scan(-3), otherScan: scan(-4) } },
+  );
+  expect(reserveAlarms(tickets, []).map(({ values }) => values[0])).toEqual([1, 2, 3]);
+});
+
 it('warns of events that get no reserve: those with quotas only, and the last ones if there is no room', () => {
   const office = new TestBoxOffice();
   expect(missingReserveWarnings(office.tickets)).toEqual([]);

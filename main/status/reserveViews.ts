@@ -23,11 +23,18 @@ export function currentReserves(driver: Driver): readonly ReserveView[] {
   return reserveViews(driver.engine.tickets, [driver.engine.config.self, ...driver.view().peers]);
 }
 
-/** Returns the unresolved problems with reserves and offline sales. */
+/** Returns when the cause of an alarm happened. For a conflict at the gates, that is its later scan and not the time of its report. */
+function causeTime({ note, at }: Tickets['reserves']['alarms'][number]): number {
+  if (!('scan' in note)) return at;
+  return 'otherScan' in note ? Math.max(note.scan.at, note.otherScan.at) : note.scan.at;
+}
+
+/** Returns the unresolved problems with offline sales and scans, oldest first, followed by the lost reserves. */
 export function reserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]): readonly LocalizedMessage[] {
   return [
     ...tickets.reserves.alarms
       .filter(({ note, at }) => isUnresolved(tickets, note, at))
+      .sort((a, b) => causeTime(a) - causeTime(b))
       .map(({ note }) => ('scan' in note ? { ...note, event: tickets.inventory.get(note.event)?.spec.name ?? note.event } : note))
       .map((note) => describeNote(note, tickets.locality?.timeZone)),
     ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => localized('reserve_lost', id, kiosk)),

@@ -152,7 +152,7 @@ export const errors: Catalogue['errors'] = {
   note_admitted_twice: (number, event, sale, first, firstAt, second, secondAt) =>
     `Ticket ${number} für ${event} (Verkauf ${sale}) wurde zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${formatTime(firstAt)} und an Kiosk ${second} um ${formatTime(secondAt)}`,
   note_admitted_invalid: (number, event, sale, kiosk, at) =>
-    `Ticket ${number} für ${event} (Verkauf ${sale}) ist erstattet oder ungültig, aber Kiosk ${kiosk} hat es um ${formatTime(at)} eingelassen, während er getrennt war; informieren Sie die Leitung`,
+    `Ticket ${number} für ${event} (Verkauf ${sale}) ist erstattet oder ungültig, aber Kiosk ${kiosk} hat es um ${formatTime(at)} eingelassen, während er getrennt war`,
   note_event_lost: (sale, event) =>
     `Verkauf ${sale} gehört zu ${event}, das bei einer Wiederherstellung verloren ging; legen Sie die Veranstaltung neu an und importieren Sie dann das Vorratsbuch`,
 

@@ -168,7 +168,7 @@ export const errors = {
   note_admitted_twice: (number: number, event: string, sale: string, first: number, firstAt: Time, second: number, secondAt: Time) =>
     `ticket ${number} of ${event} (sale ${sale}) was admitted twice while a gate was offline: at kiosk ${first} at ${formatTime(firstAt)}, and at kiosk ${second} at ${formatTime(secondAt)}`,
   note_admitted_invalid: (number: number, event: string, sale: string, kiosk: number, at: Time) =>
-    `ticket ${number} of ${event} (sale ${sale}) is refunded or not valid, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline; a manager should know`,
+    `ticket ${number} of ${event} (sale ${sale}) is refunded or not valid, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline`,
   note_event_lost: (sale: string, event: string) =>
     `sale ${sale} is for ${event}, which a recovery has lost; create the event again, then import the ledger`,
 
