@@ -186,6 +186,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await goToScreen(page, 'Gate');
     for (const code of codes) await expect(await scan(page, code)).toContainText('Checked in');
     await expect(inside).toContainText('2 inside');
+    await expect(page.getByRole('heading', { name: 'Recent scans' })).toContainText('2 scans not yet reported');
     await press(page, 'Undo scan');
     await expect(inside).toContainText('1 inside');
     await auditSizes('offline gate');
@@ -196,7 +197,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     cable.repair();
     await expect(inside).toContainText('2 inside');
     await expect(page.getByText(/scans? not yet reported/)).toBeHidden();
-    await expect(page.getByTestId('gate-conflicts')).toContainText('Tell a manager: 1 conflict');
+    await expect(page.getByTestId('gate-conflicts')).toContainText('1 conflict under Gate: tell a manager');
     await auditSizes('conflict notice');
     await (await openMessages(page)).locator('.job', { hasText: '1 conflict' }).getByRole('button', { name: 'OK' }).click();
     await expect(page.getByTestId('gate-conflicts')).toBeHidden();

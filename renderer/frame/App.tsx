@@ -9,7 +9,7 @@ import { siteTime } from '../api/clock';
 import { routeQuery, sessionKey } from '../api/queries';
 import { useSettings } from '../api/useSettings';
 import { useConsole } from '../console/useConsole';
-import { lacksReserve, localEvents, localTicketsLeft } from '../features/offline';
+import { localEvents } from '../features/offline';
 import { printProgress } from '../features/printStage';
 import { Toast, toast } from '../features/Toast';
 import { useTouchInput } from '../input/touch';
@@ -39,7 +39,9 @@ import {
   backupNotices,
   hasNoClerks,
   type NoticeItem,
+  offlineTitle,
   openSalesNotices,
+  problemsFirst,
   stateNotices,
   unprintableNotices,
   useGateNotices,
@@ -122,7 +124,7 @@ function SignedOut({ view }: { view: KioskView }) {
   const notices = stateNotices(view, useFreshness(isDisconnected(view)), null, null);
   return (
     <div className="stage flex-column">
-      <Header view={view} ticketsLeft={localTicketsLeft(view)} notices={notices} onOpenMessages={() => setMessagesOpen(true)} />
+      <Header view={view} offlineText={offlineTitle(view)} notices={notices} onOpenMessages={() => setMessagesOpen(true)} />
       <main className="screen flex-column">
         <SignInScreen view={view} />
       </main>
@@ -212,7 +214,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
     setScreen('kiosks');
     membershipChange.run({ op: 'change', change: 'readmit', kiosk });
   };
-  const notices: readonly NoticeItem[] = [
+  const notices = problemsFirst([
     ...stateNotices(
       view,
       freshness,
@@ -224,7 +226,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
     ...openSalesNotices(openSales),
     ...backupNotices(view, siteTime(), setFlow),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.strip } as const] : []),
-  ];
+  ]);
   return (
     <>
       <NavRail kiosk={view.kiosk.id} screens={screens} screen={screen} onScreen={setScreen}>
@@ -233,7 +235,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
       <div className="stage flex-column">
         <Header
           view={view}
-          ticketsLeft={!order.event?.open ? 0 : lacksReserve(view, order.event.id) ? null : order.event.remaining}
+          offlineText={offlineTitle(view, screen, order.event)}
           notices={notices}
           onOpenMessages={() => (notices.every(({ id }) => id === 'backup') ? setFlow({ kind: 'backups' }) : setMessagesOpen(true))}
           onSetUp={onSetUp}

@@ -24,8 +24,8 @@ const CLOCK_INTERVAL_MS = 5_000;
 
 interface HeaderProps {
   readonly view: KioskView;
-  /** The number of tickets remaining for the event selected on the Sell screen; null if this kiosk has no reserve for it. */
-  readonly ticketsLeft: number | null;
+  /** What the header says if the kiosk is offline. */
+  readonly offlineText: string;
   readonly notices: readonly NoticeItem[];
   readonly onOpenMessages: () => void;
   readonly onSetUp?: () => void;
@@ -33,7 +33,7 @@ interface HeaderProps {
 }
 
 /** The bar at the top of every screen. It shows the kiosk, its notices, the clerk, and whether the kiosk can sell. */
-export function Header({ view, ticketsLeft, notices, onOpenMessages, onSetUp, onScreen }: HeaderProps) {
+export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, onScreen }: HeaderProps) {
   const [openDialog, setOpenDialog] = useState<'clerk' | 'settings' | null>(null);
   const { clerk, state, shift } = view.session;
   const close = () => setOpenDialog(null);
@@ -48,7 +48,7 @@ export function Header({ view, ticketsLeft, notices, onOpenMessages, onSetUp, on
         <p className="identity-place note truncate">{view.site.place || view.site.id}</p>
       </div>
       <HeaderNotices notices={notices} onOpenMessages={onOpenMessages} />
-      <MajorityBar view={view} ticketsLeft={ticketsLeft} />
+      <MajorityBar view={view} offlineText={offlineText} />
       <Clock timeZone={view.site.timeZone} />
       {hasNoClerks(view) && (
         <button
@@ -115,10 +115,9 @@ const ICONS = {
  * Shows whether this kiosk can sell, how many kiosks it can reach, and the leader. Each kiosk's dot lights up once that kiosk has the
  * latest log entry.
  */
-function MajorityBar({ view, ticketsLeft }: Pick<HeaderProps, 'view' | 'ticketsLeft'>) {
+function MajorityBar({ view, offlineText }: Pick<HeaderProps, 'view' | 'offlineText'>) {
   const status = sellingStatus(view);
   const Icon = ICONS[status];
-  const offlineText = ticketsLeft === null ? messages.reserve.cutOffNoReserve : messages.reserve.cutOff(ticketsLeft);
   return (
     <div className={`majority flex-row majority-${status}`} role="status" data-testid="majority-bar" data-connection={view.connection}>
       <Icon aria-hidden="true" className="majority-icon" />

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
-import { notesText, openSalesNotices, unprintableNotices } from './notices';
+import { notesText, offlineTitle, openSalesNotices, problemsFirst, unprintableNotices } from './notices';
 
 it('groups the notes of a report by their cause, and names each sale that somebody has to look at', () => {
   const sales = ['4.1001', '4.1002', '4.1003'];
@@ -28,4 +28,19 @@ it('counts the sales whose printing needs the network, but only while the kiosk 
 it('does not take the length of a full list for the number of unprinted sales', () => {
   const titleFor = (length: number) => openSalesNotices({ actions: [], unprinted: new Array(length), elsewhere: [] })[0]!.title;
   expect([titleFor(99), titleFor(100)]).toEqual(['99 sales are not printed', 'At least 100 sales are not printed']);
+});
+
+it('names the selected event’s reserve only on the Sell screen, and says at the gate that scanning works', () => {
+  const events = ['match', 'cup'].map((id) => ({ id, open: true }));
+  const view = { connection: 'cut_off', events, reserve: { alone: true, left: [{ event: 'cup', n: 7 }] } } as unknown as KioskView;
+  expect((['sell', 'gate', 'log'] as const).map((screen) => offlineTitle(view, screen, view.events[0]))).toEqual([
+    'Cut off: no reserve for this event',
+    'Cut off: scanning works',
+    'Cut off: 7 tickets left here',
+  ]);
+});
+
+it('shows problems first, and keeps the order of the other notices', () => {
+  const notices = (['note', 'waiting', 'problem'] as const).map((kind) => ({ id: kind, kind, title: '' }));
+  expect(problemsFirst(notices).map(({ id }) => id)).toEqual(['problem', 'note', 'waiting']);
 });

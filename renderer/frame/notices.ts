@@ -2,17 +2,19 @@ import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { BACKUP_OLD_MS } from '../../shared/api/backups';
 import type { KioskView } from '../../shared/api/service';
+import type { EventState } from '../../shared/domain/events';
 import type { LocalReserveView, Note } from '../../shared/domain/reserves';
 import { describeNote } from '../../shared/i18n/reserveText';
 import { findNewestBackup } from '../../shared/readiness/checks';
 import { notesToShow } from '../features/notes';
-import { isGateConflict, isOffline, localTicketsLeft } from '../features/offline';
+import { isGateConflict, isOffline, lacksReserve, localTicketsLeft } from '../features/offline';
 import { type Flow, findFlowFor, findRemedy, offerText } from '../kiosks/flows/flow';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
 import type { OpenSales } from '../open-sales/useOpenSales';
 import { useEffect } from '../ui/effects';
 import { capitalize, formatDate } from '../ui/format';
+import type { Page } from './screens';
 
 /** A notice for the header of the window. */
 export interface NoticeItem {
@@ -114,9 +116,27 @@ export function useGateNotices({ warnings }: KioskView): readonly NoticeItem[] {
   return [{ id: 'gate-conflicts', kind: 'problem', title: messages.reserve.gateAlarm(unseen.length), text: unseen.at(-1)!, action }];
 }
 
+/**
+ * Returns what the header says while the kiosk is offline.
+ * @param screen undefined if nobody is signed in
+ * @param event the event that is selected on the Sell screen, with this kiosk's own stock
+ */
+export function offlineTitle(view: KioskView, screen?: Page, event?: EventState | null): string {
+  const { cutOff, cutOffGate, cutOffNoReserve } = messages.reserve;
+  if (screen === 'gate') return cutOffGate;
+  if (screen !== 'sell') return cutOff(localTicketsLeft(view));
+  if (!event?.open) return cutOff(0);
+  return lacksReserve(view, event.id) ? cutOffNoReserve : cutOff(event.remaining);
+}
+
+/** Moves problems to the front, because the first notice sets the colour of the header's notice area. */
+export function problemsFirst(notices: readonly NoticeItem[]): readonly NoticeItem[] {
+  return notices.toSorted((a, b) => Number(b.kind === 'problem') - Number(a.kind === 'problem'));
+}
+
 function offlineNotice(view: KioskView): NoticeItem {
-  const { selling, sellingText, usedUp, usedUpText } = messages.reserve;
-  const [title, text] = localTicketsLeft(view) > 0 ? [selling, sellingText] : [usedUp, usedUpText];
+  const { working, workingText, usedUp, usedUpText } = messages.reserve;
+  const [title, text] = localTicketsLeft(view) > 0 ? [working, workingText] : [usedUp, usedUpText];
   // If there is a specific message about why the kiosk is offline, show that, because the operator may be able to fix the cause.
   return {
     id: 'offline',
