@@ -92,7 +92,8 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     await expect(bar()).toContainText('Cut off: 10 tickets left here');
     await serveEverywhere(sellAndPrint(page, cashOrder(4)));
     await expect(resultPanel(page)).toContainText(/saved here, not yet reported.*Printed/);
-    await expect(button(resultPanel(page), 'Undo')).toBeDisabled();
+    await press(resultPanel(page), 'Undo');
+    await expect(page.getByTestId('toast')).toContainText('not possible now: this kiosk is cut off');
     await expect(page.locator('.event')).toContainText('6 left here');
     await goToScreen(page, 'Shift');
     await expect(page.getByTestId('shift-report')).toContainText(`${formatDollars(6 * MATCH.prices.Adult)} more in cash`);
@@ -214,6 +215,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     if (commands.length > 1) await press(page, `All ${commands.length} commands in slot ${slot}`);
     await expect(page.locator('.log-bad', { hasText: 'conflict: already used' }).first()).toBeVisible();
     await expect(page.getByText('conflict: not checked in')).toHaveCount(0);
+    await expect(page.locator('.log-row', { hasText: 'offline:' })).toHaveCount(0);
     await auditSizes('log');
     await page.keyboard.press('Escape');
   });

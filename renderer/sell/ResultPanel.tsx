@@ -4,6 +4,7 @@ import type { PendingSale } from '../../shared/api/till';
 import { computeRefund, computeTakings } from '../../shared/domain/takings';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { AgreementDots } from '../features/AgreementDots';
+import { toast } from '../features/Toast';
 import { isOffline, localTicketsLeft } from '../features/offline';
 import { orderText } from '../features/orderText';
 import type { PrintProgress } from '../features/printStage';
@@ -11,7 +12,7 @@ import { includeHeld } from '../features/stock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { ErrorText, refusalError } from '../ui/errors';
+import { ErrorText, inputError, refusalError } from '../ui/errors';
 import { formatMoney } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { type Cart, countTickets } from './cart';
@@ -153,7 +154,7 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
             <Button onClick={ignoreDoubleTap(() => props.onPrint(sold.sale))}>
               {progress === 'notPrinted' ? messages.common.print : messages.result.reprint}
             </Button>
-            <Button disabled={offline} onClick={ignoreDoubleTap(() => props.onUndo(sold.sale))}>
+            <Button onClick={ignoreDoubleTap(() => (offline ? toast(inputError(() => messages.reserve.notNow)) : props.onUndo(sold.sale)))}>
               {messages.result.undo}
             </Button>
           </div>
