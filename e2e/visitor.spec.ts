@@ -141,6 +141,13 @@ test(
     await expect(resultPanel(buyPage)).toContainText('not yet reported');
     await laterButton.click();
     await savePicture([buyPage, restartedPage, kiosksPage], info.outputPath('unplugged.png'));
+    await demoButton(buyPage, 'Crash').click();
+    await expect(dialog).toContainText('it will be plugged in again');
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+    // An unplugged window can restart crashed kiosks too, and its toast leaves the buttons visible.
+    await demoButton(buyPage, 'Restart').click();
+    const toastBox = (await buyPage.getByTestId('toast').boundingBox())!;
+    expect(toastBox.y + toastBox.height).toBeLessThan((await demoButton(buyPage, 'Restart').boundingBox())!.y);
     await demoButton(buyPage, 'Plug in').click();
     await expect(restartedPage.locator('.log-row').filter({ hasText: /sale [\d.]+ reported/ })).toBeVisible();
 

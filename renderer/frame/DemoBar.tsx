@@ -4,7 +4,6 @@ import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
 import { isMember } from '../features/members';
-import { startKiosk } from '../features/startKiosk';
 import { toast } from '../features/Toast';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
@@ -26,8 +25,13 @@ export function initialScreen(kiosk: number): Screen {
 /** The demo's bar of things to try: buy, show, add a kiosk, unplug or crash one, and bring it back. */
 export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: Screen; onScreen: (screen: Screen) => void }) {
   const [confirmingCrash, setConfirmingCrash] = useState(false);
-  const stoppedKiosk = view.kiosks.find((kiosk) => isMember(kiosk) && !kiosk.linked && !view.unplugged);
   const { demo } = messages;
+  // This window can't tell which of these kiosks have crashed. It asks for all of them, and `npm start` skips those that are running.
+  const unreachableKiosks = view.kiosks.filter((kiosk) => isMember(kiosk) && !kiosk.linked);
+  const restart = () => {
+    for (const { id } of unreachableKiosks) notify('startKiosk', id);
+    toast(demo.restarting);
+  };
   return (
     <aside className="demo-bar not-printed" aria-label={demo.title}>
       {STEPS.map((step) => (
@@ -50,14 +54,14 @@ export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: S
       {windowMode() === 'demo' && (
         <Step
           icon={RotateCw}
-          name={demo.restart}
-          hint={stoppedKiosk === undefined ? demo.allRunning : demo.kiosk(stoppedKiosk.id)}
-          onClick={stoppedKiosk && (() => startKiosk(stoppedKiosk.id))}
+          {...demo.restart}
+          onClick={unreachableKiosks.length > 0 ? restart : undefined}
         />
       )}
       {confirmingCrash && (
         <Dialog title={demo.crashTitle(view.kiosk.id)} onClose={() => setConfirmingCrash(false)}>
           <p>{demo.crashText}</p>
+          {view.unplugged && <p className="dialog-warning">{demo.crashUnplugged}</p>}
           <DialogActions confirm={demo.crash.name} danger onConfirm={() => notify('execute', { op: 'exit' })} />
         </Dialog>
       )}

@@ -158,9 +158,9 @@ export const demo = {
   crashTitle: (id: number) => `Crash kiosk ${id}?`,
   crashText:
     'This kills the kiosk like a power cut. Closing its window does the same. No sale is lost, and the others keep selling as long as they have a majority.',
-  restart: 'Restart',
-  kiosk: (id: number) => `kiosk ${id}`,
-  allRunning: 'after a crash',
+  crashUnplugged: 'When you restart this kiosk, it will be plugged in again.',
+  restart: { name: 'Restart', hint: 'after a crash' },
+  restarting: 'Any kiosk that has crashed is starting. If one is only unplugged, tap “Plug in” in its window.',
   starting: (id: number) => `Starting kiosk ${id}. If it is only unplugged, tap “Plug in” in its window.`,
 };
 
