@@ -160,6 +160,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
   for (const line of ['event create cup --capacity 50 --price adult=5 --name Cup', 'event change match --keep 12', 'shift open 5'])
     await runClientCommand(cluster, 3, line);
   const { sale, tickets } = await runClientCommand<BuyResponse>(cluster, 1, 'buy 2 match --id guests');
+  await runClientCommand(cluster, 3, 'buy 3 cup');
   const secret = await readSaleSecret(cluster, 1, 'guests');
   const codes = await Promise.all(tickets.map((number) => encodeTicket(cluster, { event: MATCH.id, number, sale, secret })));
   await goToScreen(page, 'Kiosks');
@@ -181,6 +182,20 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await goToScreen(page, 'Reports');
     await expect(page.locator('.dialog-warning')).toContainText('This kiosk has not yet reported 1 sale.');
     await auditSizes('report');
+  });
+
+  await test.step('another kiosk’s sale is announced as copies, and its waiting print job can be cancelled', async () => {
+    await goToScreen(page, 'Sales');
+    await page.getByTestId('sales').getByRole('button').filter({ hasText: '3 × Cup' }).click();
+    await page.getByTestId('sale-details').getByRole('button', { name: /^Print/ }).click();
+    const dialog = page.getByRole('dialog');
+    await expect(dialog).toContainText('Only kiosk 3 prints the originals');
+    await press(dialog, 'Print');
+    await expect(page.getByTestId('print-job')).toHaveText(/It will print this automatically as soon as it can\.\s*$/);
+    await expect(page.getByTestId('unprintable')).toBeAttached();
+    await press(dialog, 'Cancel');
+    await expect(dialog).toBeHidden();
+    await expect(page.getByTestId('unprintable')).toHaveCount(0);
   });
 
   await test.step('the gate counts and undoes its own scans', async () => {

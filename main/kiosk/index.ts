@@ -235,6 +235,14 @@ class Kiosk implements DriverListener {
     return this.engine.escrow.owns(sale);
   }
 
+  /** Reports whether a sale belongs to another kiosk, or to an earlier incarnation of this one. This kiosk then prints only copies. */
+  hasOtherOwner(id: string): boolean {
+    const { tickets, config } = this.engine;
+    const sale = tickets.sales.find(id);
+    const owner = sale === null ? null : tickets.findOwner(sale);
+    return owner !== null && owner !== config.self.incarnation;
+  }
+
   /** Registers work that must finish before the kiosk stops, such as printing, which needs the log. `work` is passed its time limit. */
   beforeStop(work: (limitMs: number) => Promise<void>): void {
     this.finishWork = work;

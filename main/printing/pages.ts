@@ -32,18 +32,24 @@ const TICKETS_PER_ROW = 2;
 const TICKETS_PER_SHEET = 4;
 const CUT_MARK_MM = 6;
 
-/** Returns previews of a sale's remaining tickets, each marked as an original or a copy as its next print would be. */
-export function renderTicketPreviews(sale: SaleView, deps: PageDeps): readonly TicketDocument[] {
+/**
+ * Returns previews of a sale's remaining tickets, each marked as an original or a copy as its next print would be.
+ * @param hasOtherOwner whether the originals belong to another kiosk, so that this one gets only copies
+ */
+export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwner = false): readonly TicketDocument[] {
   return sale.items.flatMap((item) =>
     item.tickets.flatMap((number, ticketIndex) => {
       if (sale.status === 'live' && item.states[ticketIndex] === 'void') return [];
       const code = deps.encodeTicket({ event: item.event, number, sale: sale.sale });
-      const copy = item.printed[ticketIndex] ?? 0;
+      const claimCount = item.printed[ticketIndex] ?? 0;
+      const lacksOriginal = hasOtherOwner && claimCount === 0;
+      const copy = lacksOriginal ? 1 : claimCount;
       return {
         event: item.event,
         number,
         code,
         copy,
+        lacksOriginal,
         onPaper: item.confirmed[ticketIndex] ?? false,
         svg: ticketSvg({ ...deps, sale, item, number, code, copy }),
       };

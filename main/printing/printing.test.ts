@@ -96,6 +96,15 @@ describe('a ticket', () => {
     expect(extractText(voidTicket!.svg).filter((word) => word === 'VOID')).toHaveLength(2);
   });
 
+  it('is previewed as a copy at a kiosk that does not own the sale', () => {
+    const [unclaimed, claimed] = renderTicketPreviews(SALE, DEPS, true);
+    expect([unclaimed, claimed]).toMatchObject([
+      { copy: 1, lacksOriginal: true },
+      { copy: 2, lacksOriginal: false },
+    ]);
+    expect(extractText(unclaimed!.svg)).toContain('COPY 1');
+  });
+
   it('speaks German', () => {
     const words = extractText(renderTicketPreviews(SALE, { ...DEPS, language: 'de' })[1]!.svg).join(' ');
     for (const part of ['KOPIE 2', 'Sa., 28. Nov. 2026', '19:00', '12,00 $', 'KATEGORIE']) expect(words).toContain(part);

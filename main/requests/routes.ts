@@ -51,6 +51,7 @@ export interface RouteDeps {
     | 'service'
     | 'session'
     | 'setUnplugged'
+    | 'hasOtherOwner'
     | 'reports'
     | 'actions'
     | 'backups'
@@ -274,7 +275,7 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
       // A preview with a valid code could serve as a copy, so printed tickets get a dummy code unless the clerk may reprint.
       const encodeTicket: PageDeps['encodeTicket'] = (ticket) =>
         mayReprint || printAccess(id, [ticket]) === PRINT_ACCESS ? deps.encodeTicket(ticket) : 'PREVIEW';
-      return renderTicketPreviews(findSale(id), { ...deps, encodeTicket });
+      return renderTicketPreviews(findSale(id), { ...deps, encodeTicket }, kiosk.hasOtherOwner(id));
     }),
     /** Queues a sale's tickets or receipt for printing, and returns the ids of the new print jobs. */
     print: route(

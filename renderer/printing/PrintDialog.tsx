@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { CircleAlert, CircleCheckBig, Eye, Hourglass, Printer as PrinterIcon, Receipt } from 'lucide-react';
-import { useMemo, useRef, useState } from 'react';
+import { useContext, useMemo, useRef, useState } from 'react';
 import type { TicketDocument } from '../../shared/api/ipc';
 import {
   isInProgress,
@@ -19,7 +19,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
-import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
+import { type DisplayError, ErrorText, KioskIdContext, toDisplayError } from '../ui/errors';
 import { SelectField, toOptions } from '../ui/fields';
 import { ScrollRegion, StatusLine } from '../ui/layout';
 import { findJobError, findPrinterName, printerName } from './PrintJobRow';
@@ -103,18 +103,24 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
     const responses = unconfirmedJobs.map(({ id }) => call('printDecision', { id, decision: 'printed' }));
     Promise.all(responses).catch(showError);
   };
+  const isWaitingForMajority = jobs.some(({ reason }) => reason === 'no_majority');
+  const cancelJobs = () => {
+    const responses = jobs.filter(isInProgress).map(({ id }) => call('printDecision', { id, decision: 'drop' }));
+    Promise.all(responses).then(onClose, showError);
+  };
 
   return (
     <Dialog className="print-dialog" title={messages.print.title} finished={isFinished} onClose={onClose}>
       <p className="dialog-sub numeric">
         {tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refundedCount)}
       </p>
-      <CopyWarning tickets={selection} quiet={isFinished || stage === 'look'} />
+      <CopyWarning tickets={selection} seller={saleView?.kiosk} quiet={isFinished || stage === 'look'} />
       <Previews
         tickets={tickets}
         frozenSvgs={frozenSvgs}
         selection={selection}
         failed={error !== null}
+        marksPrinted={!isWaitingForMajority}
         onToggle={(ticket, selected) => setOverrides(new Map([...overrides, [ticketKey(ticket), selected]]))}
       />
       <JobLine jobs={jobs} stage={stage} queue={queue} error={error} onError={showError} />
@@ -138,6 +144,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
         )}
         {isFinished || stage === 'look' ? (
           <>
+            {isWaitingForMajority && <Button onClick={cancelJobs}>{messages.common.cancel}</Button>}
             {stage !== 'under_way' && (
               <Button disabled={selection.length === 0} onClick={print}>
                 {messages.print.again}
@@ -178,9 +185,12 @@ function selectedTickets(tickets: readonly TicketDocument[], overrides: Readonly
   return tickets.filter((ticket) => overrides.get(ticketKey(ticket)) ?? (allPrinted || !ticket.onPaper));
 }
 
-function CopyWarning({ tickets, quiet }: { tickets: readonly TicketDocument[]; quiet: boolean }) {
+function CopyWarning({ tickets, seller, quiet }: { tickets: readonly TicketDocument[]; seller: number | undefined; quiet: boolean }) {
+  const kiosk = useContext(KioskIdContext);
   const copies = tickets.filter(({ copy }) => copy > 0);
   if (quiet || copies.length === 0) return null;
+  if (seller !== undefined && copies.some(({ lacksOriginal }) => lacksOriginal))
+    return <p className="dialog-warning">{seller === kiosk ? messages.print.originalsLost : messages.print.copiesOnly(seller)}</p>;
   const copyNumber = copies[0]!.copy;
   const hasSameCopyNumber = copies.length === tickets.length && copies.every(({ copy }) => copy === copyNumber);
   return <p className="dialog-warning">{hasSameCopyNumber ? messages.print.copies(copyNumber) : messages.print.someCopies}</p>;
@@ -191,10 +201,12 @@ interface PreviewsProps {
   readonly frozenSvgs: ReadonlyMap<string, string>;
   readonly selection: readonly TicketDocument[];
   readonly failed: boolean;
+  /** Whether to label the tickets that were printed earlier. Above a job that is waiting, the label would suggest that it is done. */
+  readonly marksPrinted: boolean;
   readonly onToggle: (ticket: TicketDocument, selected: boolean) => void;
 }
 
-function Previews({ tickets, frozenSvgs, selection, failed, onToggle }: PreviewsProps) {
+function Previews({ tickets, frozenSvgs, selection, failed, marksPrinted, onToggle }: PreviewsProps) {
   // Memoize the image URLs, because a sale can have a hundred previews.
   const images = useMemo(
     () =>
@@ -221,7 +233,7 @@ function Previews({ tickets, frozenSvgs, selection, failed, onToggle }: Previews
               onClick={() => onToggle(ticket, !selected)}
             >
               <img alt={messages.print.preview(ticket.number)} src={src} />
-              {ticket.onPaper && <span className="preview-mark">{messages.print.onPaper}</span>}
+              {marksPrinted && ticket.onPaper && <span className="preview-mark">{messages.print.onPaper}</span>}
             </button>
           );
         })

@@ -48,6 +48,8 @@ export interface TicketDocument {
   readonly svg: string;
   /** The copy number that the next print would have: 0 is the original, and n is marked "COPY n". */
   readonly copy: number;
+  /** True if the log has no claim for this ticket, but this kiosk would still print a copy, because it does not own the sale. */
+  readonly lacksOriginal: boolean;
   /** True if the ticket is known to have been printed. */
   readonly onPaper: boolean;
 }

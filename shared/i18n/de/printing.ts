@@ -21,6 +21,8 @@ export const print: Catalogue['print'] = {
   printing: 'Druckt …',
   again: 'Kopien drucken',
   copies: (n) => `Diese Tickets wurden schon gedruckt und werden mit KOPIE ${n} gekennzeichnet.`,
+  copiesOnly: (kiosk) => `Nur Kiosk ${kiosk} druckt die Originale dieses Verkaufs. Dieser Kiosk druckt gekennzeichnete Kopien, die ebenso gültig sind.`,
+  originalsLost: 'Dieser Kiosk weiß nicht mehr, ob er die Originale gedruckt hat. Er druckt gekennzeichnete Kopien, die ebenso gültig sind.',
   someCopies: 'Einige dieser Tickets wurden schon gedruckt und werden als Kopien gekennzeichnet.',
   sent: (printer, n) => `${ticketCount(n)} auf ${printer} gedruckt`,
   savedPdf: 'Als PDF gespeichert',
@@ -53,7 +55,7 @@ export const print: Catalogue['print'] = {
   systemMessage,
   reasons: {
     refused: (detail) => `Das Protokoll lässt es nicht zu: ${detail}.`,
-    no_majority: () => 'Warten auf eine Mehrheit der Kioske. Es wurde nichts gedruckt.',
+    no_majority: () => 'Dieser Kiosk erreicht zu wenige andere. Er druckt diesen Auftrag automatisch, sobald es möglich ist.',
     not_rendered: (detail) => `Die Seite konnte nicht erstellt werden (${detail}).`,
     not_written: (detail) =>
       `Die PDF-Datei konnte nicht in ${detail} gespeichert werden. Speicherplatz freigeben oder einen Drucker wählen und erneut drucken.`,

@@ -19,6 +19,8 @@ export const print = {
   printing: 'Printing …',
   again: 'Print copies',
   copies: (n: number) => `These tickets were already printed. They will be marked COPY ${n}.`,
+  copiesOnly: (kiosk: number) => `Only kiosk ${kiosk} prints the originals of this sale. This kiosk prints marked copies, which are just as valid.`,
+  originalsLost: 'This kiosk no longer knows whether it printed the originals. It prints marked copies, which are just as valid.',
   someCopies: 'Some of these tickets were already printed. Those will be marked as copies.',
   sent: (printer: string, n: number) => `${ticketCount(n)} printed by ${printer}`,
   savedPdf: 'Saved as PDF',
@@ -52,7 +54,7 @@ export const print = {
   systemMessage: (text: string) => text,
   reasons: {
     refused: (detail: string) => `The log does not allow it: ${detail}.`,
-    no_majority: () => 'Waiting for a majority of the kiosks. Nothing has been printed.',
+    no_majority: () => 'This kiosk can’t reach enough other kiosks. It will print this automatically as soon as it can.',
     not_rendered: (detail: string) => `The page could not be created: ${detail}.`,
     not_written: (detail: string) => `The PDF could not be saved in ${detail}. Free some space there or choose a printer, and print again.`,
     not_taken: (detail: string) => `The printer refused it: ${detail}. Choose another printer or the folder, and print again.`,
