@@ -187,7 +187,10 @@ test('the screens say what an outage hides, and list the conflicts of an offline
   await test.step('another kiosk’s sale is announced as copies, and its waiting print job can be cancelled', async () => {
     await goToScreen(page, 'Sales');
     await page.getByTestId('sales').getByRole('button').filter({ hasText: '3 × Cup' }).click();
-    await page.getByTestId('sale-details').getByRole('button', { name: /^Print/ }).click();
+    await page
+      .getByTestId('sale-details')
+      .getByRole('button', { name: /^Print/ })
+      .click();
     const dialog = page.getByRole('dialog');
     await expect(dialog).toContainText('Only kiosk 3 prints the originals');
     await press(dialog, 'Print');

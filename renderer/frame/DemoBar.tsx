@@ -51,13 +51,7 @@ export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: S
         />
       )}
       <Step icon={Zap} {...demo.crash} onClick={() => setConfirmingCrash(true)} />
-      {windowMode() === 'demo' && (
-        <Step
-          icon={RotateCw}
-          {...demo.restart}
-          onClick={unreachableKiosks.length > 0 ? restart : undefined}
-        />
-      )}
+      {windowMode() === 'demo' && <Step icon={RotateCw} {...demo.restart} onClick={unreachableKiosks.length > 0 ? restart : undefined} />}
       {confirmingCrash && (
         <Dialog title={demo.crashTitle(view.kiosk.id)} onClose={() => setConfirmingCrash(false)}>
           <p>{demo.crashText}</p>

@@ -184,7 +184,11 @@ function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
       {checkIn !== undefined && scanToConfirm === scan && (
         <Dialog title={messages.gate.undoEarlier} onClose={close}>
           <p>
-            {messages.gate.undoEarlierText(formatTimestamp(checkIn.at, view.site.timeZone), checkIn.kiosk, findName(view.session.clerks, checkIn.clerk))}
+            {messages.gate.undoEarlierText(
+              formatTimestamp(checkIn.at, view.site.timeZone),
+              checkIn.kiosk,
+              findName(view.session.clerks, checkIn.clerk),
+            )}
           </p>
           <DialogActions
             focusClose

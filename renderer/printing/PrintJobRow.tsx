@@ -31,7 +31,8 @@ function detailText({ reason, detail }: PrintJobView): string {
 export function findJobError(job: PrintJobView, printers: readonly PrinterView[]): DisplayError | null {
   const { reason } = job;
   // Waiting for the network is not a failure, so it has no code to quote to support.
-  if (reason !== null) return { code: reason === 'no_majority' ? null : reason, format: () => messages.print.reasons[reason](detailText(job)) };
+  if (reason !== null)
+    return { code: reason === 'no_majority' ? null : reason, format: () => messages.print.reasons[reason](detailText(job)) };
   const printer = printers.find(({ name }) => name === job.printer);
   if (!isInProgress(job) || printer === undefined || printer.state === 'ready' || printer.state === 'untold') return null;
   const { state } = printer;

@@ -21,8 +21,10 @@ export const print: Catalogue['print'] = {
   printing: 'Druckt …',
   again: 'Kopien drucken',
   copies: (n) => `Diese Tickets wurden schon gedruckt und werden mit KOPIE ${n} gekennzeichnet.`,
-  copiesOnly: (kiosk) => `Nur Kiosk ${kiosk} druckt die Originale dieses Verkaufs. Dieser Kiosk druckt gekennzeichnete Kopien, die ebenso gültig sind.`,
-  originalsLost: 'Dieser Kiosk weiß nicht mehr, ob er die Originale gedruckt hat. Er druckt gekennzeichnete Kopien, die ebenso gültig sind.',
+  copiesOnly: (kiosk) =>
+    `Nur Kiosk ${kiosk} druckt die Originale dieses Verkaufs. Dieser Kiosk druckt gekennzeichnete Kopien, die ebenso gültig sind.`,
+  originalsLost:
+    'Dieser Kiosk weiß nicht mehr, ob er die Originale gedruckt hat. Er druckt gekennzeichnete Kopien, die ebenso gültig sind.',
   someCopies: 'Einige dieser Tickets wurden schon gedruckt und werden als Kopien gekennzeichnet.',
   sent: (printer, n) => `${ticketCount(n)} auf ${printer} gedruckt`,
   savedPdf: 'Als PDF gespeichert',

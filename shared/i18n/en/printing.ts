@@ -19,7 +19,8 @@ export const print = {
   printing: 'Printing …',
   again: 'Print copies',
   copies: (n: number) => `These tickets were already printed. They will be marked COPY ${n}.`,
-  copiesOnly: (kiosk: number) => `Only kiosk ${kiosk} prints the originals of this sale. This kiosk prints marked copies, which are just as valid.`,
+  copiesOnly: (kiosk: number) =>
+    `Only kiosk ${kiosk} prints the originals of this sale. This kiosk prints marked copies, which are just as valid.`,
   originalsLost: 'This kiosk no longer knows whether it printed the originals. It prints marked copies, which are just as valid.',
   someCopies: 'Some of these tickets were already printed. Those will be marked as copies.',
   sent: (printer: string, n: number) => `${ticketCount(n)} printed by ${printer}`,
