@@ -29,7 +29,8 @@ export async function findBackups(home: string = homeFolder(), media: readonly s
 export async function findBackupsIn(place: string, drive: string = nameDrive(place)): Promise<readonly FoundBackup[]> {
   const listBackups = async (folder: string) =>
     (await listFolder(folder))
-      .filter((name) => name.endsWith(BACKUP_EXTENSION))
+      // On a USB stick, macOS keeps the attributes of each file in a second one, with `._` before its name.
+      .filter((name) => name.endsWith(BACKUP_EXTENSION) && !name.startsWith('._'))
       .sort()
       .slice(-FILES_MAX)
       .map((name) => path.join(folder, name));

@@ -96,6 +96,7 @@ describe('a site whose keys are lost', () => {
     const options = { self: SELF, soldUpTo: NOTHING_SINCE, home: inRoot('old') };
     expect(await restoreAsNewSite(changed, options)).toMatchObject({ said: { code: 'restore_failed' } });
     expect(await inspectBackup(inRoot('old/one/kiosk-3'), null)).toMatchObject({ ok: false });
+    await writeFile(inRoot('media/STICK/._first.backup'), 'the attributes that macOS has added');
     expect(await findBackups(inRoot('old'), [inRoot('media')])).toMatchObject([
       { name: 'first.backup', drive: 'STICK', isEncrypted: true },
       { name: path.join('one', 'kiosk-1'), drive: null, isEncrypted: false },
