@@ -159,6 +159,7 @@ class Kiosk implements DriverListener {
       kiosk: self.id,
       dataFolder,
       countClosedShifts: () => (engine.tickets.applied === 0 ? null : engine.tickets.shifts.closedCount),
+      isOnline: () => engine.online,
       flush: () => history.flush(),
       runJob: createJobRunner(),
       onChange: () => feed.changed(),

@@ -21,6 +21,7 @@ const DAY_MS = 24 * HOUR_MS;
 let root: string;
 let siteFile: string;
 let closedShifts: number | null;
+let isOnline: boolean;
 const inRoot = (...names: string[]) => path.join(root, ...names);
 const listStick = async () => (await readdir(inRoot('stick', BACKUPS_FOLDER))).sort();
 
@@ -29,6 +30,7 @@ beforeEach(async () => {
   siteFile = await createSoldSite(inRoot('site'), inRoot('data'));
   await mkdir(inRoot('stick'));
   closedShifts = 0;
+  isOnline = true;
   vi.useFakeTimers({ toFake: ['Date', 'performance'], now: Date.UTC(2027, 0, 1) });
 });
 afterEach(async () => {
@@ -45,7 +47,7 @@ const runHere: JobRunner = async (name, argument) => {
 
 function start(runJob = runHere) {
   const deps = { siteFile, kiosk: 1, dataFolder: inRoot('data'), runJob, flush: async () => {}, onChange() {}, log() {} };
-  return new AutomaticBackups({ ...deps, countClosedShifts: () => closedShifts });
+  return new AutomaticBackups({ ...deps, countClosedShifts: () => closedShifts, isOnline: () => isOnline });
 }
 
 async function startOnStick(runJob = runHere) {
@@ -89,18 +91,31 @@ describe('an automatic backup', () => {
     expect([await attemptsAfter(restarted, 1), await attemptsAfter(restarted, 1)]).toEqual([true, false]);
   });
 
+  it('is made again when a kiosk that made it while cut off is back online', async () => {
+    isOnline = false;
+    const backups = await startOnStick();
+    expect(await attemptsAfter(backups, HOUR_MS)).toBe(false);
+    isOnline = true;
+    expect([await attemptsAfter(backups, 1), await attemptsAfter(backups, 1)]).toEqual([true, false]);
+  });
+
   it('is encrypted with the backup code, and replaces only its own old files', async () => {
     const backups = await startOnStick();
     const [first] = await listStick();
     const file = inRoot('stick', BACKUPS_FOLDER, first!);
     expect(await isSealed(file)).toBe(true);
     expect(await cli('audit', file, '--site', siteFile)).toMatchObject({ status: 0 });
-    const foreignFiles = ['notes', 'one-2020-01-01T00-00-00-000Z-kiosk-1.backup', 'one-x-kiosk-2.backup.new'];
+    const foreignFiles = [
+      'notes',
+      'one-2020-01-01T00-00-00-000Z-kiosk-1.backup',
+      'one-2027-01-01T00-00-00-000Z-kiosk-2.backup.new',
+      'one-north-2027-01-01T00-00-00-000Z-kiosk-1.backup.new',
+    ];
     for (const name of [...foreignFiles, `${first}.new`]) await writeFile(inRoot('stick', BACKUPS_FOLDER, name), 'x');
     closedShifts = 1;
     await attemptsAfter(backups, HOUR_MS);
-    await attemptsAfter(backups, 3 * DAY_MS);
-    const ownFiles = ['one-2027-01-01T01-00-00-000Z-kiosk-1.backup', 'one-2027-01-04T01-00-00-000Z-kiosk-1.backup'];
+    for (let day = 0; day < 3; day += 1) await attemptsAfter(backups, DAY_MS);
+    const ownFiles = [1, 2, 3, 4].map((day) => `one-2027-01-0${day}T01-00-00-000Z-kiosk-1.backup`);
     expect(await listStick()).toEqual([...foreignFiles, ...ownFiles].sort());
   });
 
@@ -175,14 +190,30 @@ describe('an automatic backup', () => {
   });
 });
 
-it('keeps all backups of two days, then one a day for two weeks, then one a week', () => {
-  let kept: readonly { file: string; at: number }[] = [];
-  const end = 70 * DAY_MS;
-  for (let at = 0; at <= end; at += 6 * HOUR_MS) {
-    const all = [...kept, { file: `${at}`, at }];
-    kept = all.filter((backup) => !selectSurplus(all, at).includes(backup));
+describe('thinning', () => {
+  /** Makes a backup at each of the times, thins after each one, and returns the times of those that are left. */
+  function keep(times: readonly number[]): readonly number[] {
+    let kept: readonly { file: string; at: number }[] = [];
+    for (const at of times) {
+      const all = [...kept, { file: `${at}`, at }];
+      const surplus = selectSurplus(all);
+      kept = all.filter((backup) => !surplus.includes(backup));
+      expect(kept.at(-1)!.at).toBe(at);
+    }
+    return kept.map(({ at }) => at);
   }
-  const countAged = (from: number, to: number) => kept.filter(({ at }) => end - at >= from * DAY_MS && end - at < to * DAY_MS).length;
-  expect([countAged(0, 2), countAged(2.25, 14), countAged(14.25, 71)]).toEqual([8, 12, 8]);
-  expect(selectSurplus(kept, 1_000 * DAY_MS)).not.toContain(kept.at(-1));
+  const fourADay = (from: number, to: number) => Array.from({ length: 4 * (to - from) }, (_, index) => (from + index / 4) * DAY_MS);
+  const countIn = (times: readonly number[], from: number, to: number) =>
+    times.filter((at) => at >= from * DAY_MS && at < to * DAY_MS).length;
+
+  it('keeps all backups of three days, then one a day for two weeks, then one a week', () => {
+    const kept = keep(fourADay(0, 70));
+    expect([countIn(kept, 67, 70), countIn(kept, 56, 67), countIn(kept, 0, 56)]).toEqual([12, 11, 8]);
+  });
+
+  it.each([1_000, -1_000])('keeps the recent backups if the clock jumps by %i days, and later thins the misdated ones', (days) => {
+    const times = [...fourADay(0, 70), ...fourADay(70 + days, 71 + days)];
+    expect([countIn(keep(times), 68, 70), countIn(keep(times), 57, 68)]).toEqual([8, 11]);
+    expect(countIn(keep([...times, ...fourADay(71, 75)]), 70 + days, 71 + days)).toBe(1);
+  });
 });

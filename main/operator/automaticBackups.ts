@@ -45,6 +45,8 @@ export interface AutomaticBackupsDeps {
   readonly dataFolder: string;
   /** Returns how many shifts the site has closed, or null while this kiosk has no log. */
   readonly countClosedShifts: () => number | null;
+  /** Reports whether this kiosk sells as part of a majority, and so receives the sales of the others. */
+  readonly isOnline: () => boolean;
   /** Writes the newest entries to the data folder, where the job reads them. */
   readonly flush: () => Promise<void>;
   readonly runJob: JobRunner;
@@ -53,8 +55,8 @@ export interface AutomaticBackupsDeps {
 }
 
 /**
- * Decides when a kiosk makes a backup: after each closed shift, and daily. All access to the backup drive happens in child processes (see
- * `BACKUP_JOBS`).
+ * Decides when a kiosk makes a backup: after each closed shift, daily, and once it is back online if it made the last one while cut off.
+ * All access to the backup drive happens in child processes (see `BACKUP_JOBS`).
  */
 export class AutomaticBackups {
   private readonly file: string;
@@ -82,7 +84,8 @@ export class AutomaticBackups {
     // If the last backup is dated in the future, the clock was set back and its age is unknown. A day's difference either way counts as
     // old.
     const isOld = Math.abs(Date.now() - (this.state.lastGoodAt ?? 0)) >= DAY_MS;
-    if (isOld || this.error !== null || closedShifts !== this.record.closedShifts) void this.backUp();
+    const lacksSales = this.record.closedShifts === null ? this.deps.isOnline() : closedShifts !== this.record.closedShifts;
+    if (isOld || lacksSales || this.error !== null) void this.backUp();
   }
 
   /** @throws AppError */
@@ -130,7 +133,7 @@ export class AutomaticBackups {
     const { siteFile: site, kiosk, dataFolder: data, log } = this.deps;
     try {
       await this.deps.runJob('probe', { target }, PROBE_LIMIT_MS, signal);
-      const closedShifts = this.deps.countClosedShifts();
+      const closedShifts = this.deps.isOnline() ? this.deps.countClosedShifts() : null;
       await this.deps.flush();
       const { made, removed } = await this.deps.runJob('backUp', { site, kiosk, data, target, now: Date.now() }, BACKUP_LIMIT_MS, signal);
       const good = this.record.good.filter(({ file }) => !removed.includes(file));

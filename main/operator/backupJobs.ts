@@ -14,6 +14,9 @@ import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './exportFile';
 import { type KioskLocation, locateKiosk } from './location';
 import { openSource } from './source';
 
+/** Matches the time in the name of an automatic backup, such as 2027-01-04T01-00-00-000Z. */
+const FILE_TIME_PATTERN = /\d{4}-\d\d-\d\dT[\d-]{12}Z/;
+
 /**
  * The steps of the automatic backups that access a drive. A kiosk runs these jobs in a child process: a drive that hangs would block the
  * I/O threads that the journal needs, and verifying a long history takes minutes.
@@ -88,8 +91,9 @@ async function backUp(order: BackupOrder): Promise<Result<BackupOutcome>> {
   const remove = (backup: GoodBackup) => rm(backup.file, { force: true }).then(() => removed.push(backup.file));
   try {
     const names = await readdir(folder);
-    for (const name of names.filter((other) => other.startsWith(prefix) && other.endsWith(suffix + TEMP_SUFFIX)))
-      await rm(path.join(folder, name));
+    // Delete what interrupted attempts have left. Compare the whole name, because the site `arena-north` may be writing beside `arena`.
+    const isLeftover = (name: string) => name.replace(FILE_TIME_PATTERN, '') === prefix + suffix + TEMP_SUFFIX;
+    for (const name of names.filter(isLeftover)) await rm(path.join(folder, name));
     // Consider only the recorded backups that are in this folder. Otherwise one on another USB stick could be taken for the newest, and the
     // last backup on this stick could be deleted.
     const files = new Set(names.map((name) => path.join(folder, name)));
@@ -101,7 +105,7 @@ async function backUp(order: BackupOrder): Promise<Result<BackupOutcome>> {
     }
     if (problem !== null) return { ok: true, value: { made: refused(problem), removed } };
     const backup = { file, at: now };
-    for (const surplus of selectSurplus([...earlier, backup], now)) await remove(surplus).catch(() => undefined);
+    for (const surplus of selectSurplus([...earlier, backup])) await remove(surplus).catch(() => undefined);
     return { ok: true, value: { made: { ok: true, value: backup }, removed } };
   } catch (error) {
     return { ok: true, value: { made: refused(describeTargetError(error)), removed } };

@@ -7,11 +7,12 @@ import { keysFolder } from '../site/keyFiles';
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
 /**
- * The retention policy: keep every backup for `KEEP_ALL_MS`, then the last one of each day until it is `KEEP_DAILY_MS` old, and after that
- * the last one of each week.
+ * The retention policy: keep every backup of the last `KEEP_ALL_DAYS`, the last one of each of the last `KEEP_DAILY_DAYS`, and the last one
+ * of each week before that. Only days with a backup are counted, so neither a long break nor a clock that jumps ahead makes the recent
+ * backups look old.
  */
-const KEEP_ALL_MS = 2 * DAY_MS;
-const KEEP_DAILY_MS = 14 * DAY_MS;
+const KEEP_ALL_DAYS = 3;
+const KEEP_DAILY_DAYS = 14;
 
 const goodBackupSchema = z.object({ file: z.string(), at: z.int() });
 /** A backup that this kiosk has written and verified. `at` is in ms since 1970. */
@@ -25,7 +26,10 @@ const recordSchema = z.object({
    * in this list are ever deleted as surplus.
    */
   good: z.array(goodBackupSchema),
-  /** The number of closed shifts in the last good backup, or null if the target has no backup yet. */
+  /**
+   * The number of closed shifts in the last good backup. It is null if the target has no backup yet, or if the last one was made while the
+   * kiosk was cut off, and so may lack the sales of the others.
+   */
   closedShifts: z.int().nullable(),
 });
 /** What a kiosk remembers of its automatic backups. */
@@ -45,11 +49,15 @@ export function readRecord(file: string): BackupRecord {
   }
 }
 
-/** Returns the backups that are no longer worth keeping. `backups` must be ordered oldest first. The newest one is always kept. */
-export function selectSurplus(backups: readonly GoodBackup[], now: number): readonly GoodBackup[] {
-  const findPeriod = ({ file, at }: GoodBackup) => {
-    if (now - at < KEEP_ALL_MS) return file;
-    return now - at < KEEP_DAILY_MS ? `day ${Math.floor(at / DAY_MS)}` : `week ${Math.floor(at / (7 * DAY_MS))}`;
+/** Returns the backups that are no longer worth keeping. `backups` must be in the order in which they were made. The last is always kept. */
+export function selectSurplus(backups: readonly GoodBackup[]): readonly GoodBackup[] {
+  const findDay = ({ at }: GoodBackup) => Math.floor(at / DAY_MS);
+  const latestDays = [...new Set(backups.map(findDay).reverse())];
+  const findPeriod = (backup: GoodBackup) => {
+    const day = findDay(backup);
+    const rank = latestDays.indexOf(day);
+    if (rank < KEEP_ALL_DAYS) return backup.file;
+    return rank < KEEP_DAILY_DAYS ? `day ${day}` : `week ${Math.floor(day / 7)}`;
   };
   const lastOfPeriod = new Map(backups.map((backup) => [findPeriod(backup), backup]));
   return backups.filter((backup) => lastOfPeriod.get(findPeriod(backup)) !== backup);
