@@ -122,7 +122,11 @@ export class Inviter {
     if (request.site !== null && request.site !== this.deps.site) return 'other_site';
     if (request.protocol !== PROTOCOL_VERSION || request.supports < this.deps.commandsVersion()) return 'other_version';
     invitation.isEnrolling = true;
-    const outcome = await invitation.enrol({ link, signing: request.signing, name: request.name, ports: request.ports, address });
+    const { signing, name, ports } = request;
+    const outcome = await invitation.enrol({ link, signing, name, ports, address }).catch((error: Error): Reason => {
+      this.deps.log(`the enrolment of the machine at ${address} has failed: ${error.message}`);
+      return 'unconfirmed';
+    });
     invitation.isEnrolling = false;
     if (outcome === 'unconfirmed') invitation.view = { state: 'failed' };
     if (typeof outcome === 'string') return outcome;

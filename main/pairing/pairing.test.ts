@@ -145,6 +145,14 @@ describe('a machine with the code', () => {
     expect((await join()).ok).toBe(state === 'open');
   });
 
+  it('is told if the enrolment throws, and the invitation ends', async () => {
+    const { join, enrol, inviter, lines } = await openInvitation();
+    enrol.mockRejectedValueOnce(new Error('no such kiosk'));
+    expect(await join()).toMatchObject(failure('join_interrupted'));
+    expect(inviter.view()).toEqual({ state: 'failed' });
+    expect(lines[0]).toContain('no such kiosk');
+  });
+
   it('is refused while another machine is being enrolled with the same code', async () => {
     const { join, enrol } = await openInvitation();
     let second: unknown;
