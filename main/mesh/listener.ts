@@ -6,7 +6,7 @@ import { Server, type Socket } from 'socket.io';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { Hello } from '../log/messages';
 import { readPeerKey } from '../site/peerKey';
-import { admit, checkKey } from './admission';
+import { admit, checkKey, findKeyRefusal } from './admission';
 import { ConnectionLimiter, peerAddress } from './connectionLimiter';
 import type { LinkCallbacks, MeshOptions } from './options';
 import { describeOversizedMessage, isTooLarge } from './refusals';
@@ -207,15 +207,25 @@ export class Listener {
       if (isTooLarge(details)) this.callbacks.onRefused(describeOversizedMessage(hello.kiosk));
       this.callbacks.onUnlink(hello.kiosk, socket);
     });
-    socket.on(LINK_REFUSED_EVENT, (value: unknown) => this.callbacks.onRefusedBy(hello.kiosk, value));
+    const tlsSocket = socket.request.socket as TLSSocket;
+    const key = readPeerKey(tlsSocket);
+    // A peer can keep a connection waiting before it makes it the link. The mesh does not close such a connection when the peer is
+    // reported as stolen, so check the key again before acting on anything that the peer sends.
+    const ifStillTrusted = (act: (value: unknown) => void) => (value?: unknown) => {
+      if (findKeyRefusal(checkKey(this.options, key)) === null) act(value);
+      else socket.disconnect(true);
+    };
+    socket.on(
+      LINK_REFUSED_EVENT,
+      ifStillTrusted((refusal) => this.callbacks.onRefusedBy(hello.kiosk, refusal)),
+    );
     socket.emit(HELLO_EVENT, { ...ownHello, ...dynamicHello(hello.kiosk) });
     const link = () => {
-      const tlsSocket = socket.request.socket as TLSSocket;
       this.limiter.markAuthenticated(tlsSocket);
-      this.callbacks.onLink(socket, hello, peerAddress(tlsSocket), readPeerKey(tlsSocket));
+      this.callbacks.onLink(socket, hello, peerAddress(tlsSocket), key);
     };
     if (isDecider) link();
-    else socket.once(CHOSEN_EVENT, link);
+    else socket.once(CHOSEN_EVENT, ifStillTrusted(link));
   }
 }
 

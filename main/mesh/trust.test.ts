@@ -3,7 +3,7 @@ import { once, setMaxListeners } from 'node:events';
 import https from 'node:https';
 import net from 'node:net';
 import tls from 'node:tls';
-import { Manager } from 'socket.io-client';
+import { io, Manager } from 'socket.io-client';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';
@@ -11,9 +11,17 @@ import { createCertificate } from '../site/certificate';
 import { Keyring } from '../site/keyring';
 import { derivePublicKeys } from '../site/keys';
 import type { PeerKey } from '../site/peerKey';
-import { at, enrol, makeSiteKeys, type TestKeys, TestNetwork, UID } from './fixtures';
+import { at, enrol, makeHello, makeSiteKeys, type TestKeys, TestNetwork, UID } from './fixtures';
 import type { LinkRefusal } from './index';
-import { CONNECT_TIMEOUT_MS, FIRST_BYTE_TIMEOUT_MS, REMOVED_GRACE_MS, UNAUTHENTICATED_PER_ADDRESS } from './settings';
+import {
+  CHOSEN_EVENT,
+  CONNECT_TIMEOUT_MS,
+  FIRST_BYTE_TIMEOUT_MS,
+  HELLO_EVENT,
+  LINK_REFUSED_EVENT,
+  REMOVED_GRACE_MS,
+  UNAUTHENTICATED_PER_ADDRESS,
+} from './settings';
 import { connectTls, PAIRING_PROTOCOL, tlsOptions } from './tls';
 
 const network = new TestNetwork();
@@ -55,6 +63,18 @@ describe('a stolen kiosk', () => {
     expect(one.mesh.linkedKiosks()).toEqual([]);
     await two.waitForRefusal(/told that it is stolen/);
     await one.waitForRefusal(/no link with kiosk 4 .*a stolen kiosk has enrolled it/);
+  });
+
+  it.each([CHOSEN_EVENT, LINK_REFUSED_EVENT])('cannot send "%s" on a connection that it opened before the theft', async (event) => {
+    const keyring = makeKeyring();
+    const two = await network.startMesh(2, keys2, { keyring });
+    const options = { ...tlsOptions(keys1), transports: ['websocket'], forceNew: true, reconnection: false, auth: makeHello(1) };
+    const thief = io(`https://127.0.0.1:${two.mesh.port}`, options);
+    network.onCleanup(() => thief.disconnect());
+    await new Promise((resolve) => thief.once(HELLO_EVENT, resolve));
+    keyring.markStolen([1]);
+    await new Promise((resolve) => thief.emit(event, { isStolen: true, removedFrom: 9 }).once('disconnect', resolve));
+    expect([two.links, two.removed, two.refusals]).toEqual([[], [], []]);
   });
 });
 
