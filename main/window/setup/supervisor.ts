@@ -2,6 +2,7 @@ import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { runCommand } from '../../childProcess';
 import { FATAL_STATUS } from '../../kiosk/failStop';
+import { isInstalled } from '../../site/remedies';
 import { writeDurably } from '../../storage/files';
 
 /** The name of the kiosk's systemd user unit. */
@@ -16,8 +17,8 @@ const FATAL_RESTART_DELAY_S = 25;
 /** The timeout for a systemctl call. `systemctl start` gets `FATAL_RESTART_DELAY_S` on top, because it may have to wait that long. */
 const SYSTEMCTL_TIMEOUT_MS = 10_000;
 
-/** These arguments set up the machine. Their effect is saved in installed.json, so systemd's unit leaves them out. */
-const SETUP_OPTIONS = ['--join', '--code-file', '--name', '--metrics'];
+/** These arguments set up the machine. Their effect is saved, so a restart leaves them out. */
+const SETUP_OPTIONS = ['--join', '--code-file', '--name'];
 const SETUP_FLAGS = ['--kiosk-mode', '--start-at-login', '--print-at-once'];
 /** These flags are passed to the unit's first run only, not to restarts. */
 const FIRST_RUN_FLAGS = ['--rejoin'];
@@ -57,10 +58,12 @@ OOMPolicy=continue
 }
 
 function withoutSetupArguments(argv: readonly string[]): readonly string[] {
+  // Only an installed app saves its metrics address. A kiosk in a checkout needs the option at every start.
+  const options = isInstalled() ? [...SETUP_OPTIONS, '--metrics'] : SETUP_OPTIONS;
   return argv.filter(
     (argument, index) =>
       !SETUP_FLAGS.includes(argument) &&
-      !SETUP_OPTIONS.some((name) => argument === name || argument.startsWith(`${name}=`) || argv[index - 1] === name),
+      !options.some((name) => argument === name || argument.startsWith(`${name}=`) || argv[index - 1] === name),
   );
 }
 

@@ -1,0 +1,17 @@
+import { expect, it, vi } from 'vitest';
+import { isInstalled } from '../../site/remedies';
+import { restartArguments } from './supervisor';
+
+vi.mock('../../site/remedies');
+
+it.each([
+  ['an installed app', true, ['--lang=de']],
+  ['a checkout', false, ['--metrics', '9100', '--lang=de']],
+])('%s restarts with only the arguments that it has not saved', (_where, installed, expected) => {
+  vi.mocked(isInstalled).mockReturnValue(installed);
+  const argv = ['electron', '--join', '10.0.0.1', '--code-file=code', '--metrics', '9100', '--rejoin', '--kiosk-mode', '--lang=de'];
+  const spy = vi.spyOn(process, 'argv', 'get').mockReturnValue(argv);
+  const args = restartArguments();
+  spy.mockRestore();
+  expect(args).toEqual(expected);
+});
