@@ -3,6 +3,7 @@ import type { KioskId } from '../../shared/ballot';
 import { KIOSK_ID_MAX, MAX_CAPACITY, MAX_PRICE_CENTS } from '../../shared/constants';
 import { formatPlainAmount } from '../../shared/domain/money';
 import { describeIssue, type EventSpec, eventSchema, hostSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
+import { formatAddress } from '../mesh/addresses';
 import { checkSite } from '../site/check';
 import { addKiosk, BASE_PORT, createSite, LOCAL_HOST } from '../site/create';
 import { loadSite, type Result, siteFileIn } from '../site/load';
@@ -112,8 +113,8 @@ async function create(folder: string, options: CreateOptions): Promise<void> {
 }
 
 async function add(folder: string, options: { kiosk: KioskId; host?: string; port?: number }): Promise<void> {
-  const { id, host, port } = await unwrapFileResult(addKiosk({ folder, host: null, port: null, ...options }));
-  const address = `${host.includes(':') ? `[${host}]` : host}:${port}`;
+  const { id, ...spec } = await unwrapFileResult(addKiosk({ folder, host: null, port: null, ...options }));
+  const address = formatAddress(spec);
   print(`kiosk ${id} added at ${address}; start it, then add it to the running site with add_kiosk ${id} ${address}`);
 }
 

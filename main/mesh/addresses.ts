@@ -1,10 +1,10 @@
+import os from 'node:os';
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
-import type { Hello } from '../log/messages';
 import type { EnrolledKiosk } from '../log/snapshot';
 import type { Member, Value } from '../log/values';
-import type { PeerAddress } from './index';
+import type { PeerAddress } from './options';
 
 interface NamedAddress extends PeerAddress {
   readonly name: string;
@@ -55,10 +55,6 @@ export class AddressBook {
       .reduce((changed, { enrolment, ...address }) => this.learn({ kiosk: enrolment.kiosk, ...address }) || changed, false);
   }
 
-  learnFromHello(hello: Hello): boolean {
-    return this.learn(hello);
-  }
-
   /** Learns an address from mDNS or from another kiosk. It is unverified until the TLS handshake succeeds. */
   learnFromNetwork(address: PeerAddress): boolean {
     const { kiosk, host, port } = address;
@@ -100,7 +96,8 @@ export class AddressBook {
     return [...trustedAddresses, ...unverifiedAddresses].filter(({ kiosk }) => kiosk !== this.self);
   }
 
-  private learn({ kiosk, name, host, port }: NamedAddress): boolean {
+  /** Makes an address from a trusted source the kiosk's newest. Returns whether that has changed anything. */
+  learn({ kiosk, name, host, port }: NamedAddress): boolean {
     const previous = this.trustedAddresses.get(kiosk) ?? [];
     const [newest] = previous;
     if (newest?.host === host && newest.port === port && newest.name === name) return false;
@@ -112,6 +109,17 @@ export class AddressBook {
 
 function isSameAddress(a: PeerAddress, b: PeerAddress): boolean {
   return a.kiosk === b.kiosk && a.host === b.host && a.port === b.port;
+}
+
+/** Returns `host:port`, with an IPv6 address in brackets. */
+export function formatAddress({ host, port }: Pick<PeerAddress, 'host' | 'port'>): string {
+  return `${host.includes(':') ? `[${host}]` : host}:${port}`;
+}
+
+/** Returns this machine's IPv4 addresses, except loopback. The list is empty if it has no network. */
+export function listOwnHosts(): readonly string[] {
+  const entries = Object.values(os.networkInterfaces()).flat();
+  return entries.flatMap((entry) => (entry?.family === 'IPv4' && !entry.internal ? [entry.address] : []));
 }
 
 export function isLoopback(host: string): boolean {

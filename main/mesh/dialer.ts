@@ -2,6 +2,7 @@ import net from 'node:net';
 import { io, type ManagerOptions, type Socket, type SocketOptions } from 'socket.io-client';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { PeerKey } from '../site/peerKey';
+import { formatAddress } from './addresses';
 import { admit, checkKey, findKeyRefusal } from './admission';
 import type { HostResolver } from './names';
 import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress } from './options';
@@ -171,7 +172,7 @@ export class Dialer {
       auth: (done) => done({ ...options.hello, ...options.dynamicHello(kiosk) }),
       maxPayload: MESSAGE_BYTES_MAX,
     };
-    const socket = io(`https://${address.includes(':') ? `[${address}]` : address}:${peer.port}`, settings);
+    const socket = io(`https://${formatAddress({ host: address, port: peer.port })}`, settings);
     this.activeSocket = socket;
     socket.on('disconnect', (_reason, details) => {
       if (isTooLarge(details)) this.callbacks.onRefused(describeOversizedMessage(kiosk));

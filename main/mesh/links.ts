@@ -118,7 +118,7 @@ export class Links {
         return linkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.refuseDuplicate(hello);
       },
       acceptsVouched: (kiosk) => this.acceptsVouched(kiosk),
-      onUnlisted: (hello) => this.updatePeersIf(this.addresses.learnFromHello(hello)),
+      onUnlisted: (hello) => this.updatePeersIf(this.addresses.learn(hello)),
       onLostKey: (kiosk) => {
         this.lostSeenAt.set(kiosk, performance.now());
         this.deps.onLostKiosk();
@@ -270,7 +270,7 @@ export class Links {
     const { self, engine, driver } = this.deps;
     const { incarnation } = engine.config.self;
     this.hasDuplicateId = false;
-    this.updatePeersIf(this.addresses.learnFromHello(hello));
+    this.updatePeersIf(this.addresses.learn(hello));
     driver.input({ type: 'handshake', from: hello, status: hello, linked: true });
     const remembers = hello.remembers.find((vote) => vote.kiosk === self.id && vote.incarnation === incarnation) ?? null;
     driver.input({ type: 'connected', peer: { ...hello, remembers } });

@@ -1,4 +1,3 @@
-import os from 'node:os';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { InviteRequest } from '../../shared/commands/invite';
 import { KIOSK_NAME_LENGTH_MAX } from '../../shared/constants';
@@ -6,7 +5,7 @@ import { OPERATOR } from '../../shared/domain/clerks';
 import type { KioskSpec } from '../../shared/domain/site';
 import { type MessageFields, messageFields, toEnglish } from '../../shared/i18n/messages';
 import type { PeerAddress } from '../mesh';
-import { isLoopback, listenHost } from '../mesh/addresses';
+import { formatAddress, isLoopback, listenHost, listOwnHosts } from '../mesh/addresses';
 import { MEMBERS_MAX } from '../paxos';
 import { explainNotSent, type HandlerDeps } from '../requests/handlers/handler';
 import { enrolKiosk, type Newcomer } from '../requests/handlers/roster';
@@ -50,9 +49,8 @@ export async function handleInvite(
 
 /** Returns the addresses at which this kiosk listens, as host:port. The host in the site file is used only if there is no other. */
 export function listAddresses({ self, files, links }: Pick<HandlerDeps, 'self' | 'files' | 'links'>): readonly string[] {
-  const interfaces = listenHost(files.site, self) === undefined ? Object.values(os.networkInterfaces()).flat() : [];
-  const hosts = interfaces.flatMap((entry) => (entry?.family === 'IPv4' && !entry.internal ? [entry.address] : []));
-  return (hosts.length > 0 ? hosts : [self.host]).map((host) => `${host.includes(':') ? `[${host}]` : host}:${links.port}`);
+  const hosts = listenHost(files.site, self) === undefined ? listOwnHosts() : [];
+  return (hosts.length > 0 ? hosts : [self.host]).map((host) => formatAddress({ host, port: links.port }));
 }
 
 /**

@@ -5,7 +5,7 @@ import { joinerNameSchema } from '../../shared/commands/invite';
 import { COMMANDS_VERSION, KIOSK_NAME_LENGTH_MAX, PROTOCOL_VERSION } from '../../shared/constants';
 import { hostSchema, listPins, portSchema, siteSchema } from '../../shared/domain/site';
 import { AppError, appError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import { isLoopback } from '../mesh/addresses';
+import { formatAddress, isLoopback } from '../mesh/addresses';
 import { connectTls, type LinkKeys, PAIRING_PROTOCOL } from '../mesh/tls';
 import { MEMBERS_MAX } from '../paxos';
 import { BASE_PORT, type KioskFiles } from '../site/create';
@@ -133,7 +133,7 @@ async function findInviter(code: Uint8Array, keys: LinkKeys): Promise<ProvenInvi
  * @throws AppError
  */
 async function authenticate(address: Address, code: Uint8Array, keys: LinkKeys): Promise<ProvenInviter> {
-  const addressText = `${net.isIPv6(address.host) ? `[${address.host}]` : address.host}:${address.port}`;
+  const addressText = formatAddress(address);
   const channel = await dial(address, keys);
   if (channel === null) throw appError('join_unreachable', addressText);
   channel.send({ proof: channel.prove('joiner', code) });

@@ -3,6 +3,7 @@ import type { TLSSocket } from 'node:tls';
 import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
 import { joinerNameSchema } from '../../shared/commands/invite';
+import { groupCode } from '../../shared/domain/codes';
 import { publicKeySchema } from '../../shared/domain/enrolment';
 import { portSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
@@ -74,7 +75,7 @@ export function generateCode(): Uint8Array {
 
 /** Returns a code in four groups of four characters. */
 export function formatCode(code: Uint8Array): string {
-  return toBase32(code).replace(/.{4}(?=.)/g, '$&-');
+  return groupCode(toBase32(code), 4);
 }
 
 /** Reads a typed code, ignoring case, spaces and dashes. Returns null if it can't be a code. */

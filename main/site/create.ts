@@ -1,18 +1,18 @@
 import { randomBytes } from 'node:crypto';
-import { rm, stat } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import { type EventSpec, type KioskSpec, listPins, parseSite, type SiteFile } from '../../shared/domain/site';
-import { FOLDER_MODE, writeDurably } from '../storage/files';
-import { makeSiteFolder } from './files';
+import { FOLDER_MODE, fileSize, makeFolder, writeDurably } from '../storage/files';
+import { ignoreInGit } from '../storage/gitignore';
 import { type KioskKeys, keysFolder, loadKeys, writeKeyring, writeKeys } from './keyFiles';
 import { EMPTY_KEYRING, Keyring, type SavedKeyring } from './keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from './keys';
 import { loadSite, type Result, refused, siteFileIn } from './load';
 import { newCode } from './seal';
 
-export const UID_BYTES = 12;
+const UID_BYTES = 12;
 const FILE_MODE = 0o644;
 
 /** Default port of the first kiosk. The others count up from it. */
@@ -134,6 +134,11 @@ export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> 
   return { ok: true, value: spec };
 }
 
+/** Returns a random `uid` for a new site. */
+export function generateUid(): string {
+  return randomBytes(UID_BYTES).toString('hex');
+}
+
 function draftSite(options: CreateOptions): SiteFile {
   const { from, currency, timeZone } = options;
   const kiosks = Array.from({ length: options.kiosks }, (_, index): KioskSpec => {
@@ -149,7 +154,7 @@ function draftSite(options: CreateOptions): SiteFile {
   });
   return {
     site: options.site,
-    uid: randomBytes(UID_BYTES).toString('hex'),
+    uid: generateUid(),
     currency: currency ?? from?.currency ?? 'USD',
     timeZone: timeZone ?? from?.timeZone ?? 'America/Los_Angeles',
     place: from?.place ?? '',
@@ -172,12 +177,12 @@ export function writeSite(file: string, site: SiteFile): Promise<void> {
   return writeDurably(file, `${JSON.stringify(site, null, 2)}\n`, FILE_MODE);
 }
 
+/** Creates a site's folder. If the folder is new or empty, Git is told to ignore the site file. */
+async function makeSiteFolder(folder: string, mode?: number): Promise<void> {
+  await makeFolder(folder, mode);
+  if ((await readdir(folder)).length === 0) await ignoreInGit(folder, ['site.json']);
+}
+
 async function exists(file: string): Promise<boolean> {
-  return stat(file).then(
-    () => true,
-    (error: NodeJS.ErrnoException) => {
-      if (error.code === 'ENOENT') return false;
-      throw error;
-    },
-  );
+  return (await fileSize(file)) !== null;
 }

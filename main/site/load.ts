@@ -43,7 +43,7 @@ export function siteFileIn(folder: string): string {
 export async function loadSite(file: string): Promise<Result<SiteFile>> {
   const demoHint = isInstalled() ? '' : ', or run `npm start` for the demo site';
   const createHint = `make one with \`${toolCommand('site')} create <folder> --site ID\`${demoHint}`;
-  const text = readText(file, 'site file', replacementRemedy(file, createHint));
+  const text = readSiteText(file, replacementRemedy(file, createHint));
   return text.ok ? parseSiteText(file, text.value) : text;
 }
 
@@ -63,14 +63,14 @@ export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Result<
   return damaged(file, `kiosk ${kiosk} is not in the site file ${file}; it names kiosks ${knownIds}`);
 }
 
-/** Reads a text file synchronously, because during start-up, waiting for the thread pool takes longer than reading a small file. */
-function readText(file: string, what: string, remedy: string): Result<string> {
+/** Reads a site file synchronously, because during start-up, waiting for the thread pool takes longer than reading a small file. */
+function readSiteText(file: string, remedy: string): Result<string> {
   try {
     return { ok: true, value: readFileSync(file, 'utf8') };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT') return damaged(file, `there is no ${what} ${file}; ${remedy}`);
-    if (code === 'EISDIR') return damaged(file, `the ${what} ${file} is a folder; name the file in it`);
+    if (code === 'ENOENT') return damaged(file, `there is no site file ${file}; ${remedy}`);
+    if (code === 'EISDIR') return damaged(file, `the site file ${file} is a folder; name the file in it`);
     return unreadable(file, error);
   }
 }

@@ -1,9 +1,9 @@
-import { randomInt, scrypt } from 'node:crypto';
+import { randomBytes, scrypt } from 'node:crypto';
 import { promisify } from 'node:util';
+import { groupCode } from '../../shared/domain/codes';
+import { toBase32 } from '../signing/base32';
 
-/** The characters of a code: Crockford's base 32, which leaves out letters that look like digits. */
-const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
-/** The number of characters in a code. At 5 bits each, they give 100 bits, which is too many to guess. */
+/** The number of characters in a backup code. At 5 bits each, they give 100 bits, which is too many to guess. */
 const CODE_LENGTH = 20;
 const CODE_GROUP_LENGTH = 5;
 
@@ -17,10 +17,9 @@ export const SCRYPT_COST_MAX = 18;
 const BLOCK_SIZE = 8;
 const SCRYPT_MEMORY_MAX = 512 * 1024 * 1024;
 
-/** Generates a random code, split into groups that are easy to read aloud. */
+/** Generates a random backup code, for example `7QK2M-0DX9T-ZB41H-RW6NE`. */
 export function newCode(): string {
-  const characters = Array.from({ length: CODE_LENGTH }, () => ALPHABET[randomInt(ALPHABET.length)]).join('');
-  return characters.match(new RegExp(`.{${CODE_GROUP_LENGTH}}`, 'g'))!.join('-');
+  return groupCode(toBase32(randomBytes(CODE_LENGTH)).slice(0, CODE_LENGTH), CODE_GROUP_LENGTH);
 }
 
 /** Normalizes a typed code: ignores case, spaces and dashes, and reads similar letters as digits. */

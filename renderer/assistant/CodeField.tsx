@@ -1,6 +1,6 @@
 import { useRef } from 'react';
+import { groupCode } from '../../shared/domain/codes';
 import { TextField } from '../ui/fields';
-import { groupCode } from './groupCode';
 
 interface CodeFieldProps {
   readonly label: string;

@@ -15,3 +15,12 @@ export interface TicketCode {
 
 /** The result of checking a ticket code's format and signature. */
 export type CodeCheck = ({ readonly ok: true } & TicketCode) | { readonly ok: false; readonly why: LocalizedMessage };
+
+/**
+ * Formats a code that people read or type, such as a pairing code: only its letters and digits, in capitals, with a dash between groups.
+ * For example, `ab12 cd` in groups of four is `AB12-CD`. The result never ends with a dash.
+ */
+export function groupCode(code: string, groupLength: number): string {
+  const characters = code.toUpperCase().replace(/[^0-9A-Z]/g, '');
+  return characters.replace(new RegExp(`.{${groupLength}}(?=.)`, 'g'), '$&-');
+}

@@ -22,7 +22,7 @@ export type Phase = 'upcoming' | 'on_sale' | 'doors_open' | 'started' | 'over' |
 export const parseTime = Date.parse;
 
 /** Returns when an event ends, in ms since 1970, or null if it has no date. */
-export function eventEnd({ starts, ends }: EventTimes): number | null {
+function eventEnd({ starts, ends }: EventTimes): number | null {
   if (ends !== undefined) return Date.parse(ends);
   return starts === undefined ? null : Date.parse(starts) + DEFAULT_DURATION_MS;
 }
@@ -33,7 +33,7 @@ export function salesEndTime(event: EventTimes): number | null {
 }
 
 /** Returns when an event's doors open, in ms since 1970, or null if it has no start time. */
-export function doorsOpenTime({ starts }: EventTimes): number | null {
+function doorsOpenTime({ starts }: EventTimes): number | null {
   return starts === undefined ? null : Date.parse(starts) - DOORS_OPEN_BEFORE_MS;
 }
 

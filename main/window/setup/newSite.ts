@@ -1,10 +1,9 @@
-import { randomBytes } from 'node:crypto';
-import os from 'node:os';
 import type { NewSite } from '../../../shared/api/assistant';
 import { type KioskSpec, siteSchema } from '../../../shared/domain/site';
+import { listOwnHosts } from '../../mesh/addresses';
 import { findFreePorts } from '../../pairing/joiner';
 import { hashPin } from '../../requests/pins';
-import { type KioskFiles, pin, UID_BYTES } from '../../site/create';
+import { generateUid, type KioskFiles, pin } from '../../site/create';
 import { EMPTY_KEYRING } from '../../site/keyring';
 import { enrolRoot, generateKeys } from '../../site/keys';
 import { newCode } from '../../site/seal';
@@ -15,9 +14,8 @@ const UNKNOWN_HOST = 'quorum-kiosk.local';
 
 /** Returns the address of a site's first kiosk. It is never a loopback address, which would hide the kiosk from other machines. */
 export async function findOwnAddress(): Promise<Pick<KioskSpec, 'host' | 'port'>> {
-  const entries = Object.values(os.networkInterfaces()).flat();
   const [port] = await findFreePorts(1);
-  return { host: entries.find((entry) => entry?.family === 'IPv4' && !entry.internal)?.address ?? UNKNOWN_HOST, port: port! };
+  return { host: listOwnHosts()[0] ?? UNKNOWN_HOST, port: port! };
 }
 
 /** Makes the keys and the site file of a site of one kiosk. The manager goes into the first entry of its log. Nothing is written. */
@@ -25,7 +23,7 @@ export async function draftNewSite({ manager, ...fields }: NewSite): Promise<Kio
   const keys = { ...generateKeys(), backupCode: newCode() };
   const site = siteSchema.parse({
     ...fields,
-    uid: randomBytes(UID_BYTES).toString('hex'),
+    uid: generateUid(),
     kiosks: [{ id: FIRST_KIOSK, name: `Kiosk ${FIRST_KIOSK}`, ...(await findOwnAddress()) }],
     members: [FIRST_KIOSK],
     manager: { ...manager, pin: await hashPin(manager.pin) },

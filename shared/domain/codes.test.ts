@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { groupCode } from './groupCode';
+import { groupCode } from './codes';
 
 it.each([
   ['', 4, ''],
