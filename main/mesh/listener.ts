@@ -21,7 +21,6 @@ import {
   MESSAGE_BYTES_MAX,
   PING_INTERVAL_MS,
   PING_TIMEOUT_MS,
-  REQUEST_CHECK_MS,
   REQUEST_HEADER_BYTES_MAX,
 } from './settings';
 import { PAIRING_PROTOCOL, tlsOptions } from './tls';
@@ -63,13 +62,7 @@ export class Listener {
       (socket) => this.onSecureConnection(socket),
     );
     this.http = http.createServer(
-      {
-        maxHeaderSize: REQUEST_HEADER_BYTES_MAX,
-        headersTimeout: CONNECT_TIMEOUT_MS,
-        requestTimeout: CONNECT_TIMEOUT_MS,
-        keepAliveTimeout: CONNECT_TIMEOUT_MS,
-        connectionsCheckingInterval: REQUEST_CHECK_MS,
-      },
+      { maxHeaderSize: REQUEST_HEADER_BYTES_MAX },
       // Nothing is served over HTTP, but `doctor` on another kiosk reads the Date header to compare clocks.
       (_request, response) => response.writeHead(404, { connection: 'close' }).end(),
     );
@@ -128,7 +121,6 @@ export class Listener {
     // Wait for the TCP server only if it is listening, because otherwise there is nothing to close.
     const tcpClosed = this.tcpServer.listening ? new Promise((resolve) => this.tcpServer.close(resolve)) : Promise.resolve();
     await this.server.close();
-    this.http.closeIdleConnections();
     await tcpClosed;
     clearTimeout(forceCloseTimer);
   }

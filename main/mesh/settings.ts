@@ -58,7 +58,5 @@ export const HANDSHAKES_BURST = 40;
 export const ADDRESSES_MAX = 1_024;
 /** The maximum size of an HTTP request's headers, in bytes. A kiosk sends about 400. */
 export const REQUEST_HEADER_BYTES_MAX = 4_096;
-/** How often the HTTPS server checks whether unfinished requests have timed out. */
-export const REQUEST_CHECK_MS = 1_000;
 /** A removed kiosk stays linked this long, so that it learns of its removal. */
 export const REMOVED_GRACE_MS = 3_000;
