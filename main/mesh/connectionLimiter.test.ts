@@ -35,7 +35,7 @@ function createLimiter() {
   return { limiter, clock, floods: floodingAddresses, connect, startHandshake };
 }
 
-describe('the gate before TLS', () => {
+describe('the connection limiter', () => {
   it('closes the oldest stranger for a new one, silent ones first', () => {
     const { limiter, floods: floodingAddresses, connect, startHandshake } = createLimiter();
     const sockets = Array.from({ length: UNAUTHENTICATED_PER_ADDRESS }, () => connect());
@@ -102,7 +102,7 @@ describe('the gate before TLS', () => {
       startHandshake(socket);
       limiter.markAuthenticated(socket as unknown as Socket);
     }
-    const { buckets, site } = limiter as unknown as Record<'buckets' | 'site', { readonly size: number }>;
-    expect([buckets.size, site.size, limiter.size]).toEqual([ADDRESSES_MAX, ADDRESSES_MAX, 0]);
+    const { buckets, kioskAddresses } = limiter as unknown as Record<'buckets' | 'kioskAddresses', { readonly size: number }>;
+    expect([buckets.size, kioskAddresses.size, limiter.size]).toEqual([ADDRESSES_MAX, ADDRESSES_MAX, 0]);
   });
 });

@@ -21,7 +21,7 @@ export class ConnectionLimiter {
   private readonly connections = new Map<string, PendingConnection>();
   private readonly buckets = new Map<string, TokenBucket>();
   /** The IP addresses that are known to belong to the site's kiosks. */
-  private readonly site = new Set<string>();
+  private readonly kioskAddresses = new Set<string>();
 
   constructor(
     private readonly now: () => number,
@@ -35,9 +35,9 @@ export class ConnectionLimiter {
   /** Exempts a kiosk's address from the limit that all unknown addresses share. */
   reserve(address: string): void {
     const normalized = normalizeAddress(address);
-    this.site.delete(normalized);
-    dropOldestIfFull(this.site);
-    this.site.add(normalized);
+    this.kioskAddresses.delete(normalized);
+    dropOldestIfFull(this.kioskAddresses);
+    this.kioskAddresses.add(normalized);
   }
 
   admit(socket: Socket): void {
@@ -46,8 +46,8 @@ export class ConnectionLimiter {
     const pendingConnections = [...this.connections.values()];
     const sameAddress = pendingConnections.filter((other) => other.address === address);
     if (sameAddress.length >= UNAUTHENTICATED_PER_ADDRESS) this.evictOldest(sameAddress);
-    else if (!this.site.has(address)) {
-      const unknownOrigin = pendingConnections.filter((other) => !this.site.has(other.address));
+    else if (!this.kioskAddresses.has(address)) {
+      const unknownOrigin = pendingConnections.filter((other) => !this.kioskAddresses.has(other.address));
       if (unknownOrigin.length >= UNAUTHENTICATED_MAX) this.evictOldest(unknownOrigin);
     }
     this.connections.set(key, { address, socket, hasSentData: false });

@@ -155,11 +155,11 @@ export class Dialer {
     if (check.kiosk !== kiosk) return this.failBecause(`kiosk ${check.kiosk} answers there: correct the address of one of them`);
     // The right kiosk has responded, so give a slow network more time.
     this.failAfter(CONNECT_TIMEOUT_MS);
-    this.greet(connection, address);
+    this.sendHello(connection, address);
   }
 
   /** Opens the WebSocket over a connection whose peer is identified, and sends the hello. */
-  private greet({ socket: tlsSocket, peer: key }: TlsConnection, address: string): void {
+  private sendHello({ socket: tlsSocket, peer: key }: TlsConnection, address: string): void {
     const { peer, options } = this;
     const { kiosk } = peer;
     // engine.io passes `agent` and `maxPayload` on to the WebSocket, but its type definitions do not allow them.

@@ -5,12 +5,12 @@ import type { KioskId } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { type KioskSpec, type SiteFile, siteIdSchema } from '../../shared/domain/site';
 import { localized } from '../../shared/i18n/messages';
+import { generateBackupCode } from '../site/backupCode';
 import type { KioskFiles } from '../site/create';
 import { homeFolder } from '../site/folders';
 import { Keyring } from '../site/keyring';
 import { enrolRoot, generateKeys } from '../site/keys';
 import { loadSite, type Result, refused, siteFileIn } from '../site/load';
-import { newCode } from '../site/seal';
 import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/files';
 import { type Anchor, loadAnchor, NO_ANCHOR, readOldTicketKeys, traceSigner, UNANCHORED } from './anchor';
 import { type AuditResult, auditOne } from './audit';
@@ -119,7 +119,7 @@ export async function restoreAsNewSite(
   if (keyring.trust(kiosk) !== 'unknown')
     return refused(`kiosk ${kiosk} had other keys, and a number is never used twice: restore as kiosk ${nextKiosk}`);
 
-  const keys = { ...generateKeys(), backupCode: newCode() };
+  const keys = { ...generateKeys(), backupCode: generateBackupCode() };
   const root = enrolRoot(uid, kiosk, keys);
   const { kiosk: _, ...pin } = root;
   const member = { name: self.name ?? `Kiosk ${kiosk}`, host: self.host, port: self.port, priority: 0 };

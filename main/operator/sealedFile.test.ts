@@ -9,7 +9,7 @@ import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
 import { unwrap } from '../cli/command';
-import { newCode } from '../site/seal';
+import { generateBackupCode } from '../site/backupCode';
 import { NO_ANCHOR } from './anchor';
 import { audit } from './audit';
 import { writeBackupFile } from './exportFile';
@@ -17,7 +17,7 @@ import { createEncryptStream, decryptFile, readCodeFile, SEALED_CHUNK_BYTES, wri
 import { openSource } from './source';
 import { makeHistory, UID } from './testing/sold';
 
-const CODE = newCode();
+const CODE = generateBackupCode();
 const TAG_BYTES = 16;
 
 let root: string;
@@ -53,7 +53,7 @@ describe('an encrypted file', () => {
   it('opens with its code in any spelling, and with no other code', async () => {
     const file = await seal(Buffer.from('what was sold'), 5);
     expect(String(await unseal(file, CODE.toLowerCase().replaceAll('-', ' ')))).toBe('what was sold');
-    await expect(unseal(file, newCode())).rejects.toThrow('the code does not open');
+    await expect(unseal(file, generateBackupCode())).rejects.toThrow('the code does not open');
     expect((await readFile(file)).includes('what')).toBe(false);
   });
 
@@ -102,7 +102,7 @@ describe('an encrypted backup', () => {
     const bytes = await readFile(file);
     expect(() => gunzipSync(bytes)).toThrow();
     expect(await openSource(file)).toMatchObject({ message: expect.stringContaining('is encrypted: add --code-file FILE') });
-    expect(await openSource(file, newCode())).toMatchObject({ message: expect.stringContaining('the code does not open') });
+    expect(await openSource(file, generateBackupCode())).toMatchObject({ message: expect.stringContaining('the code does not open') });
     const source = unwrap(await openSource(file, CODE));
     const [result] = await audit([source], NO_ANCHOR);
     expect(result).toMatchObject({ finding: null, totals: { slots: 60 } });

@@ -4,9 +4,9 @@ import { open, readFile } from 'node:fs/promises';
 import { Transform, type TransformCallback } from 'node:stream';
 import { z } from 'zod';
 import { tryParseJson } from '../json';
+import { CIPHER, deriveKey, generateBackupCode, isLongCode, SALT_BYTES, SCRYPT_COST, SCRYPT_COST_MAX, TAG_BYTES } from '../site/backupCode';
 import { type Result, refused } from '../site/load';
 import { toolCommand } from '../site/remedies';
-import { CIPHER, deriveKey, isLongCode, newCode, SALT_BYTES, SCRYPT_COST, SCRYPT_COST_MAX, TAG_BYTES } from '../site/seal';
 import { createDurably, fileSize } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
 
@@ -140,7 +140,7 @@ export async function readCodeFile(file: string, forEncryption: boolean): Promis
 export async function writeCodeFile(file: string): Promise<string | null> {
   try {
     if ((await fileSize(file)) === null) await ignoreFileInGit(file);
-    await createDurably(file, `${newCode()}\n`);
+    await createDurably(file, `${generateBackupCode()}\n`);
     return null;
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;

@@ -10,7 +10,7 @@ import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
 import type { SiteFile } from '../../shared/domain/site';
 import { unwrap } from '../cli/command';
 import { PAIRING_PROTOCOL, tlsOptions } from '../mesh/tls';
-import { pin, writeSite } from '../site/create';
+import { pinKeys, writeSite } from '../site/create';
 import { readJoinedKiosk } from '../site/folders';
 import { readInstallation } from '../site/installation';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../site/keys';
@@ -26,7 +26,7 @@ const WRONG_CODE = '0000-0000-0000-0000';
 const UID = 'abcdef123456';
 const rootKeys = generateKeys();
 const ROOT = enrolRoot(UID, 1, rootKeys);
-const SITE: SiteFile = pin(
+const SITE: SiteFile = pinKeys(
   {
     site: 'stadium',
     uid: UID,
@@ -49,7 +49,7 @@ afterEach(() => vi.restoreAllMocks());
 function welcome({ link, signing, name, ports }: Joiner): Welcome {
   const enrolment = signEnrolment(UID, { kiosk: 2, link, signing, by: 1 }, rootKeys.signing);
   const spec = { id: 2, name: name ?? 'Kiosk 2', host: '10.0.0.2', port: ports[0]!, priority: 0 };
-  const site = pin({ ...SITE, kiosks: [...SITE.kiosks, spec] }, enrolment);
+  const site = pinKeys({ ...SITE, kiosks: [...SITE.kiosks, spec] }, enrolment);
   return { kiosk: 2, site, keyring: { enrolments: [ROOT, enrolment], stolen: [], lost: [] }, backupCode: 'BACKUP' };
 }
 

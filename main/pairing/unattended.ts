@@ -22,12 +22,12 @@ const UNATTENDED_FILE =
     : '/etc/quorum-kiosk/unattended.json';
 
 /**
- * How many times a join from unattended.json is attempted while it fails with one of `PASSING_ERRORS`. A machine that has just booted may
+ * How many times a join from unattended.json is attempted while it fails with one of `TRANSIENT_ERRORS`. A machine that has just booted may
  * not have its network yet.
  */
 const BOOT_ATTEMPTS = 5;
 const BOOT_RETRY_MS = 2_000;
-const PASSING_ERRORS: readonly MessageCode[] = ['join_unreachable', 'join_nobody_found', 'join_no_majority'];
+const TRANSIENT_ERRORS: readonly MessageCode[] = ['join_unreachable', 'join_nobody_found', 'join_no_majority'];
 
 /** The format of unattended.json. A relative `codeFile` is resolved against that file's folder. */
 const unattendedSchema = z.strictObject({
@@ -77,7 +77,7 @@ export async function joinFromUnattendedFile(
   const args = { address, name, codeFile: path.resolve(path.dirname(file), codeFile) };
   for (let attempt = 1; ; attempt++) {
     const result = await joinInstalled(args, choices, expectedSite, home);
-    if (result.ok || attempt === BOOT_ATTEMPTS || !PASSING_ERRORS.includes(result.said.code)) return result;
+    if (result.ok || attempt === BOOT_ATTEMPTS || !TRANSIENT_ERRORS.includes(result.said.code)) return result;
     await sleep(BOOT_RETRY_MS);
   }
 }

@@ -6,11 +6,11 @@ import type { Enrolment } from '../../shared/domain/enrolment';
 import { type EventSpec, type KioskSpec, listPins, parseSite, type SiteFile } from '../../shared/domain/site';
 import { FOLDER_MODE, fileSize, makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
+import { generateBackupCode } from './backupCode';
 import { type KioskKeys, keysFolder, loadKeys, writeKeyring, writeKeys } from './keyFiles';
 import { EMPTY_KEYRING, Keyring, type SavedKeyring } from './keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from './keys';
 import { loadSite, type Result, refused, siteFileIn } from './load';
-import { newCode } from './seal';
 
 const UID_BYTES = 12;
 const FILE_MODE = 0o644;
@@ -59,22 +59,22 @@ export async function createSite(options: CreateOptions): Promise<Result<{ reado
 /** Makes and writes the keys of all kiosks. The first kiosk is the root, and enrols the others. Returns the site with the keys pinned. */
 export async function makeSiteKeys(folder: string, draft: SiteFile): Promise<SiteFile> {
   const [rootId, ...otherIds] = draft.kiosks.map(({ id }) => id) as [KioskId, ...KioskId[]];
-  const root = { kiosk: rootId, keys: { ...generateKeys(), backupCode: newCode() }, keyring: EMPTY_KEYRING };
-  let site = pin(draft, enrolRoot(draft.uid, rootId, root.keys));
+  const root = { kiosk: rootId, keys: { ...generateKeys(), backupCode: generateBackupCode() }, keyring: EMPTY_KEYRING };
+  let site = pinKeys(draft, enrolRoot(draft.uid, rootId, root.keys));
   await writeKeys(folder, rootId, root.keys, new Keyring(site.uid, listPins(site)));
   for (const id of otherIds) site = await makeKeys(folder, site, id, root);
   return site;
 }
 
 /** Returns the site with a kiosk's keys pinned. */
-export function pin(site: SiteFile, { kiosk, ...keys }: Enrolment): SiteFile {
+export function pinKeys(site: SiteFile, { kiosk, ...keys }: Enrolment): SiteFile {
   return { ...site, kiosks: site.kiosks.map((spec) => (spec.id === kiosk ? { ...spec, keys } : spec)) };
 }
 
 /** Makes and writes the keys of a kiosk that `signer` enrols. Returns the site with these keys pinned. */
 async function makeKeys(folder: string, site: SiteFile, kiosk: KioskId, signer: Omit<KioskFiles, 'site'>): Promise<SiteFile> {
   const keys = { ...generateKeys(), backupCode: signer.keys.backupCode };
-  const pinnedSite = pin(site, signEnrolment(site.uid, { kiosk, ...derivePublicKeys(keys), by: signer.kiosk }, signer.keys.signing));
+  const pinnedSite = pinKeys(site, signEnrolment(site.uid, { kiosk, ...derivePublicKeys(keys), by: signer.kiosk }, signer.keys.signing));
   await writeKeys(folder, kiosk, keys, new Keyring(site.uid, listPins(pinnedSite), signer.keyring));
   return pinnedSite;
 }

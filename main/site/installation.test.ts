@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
-import { type KioskFiles, pin, writeKioskFiles } from './create';
+import { type KioskFiles, pinKeys, writeKioskFiles } from './create';
 import { formerSitesFolder, installationFile, restoredDataFolder } from './folders';
 import {
   finishLeaving,
@@ -39,7 +39,7 @@ function makeFiles(kiosk: number, siteId = 'gate'): KioskFiles {
     members: [kiosk],
     events: [{ id: 'match', name: 'Match', capacity: 10, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }],
   };
-  return { site: pin(site, enrolRoot(site.uid, kiosk, keys)), kiosk, keys, keyring: EMPTY_KEYRING };
+  return { site: pinKeys(site, enrolRoot(site.uid, kiosk, keys)), kiosk, keys, keyring: EMPTY_KEYRING };
 }
 
 async function installWithSales() {

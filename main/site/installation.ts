@@ -80,7 +80,7 @@ export async function install(
   if (data !== undefined) await retryWhileBusy(() => rename(data, path.join(staging, `kiosk-${files.kiosk}`)));
   await syncFolder(staging);
   for (const earlier of [await readOldInstallation(home), await findCopy(home), installation])
-    if (earlier !== null) await setAside(earlier.site, home);
+    if (earlier !== null) await moveToFormerSites(earlier.site, home);
   await retryWhileBusy(() => rename(staging, path.join(home, site)));
   await syncFolder(home);
   await writeInstallation(installation, home);
@@ -118,7 +118,7 @@ export async function finishLeaving(home: string = homeFolder()): Promise<void> 
   const { site, kiosk, left } = saved.value;
   await deleteKeys(path.join(home, site), kiosk);
   if (left === 'erase') await eraseSite(site, home);
-  else await setAside(site, home);
+  else await moveToFormerSites(site, home);
   await syncFolder(home);
   await rm(installationFile(home));
   await syncFolder(home);
@@ -139,7 +139,7 @@ async function eraseSite(site: string, home: string): Promise<void> {
 }
 
 /** Deletes the private keys in a site's folder, if there is one, and moves it to the former sites. */
-async function setAside(site: string, home: string): Promise<void> {
+async function moveToFormerSites(site: string, home: string): Promise<void> {
   const folder = path.join(home, site);
   if ((await fileSize(folder)) === null) return;
   await deleteAllKeys(folder);

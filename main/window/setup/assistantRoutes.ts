@@ -44,11 +44,11 @@ const noArgument = z.void();
 export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFolder, onFinish, log }: AssistantDeps) {
   let inspected: InspectedBackup | null = null;
   let isSettingUp = false;
-  let done: (NonNullable<AssistantState['finished']> & { readonly installation: Installation }) | null = null;
+  let finished: (NonNullable<AssistantState['finished']> & { readonly installation: Installation }) | null = null;
 
-  const requireDone = () => {
-    if (done === null) throw appError('setup_out_of_order');
-    return done;
+  const requireFinished = () => {
+    if (finished === null) throw appError('setup_out_of_order');
+    return finished;
   };
   /** Installs the kiosk that `makeFiles` makes, and returns its recovery sheet. Only one call ever succeeds. */
   const setUp = async (machineChoices: MachineChoices, makeFiles: () => Promise<KioskFiles>, data?: string) => {
@@ -79,7 +79,7 @@ export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFold
       async (): Promise<AssistantState> => ({
         template: await loadPackagedTemplate(),
         oldSite: (await readOldInstallation())?.site ?? null,
-        finished: done && { sheet: done.sheet, choices: done.choices },
+        finished: finished && { sheet: finished.sheet, choices: finished.choices },
       }),
     ),
     setupPrinters: route('anyone', noArgument, async () => (await system.spooler.printers()) ?? []),
@@ -88,7 +88,7 @@ export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFold
     }),
 
     createSite: route('anyone', z.strictObject({ site: newSiteSchema, choices }), async ({ site, choices }) => {
-      done = await setUp(choices, () => draftNewSite(site));
+      finished = await setUp(choices, () => draftNewSite(site));
     }),
     /** Joins a site, and starts the kiosk. It does not show the sheet, because whoever types the code need not be a manager. */
     joinSite: route(
@@ -130,21 +130,21 @@ export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFold
           await rm(data, { recursive: true, force: true });
           return unwrap(await restoreAsNewSite(backup, { self: await findOwnAddress(), soldUpTo: new Map(soldUpTo), data }));
         };
-        done = await setUp(choices, restore, data);
+        finished = await setUp(choices, restore, data);
       },
     ),
 
     printFirstSheet: route('anyone', noArgument, async () => {
-      const { printer, paper, language } = requireDone().choices;
-      if (printer !== null) await printPage(drawRecoverySheet(requireDone().sheet, language), { printer, paper }, system);
+      const { printer, paper, language } = requireFinished().choices;
+      if (printer !== null) await printPage(drawRecoverySheet(requireFinished().sheet, language), { printer, paper }, system);
     }),
     /** Saves the recovery sheet as a PDF, and returns its path. */
     saveFirstSheet: route('anyone', noArgument, async () => {
-      const { sheet, installation, choices } = requireDone();
+      const { sheet, installation, choices } = requireFinished();
       const document = await printOnPaper([drawRecoverySheet(sheet, choices.language)], 'a4', pdf);
       return writeWithUniqueName(documentsFolder(), `recovery-sheet-${installation.site}.pdf`, document);
     }),
-    startSelling: route('anyone', noArgument, () => onFinish(requireDone().installation)),
+    startSelling: route('anyone', noArgument, () => onFinish(requireFinished().installation)),
   };
 }
 

@@ -3,10 +3,10 @@ import { type KioskSpec, siteSchema } from '../../../shared/domain/site';
 import { listOwnHosts } from '../../mesh/addresses';
 import { findFreePorts } from '../../pairing/joiner';
 import { hashPin } from '../../requests/pins';
-import { generateUid, type KioskFiles, pin } from '../../site/create';
+import { generateBackupCode } from '../../site/backupCode';
+import { generateUid, type KioskFiles, pinKeys } from '../../site/create';
 import { EMPTY_KEYRING } from '../../site/keyring';
 import { enrolRoot, generateKeys } from '../../site/keys';
-import { newCode } from '../../site/seal';
 
 const FIRST_KIOSK = 1;
 /** The host of a machine that has no network yet. Others find a kiosk by mDNS, or by the address that its invitation shows. */
@@ -20,7 +20,7 @@ export async function findOwnAddress(): Promise<Pick<KioskSpec, 'host' | 'port'>
 
 /** Makes the keys and the site file of a site of one kiosk. The manager goes into the first entry of its log. Nothing is written. */
 export async function draftNewSite({ manager, ...fields }: NewSite): Promise<KioskFiles> {
-  const keys = { ...generateKeys(), backupCode: newCode() };
+  const keys = { ...generateKeys(), backupCode: generateBackupCode() };
   const site = siteSchema.parse({
     ...fields,
     uid: generateUid(),
@@ -28,5 +28,5 @@ export async function draftNewSite({ manager, ...fields }: NewSite): Promise<Kio
     members: [FIRST_KIOSK],
     manager: { ...manager, pin: await hashPin(manager.pin) },
   });
-  return { site: pin(site, enrolRoot(site.uid, FIRST_KIOSK, keys)), kiosk: FIRST_KIOSK, keys, keyring: EMPTY_KEYRING };
+  return { site: pinKeys(site, enrolRoot(site.uid, FIRST_KIOSK, keys)), kiosk: FIRST_KIOSK, keys, keyring: EMPTY_KEYRING };
 }

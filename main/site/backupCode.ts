@@ -18,7 +18,7 @@ const BLOCK_SIZE = 8;
 const SCRYPT_MEMORY_MAX = 512 * 1024 * 1024;
 
 /** Generates a random backup code, for example `7QK2M-0DX9T-ZB41H-RW6NE`. */
-export function newCode(): string {
+export function generateBackupCode(): string {
   return groupCode(toBase32(randomBytes(CODE_LENGTH)).slice(0, CODE_LENGTH), CODE_GROUP_LENGTH);
 }
 
@@ -31,7 +31,7 @@ function normalizeCode(code: string): string {
     .replace(/[IL]/g, '1');
 }
 
-/** Reports whether a code is at least as long as those that `newCode` generates. */
+/** Reports whether a code is at least as long as those that `generateBackupCode` generates. */
 export function isLongCode(code: string): boolean {
   return normalizeCode(code).length >= CODE_LENGTH;
 }
