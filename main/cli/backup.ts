@@ -47,7 +47,8 @@ export function define(command: Command, installedSite?: string): void {
 /** Runs one of `BACKUP_JOBS` for the kiosk that started this process. */
 async function runJob(json: string): Promise<void> {
   const [name, argument] = JSON.parse(json) as [keyof BackupJobs, never];
-  // Selling goes before a backup, but the lowest priority would starve it on a busy machine. A manager is waiting for the other jobs.
+  // Lower the priority of a backup so that it does not slow down sales, but not so far that it starves on a busy machine. The other jobs
+  // keep their priority, because a manager is waiting for them.
   const { PRIORITY_BELOW_NORMAL } = os.constants.priority;
   if (name === 'backUp' && os.getPriority() < PRIORITY_BELOW_NORMAL) os.setPriority(PRIORITY_BELOW_NORMAL);
   print(JSON.stringify(await BACKUP_JOBS[name](argument)));

@@ -40,6 +40,7 @@ export class ConnectionLimiter {
     this.kioskAddresses.add(normalized);
   }
 
+  /** Starts counting a new connection. If that exceeds a limit, an older connection is closed. */
   admit(socket: Socket): void {
     const key = connectionKey(socket);
     const address = peerAddress(socket);
@@ -112,6 +113,7 @@ function dropOldestIfFull(addresses: Map<string, unknown> | Set<string>): void {
   if (oldest !== undefined && addresses.size >= ADDRESSES_MAX) addresses.delete(oldest);
 }
 
+/** Returns the IP address of a connection's other end, or `unknown` if the connection was closed too early to tell. */
 export function peerAddress({ remoteAddress }: Socket): string {
   return normalizeAddress(remoteAddress ?? 'unknown');
 }

@@ -160,7 +160,7 @@ export class Links {
     return engine.fences.reason ?? (this.hasDuplicateId ? localized('runs_twice', self.id) : null) ?? this.mesh?.linkError ?? null;
   }
 
-  /** Returns a kiosk from before a restore that is still running, and so may sell the same tickets, or null if there is none. */
+  /** Returns a lost kiosk (one from before a restore) that is still running, or null. Such a kiosk may be selling the same tickets. */
   findLostKiosk(): KioskId | null {
     const { keyring } = this.deps.files;
     for (const [kiosk, seenAt] of this.lostSeenAt)

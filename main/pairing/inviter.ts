@@ -17,6 +17,7 @@ import {
   type Welcome,
 } from './protocol';
 
+/** How long a pairing code is valid. */
 export const INVITATION_MS = 10 * 60_000;
 
 type Reason = JoinRefusal['refusal'];
@@ -60,10 +61,12 @@ export class Inviter {
     return fields;
   }
 
+  /** Ends the invitation. An enrolment that has already begun is completed. */
   cancel(): void {
     this.invitation = null;
   }
 
+  /** Returns the state of the invitation. An expired one stays expired, even if the clock is set back afterwards. */
   view(): InvitationView {
     const { invitation } = this;
     if (invitation === null) return { state: 'none' };

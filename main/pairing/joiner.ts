@@ -56,7 +56,7 @@ interface ProvenInviter {
 }
 
 /**
- * Makes new keys, and has them enrolled by the kiosk that shows the code. It writes nothing: the caller saves the result with
+ * Generates new keys, and asks the kiosk that shows the code to enrol them. It writes nothing: the caller saves the result with
  * `writeKioskFiles`. The new kiosk becomes a member once it runs. Every failure is returned with a message for the user.
  */
 export async function joinSite(options: JoinOptions): Promise<Result<KioskFiles>> {

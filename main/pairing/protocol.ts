@@ -23,6 +23,7 @@ export const MESSAGE_BYTES_MAX = 2_048;
 export const WELCOME_BYTES_MAX = 1_000_000;
 /** How long each side waits for a message that the other side should send immediately. */
 export const STEP_TIMEOUT_MS = 5_000;
+/** How many free ports a joiner offers in its request. */
 export const PORTS_OFFERED = 32;
 const NEWLINE = 0x0a;
 
@@ -69,11 +70,12 @@ export const welcomeSchema = z.object({
 });
 export type Welcome = z.infer<typeof welcomeSchema>;
 
+/** Returns the random bytes of a new pairing code. */
 export function generateCode(): Uint8Array {
   return randomBytes(CODE_BYTES);
 }
 
-/** Returns a code in four groups of four characters. */
+/** Returns a code as the user sees it, for example `7QK2-M0DX-9TZB-41HR`. */
 export function formatCode(code: Uint8Array): string {
   return groupCode(toBase32(code), 4);
 }
@@ -92,7 +94,10 @@ export class Channel {
   private readonly exporter: Buffer;
   private buffered = Buffer.alloc(0);
 
-  /** @param socket a connection that has just completed its TLS handshake */
+  /**
+   * @param socket a connection that has just completed its TLS handshake
+   * @throws if the connection is already closed
+   */
   constructor(readonly socket: TLSSocket) {
     // An error closes the socket, which `read` reports.
     socket.on('error', () => socket.destroy());
@@ -105,7 +110,10 @@ export class Channel {
     return createHmac('sha256', code).update(role).update(this.exporter).digest('base64url');
   }
 
-  /** @param proof a proof that has passed `proofSchema` */
+  /**
+   * Reports, in constant time, whether `proof` shows that `role` knows the code.
+   * @throws RangeError if `proof` has another length than `proofSchema` requires
+   */
   verify(role: Role, code: Uint8Array, proof: string): boolean {
     return timingSafeEqual(Buffer.from(proof), Buffer.from(this.prove(role, code)));
   }

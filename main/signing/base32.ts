@@ -6,6 +6,7 @@ const DIGITS = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const DIGIT_BITS = 5;
 const BYTE_BITS = 8;
 
+/** Encodes bytes without padding. Unused bits of the last character are 0. */
 export function toBase32(bytes: Uint8Array): string {
   let text = '';
   let buffer = 0;
@@ -19,7 +20,7 @@ export function toBase32(bytes: Uint8Array): string {
   return bitCount === 0 ? text : text + DIGITS[(buffer << (DIGIT_BITS - bitCount)) & 31];
 }
 
-/** Decodes base 32, or returns null if the text is invalid. Each value has exactly one spelling: unused bits must be 0. */
+/** Decodes base 32 in either case. Returns null for an unknown character, an impossible length, or unused bits that are not 0. */
 export function fromBase32(text: string): Uint8Array | null {
   const bytes: number[] = [];
   let buffer = 0;

@@ -38,7 +38,7 @@ export function isLongCode(code: string): boolean {
 
 const scryptAsync = promisify<string, Buffer, number, object, Buffer>(scrypt);
 
-/** Derives an encryption key from a code with scrypt. `salt` is in hexadecimal. */
+/** Derives a 32-byte encryption key from a code with scrypt. `salt` is in hexadecimal, and `cost` is the log2 of scrypt's N. */
 export function deriveKey(code: string, salt: string, cost: number): Promise<Buffer> {
   return scryptAsync(normalizeCode(code), Buffer.from(salt, 'hex'), KEY_BYTES, {
     N: 2 ** cost,

@@ -23,7 +23,7 @@ export interface CreateOptions {
   readonly folder: string;
   readonly site: string;
   readonly kiosks: number;
-  /** Number of founding members, starting with kiosk 1. */
+  /** The number of initial members, starting with kiosk 1. */
   readonly members: number;
   readonly host: string;
   readonly basePort: number;
@@ -35,7 +35,7 @@ export interface CreateOptions {
   readonly from: SiteFile | null;
 }
 
-/** Makes a site: site.json, and the keys of each kiosk. Never overwrites an existing site. */
+/** Creates a site's folder, with site.json and the keys of each kiosk. It never overwrites a site. @throws the system's error */
 export async function createSite(options: CreateOptions): Promise<Result<{ readonly site: SiteFile }>> {
   const { folder } = options;
   const file = siteFileIn(folder);
@@ -66,7 +66,7 @@ export async function makeSiteKeys(folder: string, draft: SiteFile): Promise<Sit
   return site;
 }
 
-/** Returns the site with a kiosk's keys pinned. */
+/** Returns a copy of the site file in which a kiosk's entry has the enrolment's public keys. */
 export function pinKeys(site: SiteFile, { kiosk, ...keys }: Enrolment): SiteFile {
   return { ...site, kiosks: site.kiosks.map((spec) => (spec.id === kiosk ? { ...spec, keys } : spec)) };
 }
@@ -173,6 +173,7 @@ function findFreeAddress(site: SiteFile, options: AddOptions): Result<{ host: st
   return { ok: true, value: { host, port: options.port ?? (ports.length === 0 ? BASE_PORT : Math.max(...ports) + 1) } };
 }
 
+/** Replaces a site file atomically. Every user may read it, because it has no private keys. @throws the system's error */
 export function writeSite(file: string, site: SiteFile): Promise<void> {
   return writeDurably(file, `${JSON.stringify(site, null, 2)}\n`, FILE_MODE);
 }

@@ -86,7 +86,7 @@ export function formerSitesFolder(home: string = homeFolder()): string {
   return path.join(home, '_former');
 }
 
-/** Returns the temporary folder for restored data. They stay there until the setup makes it the kiosk's data folder. */
+/** Returns the folder into which a backup is restored. `install` then renames it to the kiosk's data folder. */
 export function restoredDataFolder(home: string = homeFolder()): string {
   return path.join(home, '_restored');
 }

@@ -12,10 +12,11 @@ export interface Failure {
   readonly ok: false;
   readonly message: string;
   readonly said: LocalizedMessage;
-  /** Set if the system could not read a file that exists. The file may be intact, and the error may pass. */
+  /** Set if the system could not read a file that exists. The file may be intact, and the error may be temporary. */
   readonly isUnreadable?: true;
 }
 
+/** Returns a failed result. A plain string is shown as it is in every language. */
 export function refused(reason: string | LocalizedMessage): Failure {
   const said = typeof reason === 'string' ? describeError(reason) : reason;
   return { ok: false, message: toEnglish(said), said };
@@ -30,6 +31,7 @@ export function damaged(file: string, message: string): Failure {
 }
 
 /** Returns the failure for a file that exists, but that the system could not read. */
+/** Returns a failed result for a file that exists but can't be read. */
 export function unreadable(file: string, error: unknown): Failure {
   const code = (error as NodeJS.ErrnoException).code ?? String(error);
   return { ...refused(localized('file_failed', 'load', file, code)), isUnreadable: true };
@@ -56,6 +58,7 @@ export function parseSiteText(file: string, text: string): Result<SiteFile> {
   return damaged(file, `the site file ${file} is invalid: ${parsed.message}${remedy === '' ? '' : `; ${remedy}`}`);
 }
 
+/** Returns a kiosk's entry in a site file. `file` is only used in the error. */
 export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Result<KioskSpec> {
   const spec = site.kiosks.find(({ id }) => id === kiosk);
   if (spec !== undefined) return { ok: true, value: spec };

@@ -18,6 +18,7 @@ export interface LoadedSiteFiles {
   readonly keyring: Keyring;
 }
 
+/** Reads and checks the site file, the kiosk's keys and its keyring. The error names the faulty file. */
 export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<Result<LoadedSiteFiles>> {
   const site = await loadSite(sitePath);
   if (!site.ok) return site;

@@ -50,7 +50,7 @@ export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFold
     if (finished === null) throw appError('setup_out_of_order');
     return finished;
   };
-  /** Installs the kiosk that `makeFiles` makes, and returns its recovery sheet. Only one call ever succeeds. */
+  /** Installs the files that `makeFiles` returns, and builds the site's recovery sheet. Only one call ever succeeds. */
   const setUp = async (machineChoices: MachineChoices, makeFiles: () => Promise<KioskFiles>, data?: string) => {
     if (isSettingUp) throw appError('setup_out_of_order');
     isSettingUp = true;

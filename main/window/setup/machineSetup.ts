@@ -53,7 +53,7 @@ async function joinFromArguments(join: JoinArguments, argv: readonly string[]): 
   return null;
 }
 
-/** Handles unattended.json. If that fails, for example because its code is old, it returns null, so that the first screen offers a way on. */
+/** Handles unattended.json. If that fails, for example because its code is old, it returns null, so that the first screen is shown. */
 async function joinUnattended(): Promise<Installation | null> {
   const { joinFromUnattendedFile } = await import('../../pairing/unattended');
   const result = await joinFromUnattendedFile(await findExpectedSite());

@@ -13,6 +13,7 @@ function quoteExecArgument(argument: string): string {
   return `"${argument.replace(/["`$\\]/g, '\\$&').replaceAll('%', '%%')}"`;
 }
 
+/** Sets whether the app starts when this user logs in. @throws the system's error */
 export async function setStartAtLogin(enabled: boolean): Promise<void> {
   if (process.platform !== 'linux') {
     app.setLoginItemSettings({ openAtLogin: enabled });
