@@ -1,3 +1,4 @@
+import type { EventTotals } from '../../shared/api/backups';
 import type { SaleView } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { CommandResult } from '../../shared/commands/results';
@@ -23,17 +24,6 @@ export interface Finding {
   readonly what: string;
   /** The entry as `show` prints it, or as JSON if it is invalid. */
   readonly entry: string;
-}
-
-export interface EventTotals {
-  readonly id: string;
-  readonly name: string;
-  readonly capacity: number;
-  readonly sold: number;
-  /** The tickets that are not sold, including those on hold for somebody. */
-  readonly remaining: number;
-  /** Whether the highest free number is sold first. */
-  readonly downward: boolean;
 }
 
 export interface Totals {

@@ -27,7 +27,6 @@ export interface SearchDeps {
 
 /** Finds sales, newest first. The text may be a sale id, a ticket number, a ticket code or a request id. */
 export async function searchSales(query: SearchQuery, { tickets: currentTickets, readCode, unreported }: SearchDeps): Promise<SearchPage> {
-  const startedAt = performance.now();
   const tickets = currentTickets();
   const unreportedSales = (query.before === undefined ? (unreported?.() ?? []) : []).filter(
     (sale) => matchesFilters(sale, query) && matchesText(sale, query.text ?? '', readCode),
@@ -35,7 +34,6 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
   const toPage = (sales: readonly SaleView[], next: number | null): SearchPage => ({
     sales: [...unreportedSales.toReversed(), ...sales],
     next,
-    tookMs: performance.now() - startedAt,
   });
   const { text = '', event, before, until = 0, limit, ...filters } = query;
   const eventIndex = event === undefined ? undefined : tickets.eventIndex(event);

@@ -128,9 +128,9 @@ describe('the list of kiosks', () => {
   });
 
   it('has address, standing, leader, link, lag, last contact, reached kiosks and printer', () => {
-    const rows = view().kiosks.map(({ id, name, address, standing, leader, self, linked, lag, heardMs, reaches, printer }) => [
+    const rows = view().kiosks.map(({ id, name, address, standing, leader, self, linked, lag, heardMs, reaches, report }) => [
       ...[id, name, address, standing, leader ? 'leads' : '', self ? 'self' : '', linked, lag, heardMs],
-      ...[reaches?.join(' ') ?? null, printer?.state ?? null],
+      ...[reaches?.join(' ') ?? null, report?.printer?.state ?? null],
     ]);
     expect(rows).toEqual([
       [1, 'Gate 1', '10.0.0.1:7401', 'member', '', 'self', true, 2, 0, '4', null],

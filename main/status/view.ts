@@ -126,8 +126,6 @@ function listKiosks({ replica, addresses, keyring, roster, reports, awayMs, self
     const reachedPeer = peer?.reached ? peer : undefined;
     const isSelf = kiosk === self.id;
     const kioskCommitIndex = isSelf ? replica.commitIndex : peer?.commitIndex;
-    const isLinked = isSelf || peer !== undefined;
-    const report = reports.get(kiosk);
     const by = keyring.get(kiosk)?.by ?? null;
     const { clerk = null, at = null } = roster.get(kiosk) ?? {};
     return {
@@ -137,13 +135,12 @@ function listKiosks({ replica, addresses, keyring, roster, reports, awayMs, self
       standing: membershipStatus(replica, kiosk, isSelf, peer?.incarnation),
       leader: replica.leader === kiosk,
       self: isSelf,
-      linked: isLinked,
+      linked: isSelf || peer !== undefined,
       chosen: isSelf ? replica.commitIndex : (reachedPeer?.commitIndex ?? null),
       lag: kioskCommitIndex === undefined ? null : highestCommitIndex - kioskCommitIndex,
       heardMs: isSelf ? 0 : roundElapsed(peer === undefined ? awayMs(kiosk) : peer.heardMs),
       reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (reachedPeer?.reaches ?? null),
-      printer: isLinked ? (report?.printer ?? null) : null,
-      report,
+      report: reports.get(kiosk),
       enrolment: by === null ? null : { by, clerk, at },
       enrolled: listEnrolledBy([kiosk], keyring, addresses, self.id),
       joining: roster.isJoining(kiosk) && keyring.trust(kiosk) === 'pinned',

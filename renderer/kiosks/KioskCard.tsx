@@ -132,8 +132,9 @@ function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'succ
   );
 }
 
-function PrinterStatus({ kiosk: { printer, linked } }: { kiosk: KioskSummary }) {
+function PrinterStatus({ kiosk: { report, linked } }: { kiosk: KioskSummary }) {
   if (!linked) return null;
+  const printer = report?.printer ?? null;
   const isHealthy = printer === null || printer.state === 'ready' || printer.state === 'untold';
   return (
     <li className={isHealthy ? '' : 'kiosk-card-trouble'} data-testid="kiosk-printer" data-state={printer?.state}>

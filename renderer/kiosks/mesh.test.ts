@@ -15,7 +15,6 @@ function kiosk(id: number, reaches: readonly number[] | null): KioskSummary {
     lag: 0,
     heardMs: 0,
     reaches,
-    printer: null,
     report: null,
     enrolment: null,
     enrolled: [],

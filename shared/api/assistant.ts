@@ -11,7 +11,6 @@ const counterSchema = z.strictObject({
   printsAtOnce: z.boolean(),
   startAtLogin: z.boolean(),
 });
-export type CounterSettings = z.infer<typeof counterSchema>;
 
 /** The settings of this machine that are chosen on the first screen. */
 export const machineChoicesSchema = counterSchema.extend({

@@ -42,18 +42,20 @@ export interface BackupSummary {
   /** The kiosk that signed the backup, then the one that enrolled it, and so on. It is empty if `fingerprint` is null. */
   readonly chain: readonly ChainKiosk[];
   readonly sales: number;
-  /**
-   * The events that have tickets left. If `downward` is true, the event is sold from the highest number down, so its most recent ticket is
-   * the one with the lowest number.
-   */
-  readonly events: readonly {
-    readonly id: string;
-    readonly name: string;
-    readonly capacity: number;
-    readonly sold: number;
-    readonly remaining: number;
-    readonly downward: boolean;
-  }[];
+  /** The events that have tickets left. */
+  readonly events: readonly EventTotals[];
+}
+
+/** The ticket counts of an event at the end of a history. */
+export interface EventTotals {
+  readonly id: string;
+  readonly name: string;
+  readonly capacity: number;
+  readonly sold: number;
+  /** The tickets that are not sold, including those on hold for somebody. */
+  readonly remaining: number;
+  /** True if the event is sold from the highest number down, so that its most recent ticket is the one with the lowest number. */
+  readonly downward: boolean;
 }
 
 /** A mounted drive other than the system drive. */

@@ -29,7 +29,6 @@ export interface SearchPage {
   readonly sales: readonly SaleView[];
   /** Where the next page begins; null if there is none. */
   readonly next: number | null;
-  readonly tookMs: number;
 }
 
 export const reportQuerySchema = z.strictObject({

@@ -9,7 +9,6 @@ import type { SoldItem } from '../domain/sales';
 import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
 import type { KioskReport } from './kioskReport';
 import type { LogEntryView } from './log';
-import type { ChosenPrinter } from './printing';
 import type { Request } from './requests';
 import type { ProgressResponse, Response } from './responses';
 import type { Approval, SessionView } from './session';
@@ -40,8 +39,6 @@ export interface KioskSummary {
   readonly heardMs: number | null;
   /** The peers that the kiosk reports being connected to, or null if the kiosk is not responding. */
   readonly reaches: readonly KioskId[] | null;
-  /** The kiosk's printer, or null if the kiosk is not connected or runs without a window. */
-  readonly printer: ChosenPrinter | null;
   /** The kiosk's latest status report, which is kept after it disconnects. It is null if none has arrived since the local kiosk started. */
   readonly report: KioskReport | null;
   /**

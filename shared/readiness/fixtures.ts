@@ -25,7 +25,6 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
       lag: 0,
       heardMs: 0,
       reaches: running.filter((other) => other !== id),
-      printer: null,
       report: report === null ? null : { ...GOOD_REPORT, ...report },
       enrolment: null,
       enrolled: [],
