@@ -208,8 +208,8 @@ class Kiosk implements DriverListener {
     return writeCode(ticket, this.options.kiosk, this.files, this.engine);
   }
 
-  setReprintHandler(port: EnqueueReprint): void {
-    this.requests.reprinter.printer = port;
+  setReprintHandler(enqueue: EnqueueReprint): void {
+    this.requests.reprinter.enqueue = enqueue;
   }
 
   /** Records the printer that is selected in the window, along with its state, and tells the other kiosks. */

@@ -2,7 +2,7 @@ import { formatPlainAmount } from '../../shared/domain/money';
 import { toEnglish } from '../../shared/i18n/messages';
 import { describeNote } from '../../shared/i18n/reserveText';
 import { type Anchor, checkSignature, type SignatureCheck, type Signer } from './anchor';
-import { type Finding, formatEntry, HistoryVerifier, type SiteFacts, type Totals } from './historyVerifier';
+import { formatEntry, HistoryVerifier, type InvalidEntry, type LogFacts, type Totals } from './historyVerifier';
 import type { HistorySource, SourceEnd } from './source';
 
 export interface AuditResult {
@@ -12,7 +12,7 @@ export interface AuditResult {
   readonly offline: number;
   /** What the operator should know about offline sales, one message each. These do not fail the audit. */
   readonly notes: readonly string[];
-  readonly finding: Finding | null;
+  readonly finding: InvalidEntry | null;
   /** Errors other than `finding`. Any of them fails the audit. */
   readonly problems: readonly string[];
   /**
@@ -35,7 +35,7 @@ export function audit(sources: readonly HistorySource[], anchor: Anchor): Promis
 }
 
 /** Verifies one history, and also returns the facts about the site that it contains. */
-export async function auditOne(source: HistorySource, anchor: Anchor): Promise<{ result: AuditResult; facts: SiteFacts | null }> {
+export async function auditOne(source: HistorySource, anchor: Anchor): Promise<{ result: AuditResult; facts: LogFacts | null }> {
   const reader = new HistoryReader(source, anchor);
   const [result] = await compare([reader]);
   return { result: result!, facts: reader.verifier.facts };
@@ -68,7 +68,7 @@ class HistoryReader {
   current: { readonly hash: unknown } | undefined;
   reading = true;
   readonly verifier = new HistoryVerifier();
-  private finding: Finding | null = null;
+  private finding: InvalidEntry | null = null;
   private signature: AuditResult['signature'];
   private signer: Signer | null = null;
   private offline = 0;

@@ -19,7 +19,7 @@ const BACKUP_LIMIT_MS = 30 * MINUTE_MS;
 /** The time limit for the test write before each backup. Without that write, a drive that hangs would be noticed only at the limit above. */
 const PROBE_LIMIT_MS = MINUTE_MS;
 /** The time limit for the jobs that a manager is waiting for. */
-const LOOK_LIMIT_MS = 20_000;
+const INTERACTIVE_LIMIT_MS = 20_000;
 /**
  * The delay before a failed backup is retried. It is long, because an attempt reads the whole history. A missing USB stick is retried
  * sooner, because looking for it is cheap.
@@ -90,7 +90,7 @@ export class AutomaticBackups {
 
   /** @throws AppError */
   listDrives(): Promise<readonly Drive[]> {
-    return this.deps.runJob('drives', null, LOOK_LIMIT_MS);
+    return this.deps.runJob('drives', null, INTERACTIVE_LIMIT_MS);
   }
 
   /**
@@ -98,7 +98,7 @@ export class AutomaticBackups {
    * @throws AppError if `target` can't be used. The previous target is then kept
    */
   async choose(target: string): Promise<void> {
-    const { isOnOwnDisk } = await this.deps.runJob('prepare', { target, data: this.deps.dataFolder }, LOOK_LIMIT_MS);
+    const { isOnOwnDisk } = await this.deps.runJob('prepare', { target, data: this.deps.dataFolder }, INTERACTIVE_LIMIT_MS);
     await this.abort();
     await this.save({ ...this.record, target, isOnOwnDisk, closedShifts: null });
     this.error = null;

@@ -34,7 +34,7 @@ export type BackupJobs = typeof BACKUP_JOBS;
  * unplugged, the folder is missing and backups fail, instead of being written to the empty mount point on the main disk.
  * `isOnOwnDisk` is true if the target is on the same file system as the data folder, `data`.
  */
-async function prepareTarget({ target, data }: Pick<BackupOrder, 'target' | 'data'>): Promise<Result<{ readonly isOnOwnDisk: boolean }>> {
+async function prepareTarget({ target, data }: Pick<BackupParams, 'target' | 'data'>): Promise<Result<{ readonly isOnOwnDisk: boolean }>> {
   if (!path.isAbsolute(target) || (await isEmptyMountPoint(target))) return refused(localized('backup_folder_unknown', target));
   const folder = path.join(target, BACKUPS_FOLDER);
   try {
@@ -48,7 +48,7 @@ async function prepareTarget({ target, data }: Pick<BackupOrder, 'target' | 'dat
 }
 
 /** Checks that the backups folder in `target` responds to a write. A full drive passes, because the backup makes room on it. */
-async function probeTarget({ target }: Pick<BackupOrder, 'target'>): Promise<Result<null>> {
+async function probeTarget({ target }: Pick<BackupParams, 'target'>): Promise<Result<null>> {
   const problem = await writeProbe(path.join(target, BACKUPS_FOLDER)).then(() => null, describeTargetError);
   return problem === null || problem.code === 'backup_target_full' ? { ok: true, value: null } : refused(problem);
 }
@@ -60,7 +60,7 @@ async function writeProbe(folder: string): Promise<void> {
   await rm(probe);
 }
 
-export interface BackupOrder {
+export interface BackupParams {
   readonly site: string;
   readonly kiosk: KioskId;
   readonly data: string;
@@ -80,9 +80,9 @@ export interface BackupOutcome {
  * Writes a backup, verifies it, and deletes earlier ones that are no longer needed. If the target is full, the oldest backups are deleted
  * to make room, but the newest is always kept.
  */
-async function backUp(order: BackupOrder): Promise<Result<BackupOutcome>> {
-  const { kiosk, target, now } = order;
-  const location = await locateKiosk(kiosk, order);
+async function backUp(params: BackupParams): Promise<Result<BackupOutcome>> {
+  const { kiosk, target, now } = params;
+  const location = await locateKiosk(kiosk, params);
   if (!location.ok) return location;
   const folder = path.join(target, BACKUPS_FOLDER);
   const [prefix, suffix] = [`${location.value.site.site}-`, `-kiosk-${kiosk}${BACKUP_EXTENSION}`];
@@ -97,7 +97,7 @@ async function backUp(order: BackupOrder): Promise<Result<BackupOutcome>> {
     // Consider only the recorded backups that are in this folder. Otherwise one on another USB stick could be taken for the newest, and the
     // last backup on this stick could be deleted.
     const files = new Set(names.map((name) => path.join(folder, name)));
-    const earlier = readRecord(recordFile(order.site, kiosk)).good.filter((backup) => files.has(backup.file));
+    const earlier = readRecord(recordFile(params.site, kiosk)).good.filter((backup) => files.has(backup.file));
     let problem = await writeAndVerify(location.value, file);
     while (problem?.code === 'backup_target_full' && earlier.length > 1) {
       await remove(earlier.shift()!);

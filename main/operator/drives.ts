@@ -44,17 +44,17 @@ export function nameDrive(mountPoint: string): string {
 
 async function isMounted(folder: string): Promise<boolean> {
   const parent = path.dirname(folder);
-  const stats = await lookAtDrive(Promise.all([stat(folder), stat(parent)]));
+  const stats = await tryOnDrive(Promise.all([stat(folder), stat(parent)]));
   if (stats === null) return false;
   return stats[0].isDirectory() && (parent === folder || stats[0].dev !== stats[1].dev);
 }
 
 /** Returns the names in a folder, or none if it can't be read in time. */
 export async function listFolder(folder: string): Promise<readonly string[]> {
-  return (await lookAtDrive(readdir(folder))) ?? [];
+  return (await tryOnDrive(readdir(folder))) ?? [];
 }
 
 /** Returns the result of an operation on a drive, or null if it fails or takes too long. */
-export function lookAtDrive<T>(operation: Promise<T>): Promise<T | null> {
+export function tryOnDrive<T>(operation: Promise<T>): Promise<T | null> {
   return withTimeout(operation, DRIVE_TIMEOUT_MS, 'the drive').catch(() => null);
 }

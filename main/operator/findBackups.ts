@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { FoundBackup } from '../../shared/api/backups';
 import { homeFolder } from '../site/folders';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
-import { listFolder, listMountPoints, lookAtDrive, mediaFolders, nameDrive } from './drives';
+import { listFolder, listMountPoints, mediaFolders, nameDrive, tryOnDrive } from './drives';
 import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './exportFile';
 import { isSealed } from './sealedFile';
 import { findSiteFolder, isUnfinished, readOwner } from './source';
@@ -35,7 +35,7 @@ export async function findBackupsIn(place: string, drive: string = nameDrive(pla
       .slice(-FILES_MAX)
       .map((name) => path.join(folder, name));
   const files = [place, ...(await Promise.all([place, path.join(place, BACKUPS_FOLDER)].map(listBackups))).flat()];
-  const found = await Promise.all([findDataFolders(place, 0), ...files.map((file) => describeFile(file, drive))].map(lookAtDrive));
+  const found = await Promise.all([findDataFolders(place, 0), ...files.map((file) => describeFile(file, drive))].map(tryOnDrive));
   return found.flatMap((backups) => backups ?? []).sort((a, b) => b.at - a.at);
 }
 

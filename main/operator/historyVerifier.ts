@@ -18,7 +18,7 @@ import { withoutMessage } from '../tickets/hashChain';
 import { filterUnreported, planImports } from './offlineSales';
 
 /** The first wrong entry of a history. */
-export interface Finding {
+export interface InvalidEntry {
   readonly slot: Slot;
   /** A description of what is wrong with the entry. */
   readonly what: string;
@@ -41,7 +41,7 @@ export interface Totals {
 }
 
 /** The facts about a site that can be read from its log. */
-export interface SiteFacts {
+export interface LogFacts {
   readonly bootstrap: Bootstrap;
   /** The members of every membership in the log, in log order. A kiosk may appear several times. */
   readonly members: readonly Member[];
@@ -71,7 +71,7 @@ export class HistoryVerifier {
   }
 
   /** Checks the next entry, and returns what is wrong with it, or null. After a finding, the verifier must not be given more entries. */
-  verify(input: unknown): Finding | null {
+  verify(input: unknown): InvalidEntry | null {
     const parsed = appliedEntrySchema.safeParse(input);
     if (!parsed.success) return this.createFinding(input, 'this is not an entry of a log');
     const entry = parsed.data;
@@ -127,7 +127,7 @@ export class HistoryVerifier {
   }
 
   /** The facts about the site, or null until the first entry has been verified. */
-  get facts(): SiteFacts | null {
+  get facts(): LogFacts | null {
     const { bootstrap, tickets } = this;
     if (bootstrap === null) return null;
     return {
@@ -174,7 +174,7 @@ export class HistoryVerifier {
     this.refundedCents += total;
   }
 
-  private createFinding(entry: unknown, what: string): Finding {
+  private createFinding(entry: unknown, what: string): InvalidEntry {
     return { slot: this.nextSlot, what, entry: formatEntry(entry, this.currency) };
   }
 }

@@ -14,7 +14,7 @@ import { loadSite, type Result, refused, siteFileIn } from '../site/load';
 import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/files';
 import { type Anchor, loadAnchor, NO_ANCHOR, readOldTicketKeys, traceSigner, UNANCHORED } from './anchor';
 import { type AuditResult, auditOne } from './audit';
-import type { SiteFacts } from './historyVerifier';
+import type { LogFacts } from './historyVerifier';
 import { type Generation, writeDataFolder } from './restore';
 import { findSiteFolder, isUnfinished, openSource, UNFINISHED_FILE } from './source';
 
@@ -32,7 +32,7 @@ export interface InspectedBackup {
   readonly path: string;
   readonly code: string | null;
   readonly audit: AuditResult;
-  readonly facts: SiteFacts;
+  readonly facts: LogFacts;
   readonly keyring: Keyring;
   readonly oldTicketKeys: SiteFile['oldTicketKeys'];
   readonly oldTicketsBefore: SiteFile['oldTicketsBefore'];

@@ -65,9 +65,8 @@ export class Status {
    */
   onStep(): void {
     const { engine, feed } = this.deps;
-    const { canPropose: selling } = engine;
-    if (selling) this.startingUntil = 0;
-    const mode = selling ? 'online' : engine.escrow.offline ? 'offline' : 'waiting';
+    if (engine.canPropose) this.startingUntil = 0;
+    const mode = engine.canPropose ? 'online' : engine.escrow.offline ? 'offline' : 'waiting';
     if (mode === this.mode) feed.changed();
     else {
       this.announce();
@@ -124,7 +123,7 @@ export class Status {
       keyring: files.keyring,
       roster: engine.tickets.roster,
       reports: links.reports,
-      awayMs: (kiosk) => links.msSinceHeard(kiosk),
+      msSinceHeard: (kiosk) => links.msSinceHeard(kiosk),
       reportedRemovedFrom: engine.fences.removedFrom,
       linkError: links.linkError,
       problem: engine.problem,

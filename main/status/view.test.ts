@@ -98,7 +98,7 @@ describe('the list of kiosks', () => {
       keyring: new Keyring('uid', []),
       roster: new Tickets().roster,
       reports: { get: (kiosk) => (kiosk === 2 ? { ...GOOD_REPORT, printer: { label: 'Office', state: 'out_of_paper' } } : null) },
-      awayMs: (kiosk) => (kiosk === 3 ? 185_000 : null),
+      msSinceHeard: (kiosk) => (kiosk === 3 ? 185_000 : null),
       problem: null,
       starting: false,
       session: {} as Sources['session'],

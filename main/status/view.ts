@@ -29,7 +29,7 @@ export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve' | 'b
   readonly roster: Tickets['roster'];
   readonly reports: Pick<KioskReports, 'get'>;
   /** Returns the time since a disconnected kiosk was last heard, or null if it never was. */
-  readonly awayMs: (kiosk: KioskId) => number | null;
+  readonly msSinceHeard: (kiosk: KioskId) => number | null;
   readonly problem: LocalizedMessage | null;
   /** The kiosk has just started and has not been able to sell yet. */
   readonly starting: boolean;
@@ -119,7 +119,7 @@ function explainNotSelling({ replica, problem, reportedRemovedFrom, linkError }:
   return { kind: replica.majority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
 }
 
-function listKiosks({ replica, addresses, keyring, roster, reports, awayMs, self }: ViewSources): readonly KioskSummary[] {
+function listKiosks({ replica, addresses, keyring, roster, reports, msSinceHeard, self }: ViewSources): readonly KioskSummary[] {
   const highestCommitIndex = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
   return addresses.all().map(({ kiosk, name, host, port }) => {
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
@@ -138,7 +138,7 @@ function listKiosks({ replica, addresses, keyring, roster, reports, awayMs, self
       linked: isSelf || peer !== undefined,
       chosen: isSelf ? replica.commitIndex : (reachedPeer?.commitIndex ?? null),
       lag: kioskCommitIndex === undefined ? null : highestCommitIndex - kioskCommitIndex,
-      heardMs: isSelf ? 0 : roundElapsed(peer === undefined ? awayMs(kiosk) : peer.heardMs),
+      heardMs: isSelf ? 0 : roundElapsed(peer === undefined ? msSinceHeard(kiosk) : peer.heardMs),
       reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (reachedPeer?.reaches ?? null),
       report: reports.get(kiosk),
       enrolment: by === null ? null : { by, clerk, at },

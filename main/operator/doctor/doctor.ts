@@ -20,7 +20,7 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
   const keys = loadKeys(folder, site.value, kiosk);
   checks.push(keys.ok ? await checkKeys(folder, kiosk, keys.value.keyring) : badCheck('keys', keys.message));
   const data = dataPath ?? dataFolder(site.value.site, kiosk);
-  checks.push(...(await checkDisk(data, site.value.uid, kiosk)));
+  checks.push(...(await checkStorage(data, site.value.uid, kiosk)));
   const status = await fetchStatus(data);
   checks.push(checkStatus(status, kiosk, siteFile));
   checks.push(await checkPort(site.value, self.value, keys.ok ? keys.value : null, status !== null));
@@ -48,7 +48,7 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
 
 const DISK_TIMEOUT_MS = 20_000;
 
-function checkDisk(data: string, uid: string, kiosk: number): Promise<readonly Check[]> {
+function checkStorage(data: string, uid: string, kiosk: number): Promise<readonly Check[]> {
   const check = async () =>
     [await checkDataFolder(data, uid, kiosk), await checkDiskSpace(data), await checkDiskSpeed(data), await checkLedger(data, uid)].filter(
       (result) => result !== null,

@@ -12,7 +12,7 @@ export type EnqueueReprint = (sale: SaleView, tickets: readonly { readonly event
 /** Handles `reprint` requests by adding the tickets to the window's print queue. The queue claims them in the log, which counts copies. */
 export class Reprinter {
   /** Adds tickets to the print queue. It is null if the kiosk runs without a window. */
-  printer: EnqueueReprint | null = null;
+  enqueue: EnqueueReprint | null = null;
   /** The recent responses by request id, so that a repeated request does not print again. */
   private readonly responses = new Map<string, ReprintResponse>();
 
@@ -37,9 +37,9 @@ export class Reprinter {
       validTickets.find(({ event, number }) => event === ticket.event && number === ticket.number),
     );
     if (matches.includes(undefined)) return refuse('unknown_sale', messageFields('not_all_of_sale', sale.sale));
-    if (this.printer === null) return refuse('not_allowed', messageFields('no_window', sale.sale));
+    if (this.enqueue === null) return refuse('not_allowed', messageFields('no_window', sale.sale));
     try {
-      await this.printer(sale, requestedTickets);
+      await this.enqueue(sale, requestedTickets);
     } catch (error) {
       return refuse('not_allowed', toMessageFields(describeError(error)));
     }
