@@ -46,7 +46,7 @@ export async function endpointAddress(dataFolder: string): Promise<string> {
   return file;
 }
 
-/** Returns the socket path for this data folder. It may throw ENOENT if no kiosk has ever run there. */
+/** Returns the socket path for a data folder. @throws ENOENT if the path is too long to derive, and no kiosk has recorded it yet */
 export async function findEndpoint(dataFolder: string): Promise<string> {
   if (process.platform === 'win32') return pipeName(dataFolder);
   const socketPath = path.join(dataFolder, SOCKET_FILE);

@@ -36,7 +36,7 @@ export class Connection {
     socket.on('close', () => this.onClose());
   }
 
-  /** Connects to a kiosk. Throws a system error if nothing is listening, or a TimeoutError. */
+  /** Connects to a kiosk's local socket. @throws the system's error if nothing is listening, or TimeoutError */
   static async open(address: string): Promise<Connection> {
     const socket = net.connect(address);
     try {

@@ -176,7 +176,7 @@ class Kiosk implements DriverListener {
     this.unprinted = new UnprintedSales(engine);
   }
 
-  /** The details that the kiosk prints in its `readyInfo` line once it has started. */
+  /** The details that the kiosk prints in its `ready` line once it has started. */
   get readyInfo() {
     return { kiosk: this.options.kiosk, pid: process.pid, port: this.links.port };
   }
@@ -368,7 +368,10 @@ class Kiosk implements DriverListener {
     if (!this.hasFailed) this.links.historyExchange.tick();
   }
 
-  /** Reads the site's files again if they have changed, closes the links that are no longer allowed, and begins a backup that is due. */
+  /**
+   * Sends this kiosk's report if it has changed, starts a backup if one is due, rereads the site's files if they have changed, and closes
+   * the links that are no longer allowed.
+   */
   private async reload(): Promise<void> {
     this.status.announce();
     if (this.hasFailed) return;

@@ -23,7 +23,7 @@ export const STOP_KILL_MS = 9_000;
 /** A starting kiosk waits at most this long for its earlier process to end. */
 export const LOCK_WAIT_MS = 5_000;
 export const LOCK_POLL_MS = 100;
-/** The interval at which the kiosk checks whether the site file has changed and whether its links are still allowed. */
+/** How often the kiosk updates its report, looks for a backup that is due, and checks the site's files and its links. */
 export const RELOAD_INTERVAL_MS = 2_000;
 /**
  * The earliest plausible time, in ms since 1970. Kiosks refuse to sell if the site's clock shows an earlier time, because such a clock was

@@ -31,7 +31,10 @@ const RECORDED_MAX = 2_000;
 
 type JobValue<Name extends keyof BackupJobs> = Extract<Awaited<ReturnType<BackupJobs[Name]>>, { ok: true }>['value'];
 
-/** Runs one of `BACKUP_JOBS`. @throws AppError */
+/**
+ * Runs one of `BACKUP_JOBS`, and resolves with the value of its result.
+ * @throws AppError if the job fails, crashes, is aborted, or takes longer than `limitMs`
+ */
 export type JobRunner = <Name extends keyof BackupJobs>(
   name: Name,
   argument: Parameters<BackupJobs[Name]>[0],
@@ -88,13 +91,13 @@ export class AutomaticBackups {
     if (isOld || lacksSales || this.error !== null) void this.backUp();
   }
 
-  /** @throws AppError */
+  /** Lists the mounted drives. @throws AppError if the job crashes or hangs */
   listDrives(): Promise<readonly Drive[]> {
     return this.deps.runJob('drives', null, INTERACTIVE_LIMIT_MS);
   }
 
   /**
-   * Makes `target` the place for all later backups, and begins the first.
+   * Makes `target` the drive or folder for all later backups, and starts the first one.
    * @throws AppError if `target` can't be used. The previous target is then kept
    */
   async choose(target: string): Promise<void> {
@@ -123,7 +126,7 @@ export class AutomaticBackups {
     return this.running?.done ?? Promise.resolve();
   }
 
-  /** Ends the backup that is being made, if any. */
+  /** Aborts the running backup, if any, and resolves once it has ended. An aborted backup does not count as failed. */
   async abort(): Promise<void> {
     this.running?.abort.abort();
     await this.running?.done;

@@ -61,18 +61,21 @@ async function writeProbe(folder: string): Promise<void> {
 }
 
 export interface BackupParams {
+  /** The path of the site file. */
   readonly site: string;
   readonly kiosk: KioskId;
+  /** The kiosk's data folder. */
   readonly data: string;
+  /** The drive or folder that a manager has chosen. The backups go to `BACKUPS_FOLDER` in it. */
   readonly target: string;
-  /** In ms since 1970. */
+  /** The time of the backup, in ms since 1970 by the kiosk's clock. */
   readonly now: number;
 }
 
 export interface BackupOutcome {
   /** The new backup, or why there is none. */
   readonly made: Result<GoodBackup>;
-  /** The earlier backups that were deleted. */
+  /** The paths of the earlier backups that were deleted. */
   readonly removed: readonly string[];
 }
 

@@ -141,7 +141,7 @@ export interface BackupReader {
   readonly entries: AsyncGenerator<unknown, BackupEnd>;
 }
 
-/** Returns a failure with one text for the command line and another for the window. */
+/** Returns the result for a backup that can't be opened. `message` is for the command line, and `said` is for the window. */
 export function cannotOpen(message: string, said: LocalizedMessage = localized('backup_unreadable')): Result<never> {
   return { ok: false, message, said };
 }

@@ -100,6 +100,7 @@ export class HistoryVerifier {
     return null;
   }
 
+  /** Returns those of the offline sales that are not in the entries verified so far. */
   unreported(sales: readonly ReserveSale[]): readonly ReserveSale[] {
     return filterUnreported(this.tickets, sales);
   }
@@ -118,6 +119,7 @@ export class HistoryVerifier {
     };
   }
 
+  /** The kiosks that hold an open reserve, in ascending order. */
   get reserveHolders(): readonly number[] {
     return [...new Set(this.tickets.reserves.open.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
   }

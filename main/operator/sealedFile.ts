@@ -67,6 +67,7 @@ export async function createEncryptStream(code: string): Promise<Transform> {
   return transform;
 }
 
+/** Reports whether a file starts like an encrypted one. @throws the system's error if it can't be read */
 export async function isSealed(file: string): Promise<boolean> {
   const handle = await open(file, 'r');
   try {
@@ -77,7 +78,7 @@ export async function isSealed(file: string): Promise<boolean> {
   }
 }
 
-/** Decrypts a file piece by piece. Throws a SealError if the code is wrong or the file was modified. */
+/** Decrypts a file piece by piece. @throws SealError if the code is wrong or the file was modified, or the system's error */
 export async function* decryptFile(file: string, code: string): AsyncGenerator<Buffer> {
   let key: Buffer | null = null;
   let headerLine = '';

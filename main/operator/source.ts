@@ -66,12 +66,16 @@ export async function readOwner(data: string): Promise<{ readonly uid: string; r
   return z.object({ uid: z.string(), kiosk: z.number() }).safeParse(tryParseJson(text)).data ?? null;
 }
 
-/** Returns the folder in which the site's files are if they are beside a backup or a data folder, also one that a rejoin has set aside. */
+/**
+ * Returns the folder in which to look for the site file of a backup or a data folder. That is its parent folder or, for data that a rejoin
+ * has quarantined, the parent of the kiosk's data folder.
+ */
 export function findSiteFolder(source: string): string {
   const parent = path.dirname(source);
   return path.basename(parent) === QUARANTINE_FOLDER ? path.join(parent, '..', '..') : parent;
 }
 
+/** Reports whether a restore is writing the data folder, or was interrupted while doing so. */
 export async function isUnfinished(data: string): Promise<boolean> {
   return (await fileSize(path.join(data, UNFINISHED_FILE))) !== null;
 }

@@ -8,7 +8,10 @@ import { reserveOfSale, type Tickets } from '../tickets';
 
 type Verifier = Pick<SiteFiles, 'keyring'> & { readonly site: Pick<SiteFiles['site'], 'oldTicketKeys' | 'oldTicketsBefore'> };
 
-/** Like `verifyCode`, but passes a code of version 0.1.0 whose key is gone. Such a code is only ever valid with its sale's secret. */
+/**
+ * Like `verifyCode`, but also accepts a code of version 0.1.0 whose signature can't be checked because its key is gone. Such a code admits
+ * a visitor only if it has the secret that the log holds for its sale.
+ */
 function verifyForLog(text: string, { keyring, site }: Verifier): CodeVerification {
   const result = verifyCode(text, keyring, site.oldTicketKeys);
   return !result.ok && result.unchecked !== undefined ? { ok: true, ...result.unchecked } : result;
@@ -29,7 +32,8 @@ export function readCodeAtGate(text: string, { keyring, site }: Verifier, ticket
   if (!result.ok) return { ok: false, why: result.said };
   const { ticket, signer } = result;
   const refuse = (why: LocalizedMessage) => ({ ok: false, why }) as const;
-  // Otherwise one ticket's secret would be enough to forge the other tickets of a later sale. A sale's id starts with its slot.
+  // Accept a code of version 0.1.0 only for a sale from before the restore (a sale's id starts with its slot). The signature of such a code
+  // may be unchecked, so the holder of one newer ticket could otherwise use its secret to forge the other tickets of that sale.
   if (signer === null && Number.parseInt(ticket.sale, 10) >= (site.oldTicketsBefore ?? Infinity))
     return refuse(localized('old_ticket_unknown', ticket.sale));
   if (tickets.sales.find(ticket.sale) === null) {
@@ -41,7 +45,7 @@ export function readCodeAtGate(text: string, { keyring, site }: Verifier, ticket
   return { ok: true, ...ticket };
 }
 
-/** Returns the code of a sold ticket, signed by this kiosk. */
+/** Returns the code of a sold ticket, signed by this kiosk. @throws if the sale is unknown, which is a bug in the caller */
 export function writeCode(
   ticket: Omit<TicketCode, 'secret'>,
   kiosk: KioskId,

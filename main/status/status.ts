@@ -38,7 +38,7 @@ export interface StatusDeps {
   readonly log: (line: string) => void;
 }
 
-/** Collects the state of a kiosk's parts into the view for screens and the report for the other kiosks, and writes new warnings to the log file. */
+/** Builds the view for this kiosk's screens and the report for the other kiosks, and writes new warnings to the log file. */
 export class Status {
   private loggedWarnings: readonly string[] = [];
   /** When each member became unreachable from this kiosk while still being reachable from another one. */

@@ -14,7 +14,6 @@ import type { KioskReports } from './kioskReports';
 
 export const RUNTIME = process.versions.electron === undefined ? `node ${process.versions.node}` : `electron ${process.versions.electron}`;
 
-/** The time since a peer was last heard from is rounded to seconds, and later to minutes, so that an idle site's screen rarely changes. */
 const SECOND_MS = 1_000;
 const MINUTE_MS = 60_000;
 
@@ -41,6 +40,7 @@ export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve' | 'b
   readonly warnings: readonly LocalizedMessage[];
 }
 
+/** Builds everything that a kiosk's screen shows. It only reads its sources. */
 export function buildView(sources: ViewSources): Omit<KioskView, 'version'> {
   const { replica, site, locality, self, events, problem } = sources;
   const reached = reachedMembers(replica, self.id);
@@ -162,6 +162,7 @@ export function listEnrolledBy(signers: readonly KioskId[], keyring: Keyring, ad
   return kiosks.filter((kiosk) => found.has(kiosk) && !signers.includes(kiosk) && kiosk !== self && mayLink(kiosk));
 }
 
+/** Rounds a duration down to seconds or, from one minute on, to minutes, so that the screen of an idle site rarely changes. */
 function roundElapsed(ms: number | null): number | null {
   if (ms === null || !Number.isFinite(ms)) return null;
   const stepMs = ms < MINUTE_MS ? SECOND_MS : MINUTE_MS;

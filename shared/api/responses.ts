@@ -7,6 +7,7 @@ import type { RequestId } from '../domain/ids';
 import type { Admission, ReversalStamp } from '../domain/sales';
 import type { LocalizedMessage } from '../i18n/messages';
 import type { LogEntryView } from './log';
+
 /** Why a kiosk or the client responded without a result from the log. After `timeout`, the outcome is unknown. */
 export type LocalReason =
   | 'bad_request'

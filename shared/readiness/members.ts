@@ -23,9 +23,10 @@ export function isCaughtUp({ lag }: KioskSummary): boolean {
   return lag !== null && lag <= LAG_MAX_SLOTS;
 }
 
-/** The reasons for not selling which show that another kiosk has gone on with the site, although it is no member in this kiosk's log. */
+/** The message codes that mean that another kiosk has continued the site, although it is not a member according to this kiosk's log. */
 const OVERTAKEN: readonly string[] = ['recovery_was_needless', 'recovered_twice', 'older_generation'];
 
+/** Reports whether this kiosk has stopped selling because the site has continued elsewhere, without it. */
 export function isOvertaken({ why }: KioskView): boolean {
   return why !== null && 'said' in why && OVERTAKEN.includes(why.said.code);
 }

@@ -54,6 +54,7 @@ export async function checkKeys(siteFolder: string, kiosk: number, keyring: Keyr
   );
 }
 
+/** Checks that a data folder is writable, is private, and belongs to this kiosk. A folder that does not exist yet passes. */
 export async function checkDataFolder(data: string, uid: string, kiosk: number): Promise<Check> {
   const stats = await lstat(data).catch((error: NodeJS.ErrnoException) => error);
   if (stats instanceof Error) {

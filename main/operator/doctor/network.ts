@@ -121,6 +121,7 @@ async function resolveHost(host: string): Promise<readonly string[]> {
   return (await withTimeout(lookup(host, { all: true }), PEER_TIMEOUT_MS, host).catch(() => [])).map(({ address }) => address);
 }
 
+/** Connects to another kiosk. Returns the check of the connection and, if the kiosk has responded, the check of its clock. */
 export async function checkPeer(site: SiteFile, peer: KioskSpec, keys: Keys): Promise<readonly Check[]> {
   const name = `kiosk ${peer.id}`;
   const address = `${peer.host}:${peer.port}`;
@@ -192,6 +193,7 @@ async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Pr
   }
 }
 
+/** Returns a check for each printer of the system, or a single one if there are no printers or they can't be listed. */
 export async function checkPrinters(spooler: Pick<Spooler, 'printers'> = new CupsSpooler()): Promise<readonly Check[]> {
   if (process.platform === 'win32') return [goodCheck('printer', "Windows tells of its printers in the kiosk's window alone")];
   const pdfAdvice = 'or go on with the PDF folder';

@@ -13,7 +13,7 @@ import { checkTheft } from '../../tickets';
 import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
 
-/** A machine that has proved an invitation, and the clerk (with the approving manager, if any) who made that invitation. */
+/** A machine that has proved that it knows an invitation's code, and the clerk (with the approving manager, if any) who made that invitation. */
 export type Newcomer = PublicKeys &
   Pick<EnrolCommand, 'host' | 'port' | 'clerk' | 'approver'> & {
     /** Without a name, the kiosk is named after its number. */
@@ -31,7 +31,7 @@ export async function enrolKiosk(
   deps: Pick<HandlerDeps, 'self' | 'files' | 'engine' | 'driver'>,
 ): Promise<EnrolResult> {
   const { self, files, engine, driver } = deps;
-  // The keys of a kiosk from the site file are not in the log, which therefore can't refuse them.
+  // The log refuses keys that another kiosk has, but it does not know the keys that are only pinned in the site file. Check those here.
   const pinned = files.keyring.pinned().find((other) => other.link === link || other.signing === signing);
   if (pinned !== undefined && engine.tickets.roster.get(pinned.kiosk) === undefined)
     return { ok: false, why: localized('number_taken', pinned.kiosk) };

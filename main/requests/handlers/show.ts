@@ -6,7 +6,7 @@ import { toEnglish } from '../../../shared/i18n/messages';
 import { currentReserves, reserveAlarms } from '../../status/reserveViews';
 import type { HandlerDeps } from './handler';
 
-/** A `handleShow` page ends once it has this many commands, because a larger page would block the kiosk for too long. */
+/** A page of `show` ends once it has this many commands, because a larger page would block the kiosk for too long. */
 const SHOW_COMMANDS_MAX = 5_000;
 const SLOTS_PER_READ = 64;
 
