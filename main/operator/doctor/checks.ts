@@ -61,7 +61,7 @@ export async function checkDataFolder(data: string, uid: string, kiosk: number):
     if (stats.code === 'ENOENT') return goodCheck('data folder', `${data} will be made at the first start`);
     return badCheck(
       'data folder',
-      `${data} can't be looked at (${stats.code})`,
+      `${data} can't be accessed (${stats.code})`,
       'run the kiosk and the doctor as the user whose folder it is',
     );
   }
@@ -72,8 +72,8 @@ export async function checkDataFolder(data: string, uid: string, kiosk: number):
   if (accessError === 'EROFS')
     return badCheck(
       'data folder',
-      `${data} is on a disk that can only be read`,
-      'the system makes a failing disk so: look at its log, and check the disk',
+      `${data} is on a read-only disk`,
+      'the system makes a failing disk read-only: look at the system log, and check the disk',
     );
   if (accessError !== null)
     return badCheck('data folder', `${data} can't be written by this user`, 'run the kiosk and the doctor as the user whose folder it is');
@@ -126,7 +126,7 @@ export async function checkDiskSpeed(data: string): Promise<Check> {
     return badCheck(
       'disk speed',
       `nothing can be written in ${folder} (${(error as NodeJS.ErrnoException).code})`,
-      'see to the disk: is it full, read-only or failing? Its errors are in the system log',
+      'check the disk: is it full, read-only or failing? Its errors are in the system log',
     );
   } finally {
     await rm(probeFile, { force: true });

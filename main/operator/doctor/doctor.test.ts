@@ -216,7 +216,7 @@ describe('the doctor', () => {
     data = mounts.toHostPath(data);
     expect(await findCheck('data folder')).toMatchObject({
       state: 'bad',
-      what: expect.stringContaining('can only be read'),
+      what: expect.stringContaining('read-only disk'),
       remedy: expect.stringContaining('check the disk'),
     });
   });

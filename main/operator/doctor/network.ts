@@ -52,7 +52,7 @@ export function checkStatus(status: StatusResponse | null, kiosk: number, siteFi
     return badCheck(
       'kiosk',
       `it runs and reaches no majority: linked with ${status.connected.join(', ') || 'nobody'} of the members ${status.members.join(', ')}`,
-      status.notSelling ?? 'start the others, or mend the network: see the peers below',
+      status.notSelling ?? 'start the others, or repair the network: see the peers below',
     );
   if (status.lost.includes(kiosk))
     return warningCheck('kiosk', 'it sells, but has no vote, as it lost its data', `at any kiosk that sells: change readmit ${kiosk}`);
@@ -160,7 +160,7 @@ function explainProbeError({ id, host, port }: KioskSpec, code: string): Check {
 
 function checkPeerClock(kiosk: number, peerTime: number, localTime: number): Check {
   const name = `clock of kiosk ${kiosk}`;
-  if (Number.isNaN(peerTime)) return warningCheck(name, 'it does not tell its time', `update kiosk ${kiosk}`);
+  if (Number.isNaN(peerTime)) return warningCheck(name, 'it does not report its time', `update kiosk ${kiosk}`);
   // The Date header is truncated to whole seconds, so add half a second.
   return { name, ...checkClock(peerTime + MS_PER_SECOND / 2 - localTime, texts) };
 }
@@ -195,7 +195,7 @@ async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Pr
 
 /** Returns a check for each printer of the system, or a single one if there are no printers or they can't be listed. */
 export async function checkPrinters(spooler: Pick<Spooler, 'printers'> = new CupsSpooler()): Promise<readonly Check[]> {
-  if (process.platform === 'win32') return [goodCheck('printer', "Windows tells of its printers in the kiosk's window alone")];
+  if (process.platform === 'win32') return [goodCheck('printer', "on Windows, printers are shown only in the kiosk's window")];
   const pdfAdvice = 'or go on with the PDF folder';
   const printers = await spooler.printers();
   if (printers === null)
