@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { cp, mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test as base, type ElectronApplication, type Page } from '@playwright/test';
-import { BACKUP_EXTENSION } from '../main/operator/exportFile';
+import { BACKUP_EXTENSION } from '../main/operator/backupFile';
 import { cupsSkipReason, TestCupsServer } from '../main/printing/testing/cups';
 import { type Installation, readInstallation, writeInstallation } from '../main/site/installation';
 import { computeZoomFactor } from '../main/window/layout';

@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { type Page, test } from '@playwright/test';
-import { BACKUP_EXTENSION, BACKUPS_FOLDER } from '../../main/operator/exportFile';
+import { BACKUP_EXTENSION, BACKUPS_FOLDER } from '../../main/operator/backupFile';
 import type { TestCupsServer } from '../../main/printing/testing/cups';
 import { expect } from '../harness/cluster';
 import { scan } from '../helpers/boxOffice';

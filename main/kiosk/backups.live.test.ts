@@ -5,7 +5,7 @@ import { DiskSite } from '../../e2e/harness/diskSite';
 import { LiveSite, valueOrSkip } from '../../e2e/harness/liveSite';
 import { Namespace } from '../../e2e/harness/namespace';
 import { unwrap } from '../cli/command';
-import { BACKUPS_FOLDER } from '../operator/exportFile';
+import { BACKUPS_FOLDER } from '../operator/backupFile';
 import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
 import { joinSite } from '../pairing/joiner';
 import { writeKioskFiles } from '../site/create';

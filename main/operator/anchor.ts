@@ -6,7 +6,7 @@ import { listPins, type SiteFile } from '../../shared/domain/site';
 import { readKeyring, readKeys } from '../site/keyFiles';
 import { EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
 import { encodeSigningKey, formatFingerprint } from '../site/keys';
-import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './exportFile';
+import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backupFile';
 
 /** The files in which version 0.1.0 kept the public keys for tickets: those that were valid, and those that the site had dropped. */
 const OLD_KEYS_FILE = 'tickets.pub';

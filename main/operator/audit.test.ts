@@ -16,7 +16,7 @@ import { readArchive } from '../storage';
 import { chainHash, FIRST_HASH, type Tickets } from '../tickets';
 import { type Anchor, NO_ANCHOR } from './anchor';
 import { audit, formatReport } from './audit';
-import { writeBackupFile } from './exportFile';
+import { writeBackupFile } from './backupFile';
 import { openSource } from './source';
 import { makeHistory, UID, writeDataFolder } from './testing/sold';
 

@@ -7,10 +7,10 @@ import { cli } from '../cli/testing/run';
 import { refused } from '../site/load';
 import { AutomaticBackups, createJobRunner, type JobRunner, START_DELAY_MS } from './automaticBackups';
 import * as backupModule from './backup';
+import { BACKUPS_FOLDER } from './backupFile';
 import { BACKUP_JOBS } from './backupJobs';
 import { selectSurplus } from './backupRecord';
 import { isEmptyMountPoint, listDrives } from './drives';
-import { BACKUPS_FOLDER } from './exportFile';
 import { isSealed } from './sealedFile';
 import { createSoldSite } from './testing/sold';
 

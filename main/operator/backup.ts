@@ -7,7 +7,7 @@ import { Keyring } from '../site/keyring';
 import { type Result, refused } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { APP_VERSION } from '../version';
-import { HistoryError, mayReplace, writeBackupFile } from './exportFile';
+import { HistoryError, mayReplace, writeBackupFile } from './backupFile';
 import type { KioskLocation } from './location';
 import { readOfflineSales } from './offlineSales';
 import { readOwner } from './source';

@@ -8,9 +8,9 @@ import { TEMP_SUFFIX, writeDurably } from '../storage/files';
 import { loadAnchor } from './anchor';
 import { auditOne, isVerified } from './audit';
 import { describeTargetError, writeBackup } from './backup';
+import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './backupFile';
 import { type GoodBackup, readRecord, recordFile, selectSurplus } from './backupRecord';
 import { isEmptyMountPoint, listDrives } from './drives';
-import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './exportFile';
 import { type KioskLocation, locateKiosk } from './location';
 import { openSource } from './source';
 

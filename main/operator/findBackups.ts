@@ -3,8 +3,8 @@ import path from 'node:path';
 import type { FoundBackup } from '../../shared/api/backups';
 import { homeFolder } from '../site/folders';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
+import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './backupFile';
 import { listFolder, listMountPoints, mediaFolders, nameDrive, tryOnDrive } from './drives';
-import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './exportFile';
 import { isSealed } from './sealedFile';
 import { findSiteFolder, isUnfinished, readOwner } from './source';
 

@@ -12,7 +12,7 @@ import { unwrap } from '../cli/command';
 import { generateBackupCode } from '../site/backupCode';
 import { NO_ANCHOR } from './anchor';
 import { audit } from './audit';
-import { writeBackupFile } from './exportFile';
+import { writeBackupFile } from './backupFile';
 import { createEncryptStream, decryptFile, readCodeFile, SEALED_CHUNK_BYTES, writeCodeFile } from './sealedFile';
 import { openSource } from './source';
 import { makeHistory, UID } from './testing/sold';

@@ -7,7 +7,7 @@ import type { Result } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { fileSize } from '../storage/files';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
-import { type BackupHeader, type BackupTrailer, cannotOpen, openBackupFile } from './exportFile';
+import { type BackupHeader, type BackupTrailer, cannotOpen, openBackupFile } from './backupFile';
 import { readOfflineSales } from './offlineSales';
 
 /** A marker file that exists in a data folder while a restore is writing it. The history in such a folder may be incomplete. */
