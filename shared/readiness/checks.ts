@@ -107,7 +107,7 @@ function findBackupAge({ backup, clockOffMs }: KioskReport, now: number): number
 }
 
 function checkLinks({ site, kiosk }: KioskFacts, { ready: { links } }: Texts): Finding {
-  if (kiosk.stolen !== null) return bad(links.stolen, links.stolenRemedy);
+  if (kiosk.stolen !== null && isMember(kiosk)) return bad(links.stolen, links.stolenRemedy);
   if (!isOnline(kiosk)) return bad(kiosk.heardMs === null ? links.unseen : links.away(formatMs(kiosk.heardMs)), links.awayRemedy);
   if (kiosk.standing === 'lost') return bad(links.lost, links.lostRemedy);
   if (!isMember(kiosk)) return warning(links.noMember, links.noMemberRemedy);
