@@ -1,7 +1,7 @@
 import type { Command } from '../../shared/commands';
 import type { EngineDeps } from './effects';
 
-/** The id prefix and the clerk of the commands that a kiosk issues by itself. */
+/** The request id prefix and the clerk name that mark a command as issued by the kiosk itself rather than by a person. */
 const AUTO_ID_PREFIX = 'auto:';
 const AUTO_CLERK = 'kiosk';
 

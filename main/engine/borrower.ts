@@ -16,7 +16,9 @@ type Shares = ReadonlyMap<string, number>;
  * is derived from the applied log and the ledger alone, so the work resumes after a restart.
  */
 export class Borrower {
-  /** The number of sales reported from the reserve that was settled last in this run, and the notes on them; null if there are none. */
+  /**
+   * How many offline sales were reported from the most recently settled reserve, and any notes on them. It is null before the first report.
+   */
   reported: LocalReserveView['reported'] = null;
   /** Set when the kiosk is shutting down. It then returns its reserve and borrows no other. */
   isStopping = false;
@@ -47,8 +49,8 @@ export class Borrower {
     this.inFlight = null;
     if (result.ok && result.op === 'lend') {
       this.lastLoan = { reserve: result.reserve, shares };
-      // If the ledger has lost records, mark it as complete again from this slot on. The lost records are from earlier runs, and this
-      // `lend` was proposed in the current run, so none of them can refer to this slot or a later one.
+      // If the ledger has lost records, mark it as complete again from the slot of this `lend` on. That is safe because the records were
+      // lost in earlier runs, before this `lend` was proposed, so none of them can refer to its slot or a later one.
       if (this.ledger.mustResume) this.writer.write({ t: 'resumed', reserve: result.reserve ?? `${result.slot}.1` });
     }
     if (command.op !== 'settle' || !result.ok || result.op !== 'settle' || result.sales.length + result.notes.length === 0) return;
@@ -80,7 +82,7 @@ export class Borrower {
     enqueueInput({ type: 'propose', command });
   }
 
-  /** Returns a command that copies a `keep` setting from the site file into the log, or null. */
+  /** Returns a command that copies an event's maximum reserve size (`keep`) from the site file into the log, or null if none is needed. */
   private nextSiteFileCommand(): CommandBody | null {
     const { config, tickets, replica, now } = this.deps;
     const { inventory } = tickets();
@@ -95,11 +97,12 @@ export class Borrower {
     const newest = heldReserves.at(-1);
     const current = newest?.state === 'open' && ledger.inUse && !ledger.isClosed(newest.id) ? newest : null;
     const size = current === null ? 'small' : this.classifySize(current, shares);
-    // Settle the old reserve before borrowing another, so that a kiosk holds at most two. A lost reserve is left for the operator.
+    // Settle the old reserve before borrowing another, so that a kiosk holds at most two. Skip a reserve whose ledger records were lost,
+    // because the operator has to write it off.
     const oldReserve = heldReserves.find((reserve) => reserve !== current && !ledger.isLost(reserve.id));
     if (oldReserve === undefined && size !== 'right' && this.isUpgraded) {
       const requested = [...shares].map(([event, n]) => ({ event, n: this.countLendable(event, n) })).filter(({ n }) => n > 0);
-      // After losing ledger records, the kiosk can resume only from a new `lend`, even an empty one.
+      // A ledger that has lost records is usable again only after a new `lend`, so propose one even if no tickets are wanted.
       if (requested.length > 0 || ledger.mustResume) return this.lend(requested);
     }
     const reserveToClose = oldReserve ?? (size === 'large' ? current : null);
@@ -149,8 +152,8 @@ export class Borrower {
 
   /**
    * Compares the unsold tickets of a reserve with the kiosk's fair share, event by event. The reserve is too large if it has more than
-   * `keep` (the event's maximum reserve size) or more than twice the share. It is too small if it has less than half the share, or less
-   * than `keep` when the share is the full `keep`, provided that the pool can lend more. See "An idle site writes nothing" in
+   * twice the share, or more than the event's maximum reserve size (`keep`). It is too small if it has less than half the share and the
+   * pool can lend more. When the share equals `keep`, any shortfall makes it too small. See "An idle site writes nothing" in
    * docs/reserves.md.
    */
   private classifySize(reserve: Reserve, shares: Shares): 'large' | 'small' | 'right' {

@@ -13,8 +13,8 @@ import { cancelTarget } from '../tickets';
 /** The callbacks in the replica's configuration that need only the command, and no application state. */
 export const COMMAND_TRAITS = {
   cancels: cancelTarget,
-  // When a buy is committed, only the kiosk that submitted it is notified at once. Other commands are announced to all kiosks, because a
-  // client may retry at any of them and must then see a cancel or a void.
+  // When a buy is committed, only the kiosk that submitted it is notified at once. Any other command is announced to all kiosks
+  // immediately, so that a client that retries a buy at another kiosk sees whether the sale has been cancelled or voided.
   notifiesOriginOnly: ({ op }) => op === 'buy',
   // A recovery discards pending buys and holds, because the old majority may still be running and may have sold the same tickets.
   discardsOnRecovery: ({ op }) => op === 'buy' || op === 'hold',

@@ -22,7 +22,7 @@ export interface EngineConfig
   readonly events: readonly EventSpec[];
   readonly locality: Locality;
   readonly manager?: FirstManager | undefined;
-  /** A snapshot is taken after this many slots or commands, which bounds the work of a restart. */
+  /** A snapshot is taken after `snapshotSlots` slots or `snapshotCommands` commands. This limits how much a restart has to replay. */
   readonly snapshotSlots: number;
   readonly snapshotCommands: number;
   /** Creates the application, either empty or from a snapshot. */
@@ -66,9 +66,9 @@ export type Event =
   | { readonly type: 'saved' }
   /** These fences are durable. */
   | { readonly type: 'fences-saved'; readonly fences: FencesByKind }
-  /** This kiosk has learned that it was removed or entered as stolen. */
+  /** This kiosk has learned that it was removed from the site or reported as stolen, so it must stop selling. */
   | { readonly type: 'fence'; readonly kind: FenceKind; readonly cause: { reason: LocalizedMessage } | { removedFrom: Slot } }
-  /** Code outside the engine has found a reason not to sell, or has cleared it if `reason` is null. Unlike a fence, it is not saved. */
+  /** Code outside the engine has found a reason not to sell. A null `reason` clears it. The reason is not saved across restarts. */
   | { readonly type: 'blocker'; readonly reason: LocalizedMessage | null }
   /** A peer has described its log in a handshake. The two kiosks do not link if their logs have diverged through a recovery. */
   | { readonly type: 'handshake'; readonly from: Identity; readonly status: LogStatus; readonly linked: boolean }
@@ -110,7 +110,7 @@ export type Outcome =
       readonly result: CommandResult;
       /** The slot whose entry completed the request; null if the result was already known or comes from the ledger. */
       readonly slot: Slot | null;
-      /** True if this very request produced the result. Otherwise it is the current state of an earlier request with this id. */
+      /** True if this request produced the result. False if the result belongs to an earlier request with the same id. */
       readonly own: boolean;
       /** The result comes from this kiosk's ledger, not from the log. */
       readonly fromLedger?: true;
@@ -123,7 +123,7 @@ export type Outcome =
 export type Stop =
   /** The disk has lost some of this kiosk's Paxos votes or its ledger, so the kiosk must not vote again. */
   | { readonly kind: 'forgot'; readonly why: LocalizedMessage }
-  /** A majority has a different state, so this kiosk's data must not be used again. */
+  /** A majority of the members has a different application state from this kiosk, so this kiosk's data must not be used again. */
   | { readonly kind: 'contradicted'; readonly why: string }
   /** The log holds commands that this version does not know. */
   | { readonly kind: 'too_old'; readonly version: number };
@@ -138,7 +138,7 @@ export interface EngineDeps {
   readonly now: () => Millis;
   /** Gives an input to the replica before the current step ends. */
   readonly enqueueInput: (input: Input<Shop>) => void;
-  /** Like `enqueueInput`, but for a client's command. The escrow sees it first and may intercept it. */
+  /** Like `enqueueInput`, but for a client's command. `Escrow`, which handles offline work, sees the command first and may intercept it. */
   readonly submit: (input: Extract<Input<Shop>, { type: 'propose' | 'withdraw' }>) => void;
   readonly emit: (effect: Effect) => void;
 }

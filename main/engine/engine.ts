@@ -26,11 +26,11 @@ import { Reconciler } from './reconciler';
 import { ENGINE_RULES, type EngineRules } from './rules';
 import { SplitBrainGuard } from './splitBrainGuard';
 
-/** Records that are appended together. */
+/** Journal records that are appended in one write. */
 interface WriteBatch {
   readonly writes: Lsn[];
   readonly records: Extract<Effect, { type: 'append' }>['records'][number][];
-  /** True if the records restate everything that is still needed from the journal below the newest snapshot. */
+  /** True if this batch repeats every older journal record that is still needed, so that the journal below the snapshot can be deleted. */
   readonly checkpoint: boolean;
 }
 
@@ -40,7 +40,7 @@ interface WriteBatch {
  * that arrive meanwhile share the next one. Real kiosks and the simulator run this same engine.
  */
 export class Engine {
-  // Others may query these parts, but change them only through `step`.
+  // Code outside the engine may read the following components, but must change them only through `step`.
   readonly requests: PendingRequests;
   readonly reads: Reads;
   readonly fences: Fences;
@@ -152,19 +152,22 @@ export class Engine {
     return this.escrow.ledger.view(id) ?? this.application.sale(id);
   }
 
-  /** Returns a clerk's open shift at this kiosk, or null. One that was opened offline has the number 0 until it is reported. */
+  /** Returns a clerk's open shift at this kiosk, or null. A shift that was opened offline has the number 0 until it is reported. */
   findOpenShift(clerk: string): ShiftView | null {
     const opening = this.escrow.ledger.unreportedOpening(clerk);
     if (opening?.action.kind !== 'open') return this.application.shifts.findOpen(this.config.self.kiosk, clerk);
     return toShiftView(newShift(0, this.application.applied, opening, opening.action.float));
   }
 
-  /** Returns the secret in the ticket codes of a sale in the ledger or the log, or null if neither has the sale. */
+  /** Returns the secret that is embedded in a sale's ticket codes, or null if neither the ledger nor the log has the sale. */
   saleSecret(id: string): number | null {
     return this.escrow.ledger.unreportedSale(id)?.secret ?? this.application.saleSecret(id);
   }
 
-  /** Returns the log's result for a command. Returns null if the log has none, or if the ledger has one, which takes precedence. */
+  /**
+   * Returns the log's result for a command, or null if there is none. It also returns null if the ledger has a result, because the ledger's
+   * result takes precedence.
+   */
   findResult(command: Command): CommandResult | null {
     return this.escrow.ledger.knownResult(command) === null ? this.application.knownResult(command) : null;
   }
@@ -217,7 +220,7 @@ export class Engine {
     return { ...view, pending: this.escrow.pendingCommands(view.pending) };
   }
 
-  /** Returns the votes observed from a peer. The handshake sends them to that peer, so that it can detect data loss on its disk. */
+  /** Returns the votes that this kiosk has seen from a peer. They are sent in the handshake, so that the peer can detect lost votes. */
   observedVotes(kiosk: KioskId): ReturnType<Replica<Shop>['observedVotes']> {
     return this.replica.observedVotes(kiosk);
   }
@@ -296,9 +299,9 @@ export class Engine {
   }
 
   /**
-   * Makes the decisions that depend on the outcome of a step. Requests are timed out here, after the replica has run, so that every command
-   * that it has sent is already marked as in flight and can't be refused by mistake. A refused command is withdrawn from the replica within
-   * the same step, so it is never sent afterwards.
+   * Makes the decisions that depend on the outcome of a step, such as timing out requests. This has to run after the replica, so that every
+   * command that the replica has sent is already marked as in flight and can't be refused by mistake. A refused command is withdrawn from
+   * the replica within the same step, so it is never sent afterwards.
    */
   private afterStep(isTick: boolean): void {
     const { replica, guard, requests } = this;
@@ -306,7 +309,7 @@ export class Engine {
       guard.onSelling();
       this.fences.lift();
     }
-    // Sell again as soon as a slow write has ended, without waiting for a tick.
+    // If a stalled disk has stopped sales, check after every step whether it has recovered, instead of waiting for the next tick.
     if (guard.problem?.code === 'disk_silent') guard.reevaluate();
     if (requests.awaitsChange) {
       const { inForce, leader } = replica.view(this.now);
@@ -371,7 +374,7 @@ export class Engine {
       }
       this.write(ready.writes, isCheckpoint);
       for (const envelope of ready.messages) this.send(envelope);
-      // Start the append first: the disk works while committed entries are applied.
+      // Start the journal append first, so that the disk works while the committed entries are being applied.
       this.append();
       for (const { id, index } of ready.reads) this.reads.onReadIndex(id, index);
       for (const committed of ready.committed) if (!this.apply(committed)) return;
@@ -383,7 +386,10 @@ export class Engine {
     this.save();
   }
 
-  /** Stops this kiosk if a peer's log needs a newer version. It would otherwise drop messages that it can't parse, and never catch up. */
+  /**
+   * Stops this kiosk if a peer's log needs a newer version of the app. An outdated kiosk would drop the messages that it can't parse, and
+   * so would never catch up.
+   */
   private compareVersions(message: Message): void {
     if (message.t !== 'ping' && message.t !== 'pong') return;
     const { version } = message.status;

@@ -17,8 +17,8 @@ import { Seller } from './seller';
 import type { SplitBrainGuard } from './splitBrainGuard';
 
 /**
- * The commands whose effects a kiosk must know in order to work offline. After applying one, the kiosk journals its commit index, so that
- * it applies the command again after a power cut even if it reaches no peer.
+ * The commands whose effects a kiosk must know in order to work offline. After applying one of them, the kiosk writes its commit index to
+ * the journal. After a power cut it can then apply the command again without reaching any peer.
  */
 const OPS_NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set([
   'lend',
@@ -32,7 +32,7 @@ const OPS_NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set([
   'void',
 ]);
 
-/** Coordinates this kiosk's offline work (docs/reserves.md). It sees each event before the replica does, and every applied command. */
+/** Coordinates this kiosk's offline work (docs/reserves.md). It sees every event before the replica does, and every applied command. */
 export class Escrow {
   readonly ledger: Ledger;
   private readonly writer: LedgerWriter;
@@ -41,7 +41,7 @@ export class Escrow {
   private readonly recalls: Recalls;
   /** Whether `borrower` and `recalls` must run after this step. An ordinary sale does not set this flag, which keeps sales cheap. */
   private isDue = false;
-  /** The slot of this kiosk's last sale since the previous tick, and of its last sale in the tick before that; 0 if there was none. */
+  /** The slots of this kiosk's last sale in the current tick interval and in the previous one. Each is 0 if there was no such sale. */
   private lastSaleSlot: Slot = 0;
   private lastSaleSlotAtTick: Slot = 0;
 
@@ -63,7 +63,10 @@ export class Escrow {
     return this.seller.offline;
   }
 
-  /** Whether the ledger has been lost. A kiosk starts its ledger before it borrows, so a reserve with an empty ledger proves a loss. */
+  /**
+   * Whether the ledger has been lost. A kiosk always writes a first ledger record before it borrows a reserve, so if it holds a reserve and
+   * its ledger is empty, the ledger was lost.
+   */
   get isLedgerLost(): boolean {
     return this.ledger.length === 0 && this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation).length > 0;
   }
@@ -120,8 +123,9 @@ export class Escrow {
   }
 
   /**
-   * Handles an event before the replica does. Returns true if the event must not be passed on, which happens only for a command that
-   * depends on offline work or is already being retried. Any other buy is passed on, but is remembered in case no leader responds.
+   * Handles an event before the replica does, and returns true if the event must not be passed on. That happens only for a command that
+   * depends on offline work or is already being retried. Other buys are passed on, and are also remembered here so that they can be sold
+   * offline if no leader responds.
    */
   intercept(event: Event): boolean {
     if (event.type === 'propose') return this.seller.intercept(event.command) || this.recalls.intercept(event.command);
@@ -168,8 +172,8 @@ export class Escrow {
   }
 
   /**
-   * Journals that this kiosk's sales are chosen, so that it can print them after a restart without a network. A sale first gets one tick's
-   * time, because on a busy site the next vote journals the commit index anyway, without a further sync.
+   * Journals that this kiosk's sales are chosen, so that it can print them after a restart without a network. The write is delayed by one
+   * tick, because on a busy site the next vote journals the commit index anyway, which saves a sync.
    */
   private saveLastSale(): void {
     if (this.lastSaleSlotAtTick > 0) this.deps.enqueueInput({ type: 'save-commit-index', slot: this.lastSaleSlotAtTick });

@@ -68,7 +68,7 @@ it('a removal ends when the kiosk is a member again and has caught up, unless a 
     expect(fences.isFenced).toBe(true);
   }
   log.commitIndex = 42;
-  // A peer that has not yet seen the re-addition reports the old removal again.
+  // The kiosk has been added again, but a peer that does not know this yet reports the old removal once more.
   fences.raise('removed', { removedFrom: 30 });
   await flush();
   expect(fences.isFenced).toBe(false);

@@ -5,8 +5,8 @@ import type { Millis } from '../paxos';
 import type { EngineDeps } from './effects';
 
 /**
- * A fence is kept for at least this long after its cause was last seen. This is longer than the two seconds after which a peer repeats its
- * refusal to link, so the fence stays up while the refusals continue.
+ * A fence is kept for at least this long after its cause was last seen. A peer that refuses to link repeats its refusal every two seconds,
+ * so this is long enough to keep the fence up between refusals.
  */
 export const FENCE_MS = 5_000;
 
@@ -44,7 +44,7 @@ export class Fences {
     return Object.values(this.durable).find((fence) => fence.reason !== undefined && this.applies(fence))?.reason ?? null;
   }
 
-  /** The reason for this kind of fence; null unless it is durable and was not lifted. */
+  /** Returns the reason for the fence of this kind, or null if there is no such fence on disk or it has been lifted. */
   reasonFor(kind: FenceKind): LocalizedMessage | null {
     const fence = this.durable[kind];
     return fence?.liftedAt === undefined ? (fence?.reason ?? null) : null;
@@ -54,7 +54,7 @@ export class Fences {
     this.durable = fences;
   }
 
-  /** Raises a fence. Call it whenever the cause is seen; a repeat writes nothing. */
+  /** Raises a fence. Call it every time that the cause is seen. Raising the same fence again does not write to the disk. */
   raise(kind: FenceKind, fence: { reason: LocalizedMessage } | { removedFrom: Slot }): void {
     if (this.wasAddedAgain(fence)) return;
     this.raisedAt.set(kind, this.deps.now());

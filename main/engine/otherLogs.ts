@@ -6,8 +6,8 @@ import type { Millis } from '../paxos';
 /** A kiosk with a diverged log is assumed to be running for this long after it was last heard from. */
 export const OTHER_LOG_TTL_MS = 15_000;
 /**
- * A kiosk that finds that a peer was recovered while it was down normally stops selling. It continues if its own side of the site has
- * already been selling for this long.
+ * A kiosk normally stops selling when it learns that a peer has started a new log by a forced recovery. The exception is when the kiosk's
+ * own side of the site has already been selling for this long.
  */
 export const MIN_ESTABLISHED_MS = 10_000;
 
@@ -104,7 +104,7 @@ function firstDifference(a: readonly RecoveryInfo[], b: readonly RecoveryInfo[])
   return differingIndex === -1 ? a.length : differingIndex;
 }
 
-/** Whether a log was still in use after the time of a recovery. A log whose kiosks have only just come back does not count. */
+/** Reports whether a log was still in use after a recovery made at `recoveredAt`. A log whose kiosks have only just restarted was not. */
 function wasUsedSince({ openSince, soldAt }: LogUsage, recoveredAt: number, now: number): boolean {
   if (soldAt !== null && soldAt > recoveredAt) return true;
   return openSince !== null && (openSince < recoveredAt || now - openSince >= MIN_ESTABLISHED_MS);

@@ -34,7 +34,7 @@ describe('a request', () => {
     fakeEngine.known.set('r1', SALE_RESULT);
     requests.onApplied(buy('r1'), 2, false);
     expect(await outcome).toEqual({ kind: 'applied', result: SALE_RESULT, slot: 2, own: true });
-    // A repeat is answered from the applied state, without the log.
+    // A repeated request is answered from the applied state, and is not proposed again.
     expect(await start(buy('r1'), 5_000)).toMatchObject({ kind: 'applied', result: SALE_RESULT, own: false });
     expect(fakeEngine.proposed).toEqual(['r1']);
   });
@@ -199,7 +199,7 @@ describe('a change that is chosen and not yet in force', () => {
     fakeEngine.known.set('c1', { ok: true, op: 'change', slot: 9 });
     requests.onApplied(addKiosk('c1', 4), 9, true);
     outcomes.push(start(addKiosk('c1', 4), 30_000));
-    // The leader sees that the change has already been made, and logs the repeat in a batch with the outcome `already`.
+    // The leader sees that the change has already been made, and logs the repeated request with the outcome `already`.
     requests.onApplied({ ...addKiosk('c1', 4), outcome: 'already' }, 11, false);
     const answeredIndexes: number[] = [];
     for (const [index, outcome] of outcomes.entries()) void outcome.then(() => answeredIndexes.push(index));

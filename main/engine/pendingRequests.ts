@@ -7,7 +7,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import type { Millis } from '../paxos';
 import type { EngineDeps, Outcome, RequestEvent } from './effects';
 
-/** Without a leader, a request that has not been sent is refused after this long. This stays below the documented limit of 1 s. */
+/** While there is no leader, a request that has not been sent is refused after this long. The docs promise a response within 1 s. */
 export const NO_MAJORITY_MS = 900;
 
 interface PendingRequest {
@@ -17,13 +17,16 @@ interface PendingRequest {
   readonly first: boolean;
   readonly startedAt: Millis;
   readonly deadlineAt: Millis;
-  /** Set once a membership change is chosen. The request then waits until the change is in force, or until `leader` has taken over. */
+  /**
+   * Set once the request's membership change is chosen. The request then waits until the change is in force. For a transfer of leadership,
+   * it waits until the kiosk in `leader` has taken over.
+   */
   chosen: { readonly slot: Slot; readonly leader: KioskId | null } | null;
 }
 
 /** Where results are looked up. The engine implements this. */
 export interface Results {
-  /** Returns the result that the applied log has for the command; null if it has none, or if the ledger will respond. */
+  /** Returns the applied log's result for the command. Returns null if the log has none, or if the ledger has a result instead. */
   findResult(command: Command): CommandResult | null;
   /** Reports whether the ledger has served the request. If so, any result in the log belongs to an abandoned attempt and is ignored. */
   wasServedOffline(id: RequestId): boolean;
@@ -34,7 +37,7 @@ export interface Results {
  * command never left this kiosk, or with `timeout` if the outcome is unknown.
  */
 export class PendingRequests {
-  /** Several clients may wait for the same request id. */
+  /** The waiting requests, by request id. Each id has a list, because several clients may wait for the same id. */
   private readonly byId = new Map<RequestId, readonly PendingRequest[]>();
   /** The requests whose membership change is chosen but not yet in force. */
   private readonly chosenChanges = new Set<PendingRequest>();
@@ -105,7 +108,7 @@ export class PendingRequests {
       if (request.command === command)
         this.respond(request, { kind: 'applied', result, slot: null, own: !result.ok || 'unreported' in result, fromLedger: true });
       else {
-        // Another client used the same id, perhaps for something else. Its command needs a result of its own.
+        // Another client used the same request id, perhaps for a different command, so that client's command needs its own result.
         this.inFlight.set(command.requestId, request.command);
         this.deps.submit({ type: 'propose', command: request.command });
       }
@@ -118,7 +121,7 @@ export class PendingRequests {
   }
 
   onBatch(commands: readonly Command[], results: readonly CommandResult[], slot: Slot): void {
-    // In a batch that has only buys, no command can have cancelled another.
+    // If the batch has only buys, its results are final, because no command in it can have cancelled another.
     const areResultsFinal = commands.every(({ op }) => op === 'buy');
     for (const [index, command] of commands.entries()) {
       const result = results[index];
@@ -129,8 +132,8 @@ export class PendingRequests {
 
   /**
    * Completes the requests that an applied command decides.
-   * @param isConfiguration whether its entry is a new configuration
-   * @param finalResult its result, if no later command in the batch can have changed it
+   * @param isConfiguration whether the command's log entry sets a new configuration
+   * @param finalResult the command's result, if no later command in the batch can have changed it
    */
   onApplied(command: Command, slot: Slot, isConfiguration: boolean, finalResult?: CommandResult): void {
     this.complete(command.requestId, command, slot, isConfiguration, finalResult);
@@ -160,7 +163,7 @@ export class PendingRequests {
   /**
    * Ends the requests that have waited too long.
    * @param expectsLeader whether this kiosk may sell, and a leader is reached or is being elected
-   * @param offline whether it sells from its reserve
+   * @param offline whether this kiosk is selling from its reserve
    */
   tick(expectsLeader: boolean, offline: boolean): void {
     const now = this.deps.now();
@@ -198,7 +201,7 @@ export class PendingRequests {
     for (const request of this.byId.get(id) ?? []) {
       const { command } = request;
       const isOwn = appliedCommand !== null && request.first && isSameAttempt(command, appliedCommand);
-      // Another request may use the same id for something else, so each gets the log's result for its own command.
+      // Two requests may use the same id for different commands, so each request gets the log's result for its own command.
       const hasFinalResult =
         isOwn && finalResult !== undefined && finalResult.duplicate === undefined && !this.results.wasServedOffline(id);
       const result = hasFinalResult ? finalResult : this.results.findResult(command);

@@ -14,19 +14,22 @@ const RECALL_WAIT_MS = 1_000;
 const SETTLE_TIMEOUT_MS = 10_000;
 
 interface Recall {
-  /** The last attempt. */
+  /** The command as it was last proposed. */
   command: RecallingCommand;
   startedAt: Millis;
   /** The reserves that the last attempt recalled, and when; null while an attempt is in flight. */
   awaited: { readonly reserves: readonly string[]; readonly since: Millis } | null;
 }
 
-/** Retries the commands that were refused as `lent`, meaning that their tickets are in reserves, until the log has a final result. */
+/**
+ * Retries the commands that were refused as `lent`, until the log has a final result. That refusal means that the tickets are in other
+ * kiosks' reserves, which are now being recalled.
+ */
 export class Recalls {
   /** The pending commands that may be refused as `lent`, and whether each has left this kiosk. */
   private readonly tracked = new Map<RequestId, { readonly command: RecallingCommand; inFlight: boolean }>();
   private readonly recalls = new Map<RequestId, Recall>();
-  /** Reserves that were not returned within SETTLE_TIMEOUT_MS. They count as unreachable, so later customers do not wait as long. */
+  /** Reserves that were not returned within SETTLE_TIMEOUT_MS. They count as unreachable, so that later buys do not wait for them again. */
   private readonly stuckReserves = new Set<string>();
 
   constructor(
@@ -59,7 +62,7 @@ export class Recalls {
     if (entry !== undefined) entry.inFlight = true;
   }
 
-  /** Forgets a withdrawn command. An in-flight command is kept, because its client was told that it may still take effect. */
+  /** Forgets a withdrawn command, unless it is in flight. The client of an in-flight command was told that it may still take effect. */
   onWithdrawn(id: RequestId): void {
     const recall = this.recalls.get(id);
     if (recall !== undefined) recall.awaited ??= { reserves: [], since: this.deps.now() };
@@ -76,7 +79,7 @@ export class Recalls {
     const tickets = this.deps.tickets();
     for (const [id, { command, inFlight }] of this.tracked) {
       if (tickets.knownResult(command) !== null) this.forget(id);
-      // Before OFFLINE_VERSION, a change of capacity recalls no reserves, and older kiosks would reject a retry of it.
+      // Do not retry an `event` command before OFFLINE_VERSION: it recalls no reserves then, and older kiosks would reject the retry.
       else if (command.op === 'event' && tickets.commandsVersion < OFFLINE_VERSION) continue;
       else if (inFlight && tickets.reserves.state() !== null && this.deps.replica.isSending(id)) this.waitFor(id, []);
     }
@@ -110,8 +113,8 @@ export class Recalls {
     const command = this.tracked.get(id)?.command;
     if (command === undefined) return;
     const now = this.deps.now();
-    // Mark the command as in flight even if this kiosk has not sent it yet, as the `lent` result may be for another kiosk's attempt with
-    // the same id. This kiosk will retry the command in either case, so it may take effect.
+    // Mark the command as in flight, because this kiosk will retry it and so it may take effect. This applies even if this kiosk has not
+    // sent it yet, which happens when the `lent` result was for another kiosk's attempt with the same id.
     this.onInFlight(id);
     this.requests.onInFlight(id);
     this.recalls.set(id, { command, startedAt: now, ...this.recalls.get(id), awaited: { reserves, since: now } });

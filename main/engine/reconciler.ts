@@ -9,7 +9,7 @@ import type { EngineDeps } from './effects';
 const RETRY_MS = { first: 2_000, max: 60_000 };
 
 interface Attempt {
-  /** The command that was last proposed, or null before the first. A theft is not proposed at once; see `tick`. */
+  /** The command that was last proposed for this step, or null if none has been proposed yet. */
   readonly command: Command | null;
   readonly dueAt: Millis;
   readonly retryMs: Millis;

@@ -4,27 +4,27 @@ import { type Lsn, RULES, type Rules } from '../paxos';
 
 /** The engine's safety-critical decisions. Mutation tests break one rule at a time, and check that the error is detected. */
 export interface EngineRules extends Rules {
-  /** Whether a message that depends on all records up to `after` may leave: only once they are durable. */
+  /** Whether a message may be sent. It may once the journal records that it depends on, up to `after`, are durable. */
   mayLeave(after: Lsn, durable: Lsn): boolean;
   /** Whether the application may be restored from another kiosk's snapshot: only once that snapshot is on disk. */
   mayInstall(saved: boolean): boolean;
-  /** Whether a response may reveal the ledger's records up to `after`: only once they are durable. */
+  /** Whether a response may be sent. It may once the ledger records that it reveals, up to `after`, are durable. */
   mayRespond(after: number, durable: number): boolean;
   /** Whether a closed reserve may be given back: only once the whole ledger is durable (Barbará and Garcia-Molina, 1992). */
   maySettle(written: number, durable: number): boolean;
-  /** Whether a kiosk may end a reserve whose sales may be missing from its ledger: only if the reserve has no numbers left to free. */
+  /** Whether a kiosk may return a reserve whose sales may be missing from its ledger: only if the reserve has no ticket numbers left. */
   mayEndLost(isEmpty: boolean): boolean;
-  /** Whether a kiosk may claim the tickets of a sale in its ledger: only if it owns the sale. */
+  /** Whether an offline kiosk may claim a sale's tickets for printing: only if it owns the sale. */
   mayPrintOffline(isOwner: boolean): boolean;
   /** Whether a kiosk may act as the owner of a sale: only if its ledger has lost none of the sale's print claims. */
   actsAsOwner(isComplete: boolean): boolean;
   /** Whether the owner of a sale may propose to cancel it: only if its ledger has no print claim for that sale. */
   mayCancel(isClaimed: boolean): boolean;
-  /** Selects the in-flight commands that the kiosk must treat as applied when it decides a command offline: all of them. */
+  /** Selects the in-flight commands that the kiosk must treat as applied when it decides a command offline. The rule is to select all. */
   countsInFlight(commands: readonly Command[]): readonly Command[];
-  /** Whether a scan may leave: only if no other scan of its ticket at this kiosk is waiting for its result. */
+  /** Whether a scan may be sent to the leader: only if no other scan of the same ticket at this kiosk is waiting for its result. */
   maySendScan(isOtherWaiting: boolean): boolean;
-  /** Whether a command must be journaled before it leaves, so that it is known to be in flight after a crash. */
+  /** Whether a command must be journaled before it is sent, so that after a crash the kiosk still knows that it is in flight. */
   journalsFirst(command: Command): boolean;
   /** Whether a client may be told that nothing was done: only if its command is not in flight. */
   mayRefuse(isInFlight: boolean): boolean;
@@ -32,7 +32,7 @@ export interface EngineRules extends Rules {
   isDisputed(by: readonly KioskId[]): boolean;
   /** Whether the leader may add or readmit a kiosk: never one that is stolen. */
   mayAdd(isStolen: boolean): boolean;
-  /** Whether a kiosk may be added at its own request: only while it is joining, because the request may arrive after its removal. */
+  /** Whether a kiosk may be added at its own request: only while it is joining. Otherwise a delayed request could undo its removal. */
   mayAddItself(isJoining: boolean): boolean;
 }
 

@@ -57,7 +57,7 @@ export class Seller {
     this.inheritedRequests = new Set(deps.replica.view(0).pending.map(({ requestId }) => requestId));
   }
 
-  /** The reserve that this kiosk may sell from: its newest, if that is open in its log and not closed in its ledger. */
+  /** This kiosk's newest reserve if it may still sell from it, and otherwise null. */
   get reserve(): Reserve | null {
     const { config, tickets } = this.deps;
     const { incarnation } = config.self;
@@ -66,7 +66,7 @@ export class Seller {
     return tickets().isMember(incarnation) ? reserve : null;
   }
 
-  /** Whether buys are sold from the reserve. */
+  /** Whether this kiosk is offline and has a reserve, so that it serves buys from the reserve. */
   get offline(): boolean {
     return this.isCutOff && this.reserve !== null;
   }
@@ -92,8 +92,8 @@ export class Seller {
     const { tickets, config } = this.deps;
     if (this.ledger.unreportedSale(id) !== null) return true;
     const sale = tickets().sales.find(id);
-    // A request may have been sold both in the log and offline. The sale in the log will then be cancelled when the offline one is
-    // reported, so this kiosk must not print it.
+    // The same request may have made two sales, one in the log and one offline. The sale in the log will be cancelled when the offline sale
+    // is reported, so this kiosk must not print the one in the log.
     const isReplaced = sale !== null && (this.ledger.findByRequest(sale.requestId)?.sale ?? id) !== id;
     return sale !== null && !isReplaced && tickets().findOwner(sale) === config.self.incarnation;
   }
@@ -154,8 +154,8 @@ export class Seller {
       this.leaderSeenAt = now();
       this.clockOffsetMs = Math.abs(replica.clusterTime - config.clock()) > CLOCK_SKEW_MAX_MS ? replica.clusterTime - now() : null;
     } else if (this.fences.isFenced && this.reserve !== null) {
-      // A fenced kiosk also closes its reserve in the ledger, in case the fence file is lost. That loss would go unnoticed, whereas the
-      // loss of ledger records is detected with the ledger's counter.
+      // A kiosk that is fenced (barred from selling) also closes its reserve in the ledger, as a second safeguard. If the fence file were
+      // lost, nothing would notice, whereas the loss of a ledger record is detected.
       this.writer.write({ t: 'closed', reserve: this.reserve.id });
     }
     for (const timedCommand of this.deferred.splice(0)) if (!this.handle(timedCommand)) this.deferred.push(timedCommand);
@@ -234,8 +234,8 @@ export class Seller {
   /** Serves a command offline if it has waited long enough. Returns false if it goes on waiting for a leader. */
   private serveIfDue({ command, since }: TimedCommand<BuyCommand | OfflineCommand>): boolean {
     const { tickets, now } = this.deps;
-    // Serve the command at once if the ledger has an unreported command for the same ticket, sale or drawer. If it waited and a leader came
-    // back, the log could apply the two in the wrong order.
+    // Serve the command at once if the ledger has an unreported command for the same ticket, sale or drawer. If the new command waited and
+    // a leader came back, the log could apply the two commands in the wrong order.
     const isDue =
       Math.max(this.leaderlessMs, now() - since) >= OFFLINE_AFTER_MS || (command.op !== 'buy' && this.ledger.mustDecide(command));
     if (!isDue || !this.isCutOff) return false;
@@ -253,7 +253,8 @@ export class Seller {
     if (reserve === null || this.inheritedRequests.has(requestId) || this.requests.isBeingCancelled(requestId)) return false;
     const record = this.ledger.planSale(command, reserve, this.siteTime);
     if ('ok' in record) return false;
-    // If the request was already sent to the leader, set `gaveUp`, so that `settle` cancels that attempt if it is chosen after all.
+    // The request may already have been sent to the leader. If so, set `gaveUp`, so that any sale that it makes in the log is cancelled
+    // when this offline sale is reported.
     this.finish(command, this.recalls.isInFlight(requestId) ? { ...record, sale: { ...record.sale, gaveUp: true } } : record);
     return true;
   }
@@ -282,14 +283,14 @@ export class Seller {
     this.finish(command, ledger.planCommand(request, this.siteTime, deps.rules.countsInFlight(inFlight)));
   }
 
-  /** Withdraws a command from the replica and responds with its offline outcome: a refusal, or a record, which is first made durable. */
+  /** Withdraws a command from the replica and responds with its offline outcome. If that is a ledger record, it is made durable first. */
   private finish(command: Command, outcome: LedgerRecord | Refused): void {
     this.deps.enqueueInput({ type: 'withdraw', requestId: command.requestId });
     if (!('ok' in outcome)) this.writer.write(outcome);
     this.writer.respond(command, 'ok' in outcome ? outcome : this.ledger.knownResult(command)!);
   }
 
-  /** Refuses a cancel if the ledger has a print claim for the sale, or if the log could not find the sale. Otherwise it returns null. */
+  /** Returns a refusal if the sale to cancel was claimed for printing offline, or if the log could not find it. Otherwise returns null. */
   private refuseCancel({ target }: CancelCommand): Refused | null {
     const { ledger, deps } = this;
     const offlineSale = ledger.findByRequest(target);

@@ -11,7 +11,7 @@ import { haveLogsDiverged, MIN_ESTABLISHED_MS, OTHER_LOG_TTL_MS, OtherLogs, type
 
 /** If a disk write takes longer than this, the kiosk stops selling and reports the problem until the write completes. */
 export const DISK_STALL_MS = 800;
-/** The minimum interval between routine decisions. A new handshake or fence triggers one at once. */
+/** The minimum interval between routine checks of whether this kiosk may sell. A new handshake or fence triggers a check at once. */
 const DECISION_INTERVAL_MS = 100;
 
 /**
@@ -28,8 +28,8 @@ export class SplitBrainGuard {
   /** Whether the replica is suspended, because the site sells from another log. */
   private isSuspended = false;
   /**
-   * If the previous run ended while suspended, this run stays suspended until this time. That gives the kiosks with the other log time to
-   * make contact again.
+   * If the previous run ended while the replica was suspended because of another log, this run stays suspended until this time. That gives
+   * the kiosks with the other log time to make contact again.
    */
   private suspendedUntil: Millis = 0;
   private leaderReachedAt: Millis = 0;
@@ -38,7 +38,7 @@ export class SplitBrainGuard {
   private blocker: LocalizedMessage | null = null;
   /** When the site started selling from this log; null if it has not sold since this run began or since the last recovery. */
   private openSince: Millis | null = null;
-  /** When this kiosk first saw each recovery. The recovery can't have happened later than that, whatever the wall clock says. */
+  /** When this kiosk first saw each recovery. This is an upper bound on the recovery's time that does not depend on any wall clock. */
   private readonly seenAt = new Map<Incarnation, Millis>();
 
   constructor(
@@ -49,12 +49,12 @@ export class SplitBrainGuard {
     this.soldAt = findLastSaleTime(journal);
   }
 
-  /** Whether this kiosk may sell from its reserve, as far as its state and its fences are concerned. */
+  /** Whether this kiosk may sell from its reserve, which requires that it has no `problem` and no fence. */
   get maySellOffline(): boolean {
     return this.problem === null && !this.fences.isFenced;
   }
 
-  /** Makes the first decision. It must run before the replica's first step. */
+  /** Decides for the first time whether this kiosk may sell. It must run before the replica's first step. */
   start(): void {
     const now = this.deps.now();
     this.leaderReachedAt = now;
@@ -80,8 +80,8 @@ export class SplitBrainGuard {
   }
 
   /**
-   * Forgets since when the site has been selling. After a system sleep or a recovery, this kiosk does not know whether the site is selling
-   * until it reaches a leader again.
+   * Resets `openSince`, the time at which the site started selling. After a system sleep or a recovery, this kiosk does not know whether
+   * the site is selling until it reaches a leader again.
    */
   onInterrupted(): void {
     this.openSince = null;
@@ -92,12 +92,12 @@ export class SplitBrainGuard {
     this.reevaluate();
   }
 
-  /** Freezes the current decision, because the kiosk is shutting down. */
+  /** Stops re-evaluating whether this kiosk may sell, because it is shutting down. */
   onLeave(): void {
     this.isLeaving = true;
   }
 
-  /** Merges a linked kiosk's record of when their common log was in use. */
+  /** Takes into account what a linked kiosk, which has the same log as this one, knows about when that log was in use. */
   onLinked({ generation, openMs, soldMs }: LogStatus): void {
     const { replica, config, now } = this.deps;
     if (generation !== replica.view(now()).generation) return;
@@ -158,9 +158,9 @@ export class SplitBrainGuard {
   }
 
   /**
-   * Returns the saved reason for a suspension if it still applies, even though no kiosk with the other log is being heard from. Otherwise
-   * it returns null. The reason applies until `suspendedUntil`, or, for a recovered kiosk that is the only member of its log, until it
-   * rejoins the site. Such a kiosk is a majority by itself, and would otherwise sell again whenever its network failed.
+   * Returns the saved reason for a suspension that continues although no kiosk with the other log is being heard from, or null. Such a
+   * suspension normally ends at `suspendedUntil`. For a recovered kiosk that is the only member of its log, it lasts until the kiosk
+   * rejoins the site. That kiosk is a majority by itself, and would otherwise sell again whenever its network failed.
    */
   private rememberedOtherLog(memberCount: number): LocalizedMessage | null {
     const reason = this.fences.reasonFor('other_log');

@@ -12,7 +12,7 @@ import { HistoryExchange } from './exchange';
 import { History } from './history';
 
 const BALLOT = { round: 1, priority: 0, kiosk: 1, incarnation: 'incarnation1' };
-/** The number of entries in the test log. These are too many for one archive file or one message. */
+/** The number of entries in the test log. It is more than fit into one archive file or one message. */
 const ENTRY_COUNT = 10_000;
 
 /** Returns `length` no-op entries with a valid hash chain. */

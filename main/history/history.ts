@@ -108,7 +108,7 @@ export class History {
     return previousHash === undefined ? null : { t: 'history-page', to, before: previousHash, entries: [...entries] };
   }
 
-  /** Stores a requested page. Returns false unless its slots and hashes lead up to the first entry that this kiosk has. */
+  /** Stores a page of entries from a peer. Returns false if its slots and hashes do not connect to the oldest entry that this kiosk has. */
   async storePage(message: Extract<Message, { t: 'history-page' }>): Promise<boolean> {
     const { firstSlot } = this;
     const entries = appliedEntrySchema.array().safeParse(message.entries).data ?? [];
@@ -136,7 +136,7 @@ export class History {
       const page = await this.archive.read(slot, READ_BYTES);
       if (page.length === 0) {
         if (this.firstSlot <= slot) break;
-        // The archive has just discarded a damaged file. Start again after the gap.
+        // The archive has just discarded a damaged file, which leaves a gap in the history. Start again from the first slot after that gap.
         result.length = 0;
         slot = this.firstSlot;
         continue;

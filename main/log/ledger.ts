@@ -21,7 +21,7 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
   z.strictObject({ t: z.literal('sale'), sale: reserveSaleSchema, opening: requestIdSchema.optional() }),
   /** A command that succeeded offline, in the form in which it will be reported to the log, and the result that its client got. */
   z.strictObject({ t: z.literal('command'), command: offlineCommandSchema, result: z.custom<CommandResult>() }),
-  /** Older versions wrote this for a print claim or a confirmation. `marks` is the sale's print state afterwards. */
+  /** Older versions wrote this record for a print claim or a confirmation. `marks` is the sale's print state after that action. */
   z.strictObject({
     t: z.literal('page'),
     requestId: requestIdSchema,
@@ -41,7 +41,7 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
 ]);
 export type LedgerRecord = z.infer<typeof ledgerRecordSchema>;
 
-/** The ledger as it is found on disk at startup, with the evidence for checking it. */
+/** The ledger as it is found on disk at startup, with the facts that are needed to check whether it is complete. */
 export interface LedgerOnDisk {
   readonly records: readonly LedgerRecord[];
   /** The number of ledger records according to the counter that is kept outside the data folder, or null if the counter is missing. */

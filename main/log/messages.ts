@@ -8,10 +8,10 @@ import { SHOP_SCHEMAS } from './values';
 
 const HISTORY_ENTRIES_MAX = 1_024;
 
-/** All messages between kiosks: the Paxos messages, and four others sent over the same links. A link's key names the sender. */
+/** All messages between kiosks: the Paxos messages and four others. They have no sender field, because the link identifies the sender. */
 export const messageSchema = z.discriminatedUnion('t', [
   ...createMessageSchema(SHOP_SCHEMAS, PAGE_BYTES).options,
-  /** Requests roughly `bytes` bytes of applied entries, ending at slot `to`. The peer serves them from its archive, not its replica. */
+  /** Requests roughly `bytes` bytes of applied entries, ending at slot `to`. The peer reads them from its archive. */
   z.object({ t: z.literal('history-request'), to: slotSchema, bytes: z.int().min(1).max(PAGE_BYTES) }),
   /** Consecutive applied entries up to slot `to`, and the state hash before the first. */
   z.object({
@@ -22,7 +22,7 @@ export const messageSchema = z.discriminatedUnion('t', [
   }),
   /** The state of the sender's machine: its version, clock, disk, printer, reserve and backups. */
   z.object({ t: z.literal('report'), report: kioskReportSchema }),
-  /** The addresses of the sender's linked peers. With them, two peers that can't discover each other can still connect. */
+  /** The addresses of the sender's linked peers. They let the receiver connect to kiosks that it can't discover by itself. */
   z.object({
     t: z.literal('addresses'),
     addresses: z.array(z.object({ kiosk: kioskIdSchema, host: z.string().min(1).max(253), port: portSchema })).max(2 * KIOSK_ID_MAX),
@@ -48,7 +48,7 @@ export const logStatusSchema = z.object({
 });
 export type LogStatus = z.infer<typeof logStatusSchema>;
 
-/** The handshake of a new link. The link's key proves the kiosk's id. */
+/** The handshake of a new link. It need not prove the kiosk's id, because the key that authenticated the link has already done so. */
 export const helloSchema = logStatusSchema.extend({
   site: z.string().max(64),
   uid: z.string().max(64),

@@ -54,7 +54,7 @@ const poolSchema = z.strictObject({
   downward: z.literal(true).optional(),
   holds: z.array(holdSchema).readonly().optional(),
   lent: countSchema,
-  /** How many tickets were left when the reserves were recalled, the log's time then, and how long the recall lasts. */
+  /** The current recall of reserves: `left` tickets remained when it began, `at` is the log's time then, and it lasts for `ms`. */
   recalled: z.strictObject({ left: z.int().min(0), at: z.int().min(0), ms: z.int().min(1).optional() }).optional(),
   /** The ticket numbers that were removed when the capacity was lowered. */
   gaps: rangesSchema.optional(),
@@ -62,7 +62,7 @@ const poolSchema = z.strictObject({
 });
 export type PoolState = z.infer<typeof poolSchema>;
 
-/** A kiosk that was enrolled through the log. `clerk` approved the enrolment, and `at` is the log's time of it, in ms since 1970. */
+/** A kiosk that was enrolled through the log. `clerk` approved the enrolment, and `at` is when it was logged, in ms since 1970. */
 const enrolledKioskSchema = z.strictObject({ ...newcomerFields, clerk: clerkSchema, at: z.int().min(0) });
 export type EnrolledKiosk = Readonly<z.infer<typeof enrolledKioskSchema>>;
 

@@ -32,7 +32,7 @@ export const bootstrapSchema = z.strictObject({
   /** The version of the command set that all initial members support. It is omitted for version 1. */
   version: z.int().min(2).optional(),
 });
-/** The entry in slot 1, signed by all initial members. It lists them, the events, and the site's currency, time zone and place. */
+/** The entry in slot 1, signed by all initial members. It holds those members, the events, and the site's currency, time zone and place. */
 export type Bootstrap = z.infer<typeof bootstrapSchema>;
 
 /** Begins a new generation after a majority was lost for good. From the next slot on, only the recovered kiosk is a member. */

@@ -55,8 +55,8 @@ export class Acceptor {
       slots.push(slot);
       const stored = core.log.get(slot);
       if (slot <= core.log.commitIndex) {
-        // This node has learned the slot from a log page, in a higher ballot than this Accept's. Learning raises no promise, so a late
-        // Accept from a deposed leader can pass the check above. Its value may differ from the chosen one, so do not vote for it.
+        // Do not vote if this node has already learned the slot in a higher ballot, because this Accept's value may differ from the chosen
+        // one. The check of the promise above does not catch this case, since learning an entry from a peer does not raise the promise.
         if (stored !== undefined && compareBallots(message.ballot, stored.ballot) < 0) {
           slots.pop();
           continue;
@@ -99,7 +99,7 @@ export class Acceptor {
     core.out.sendAfterWrites(from.kiosk, { t: 'held', ballot: message.ballot, slot: message.slot });
   }
 
-  /** Journals the current commit index, unless the journaled one has already reached `slot`. */
+  /** Writes the current commit index to the journal, unless the journal already has a commit index of at least `slot`. */
   saveCommitIndex(slot: number): void {
     const { core } = this;
     if (core.savedCommitIndex >= slot) return;

@@ -12,7 +12,7 @@ type Conflict<A extends App = App> =
   | { readonly kind: 'other-cluster'; readonly kiosk: KioskId }
   /** The peer has signed an entry that names an earlier incarnation of this node. */
   | { readonly kind: 'old-incarnation'; readonly kiosk: KioskId }
-  /** The peer has signed different members or different application data. */
+  /** The peer has signed a bootstrap entry whose members or application data differ from this node's. */
   | { readonly kind: 'other-entry'; readonly kiosk: KioskId; readonly ours: A['bootstrap']; readonly theirs: A['bootstrap'] };
 
 /** What a node is waiting for while it does not know slot 1. */

@@ -37,7 +37,7 @@ export class CatchUp {
     core.out.send(kiosk, { t: 'log-request', from: core.log.commitIndex + 1, bytes: this.sizer.bytes });
   }
 
-  /** Responds with a page of committed entries, or, if they have been compacted, with the last compacted slot (`base`). */
+  /** Responds with a page of committed entries. If those entries have been compacted, it sends the last compacted slot (`base`) instead. */
   onRequest(from: Identity, { from: start, bytes }: MessageOf<'log-request'>): void {
     const { log } = this.core;
     if (start > log.commitIndex || start < 1) return;
@@ -49,7 +49,7 @@ export class CatchUp {
     this.core.out.send(from.kiosk, { t: 'log-page', entries, chosen: log.commitIndex, ...this.core.logId });
   }
 
-  /** Journals and commits the entries of a page, and requests the next page or a snapshot if the peer has more. */
+  /** Journals and commits the entries of a page. If the peer has more, it then requests the next page or a snapshot. */
   onPage(from: Identity, message: MessageOf<'log-page'>): void {
     const { core } = this;
     if (core.installing || !this.isOfThisLog(message)) return;
@@ -80,8 +80,8 @@ export class CatchUp {
   /**
    * Reports whether a page belongs to the log that this node is learning.
    *
-   * After a forced recovery there may be two logs with a common prefix, and a new node may be connected to both. The node sticks to
-   * the log that its first page came from, because mixing them would produce a third.
+   * After a forced recovery there may be two logs with a common prefix, and a new node may be connected to peers of both. The node sticks
+   * to the log that its first page came from, because mixing entries of the two would produce a third log.
    */
   private isOfThisLog({ generation, recovery }: MessageOf<'log-page'>): boolean {
     const { core } = this;

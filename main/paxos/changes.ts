@@ -9,7 +9,10 @@ import { type ChangeCommand, type ConfigurationEntry, MEMBERS_MAX, type Member, 
 /** How long a new leader waits for other nodes to resend their pending `add` commands. */
 const ADDITIONS_GRACE_MS = 2 * FORWARD_RETRY_MS;
 
-/** What to propose for a change: a new configuration or, if the members stay the same, commands with an `outcome` to put in a batch. */
+/**
+ * What the leader proposes for a membership change. It is either a new configuration or, if the members stay the same, commands that only
+ * record an `outcome` and go into an ordinary batch.
+ */
 type Plan = ConfigurationEntry | readonly ChangeCommand[];
 
 /** What planning needs to know about the other commands at the leader. */

@@ -1,8 +1,8 @@
 import { CHUNK_BYTES, CHUNK_MS, type Millis } from './timing';
 
 /**
- * Flow control for bulk transfers. It adapts the size of a request to what the link carries in about CHUNK_MS, so that heartbeats and
- * votes on the same link are not delayed for longer than that.
+ * Flow control for bulk transfers. It sizes each requested chunk so that the link can carry it in about CHUNK_MS. Heartbeats and votes on
+ * the same link are then delayed by no more than that.
  */
 export class ChunkSizer {
   private size = CHUNK_BYTES;

@@ -12,9 +12,8 @@ interface PeerClock {
 /**
  * The time on which the cluster agrees: the median of the members' wall clocks. The leader stamps batches with it.
  *
- * With an even number of clocks the earlier middle one is used, because the log's time never goes back and a deadline that passed too
- * early cannot be undone. Peers' clocks are kept relative to the local monotonic clock, so the result stays correct when the local wall
- * clock jumps.
+ * With an even number of clocks, the earlier of the two middle ones is used. Being late is the safer error, because the log's time never
+ * goes back. Peers' clocks are kept relative to the local monotonic clock, so the result stays correct when the local wall clock jumps.
  */
 export class ClusterTime {
   /** For each other connected member, its wall clock minus this node's monotonic clock. */
@@ -41,7 +40,7 @@ export class ClusterTime {
     return Math.abs(offsetMs) > CLOCK_SKEW_MAX_MS ? offsetMs : 0;
   }
 
-  /** Takes the latest readings of the peers' clocks. Only members count. */
+  /** Stores the latest readings of the peers' clocks. Peers that are not members are ignored. */
   update(peers: Iterable<PeerClock>): void {
     const voters = new Set(this.core.voters.map(voterKey));
     this.peerEpochs = [...peers].flatMap(({ peer, epoch }) => (epoch !== null && voters.has(voterKey(peer)) ? [epoch] : []));

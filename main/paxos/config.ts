@@ -9,8 +9,8 @@ export interface ReplicaConfig<A extends App = App> {
   /** The nodes that bootstrap the cluster. The list must be the same at all of them. It is ignored once slot 1 is known. */
   readonly initialMembers: readonly KioskId[];
   /**
-   * Heartbeat rounds are numbered from here. The numbers must differ from those of every earlier run of this node. Otherwise a late
-   * response to an earlier run could confirm a read, which would then be stale.
+   * The number of the first heartbeat round. This run's round numbers must differ from those of every earlier run of this node. Otherwise a
+   * late response to an earlier run could confirm a stale read.
    */
   readonly firstRound: number;
   /** Returns a random number in [0, 1). It spreads out the retries of failed elections. */
@@ -43,8 +43,8 @@ export interface ReplicaConfig<A extends App = App> {
   /** Adds the application's data to the bootstrap entry. The result must be equal at all initial members. */
   readonly completeBootstrap?: (entry: Bootstrap) => A['bootstrap'];
   /**
-   * Returns the time, in milliseconds since 1970, at which the application's state changes by itself, or null. If no other batch is
-   * in flight then, the leader proposes an empty one, so that all nodes see the time pass at the same slot. By default there is none.
+   * Returns the next time at which the application's state changes by itself, in milliseconds since 1970, or null (the default). When that
+   * time comes and no batch is in flight, the leader proposes an empty batch, so that all nodes make the change at the same slot.
    */
   readonly deadline?: () => number | null;
   /** Reports whether the application already has a result for a command, in which case it is no longer pending. The default is false. */
@@ -60,8 +60,8 @@ export interface ReplicaConfig<A extends App = App> {
    */
   readonly cancels?: (command: A['command']) => RequestId | null;
   /**
-   * Reports whether a command may leave this node only once it is journaled as pending. After any crash, the node then knows every such
-   * command that may have taken effect. This costs one sync. The default is false.
+   * Reports whether a command must be journaled as pending before it is sent. This costs one sync, and ensures that after any crash the
+   * node still knows that the command may have taken effect. The default is false.
    */
   readonly journalsFirst?: (command: A['command']) => boolean;
   /** Lets the application refuse the removal of a member. Returns the command's `outcome`, or null to allow it (the default). */

@@ -53,8 +53,8 @@ export function governsFrom({ slot, kind }: Pick<MembershipEntry, 'slot' | 'kind
 /**
  * Returns the membership that a committed value sets, or null if it sets none.
  *
- * A configuration entry has no effect while an earlier one is pending. A single leader never proposes that, but two leaders may each
- * have proposed one, and their successor has to propose both again.
+ * A configuration entry has no effect while an earlier one is pending. A single leader never proposes two such entries. However, two
+ * leaders may each have proposed one, and the next leader then has to propose both again.
  * @param previous the newest configuration below `slot`
  */
 export function toMembershipEntry(
@@ -90,7 +90,7 @@ export interface LogId {
 export interface Configuration extends LogId {
   /** The slot of the entry that set this configuration. */
   readonly slot: Slot;
-  /** The first slot that its members decide. */
+  /** The first slot that this configuration's members decide. */
   readonly from: Slot;
   readonly members: readonly Member[];
 }
@@ -142,7 +142,7 @@ export class Configurations {
     invariant(previous !== null && previous.slot < slot, `a ${kind} in slot ${slot} before the bootstrap, or out of turn`);
     if (kind === 'recovery') {
       invariant(generation === previous.generation + 1, `slot ${slot} begins generation ${generation} after ${previous.generation}`);
-      // A pending configuration is dropped, because its members are lost.
+      // A recovery drops any configuration that is not yet in force, because the members of that configuration are lost.
       this.list = this.list.filter((configuration) => configuration.from <= slot);
       this.list.push({ slot, from, members, generation, recovery: `${slot}.${members.map(voterKey).join()}` });
       return;

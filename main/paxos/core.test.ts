@@ -25,7 +25,7 @@ it.each<[string, (out: Output) => void, object]>([
   fill(out);
   expect(out.take([])).toEqual({ ...emptyReady, ...expected });
   const { amnesia, divergence, ...rest } = out.take([]);
-  // A fault stays set. Everything else is returned once.
+  // A fault is returned by every call, whereas all other output is returned only once.
   expect(rest).toEqual({ writes: [], messages: [], committed: [], reads: [], inFlight: [], install: null });
   const faults = { ...emptyReady, ...expected };
   expect([amnesia, divergence]).toEqual([faults.amnesia, faults.divergence]);

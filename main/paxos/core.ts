@@ -154,7 +154,7 @@ export class Core {
     return isMember(this.voters, this.config.self);
   }
 
-  /** Reports whether a command can be dropped from `pending`: either the application has its result, or will propose it again by itself. */
+  /** Reports whether a command can be dropped from `pending`, because the application has its result or will propose it again by itself. */
   isSettled(command: Command): boolean {
     return this.config.isAutomatic(command) || this.config.hasResult(command);
   }
@@ -173,7 +173,7 @@ export class Core {
     return this.isBootstrapped && !this.isVoter ? this.log.configurations.removedFrom(this.config.self) : null;
   }
 
-  /** Whether the newest configuration names another incarnation of this node. It cannot vote until it is readmitted. */
+  /** Whether the newest configuration names another incarnation of this node. If so, this node cannot vote until it is readmitted. */
   get lostData(): boolean {
     const { kiosk, incarnation } = this.config.self;
     const members = this.log.configurations.newest?.members ?? [];
@@ -313,8 +313,8 @@ export class Output {
   private amnesia: Amnesia | null = null;
   private divergence: StateHash | null = null;
   /**
-   * When the writes that are not yet on disk were made, oldest first. Writes that were made at the same time share one item, which holds
-   * the LSN of the last of them.
+   * The times of the writes that are not yet on disk, oldest first. Writes that were made at the same time share one item, whose `lsn` is
+   * the sequence number of the last of those writes.
    */
   private readonly unsyncedWrites: { lsn: Lsn; readonly at: Millis }[] = [];
   private newestLsn: Lsn = 0;

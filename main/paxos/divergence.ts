@@ -7,7 +7,7 @@ import type { PeerStatus } from './messages';
 import { DIVERGENCE_ROUNDS, HASH_INTERVAL, HEARTBEAT_MS } from './timing';
 import type { Identity } from './values';
 
-/** How many of its own hashes a node keeps. A peer that is further behind than that is not compared. */
+/** How many of its own state hashes a node keeps. A peer's hash is not compared if it is older than all of them. */
 const HASHES_KEPT = 256;
 
 /** What a node concludes when its state hash differs from a peer's. */
@@ -74,7 +74,8 @@ export class DivergenceCheck {
     const { voters, rules, config, now } = this.core;
     const agreeingVoters = new Set<VoterKey>([voterKey(config.self)]);
     const votersByState = new Map<string, Set<VoterKey>>();
-    // Count a peer as agreeing only if its matching hash is for this slot or a later one. Before this slot, all states may have been equal.
+    // Count a peer as agreeing only if its matching hash is for the first mismatched slot or a later one. A match at an earlier slot proves
+    // nothing, because the states may not have diverged yet.
     const firstMismatchSlot = Math.min(...[...this.peerHashes.values()].flatMap(({ slot, agrees }) => (agrees ? [] : [slot])));
     for (const [voter, { slot, hash, agrees }] of this.peerHashes) {
       const state = `${slot} ${hash}`;

@@ -70,14 +70,14 @@ export class Election {
   private round: number;
   private roundAt: Millis = Number.NEGATIVE_INFINITY;
   private tickAt: Millis = Number.POSITIVE_INFINITY;
-  /** The total time for which this node has stalled. Stalls are subtracted from round-trip times. */
+  /** The total time for which this node's process has stalled, for example on a busy machine. Stalls are left out of round-trip times. */
   private stalledMs: Millis = 0;
-  /** The time of the last activity at any node. */
+  /** When there was last activity, such as a command, at any node of the cluster. It determines whether the cluster is idle. */
   private activeAt: Millis | null = null;
   /** The number of consecutive failed campaigns, and the earliest time for the next one. */
   private failedCampaigns = 0;
   private notBefore: Millis = Number.NEGATIVE_INFINITY;
-  /** The first round since this node lost its leader. Only responses from that round on can justify a campaign. */
+  /** The first heartbeat round after this node lost its leader. Only responses to this round or later ones can justify a campaign. */
   private leaderlessRound = 0;
   private leaderlessSince: Millis | null = null;
   /** The last result of `reachesMajority`, with the voters and the time until which it is valid. */
@@ -115,7 +115,7 @@ export class Election {
     this.startRound();
   }
 
-  /** A closed link usually means that the peer has crashed, so a round starts at once to speed up the election. */
+  /** Forgets a disconnected peer. A closed link usually means a crash, so a heartbeat round starts at once to speed up any election. */
   onDisconnected(kiosk: KioskId): void {
     if (!this.neighbours.delete(kiosk)) return;
     this.cachedMajority = null;
@@ -137,7 +137,7 @@ export class Election {
     return this.neighbours.get(kiosk);
   }
 
-  /** Returns the neighbour only if it is connected in this incarnation. */
+  /** Returns the neighbour with this kiosk id, or undefined if it is not connected or is a different incarnation. */
   findLinkedNeighbour(identity: Identity): Neighbour | undefined {
     const neighbour = this.neighbours.get(identity.kiosk);
     return neighbour !== undefined && sameIdentity(neighbour.peer, identity) ? neighbour : undefined;
@@ -309,7 +309,7 @@ export class Election {
     this.core.out.send(from.kiosk, { t: 'pong', round, status: this.status() });
   }
 
-  /** Records a response. Returns false if its round is unknown or too old to prove anything. */
+  /** Records a peer's response to a heartbeat. Returns false if the heartbeat's round is unknown or too old to prove anything. */
   onPong(from: Identity, round: number, status: PeerStatus): boolean {
     const neighbour = this.findLinkedNeighbour(from);
     const roundStart = this.rounds.get(round);
@@ -328,7 +328,10 @@ export class Election {
     return true;
   }
 
-  /** Returns the nodes, including this one, that had promised nothing above `ballot` when they responded to `round` or a later round. */
+  /**
+   * Returns the nodes that confirm the leader of `ballot`. These are the nodes, including this one, that had promised no higher ballot when
+   * they responded to `round` or a later round.
+   */
   confirmingVoters(round: number, ballot: Ballot): ReadonlySet<VoterKey> {
     const voters = new Set<VoterKey>();
     if (compareBallots(this.core.promised, ballot) <= 0) voters.add(voterKey(this.core.config.self));
@@ -341,8 +344,8 @@ export class Election {
   }
 
   /**
-   * Records that the sender of a Prepare or an Accept claims the promised ballot, so that this node does not campaign against it while
-   * waiting for its next heartbeat.
+   * Records that the sender of a Prepare or an Accept is the leader or candidate of the promised ballot. This keeps this node from
+   * campaigning against the sender before the sender's next heartbeat arrives.
    */
   onClaim(from: Identity): void {
     const neighbour = this.findLinkedNeighbour(from);
@@ -360,8 +363,8 @@ export class Election {
   }
 
   /**
-   * Gives peers one more round after this node has stalled, for example on a busy machine, because their responses may be waiting in
-   * its sockets. This affects only who leads, never a vote or a read.
+   * Extends the peers' timeouts by one round after this node has stalled, for example on a busy machine. Their responses may have arrived
+   * in time and be waiting to be read. This affects only who leads, never a vote or a read.
    */
   private allowForStall(): void {
     const { now } = this.core;
@@ -399,8 +402,8 @@ export class Election {
       if (neighbour.lastRound >= this.leaderlessRound) responders.push(neighbour);
       else if (!this.isSuspected(neighbour)) awaitedCount += 1;
     }
-    // A peer's earlier responses may date from before the leader was lost. So wait briefly until every peer that is not suspected has
-    // responded to `leaderlessRound`.
+    // Wait briefly until every peer that still seems alive has responded to `leaderlessRound`. Responses to earlier rounds don't count,
+    // because they may date from before the leader was lost.
     if (awaitedCount > 0 && this.core.now - this.leaderlessSince < Math.max(HEARTBEAT_MS, this.responseMs())) return false;
     const reachableResponders = responders.filter((neighbour) => this.reaches(neighbour));
     if (reachableResponders.some((neighbour) => neighbour.status?.content === true)) return false;
@@ -409,7 +412,9 @@ export class Election {
     return this.core.now - this.leaderlessSince >= this.rank(reachableResponders) * Math.max(CAMPAIGN_STAGGER_MS, this.responseMs());
   }
 
-  /** Counts the peers that should campaign before this node. They rank by correct clock, then higher priority, then lower id. */
+  /**
+   * Counts the peers that should campaign before this node. Nodes with a correct clock go first, then higher priorities, then lower ids.
+   */
   private rank(reachableResponders: readonly Neighbour[]): number {
     const { self } = this.core.config;
     const { isWrong } = this.time;
@@ -446,7 +451,7 @@ export class Election {
   private updateStatus(from: Identity, status: PeerStatus): void {
     const neighbour = this.findLinkedNeighbour(from);
     if (neighbour === undefined) return;
-    // Messages may be reordered. Neither the promise nor the commit index ever decreases, so a lower one marks an older status.
+    // Ignore a status that was overtaken by a newer one. It can be recognized because a peer's promise and commit index never decrease.
     const previous = neighbour.status;
     if (previous !== null && (compareBallots(status.promised, previous.promised) < 0 || status.chosen < previous.chosen)) return;
     neighbour.status = status;

@@ -50,11 +50,14 @@ export type Input<A extends App = App> =
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot<A> }
   /** The snapshot from `Ready.install` is on disk, and the application has been restored from it. */
   | { readonly type: 'installed'; readonly start: LogStart }
-  /** Journals that a committed slot is chosen, unless a vote has done so. A restart without peers then applies the log that far. */
+  /**
+   * Journals that the committed `slot` is chosen, unless the journal already says so. After a restart, the node can then apply the log up
+   * to that slot without any peer.
+   */
   | { readonly type: 'save-commit-index'; readonly slot: Slot }
   /**
-   * The application's archive of applied entries is complete from `firstSlot` on; 1 is assumed until this is given. A member is
-   * removed only if a majority of the remaining ones has the whole history.
+   * The application's archive of applied entries is complete from `firstSlot` on. Until this input is given, the replica assumes slot 1.
+   * The leader removes a member only if a majority of the remaining members has archived the whole log.
    */
   | { readonly type: 'history'; readonly firstSlot: Slot }
   /** Forces a new generation with this node as its only member; see `recovery.ts`. The other fields go into the recovery entry. */
@@ -86,7 +89,10 @@ export interface Ready<A extends App = App> {
   readonly install: Snapshot<A> | null;
   /** If this is set, the disk has lost votes. The node must stop, and may return only as a new incarnation. */
   readonly amnesia: Amnesia | null;
-  /** Set if this node's state differs from the majority's, to this node's latest state hash. The node must stop and discard its data. */
+  /**
+   * This node's latest state hash if its state differs from the majority's, and otherwise null. If it is set, the node must stop and
+   * discard its data.
+   */
   readonly divergence: StateHash | null;
 }
 

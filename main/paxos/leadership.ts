@@ -32,7 +32,7 @@ interface Proposal {
 interface InFlight {
   readonly value: Value;
   readonly acks: Set<VoterKey>;
-  /** The journal record of the leader's own acceptance, which counts as a vote once it is on disk. */
+  /** The sequence number of the journal record in which the leader itself accepts the value. It counts as a vote once it is on disk. */
   readonly ownLsn: Lsn;
   sentAt: Millis;
 }
@@ -51,7 +51,7 @@ export class Leadership {
   private serving = false;
   /** The first slot that was not committed when the campaign started. */
   private readonly from: Slot;
-  /** The journal record of this node's own promise. */
+  /** The sequence number of the journal record that holds this node's own promise. */
   private readonly promiseLsn: Lsn;
   private readonly promises = new Map<VoterKey, ReceivedPromise>();
   /** For each slot, the value with the highest ballot among the promises. It may have been chosen, so it must be proposed again. */
@@ -160,7 +160,7 @@ export class Leadership {
     if (!isSameBallot(message.ballot, this.ballot)) return;
     const voter = voterKey(from);
     const promise = this.promises.get(voter) ?? { identity: from, voter, coveredTo: this.from, complete: false, commitIndex: 0 };
-    // This page would leave a gap. It belongs to a promise that `onDisconnected` has discarded.
+    // Ignore a page that would leave a gap in the promise. This happens if `onDisconnected` has discarded the earlier pages.
     if (message.from > promise.coveredTo) return;
     promise.commitIndex = Math.max(promise.commitIndex, message.chosen);
     promise.coveredTo = Math.max(promise.coveredTo, message.more ?? Number.POSITIVE_INFINITY);
@@ -175,7 +175,7 @@ export class Leadership {
     for (const slot of message.slots) this.acknowledge(slot, voterKey(from));
   }
 
-  /** Counts an acknowledgement, unless it is for another ballot or an earlier barrier. */
+  /** Counts a member's acknowledgement of the barrier (see `mayPropose`), unless it is for another ballot or an earlier barrier. */
   onBarrierAck(from: Identity, message: MessageOf<'held'>): void {
     if (isSameBallot(message.ballot, this.ballot) && message.slot + 1 >= this.barrierSlot) this.barrierAcks.add(voterKey(from));
   }
@@ -197,8 +197,8 @@ export class Leadership {
   }
 
   /**
-   * Discards the peer's promise unless it already counts towards a majority. A promise that does not count yet is waiting for further pages
-   * or committed entries, which the disconnected peer can no longer send.
+   * Discards a disconnected peer's promise, unless it already counts towards a majority. A promise does not count while it is waiting for
+   * more pages or for committed entries, and the peer can no longer send those.
    */
   onDisconnected(kiosk: KioskId): void {
     for (const [voter, promise] of this.promises) {
@@ -219,8 +219,8 @@ export class Leadership {
     const { now } = this.core;
     const resendMs = Math.max(RESEND_MS, this.election.responseMs());
     if (now - this.prepareAt >= resendMs) this.sendPrepares();
-    // Schedule a Commit for each peer that has not been sent the commit index of the previous tick. Under load there is rarely such a peer,
-    // because every Accept carries the commit index.
+    // Schedule a Commit for each peer that has not yet been sent the commit index as it was at the previous tick. Under load there is
+    // rarely such a peer, because every Accept carries the commit index.
     for (const { peer } of this.election.allNeighbours())
       if ((this.sentCommitIndexes.get(peer.kiosk) ?? 0) < this.commitIndexAtTick) this.commitRecipients.add(peer.kiosk);
     this.commitIndexAtTick = this.core.log.commitIndex;
@@ -238,7 +238,9 @@ export class Leadership {
     return !this.serving && this.core.now - this.startedAt >= CAMPAIGN_TIMEOUT_MS + 4 * this.election.responseMs();
   }
 
-  /** Phase 2a: proposes as many slots as the window, the promises and the queued work allow. It runs after every step. */
+  /**
+   * Phase 2a: proposes queued work in the next slots, as far as the ALPHA window and the received promises allow. It runs after every step.
+   */
   advance(): void {
     if (!this.core.rules.mayChoose(this.core.installing)) return;
     this.skipChosen();
@@ -310,9 +312,9 @@ export class Leadership {
     return this.core.rules.promiseCounts(promise, this.core.log.commitIndex);
   }
 
-  /** Reports whether a majority of these members has sent a promise that counts. */
+  /** Reports whether a majority of these members has sent a usable promise; see `promiseCounts` in `rules.ts`. */
   private isPreparedFor(members: readonly Member[]): boolean {
-    // The result can be cached, because a promise that counts is never discarded and the commit index only grows.
+    // A true result can be cached, because a usable promise is never discarded and the commit index only grows.
     if (this.preparedMembers === members) return true;
     const voters = new Set<VoterKey>();
     for (const promise of this.promises.values()) if (this.isPromiseValid(promise)) voters.add(promise.voter);
@@ -322,8 +324,8 @@ export class Leadership {
   }
 
   /**
-   * Called for each slot for which a majority has promised. It extends the range of adopted slots, which are proposed before any new
-   * command, and on the first call tells the peers that this leader is serving.
+   * Called for each slot for which a majority has promised. It extends `lastAdoptedSlot` over the values found in phase 1, which must be
+   * proposed before any new command. The first call also tells the peers that this leader is serving.
    */
   private startServing(slot: Slot): void {
     for (const adoptedSlot of this.adopted.keys())
@@ -345,8 +347,8 @@ export class Leadership {
   }
 
   /**
-   * Reports whether new commands should wait and share a later batch. More slots in flight would cost more messages, and would still
-   * wait for the same disks.
+   * Reports whether so many batches are in flight that new commands should wait and share a later batch. Proposing more batches would cost
+   * more messages without being faster, because they would all wait for the same disks.
    */
   private isPipelineFull(slot: Slot): boolean {
     return slot - 1 - Math.max(this.core.log.commitIndex, this.lastAdoptedSlot) >= this.core.config.batchesInFlight;
@@ -362,7 +364,7 @@ export class Leadership {
     if (value.kind === 'configuration') core.out.markInFlight(value.command.requestId);
   }
 
-  /** Counts a vote. The slot is chosen once a majority of its own configuration has voted for it in this ballot. */
+  /** Counts a vote for a slot. The slot is chosen once a majority of the members that decide it has voted in this ballot. */
   private acknowledge(slot: Slot, voter: VoterKey): void {
     const proposal = this.inFlight.get(slot);
     if (proposal === undefined) return;
@@ -393,7 +395,7 @@ export class Leadership {
     return this.barrierSlot === configuration.from && this.core.rules.quorum(configuration.members, this.barrierAcks);
   }
 
-  /** Whether this leader has been removed and has finished its part: the new members have passed the barrier, so it can hand over. */
+  /** Whether this leader has been removed from the members and can now hand over, because the new members have passed the barrier. */
   get isRemovalComplete(): boolean {
     const configuration = this.core.log.configurations.governing(this.core.log.commitIndex + 1);
     if (configuration === null || isMember(configuration.members, this.core.config.self)) return false;
@@ -422,7 +424,7 @@ export class Leadership {
     }
   }
 
-  /** Sends Prepare to the members of a newly committed configuration, so that their promises are there before its first slot. */
+  /** Sends Prepare to the members of a newly committed configuration, so that their promises arrive before it comes into force. */
   private prepareNewMembers(): void {
     const newestSlot = this.core.log.configurations.newest?.slot ?? 0;
     if (newestSlot === this.preparedConfigurationSlot) return;
@@ -443,7 +445,9 @@ export class Leadership {
     }
   }
 
-  /** Reports whether the node is a connected member for some uncommitted slot, and has no promise that counts yet. */
+  /**
+   * Reports whether a promise is still needed from a node: it is connected, votes on an uncommitted slot, and has no usable promise yet.
+   */
   private wantsPromise(kiosk: KioskId): boolean {
     const neighbour = this.election.neighbour(kiosk);
     if (neighbour === undefined) return false;

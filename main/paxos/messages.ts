@@ -12,7 +12,7 @@ import { ballotSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
 import { PAGE_ENTRIES_MAX } from './timing';
 import { type App, type AppSchemas, createValueSchema, type Entry, SNAPSHOT_PART_BYTES, type Value } from './values';
 
-/** Limits a snapshot to 2.4 GiB. */
+/** The maximum number of parts in a snapshot. It limits a snapshot to 2.4 GiB. */
 const SNAPSHOT_PARTS_MAX = 20_000;
 
 /** What a node reports about itself in every heartbeat. */
@@ -64,8 +64,9 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
     /** Phase 1a, for all slots from `from` on. */
     z.object({ t: z.literal('prepare'), ballot: ballotSchema, from: slotSchema }),
     /**
-     * Phase 1b: the entries that the sender has accepted from `from` on. It omits those up to its commit index, which the candidate
-     * fetches as log pages. If the entries do not fit into one message, `more` is the slot at which the next Prepare should start.
+     * Phase 1b: the entries that the sender has accepted, starting at slot `from`. Entries that the sender has already committed are
+     * omitted, and the candidate fetches them as log pages. If the entries do not fit into one message, `more` is the slot at which the
+     * next Prepare should start.
      */
     z.object({ t: z.literal('promise'), ballot: ballotSchema, from: slotSchema, chosen: slotSchema, entries, more: slotSchema.optional() }),
     /** Phase 2a, for one or more slots. It also carries the leader's commit index, which saves a Commit. */
@@ -81,7 +82,7 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
     z.object({ t: z.literal('reject'), ballot: ballotSchema, promised: ballotSchema }),
     /** The leader of `ballot` announces its commit index. */
     z.object({ t: z.literal('commit'), ballot: ballotSchema, chosen: slotSchema }),
-    /** The barrier before a new configuration: it asks a member to write a commit index of at least `slot` to disk. */
+    /** Asks a member to write a commit index of at least `slot` to disk. This is the barrier that precedes a new configuration. */
     z.object({ t: z.literal('hold'), ballot: ballotSchema, slot: slotSchema }),
     z.object({ t: z.literal('held'), ballot: ballotSchema, slot: slotSchema }),
     /** Requests roughly `bytes` bytes of committed entries, starting at `from`. */

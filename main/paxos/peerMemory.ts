@@ -7,8 +7,8 @@ import type { Identity } from './values';
  * Remembers the highest ballot and slot in which each incarnation of a peer has voted, as seen in its Prepare, Promise and Accepted
  * messages.
  *
- * Paxos assumes that an acceptor never forgets a vote, but a disk can be restored from a backup or lie about a sync. So a peer is told
- * these values when it connects, and stops if its own disk is behind them. The check is best effort and can miss some losses.
+ * Paxos assumes that an acceptor never forgets a vote, but a disk can be restored from a backup or lie about a sync. So a peer is told its
+ * observed votes when it connects, and it stops if its own disk lacks them. The check is best effort and can miss some losses.
  */
 export class ObservedVotes {
   private readonly dirtyKeys = new Set<VoterKey>();

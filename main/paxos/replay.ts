@@ -38,7 +38,7 @@ export function replayJournal(records: readonly JournalRecord[], start: LogStart
         commitIndex = Math.max(commitIndex, record.chosen);
         break;
       case 'learn':
-        // Chosen entries are learned in order, so everything below is chosen too.
+        // Chosen entries are learned in order, so all slots below this one are chosen too.
         state.log.put(record.slot, record.ballot, record.value);
         commitIndex = Math.max(commitIndex, record.slot);
         break;

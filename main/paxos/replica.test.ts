@@ -42,7 +42,7 @@ describe('a replica', () => {
     const sentBefore = cluster.queue.splice(0);
     leader.step({ type: 'slept' });
     expect(leader.view).toMatchObject({ role: 'candidate', canPropose: false, majority: false, leader: null });
-    // Responses to its earlier rounds still arrive, but no longer prove anything.
+    // Responses to the heartbeats that the leader sent before it slept still arrive, but no longer prove that it reaches a majority.
     for (const { to, message } of sentBefore) if (message.t === 'ping') leader.receive(to, { ...message, t: 'pong' });
     expect(leader.view).toMatchObject({ canPropose: false, majority: false });
     sell(leader, 'awake');
@@ -157,7 +157,7 @@ describe('a replica', () => {
     }
     // This sale is journaled by the leader, but its Accept is never delivered.
     sell(leader, 'unsent');
-    // At a follower, the commands of its clients are journaled before the log has them.
+    // Add the `pending` records that a follower would have written for its clients' commands before they reached the log.
     const pending = ['old', 'undone', 'never answered'].map((id): JournalRecord => ({ t: 'pending', command: buy(id, kiosk) }));
     // Without peers the restarted replica takes no step, so the application has not applied anything yet.
     expect(listPending(new TestReplica(kiosk, [...pending, ...leader.records], {}, cluster, []))).toEqual(['never answered', 'unsent']);
@@ -249,7 +249,7 @@ describe('a replica', () => {
 });
 
 describe('a replica whose state differs', () => {
-  /** Kiosk `corrupt` reports wrong hashes. The cluster sells past slot 64, where the hashes are compared. */
+  /** Makes `corruptKiosk` report wrong state hashes, and sells past slot 64, where the hashes are compared. */
   function diverge(corruptKiosk: number, stoppedKiosk?: number): TestCluster {
     const { cluster } = elect();
     cluster.hash = (kiosk, slot) => (kiosk === corruptKiosk ? 'corrupt' : `state ${slot}`);

@@ -107,7 +107,7 @@ export class Replica<A extends App = App> {
       for (const command of commandsIn(stored.value)) {
         this.routing.onCommitted(command.requestId);
         this.work.onCommitted(command);
-        // Whether or not the cancellation succeeds, it settles the outcome of its target.
+        // Stop resending the request that this command cancels. Its outcome is now decided, whether or not the cancellation succeeded.
         const cancelledId = this.core.config.cancels(command);
         if (cancelledId !== null) this.routing.onCommitted(cancelledId);
       }
@@ -268,14 +268,14 @@ export class Replica<A extends App = App> {
         this.leadership?.onBarrierAck(from, message);
         return;
       case 'log-request':
-        // A node without a leader may be on the abandoned side of a recovery, and must not pass that log on to a new node. Members
-        // always get their pages, because they may need them to elect a leader.
+        // Send log pages to a non-member only while this node has a leader. Without one, this node may have the log that a recovery has
+        // abandoned, and must not pass it on. Members always get their pages, because they may need them to elect a leader.
         if (this.canPropose || this.isVotingMember(from)) this.catchUp.onRequest(from, message);
         return;
       case 'log-page':
-        // A leader must step down when it learns of a value that was chosen in a higher ballot. It may have proposed a different value for
-        // the same slot. If it stayed leader and announced its new commit index, the followers that accepted that proposal would commit the
-        // wrong value.
+        // A leader must step down when it learns of a value that was chosen in a higher ballot, because it may have proposed a different
+        // value for the same slot. If it stayed leader and announced its new commit index, the followers that accepted its proposal would
+        // commit the wrong value.
         if (this.leadership?.isServing && message.entries.some(({ ballot }) => this.leadership?.hasBallotBelow(ballot))) this.stepDown();
         this.catchUp.onPage(from, message);
         return;
@@ -332,7 +332,7 @@ export class Replica<A extends App = App> {
     this.core.disputedBy = verdict?.kind === 'disputed' ? verdict.by : [];
     if (this.core.isSuspended) this.stepDown();
     const hasHealthyLeader = this.election.hasHealthyLeader();
-    // Peers do not campaign while this node reports a healthy leader, so tell them of the loss at once.
+    // Tell the peers at once that this node has lost its leader, because they do not campaign while it reports a healthy one.
     if (this.hadHealthyLeader && !hasHealthyLeader) this.election.broadcastStatus();
     this.hadHealthyLeader = hasHealthyLeader;
   }
@@ -442,7 +442,10 @@ export class Replica<A extends App = App> {
     return true;
   }
 
-  /** Returns the best successor, ranked by reaching a majority, correct clock, highest commit index, highest priority and lowest id. */
+  /**
+   * Returns the peer that should lead next. In order of importance, it should reach a majority, have a correct clock, and have the highest
+   * commit index, the highest priority and the lowest id.
+   */
   private findSuccessor(): Peer | undefined {
     return this.election
       .allNeighbours()
@@ -458,10 +461,9 @@ export class Replica<A extends App = App> {
   }
 
   /**
-   * Reports whether this leader should hand over because it has a slow disk or a wrong clock. It does so only if it reaches a member that
-   * reports no such problem. Relying on the member's own report keeps leadership from bouncing between nodes that disagree about whose
-   * clock is wrong. The member must also reach a majority, or it could not take over, and this node would be elected and yield again
-   * without end.
+   * Reports whether this leader should hand over because it has a slow disk or a wrong clock. It hands over only to a member that reports
+   * no such problem of its own, so that leadership does not bounce between nodes that disagree about whose clock is wrong. That member must
+   * also reach a majority. Otherwise it could not take over, and this node would be re-elected and yield again forever.
    */
   private shouldYield(): boolean {
     const { core, election } = this;
@@ -531,8 +533,8 @@ export class Replica<A extends App = App> {
   }
 
   /**
-   * Returns the votes that this node has seen from each incarnation of a peer. The transport passes them to that peer when it connects,
-   * where they become `Peer.remembers`.
+   * Returns the votes that this node has seen from each incarnation of a peer. The transport sends them to that peer when it connects, and
+   * the peer's replica receives them as `Peer.remembers`.
    */
   observedVotes(kiosk: KioskId): readonly ObservedVote[] {
     return this.core.peers.forKiosk(kiosk);

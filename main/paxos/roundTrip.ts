@@ -15,7 +15,7 @@ interface Estimate {
 export class RoundTrip {
   private estimate: Estimate | null = null;
   private respondedAt: Millis = Number.NEGATIVE_INFINITY;
-  /** When the last gap in the responses ended, and the estimate from before it. */
+  /** When the peer last resumed responding after a long silence (a gap), and the estimate from before that gap. */
   private gapEndedAt: Millis = Number.NEGATIVE_INFINITY;
   private estimateBeforeGap: Estimate | null = null;
   /** The number of gaps since the last timely response. */
@@ -45,7 +45,7 @@ export class RoundTrip {
     if (!isLate) this.gapCount = 0;
     // After SLOW_LINK_GAP_COUNT gaps in a row, the link really has become slow, and late responses count.
     else if (this.gapCount < SLOW_LINK_GAP_COUNT) return;
-    // Of the responses that one gap held up, only the newest counts, because it has waited least.
+    // If several responses were held up by the same gap, only the newest enters the estimate, because it was delayed the least.
     this.estimate = smooth(wasHeldUp ? this.estimateBeforeGap : this.estimate, ms);
   }
 }

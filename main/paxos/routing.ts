@@ -18,7 +18,7 @@ import {
 } from './timing';
 import { type ChangeCommand, type Command, commandsIn, type Identity, isChange, type RequestId, type Value } from './values';
 
-// A command or a read waits in two places on its way into the log: in `Routing` at its origin, and in `WorkQueue` at the leader.
+// A command or a read passes through two queues: `Routing` at the node where it was submitted, and `WorkQueue` at the leader.
 
 /** How many nodes may relay a command or a read on its way to the leader. */
 const HOPS_MAX = 1;
@@ -62,8 +62,8 @@ export class Routing {
   }
 
   /**
-   * Works out which local commands have no known outcome after a restart. A committed command has one, even if the application has not
-   * yet applied it again.
+   * Works out which local commands have no known outcome after a restart. The outcome of a committed command counts as known, even if the
+   * application has not replayed that command yet.
    */
   private findPending(): void {
     const { config, log, pending } = this.core;
@@ -198,8 +198,8 @@ export class Routing {
   /** Returns the commands that are new or whose retry is due, and marks them as sent. */
   private takeDueCommands(): readonly QueuedCommand[] {
     const { now } = this.core;
-    // A node that is far behind holds new commands back, because it would not see their results for a long time. A command that has not
-    // been sent can still be withdrawn with the certainty that it had no effect.
+    // A node that is far behind does not send new commands, because it would not see their results for a long time. As long as a command is
+    // unsent, it can be withdrawn and its client told that nothing was done.
     const isBehind = this.catchUp.lag > 0;
     const mayLeave = (queued: QueuedCommand) =>
       (!isBehind || queued.inFlight || this.resumesAfterRestart(queued.command)) && this.ensureJournaled(queued);
@@ -251,7 +251,9 @@ export class Routing {
     return null;
   }
 
-  /** Returns the serving leader, or null. It is found from heartbeats, not from the promised ballot, which a learner may lack. */
+  /**
+   * Returns the serving leader, or null. This relies on heartbeats, because a non-voting node may never have promised the leader's ballot.
+   */
   private servingLeader(): KioskId | null {
     return this.election.servingNeighbour()?.peer.kiosk ?? null;
   }

@@ -20,7 +20,7 @@ export const RULES = {
   mayVote: (promised: Ballot, ballot: Ballot): boolean => compare(ballot, promised) >= 0,
   /** A leader's own vote counts only once it is on disk, like any other. */
   ownVoteCounts: (durable: boolean): boolean => durable,
-  /** A response confirms a read only if its round started after the read arrived. An older one may predate a new leader. */
+  /** A heartbeat response confirms a read only if its round started after the read arrived. An older response may predate a new leader. */
   confirms: (responseRound: number, readRound: number): boolean => responseRound >= readRound,
   /** Slot 1 is chosen only when every initial member has signed the same entry. */
   isBootstrapped: (signatureCount: number, memberCount: number): boolean => signatureCount === memberCount,
@@ -28,7 +28,7 @@ export const RULES = {
   mayChange: (pending: boolean): boolean => !pending,
   /** No slot is chosen while a snapshot is being installed, because the log could move past the snapshot. */
   mayChoose: (installing: boolean): boolean => !installing,
-  /** An acceptance counts only in the leader's own ballot. In another ballot it may have been for another value. */
+  /** An acceptance counts only if it was made in the leader's own ballot. An acceptance in another ballot may be for a different value. */
   acceptanceCounts: (leaderBallot: Ballot, acceptedBallot: Ballot): boolean => isSameBallot(leaderBallot, acceptedBallot),
   /**
    * A promise counts only when it is complete and the candidate has caught up with the acceptor's commit index. The promise omits
@@ -43,7 +43,9 @@ export const RULES = {
   electorate: (configurations: Configurations, slot: Slot): readonly Member[] | null => configurations.governing(slot)?.members ?? null,
   /** A quorum is a majority of the members. */
   quorum: (members: readonly Member[], voters: ReadonlySet<VoterKey>): boolean => isMajority(members, voters),
-  /** A leader's commit index proves a follower's value to be chosen only if the follower accepted it in that leader's ballot. */
+  /**
+   * A follower may commit a value on the strength of a leader's commit index only if it accepted that value in the same leader's ballot.
+   */
   commitCounts: (acceptedBallot: Ballot, leaderBallot: Ballot): boolean => isSameBallot(acceptedBallot, leaderBallot),
   /** A slot is proposed only within `alpha` slots of the last applied one. Beyond that, its configuration is not yet known. */
   withinWindow: (slot: Slot, applied: Slot, alpha: number): boolean => slot <= applied + alpha,

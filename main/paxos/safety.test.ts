@@ -141,7 +141,7 @@ describe('choosing values, message by message', () => {
     node.receive(1, { t: 'accept', ballot: ballot(3, 1), chosen: 1, entries: [{ slot: 2, value: batch('ann') }] });
     expect(node.records).toEqual([]);
     expect(node.sentMessages('reject')).toEqual([{ t: 'reject', ballot: ballot(3, 1), promised: ballot(4, 2) }]);
-    // The promise that an accept implies also holds after a restart.
+    // Accepting a value implies a promise of its ballot, and that promise must survive a restart.
     node.receive(1, { t: 'prepare', ballot: ballot(3, 1), from: 2 });
     expect(node.sentMessages('promise')).toEqual([]);
   });
@@ -158,8 +158,8 @@ describe('choosing values, message by message', () => {
   });
 
   it('S3: if a third leader finds changes by two earlier ones, the first counts', () => {
-    // Kiosk 1 proposed its change in slot 2. Kiosk 2 led next, unaware of that change. Of its own proposals for slots 2 and 3,
-    // only its change in slot 3 reached kiosk 3.
+    // Kiosk 1 proposed a membership change in slot 2. Kiosk 2 led next without knowing of it, and made its own proposals for slots 2 and 3.
+    // Only the proposal for slot 3, which is another membership change, reached kiosk 3.
     const node = new TestReplica(1, [
       BOOTSTRAP_RECORD,
       { t: 'accept', slot: 2, ballot: ballot(1, 1), value: change('c1', 1, 2, 3, 4), chosen: 1 },
@@ -349,7 +349,7 @@ describe('a kiosk that learns', () => {
     expect(firstNode.applied.at(-1)?.value).toEqual(batch('old'));
     expect(firstNode.view).toMatchObject(FIRST_LOG_ID);
 
-    // A page that only points to a snapshot commits the kiosk to that generation until the snapshot is fetched.
+    // Even an empty page that only points to a snapshot ties the kiosk to the sender's log, for as long as it is fetching that snapshot.
     const secondNode = new TestReplica(9, []);
     secondNode.receive(2, { t: 'log-page', chosen: 40, entries: [], base: 30, ...FIRST_LOG_ID });
     secondNode.receive(3, { t: 'log-page', chosen: 2, entries: [bootstrapEntry], ...recoveredLog });

@@ -14,12 +14,12 @@ export interface Progress {
 
 /** The state of a snapshot that is being fetched. */
 interface Download {
-  /** The peer that is sending it. After that peer is lost, this is null until another one resumes the transfer. */
+  /** The peer that is sending the snapshot. It is null after that peer is lost, until another peer resumes the transfer. */
   from: KioskId | null;
   /** The snapshot's slot, or 0 until the first chunk arrives. */
   readonly slot: Slot;
   readonly hash: string;
-  /** `of` is the total number of parts, and `parts` holds those that have fully arrived. */
+  /** The total number of parts in the snapshot. `parts` holds those that have fully arrived. */
   readonly of: number;
   readonly parts: SnapshotPart[];
   /** The chunks of the next part that have arrived so far. */

@@ -14,8 +14,9 @@ export const CLOCK_SKEW_MAX_MS: Millis = 60_000;
 export const TICK_MS: Millis = 50;
 export const IDLE_TICK_MS: Millis = 250;
 /**
- * The interval between heartbeat rounds, normally and while idle. A shorter one detects a hung leader sooner, but at one command per
- * second heartbeats are most of a replica's work. A crashed leader is detected at once, because its links close.
+ * The interval between heartbeat rounds, normally and while idle. A shorter interval would detect a hung leader sooner, but would cost
+ * more: at one command per second, heartbeats are already most of a replica's work. A crashed leader is detected at once in any case,
+ * because its links close.
  */
 export const HEARTBEAT_MS: Millis = 200;
 export const IDLE_HEARTBEAT_MS: Millis = 750;
@@ -24,8 +25,8 @@ export const IDLE_AFTER_MS: Millis = 60_000;
 /** The most pings that are in flight to one peer. A peer on a slow link is therefore pinged less often. */
 export const ROUNDS_IN_FLIGHT = 8;
 /**
- * A peer is reachable if it has responded to a round that started within this many heartbeat intervals plus twice its response time.
- * That allows for retransmitted packets.
+ * A peer counts as reachable if it has responded to a recent heartbeat round. A round is recent for this many heartbeat intervals plus
+ * twice the peer's response time, which allows for retransmitted packets.
  */
 export const REACH_ROUNDS = 2.75;
 /**
@@ -36,8 +37,8 @@ export const SUSPECT_ROUNDS = 2;
 /** A response to a round that is older than this is ignored. */
 export const ROUND_TRIP_MAX_MS: Millis = 5_000;
 /**
- * After this many gaps in a row in a peer's responses, its link counts as slow, and late responses enter the round-trip estimate. Fewer
- * gaps may just be outages; see `RoundTrip`.
+ * After a peer has fallen silent this many times in a row, its link counts as slow, and its late responses enter the round-trip estimate.
+ * Fewer silences are treated as outages and ignored; see `RoundTrip`.
  */
 export const SLOW_LINK_GAP_COUNT = 3;
 /** If two ticks are more than this many intervals apart, the node itself has stalled, and its peers' silence proves nothing. */
@@ -81,5 +82,5 @@ export const BATCH_COMMANDS_MAX = 256;
 export const BATCH_BYTES_MAX = 64 * 1024;
 /** The most entries in one page, in addition to the limit in bytes. */
 export const PAGE_ENTRIES_MAX = 512;
-/** How many heartbeat rounds a node waits for a majority to settle differing state hashes before it suspends itself. */
+/** If a node's state hash differs from a peer's, it waits this many heartbeat rounds for a majority to emerge before it suspends itself. */
 export const DIVERGENCE_ROUNDS = 3;

@@ -6,8 +6,8 @@ import type { Ballot, Incarnation, KioskId, Slot } from '../../shared/ballot';
 import { canonicalJson } from '../hash';
 
 /**
- * The types that an application puts into the log. It extends this interface and passes it as the one type parameter of `Replica`.
- * The replica reads only the fields that are declared in this file, and stores and sends all others unchanged. Everything except
+ * The types that an application puts into the log. The application extends this interface and passes the result as the type parameter of
+ * `Replica`. The replica reads only the fields that are declared in this file, and stores and sends all others unchanged. Everything except
  * the bytes of a snapshot must survive a round trip through JSON.
  */
 export interface App {
@@ -106,7 +106,7 @@ interface Batch<A extends App> {
   readonly commands: readonly A['command'][];
 }
 
-/** A new list of members. If it is chosen in slot i, they decide the slots from i + ALPHA on. */
+/** A new list of members. If this entry is chosen in slot i, the new members decide the slots from i + ALPHA on. */
 export interface ConfigurationEntry<A extends App = App> {
   readonly kind: 'configuration';
   readonly command: Extract<A['command'], { op: 'change' }>;
@@ -118,7 +118,7 @@ export type Value<A extends App = App> =
   | Batch<A>
   | ConfigurationEntry<A>
   | A['recovery']
-  /** All members support this version of commands, so it may be proposed from the next slot on. */
+  /** All members support this version of the command set, so commands of that version may be proposed from the next slot on. */
   | { readonly kind: 'version'; readonly version: number }
   /** Fills a gap in the log, so that the slots above it can be applied. */
   | { readonly kind: 'no-op' };

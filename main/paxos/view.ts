@@ -23,7 +23,7 @@ export interface ReplicaView<A extends App = App> {
   readonly applied: Slot;
   /** The members of the newest committed configuration. */
   readonly members: readonly Member[];
-  /** The first slot that those members decide, and whether that slot is committed. */
+  /** The first slot that `members` decide, and whether that slot is committed. */
   readonly inForceFrom: Slot;
   readonly inForce: boolean;
   readonly generation: number;

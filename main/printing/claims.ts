@@ -16,7 +16,7 @@ interface Claim {
   readonly jobs: readonly string[];
 }
 
-/** After these refusals, the queue drops the refunded tickets and claims the others again. */
+/** If a claim is refused for one of these reasons, the queue drops the refunded tickets and claims the remaining ones again. */
 const REFUND_REASONS: ReadonlySet<Reason> = new Set(['already_void', 'cancelled']);
 
 /** Claims tickets and receipts before they are printed. The replicated log counts the claims, so only the first print is an original. */
@@ -28,7 +28,7 @@ export class Claims {
     private readonly deps: Pick<QueueDeps, 'owns' | 'isOffline' | 'execute'>,
   ) {}
 
-  /** True while a claim awaits its response, which blocks new claims. Claims that are waiting for the network don't count. */
+  /** True while a claim awaits its response. No new claim is made meanwhile. A claim that can't be sent while offline does not count. */
   get isWaiting(): boolean {
     return this.nextClaim !== undefined;
   }

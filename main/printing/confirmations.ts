@@ -49,7 +49,7 @@ export class Confirmations {
       const unprintedCopies = [job, ...tickets].flatMap(({ copy }) => copy ?? []);
       const response = await this.deps.execute({
         op: 'confirm',
-        // The request id is derived from the job, so the log ignores a retry instead of releasing a later claim of the same tickets.
+        // Derive the request id from the job. A retry is then ignored as a duplicate, and can't release a later claim of these tickets.
         id: `${job.id}-missing`,
         sale: job.sale,
         clerk: job.clerk,

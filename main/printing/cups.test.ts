@@ -54,7 +54,7 @@ describe('a real CUPS', () => {
   it('refuses a job for an unknown printer, with a reason', async () => {
     expect(await spooler.submit({ name: 'x', printer: 'gone', paper: 'a4', document: PDF })).toEqual({
       kind: 'refused',
-      // A space shows that the detail is CUPS's own message. The fallback is a status code, which has no spaces.
+      // Expect a message from CUPS, which contains spaces, rather than the bare status code that is used as a fallback.
       detail: expect.stringContaining(' '),
     });
   });

@@ -4,7 +4,7 @@ import { localized } from '../../shared/i18n/messages';
 import { isSuccessful, NoResponseError, sendRequest, toGroups } from './ipp';
 import type { SpooledState, Spooler, Submission, SubmitResult } from './spooler';
 
-/** The maximum number of jobs that are searched for a name. CUPS keeps 500 by default. */
+/** The maximum number of jobs to search when looking for a job by name. CUPS keeps 500 jobs by default. */
 const JOBS_MAX = 500;
 const MEDIA: Readonly<Record<Paper, string>> = { ticket: 'custom_ticket_80x127mm', a4: 'iso_a4_210x297mm' };
 

@@ -65,7 +65,7 @@ it('times out if the spooler switches protocols, which ends the request without 
   expect(await printers).toBeNull();
 });
 
-/** A chunk too large for a socket's buffer. Once it has been written, the kiosk must have started reading the response. */
+/** A chunk that is too large for a socket's buffer. Writing it can finish only after the kiosk has started reading the response. */
 const LARGE_CHUNK = 'X'.repeat(1_000_000);
 
 describe.each(['says nothing', 'answers too slowly'])('a spooler that %s runs into the timeout', (fault) => {

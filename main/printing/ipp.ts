@@ -5,8 +5,8 @@ import type { Group, Response } from '@sealsystems/ipp';
 import { withTimeout } from '../timeout';
 
 /**
- * A local spooler either responds at once or hangs: in old versions of CUPS, one slow client blocks all others (CVE-2025-58436). So each
- * request has a time limit for the whole response. Submitting a page gets a longer one, because after a timeout nobody knows whether the
+ * The time limits for a whole response from the spooler. A local spooler either responds at once or hangs: in old versions of CUPS, one
+ * slow client blocks all others (CVE-2025-58436). Submitting a page gets the longer limit, because after a timeout nobody knows whether the
  * page was printed.
  */
 const RESPONSE_TIMEOUT_MS = 5_000;
@@ -109,14 +109,14 @@ function userName(): string {
 }
 
 /**
- * Posts a request over a new connection, so that it can't delay another one. The request is written in one piece, so that a kiosk that is
- * stopped never leaves half a request at the spooler.
+ * Posts a request over its own connection, so that it can't delay other requests. The request is written in one piece, so that the spooler
+ * is never left with half a request if the kiosk is stopped.
  */
 async function post(address: Address, path: string, body: Buffer, timeoutMs: number): Promise<Buffer> {
   let wasSent = false;
   const headers = { Host: 'localhost', 'Content-Type': 'application/ipp', 'Content-Length': body.length };
   const request = http.request({ ...address, method: 'POST', path, headers, agent: false });
-  // This handler can ignore errors. One that occurs after the response has begun is also reported by the response stream.
+  // Errors can be ignored here, because an error that occurs after the response has begun is also reported by the response stream.
   request.on('error', () => {});
   request.on('socket', (socket) => {
     const onConnect = () => {

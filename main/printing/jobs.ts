@@ -18,7 +18,7 @@ export class JobGroup {
     else this.sales.delete(sale);
   }
 
-  /** Returns jobs in order, whole sales only, until there are at least `count`. */
+  /** Returns the oldest jobs, adding one whole sale at a time until there are at least `count` jobs or no more sales. */
   list(count = Number.POSITIVE_INFINITY): readonly PrintJob[] {
     const result: PrintJob[] = [];
     for (const jobs of this.sales.values()) if (result.push(...jobs) >= count) break;
@@ -38,8 +38,8 @@ export class JobGroup {
 }
 
 /**
- * The jobs of a print queue. A job is changed on disk before it is changed in memory. Thousands may wait while a printer is off, so they
- * are found by their sale or through a group, and a change touches only the jobs of one sale.
+ * The jobs of a print queue. A job is changed on disk before it is changed in memory. Thousands of jobs may wait while a printer is off, so
+ * they are indexed by sale and by `JobGroup`, and a change touches only the jobs of one sale.
  */
 export class Jobs {
   /** Every printer that has had a job since this process started. Null stands for the PDF folder. */

@@ -34,7 +34,7 @@ const CUT_MARK_MM = 6;
 
 /**
  * Returns previews of a sale's remaining tickets, each marked as an original or a copy as its next print would be.
- * @param hasOtherOwner whether the originals belong to another kiosk, so that this one gets only copies
+ * @param hasOtherOwner whether only another kiosk may print the originals, so that this kiosk prints copies
  */
 export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwner = false): readonly TicketDocument[] {
   return sale.items.flatMap((item) =>
@@ -66,7 +66,7 @@ export function renderJob(job: PrintJob, sale: SaleView, deps: PageDeps, printDo
   return printOnPaper(svgs, job.paper, printDocument);
 }
 
-/** Makes a document of ticket-sized pages: one to a page on ticket paper, four to a page on A4. */
+/** Makes a printable document from ticket-sized SVGs. Ticket paper holds one of them per page, and A4 holds four. */
 export function printOnPaper(svgs: readonly string[], paper: Paper, printDocument: DocumentPrinter): Promise<Uint8Array> {
   return printDocument(paper === 'a4' ? layOutSheets(svgs) : svgs, SIZES[paper]);
 }

@@ -148,7 +148,7 @@ it.each([false, true])('an order costs the same work, however many jobs are wait
     await queue.stop();
     reads = 0;
     await add('1.1');
-    // The queue has ended, so this is its only round.
+    // The queue has been stopped, so no round runs except the one that is started here.
     // biome-ignore lint/complexity/useLiteralKeys: the method is private
     await queue['runRound']();
     const { jobs: listedJobs, ...counts } = queue.view();

@@ -23,7 +23,7 @@ const IDLE_POLL_MS = 5_000;
 /** The number of tickets per job: each job is one ticket or one A4 sheet. A job for the PDF folder holds the whole order instead. */
 const TICKETS_PER_JOB: Readonly<Record<Paper, number>> = { ticket: 1, a4: 4 };
 const DONE_JOBS_LISTED = 20;
-/** The view lists every job of this many recent orders, because a clerk may be watching them. */
+/** The view lists all jobs of the most recent orders, because a clerk may be watching them. This is the number of such orders. */
 const RECENT_ORDERS_LISTED = 10;
 /** The number of sales whose waiting jobs are checked in one round. If there are more, later rounds continue with the rest. */
 const SALES_PER_ROUND = 50;
@@ -110,7 +110,7 @@ export class PrintQueue {
     const requestedTickets = receipt
       ? []
       : (tickets ?? sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number }))));
-    // A ticket that is named twice would get two originals.
+    // Remove duplicates, because a ticket that is listed twice would be printed twice as an original.
     const uniqueTickets = requestedTickets.filter((ticket, index) => !includesTicket(requestedTickets.slice(0, index), ticket));
     const unfinishedJobs = this.jobs.unfinishedForSale(sale.sale);
     if (receipt && unfinishedJobs.some(({ kind }) => kind === 'receipt')) throw appError('receipt_under_way', sale.sale);
@@ -142,7 +142,7 @@ export class PrintQueue {
     if (receipt) jobs.push({ ...base, id: orderId, kind: 'receipt', tickets: [], copy: null });
     this.recentSales = [...this.recentSales, sale.sale].slice(-RECENT_ORDERS_LISTED);
     await this.jobs.add(jobs);
-    // Printing these tickets again supersedes their earlier failed or unknown jobs.
+    // Printing these tickets again supersedes any earlier jobs for them that failed or whose outcome is unknown.
     const supersededJobs = this.jobs
       .ofSale(sale.sale)
       .filter((job) => job.kind === 'tickets' && needsClerk(job) && job.tickets.every((ticket) => includesTicket(uniqueTickets, ticket)));
@@ -212,7 +212,7 @@ export class PrintQueue {
     this.publish();
   }
 
-  /** Asks the spooler about the jobs that it should have. A spooler that hangs is not asked again in the same round. */
+  /** Asks the spooler for the state of the jobs that were submitted to it. If it does not respond, it is not asked again in this round. */
   private async pollSpooler(spooledJobs: readonly PrintJob[]): Promise<void> {
     for (const job of spooledJobs) if (job.printer === null) await this.checkFile(job);
     for (const printer of new Set(spooledJobs.map((job) => job.printer))) {
@@ -237,7 +237,7 @@ export class PrintQueue {
     }
   }
 
-  /** Resolves a PDF job that a crash left in doubt, by checking whether its file exists. */
+  /** Finds out whether a PDF job that was interrupted by a crash had finished, by checking whether its file exists. */
   private async checkFile(job: PrintJob): Promise<void> {
     if (!(await pdfExists(this.deps.ticketFolder, job))) {
       if (job.state !== 'unknown') await this.jobs.update(job, { state: 'unknown', reason: 'vanished', detail: null });
@@ -284,7 +284,7 @@ export class PrintQueue {
     return this.jobs.group('unblocked', ({ state, reason }) => state === 'queued' && reason === null).list();
   }
 
-  /** Returns the next jobs for a printer: the oldest ones, all from one sale, and no more than it has capacity for. */
+  /** Returns the next jobs for a printer. They are the oldest jobs, all from one sale, and no more than the printer can take now. */
   private nextGroup(printer: string | null): readonly PrintJob[] {
     // A job stays in this group while it is being claimed, so it keeps its place if the claim fails.
     const printerJobs = this.jobs.group(`in progress at ${JSON.stringify(printer)}`, (job) => job.printer === printer && isInProgress(job));

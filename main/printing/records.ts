@@ -97,8 +97,9 @@ export class PrintQueueStore {
 }
 
 /**
- * Reports whether a saved job must be dropped when a later update of it may have been lost. That is the case if it holds a claim and looks
- * unprinted: the queue would release the claim, and if the page was in fact printed, the next print would be a second original.
+ * Reports whether a saved job must be dropped if a later update of it may have been lost. This is true of a job that holds a print claim
+ * and looks unprinted. The queue would release such a claim, and if the page had in fact been printed, the next print would be a second
+ * original.
  */
 function isUnsafeIfStale(job: PrintJob): boolean {
   return (job.state === 'rendering' || job.state === 'failed') && [job, ...job.tickets].some(({ copy }) => copy !== null);

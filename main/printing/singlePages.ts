@@ -34,7 +34,10 @@ export function drawRecoverySheet({ site, fingerprint, backupCode, date }: Recov
   ]);
 }
 
-/** Draws a page that can't be mistaken for a ticket. Its frame shows whether the printer cuts off the margins, and its code tests a scanner. */
+/**
+ * Draws a test page that can't be mistaken for a ticket. It has a frame that shows whether the printer cuts off the margins, and a QR code
+ * for testing a scanner.
+ */
 export function drawTestPage(language: Language): string {
   return drawPage([
     box(30, 30, WIDTH - 60, HEIGHT - 60, `fill="none" stroke="${INK}" stroke-width="6"`),

@@ -1,6 +1,6 @@
 import { encode } from 'uqr';
 
-/** Pages are drawn in tenths of a millimetre, in black and white: thermal printers have no grey. */
+/** Pages use only black and white, because thermal printers have no grey. All coordinates are in tenths of a millimetre. */
 export const INK = '#000000';
 export const PAPER = '#ffffff';
 /**
@@ -62,7 +62,7 @@ export function measureText(content: string): number {
 }
 
 function letterWidth(letter: string): number {
-  // An accent adds no width.
+  // Measure an accented letter by its base letter, because the accent adds no width.
   const hundredths = GLYPH_WIDTHS[letter.normalize('NFKD').codePointAt(0)! - FIRST_CODE_POINT];
   return hundredths === undefined ? FALLBACK_WIDTH : hundredths / 100;
 }

@@ -45,8 +45,8 @@ export function ticketSvg(drawing: TicketRenderOptions): string {
 }
 
 /**
- * Draws the parts on a ticket-sized page, which is stamped VOID if the sale was voided or cancelled. `attributes` is appended to the `svg`
- * tag.
+ * Draws the SVG fragments in `parts` on a ticket-sized page. The page is stamped VOID if the sale was voided or cancelled. `attributes` is
+ * appended to the `svg` tag.
  */
 export function drawPage({ status }: SaleView, texts: PrintTexts, attributes: string, parts: readonly string[]): string {
   const content = [box(0, 0, WIDTH, HEIGHT, `fill="${PAPER}"`), ...parts, status === 'live' ? '' : drawVoidStamp(texts)];

@@ -20,7 +20,7 @@ const ANN = { kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
 
 interface SaleSpec {
   readonly n: number;
-  /** Whether the sale has a second item, one child's ticket for the match. */
+  /** Whether the sale has a second item, which is one child's ticket for the match. */
   readonly two: boolean;
   readonly event: 'match' | 'gala';
   readonly category: 'adult' | 'child';
@@ -176,7 +176,7 @@ describe('a search', () => {
     apply(tickets, { op: 'shift', requestId: 's1', ...ANN, action: { kind: 'open', float: 0 } });
     const items = [{ event: 'gala', category: 'adult', n: 1 }];
     apply(tickets, { op: 'buy', requestId: 'r3', kiosk: 1, clerk: 'ann', issued: 0, at: 5, items, payment: { kind: 'card' }, shift: 1 });
-    // A ticket number must give the same results, although it is found by scanning all sales.
+    // The filters must work the same way for every kind of search text, including a ticket number, which is found by scanning all sales.
     for (const text of ['3.1', 'r3', 'code 3.1', '1', '']) {
       const countMatches = async (filters: object) =>
         (await searchSales({ ...(text === '' ? {} : { text }), limit: 9, ...filters }, searchDeps(tickets))).sales.length;
@@ -207,7 +207,7 @@ describe('a search', () => {
       const commands = Array.from({ length: 100 }, (_, index) => buy(`k1-9f3a77cc01:${slot}-${index}`, '2 match', sender(index)));
       tickets.apply(slot, batch(...commands));
     }
-    // Decoding a sale reads its row a second time.
+    // Count the row reads. A sale that matches is read twice: once to match it, and once to decode it.
     const readSpy = vi.spyOn(Rows.prototype, 'read');
     for (const [name, query, count, scannedRows] of [
       ['the newest page', {}, 50, 100],

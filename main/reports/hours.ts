@@ -1,6 +1,6 @@
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
-/** Hour starts are cached per quarter of an hour, because all UTC offsets and clock changes are multiples of 15 minutes. */
+/** The cache has one entry per quarter of an hour, because all UTC offsets and clock changes are multiples of 15 minutes. */
 const QUARTER_HOUR_MS = 15 * MINUTE_MS;
 /** The size of the cache, which is enough for several years of opening hours. */
 const CACHE_SIZE_MAX = 100_000;

@@ -114,7 +114,7 @@ export class SalesTotals {
   }
 
   /**
-   * Adds a sale (`side` 1), removes one (-1), or adds a refund ('back').
+   * Updates the totals. `side` is 1 to add a sale, -1 to remove a sale, and 'back' to add a refund.
    * @param origin the time, kiosk and clerk of the sale or the refund
    * @param remainingLines the tickets that the customer keeps after a refund
    */

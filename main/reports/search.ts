@@ -43,8 +43,8 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
     return toPage(sale !== null && matchesFilters(sale, query) ? [sale] : [], null);
   }
   const matcher = new SaleMatcher({ ...filters, event: eventIndex, ...(text === '' ? {} : { ticket: Number(text) }) });
-  // These counters are part of the cache key, so that a refund or a corrected payment discards the cached gaps. Nothing else can make an
-  // old row start to match.
+  // The cached gaps (ranges of rows without a match) must be discarded after a refund or a corrected payment, so these counters are part of
+  // the cache key. No other change can make an old row start to match.
   const changeCounters = [filters.status && tickets.reversals.count, filters.payment && tickets.sales.corrections];
   const gaps = lastGaps.get(tickets, [text, event, filters, changeCounters], () => new Map());
   const matches: SaleView[] = [];

@@ -39,7 +39,7 @@ export class Checker {
   private readonly sentPromises = new Map<string, Ballot>();
   /** The engine that campaigned in each ballot. */
   private readonly ballotOwners = new Map<string, object>();
-  /** For each request id, the number of attempts that may take effect, because their clients were not told that they failed. */
+  /** For each request id, how many attempts may still take effect. An attempt is counted until its client is told that it failed. */
   private readonly attemptCounts = new Map<string, number>();
   /** The commit index that each incarnation has on disk. */
   private readonly commitIndexes = new Map<string, number>();
@@ -231,7 +231,7 @@ export class Checker {
     }
   }
 
-  /** Records that a request has taken effect, and checks that at least one attempt at it was not reported to its client as failed. */
+  /** Records that a request has taken effect. It is a violation if the client was told of every attempt that nothing was done. */
   private checkNotRefused(requestId: string): void {
     this.executedIds.add(requestId);
     assertRule(
@@ -247,7 +247,7 @@ export class Checker {
     if (this.reserves.requests.has(command.requestId)) return;
     const versions = this.model.resultsOf(command);
     assertRule(versions.length > 0, 'acknowledged means committed', `${command.requestId} was answered, but no slot holds it`);
-    // The kiosk may lag behind, so any result that the request has had is correct.
+    // The kiosk may lag behind the log, so accept any result that the request has had at some point.
     const version = versions.find((candidate) => matches(result, candidate.result));
     assertRule(
       version !== undefined,
@@ -347,7 +347,7 @@ export class Checker {
   private checkQuorum(kiosk: SimulatedKiosk, { slot, value: entry }: Entry<Shop>, value: string): void {
     if (entry.kind === 'founding') {
       for (const member of entry.members) {
-        // The last initial member's own signature and slot 1 may be in the same write.
+        // The kiosk's own signature need not be on disk yet, because the last member to sign may write it together with slot 1.
         const hasSigned = this.signatures.has(`${member.kiosk}:${member.incarnation} ${value}`) || member.kiosk === kiosk.id;
         assertRule(hasSigned, 'founding', `slot 1 is chosen without the signature of kiosk ${member.kiosk}`);
       }
@@ -378,7 +378,7 @@ export class Checker {
     if (value.kind === 'configuration' && slot >= this.configurations.at(-1)!.from)
       this.configurations.push({ from: slot + ALPHA, members: value.members, isChange: true });
     if (value.kind === 'recovery') {
-      // Changes that were not yet in force are dropped.
+      // A recovery drops the membership changes that were not yet in force.
       this.configurations = this.configurations.filter(({ from }) => from <= slot);
       this.configurations.push({ from: slot + 1, members: value.members, isChange: false });
     }

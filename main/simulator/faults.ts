@@ -13,7 +13,7 @@ export interface Faults {
   readonly bandwidth: number;
   readonly syncMin: number;
   readonly syncMax: number;
-  /** The probability of a crash when a kiosk reaches one of the rare crash points (see CRASH_POINTS). It is lower at the common ones. */
+  /** The probability of a crash when a kiosk reaches a rarely reached crash point (see CRASH_POINTS). Common points use a lower one. */
   readonly crashPointChance: number;
   /** This and the other `Rate` fields say how many times per second, on average, each kind of fault occurs. */
   readonly crashRate: number;

@@ -11,9 +11,7 @@ const PRINT_DELAY_MS = 1_000;
 /** At least this share of the customers at each kiosk must get a printed ticket within this time. */
 const SERVICE_TARGET = { share: 0.95, withinMs: 3_000 };
 const DOWN_MS = 5_000;
-/**
- * How long a link stays up. The modelled link is up for two to three seconds, of which a real kiosk may need half a second to reconnect.
- */
+/** How long a flapping link is usable. This models a link that is up for two to three seconds, minus half a second for reconnecting. */
 const UP_MS = { min: 1_500, max: 2_500 };
 
 /** Which links flap: a follower's (in both directions, inbound only, or outbound only), the leader's, or all of them. */
@@ -22,8 +20,8 @@ export type FlapPattern = (typeof FLAP_PATTERNS)[number];
 
 /**
  * For `ms`, repeatedly cuts links without notice and restores them, while a customer comes to each member every two seconds.
- * @returns the share of customers who were served in time, at the kiosk where it is lowest
- * @throws Violation if that is below 95 %, or if a kiosk is without a reserve at any time
+ * @returns the share of customers who were served in time at the kiosk that did worst
+ * @throws Violation if that share is below 95 %, or if a kiosk is without a reserve at any time
  */
 export function checkFlapping(site: Site, random: Random, pattern: FlapPattern, ms: number): number {
   site.heal();

@@ -32,7 +32,7 @@ export interface InjectedBugs {
   readonly ignoresDiskErrors?: boolean;
   /** Changes what a restart reads from the ledger. `before` is the application's state at the end of the previous run. */
   readonly restoredLedger?: (records: readonly LedgerRecord[], before: Tickets) => readonly LedgerRecord[];
-  /** Returns true for a ledger that the kiosk should trust, whatever is wrong with it. */
+  /** Returns true to make the kiosk trust a ledger even though it is faulty. */
   readonly trustsLedger?: (ledgerState: LedgerOnDisk) => boolean;
 }
 
@@ -181,7 +181,7 @@ export class SimulatedKiosk {
   /** Moves the kiosk's clocks ahead, as if its machine had been asleep. */
   jumpClocks(ms: number): void {
     this.jumpedMs += ms;
-    // The wall clock is also reset, two times out of three to a wrong time.
+    // Also set a new error for the wall clock: none, ahead or behind, depending on `ms`.
     this.clockOff = [0, CLOCK_ERROR_MS, -CLOCK_ERROR_MS][ms % 3]!;
   }
 

@@ -240,7 +240,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
       corrupt: (tickets) => {
         const internals = tickets as unknown as { applyCommand(command: { op: string }, slot: number, index: number): unknown };
         const { applyCommand } = internals;
-        // With a different request id, the command no longer cancels itself.
+        // Give each cancel a different request id, so that the check for a request that cancels itself no longer fires.
         internals.applyCommand = (command, slot, index) =>
           applyCommand.call(internals, command.op === 'cancel' ? { ...command, requestId: 'another' } : command, slot, index);
       },
@@ -415,7 +415,7 @@ function findViolation(
       runRandomSimulation({ seed, kiosks: SITE_SIZES[seed % SITE_SIZES.length]!, ...red });
     } catch (error) {
       const { message } = error as Error;
-      // A variant may break other rules first, or keep the site from converging. Only the check that it is meant to prove counts.
+      // Count only a violation that matches `caughtBy`. The injected bug may also break other rules, or keep the site from converging.
       if (!message.startsWith('liveness:') && caughtBy.test(message)) return { seed, message };
     }
   }
@@ -494,7 +494,7 @@ describe('red variants', () => {
       const ownBallot = node.becomeLeader();
       node.tick(100);
       node.answerPings(ownBallot);
-      // From here on nobody answers: the others may already have another leader.
+      // No peer responds from here on, so the read must not be confirmed: the peers may already have another leader.
       node.step({ type: 'read', id: 'stale' });
       return node.reads;
     };

@@ -6,7 +6,7 @@ import type { ClientRequest, CommandContents, Site } from './site';
 /** How many recent requests are searched when picking a sale (SALE_LOOKBACK), or a shift or a hold (SHIFT_HOLD_LOOKBACK). */
 const SALE_LOOKBACK = 20;
 const SHIFT_HOLD_LOOKBACK = 100;
-/** A random end of sales or expiry of a hold lies at most this far in the future. */
+/** Randomly chosen deadlines, such as the end of sales or the expiry of a hold, lie at most this far in the future. */
 const DEADLINE_MAX_MS = 10_000;
 const CAPACITY = { min: 1, max: 2_000 };
 /** An event that is created and cancelled during a run. */

@@ -13,9 +13,9 @@ import type { SimulatedKiosk } from './kiosk';
 import { assertRule } from './violation';
 
 /**
- * Checks the rules of docs/reserves.md that involve a kiosk's ledger; the model checks those that only involve the log. It sees the results
- * that clients get from ledgers, and each command in log order. The simulated operator writes off only unsold numbers, so no
- * number may ever be sold twice.
+ * Checks the rules of docs/reserves.md that involve a kiosk's ledger. Rules that involve only the log are checked by `Model`. This class
+ * sees the results that clients get from ledgers, and each command in log order. The simulated operator writes off only unsold numbers, so
+ * no number may ever be sold twice.
  */
 export class ReserveChecker {
   /** The offline sales that a client was told about, and those that have reached the log, by sale id. */

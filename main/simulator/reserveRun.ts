@@ -50,7 +50,7 @@ export function injectReserveFaults(site: Site, random: Random, ids: readonly nu
   if (random.chance(CHANCE.writeOff)) writeOffLost(site, random, id);
 }
 
-/** Sometimes crashes a kiosk just after it applies its own `settle`. It restarts offline, with a log that may end before that entry. */
+/** Sometimes crashes a kiosk just after it applies its own `settle`. The kiosk restarts offline, and its log may then lack that command. */
 export function cutPowerAfterSettles(site: Site, random: Random, untilMs: number): void {
   site.onApplied = (id, { value }) => {
     const isOwnSettle = commandsIn(value).some(({ op, kiosk }) => op === 'settle' && kiosk === id);
@@ -64,7 +64,10 @@ export function cutPowerAfterSettles(site: Site, random: Random, untilMs: number
   };
 }
 
-/** Sends an extra customer to an offline kiosk, with a new or an earlier purchase. The ticket may then be printed, scanned or cancelled. */
+/**
+ * Sends an extra customer to an offline kiosk, to make a new purchase or repeat an earlier one. The ticket may then be printed, scanned or
+ * cancelled.
+ */
 export function addOfflineCustomer(site: Site, random: Random, ids: readonly number[], requests: ClientRequest[]): void {
   const id = random.pick(ids);
   if (site.kiosk(id).engine?.canPropose !== false || random.chance(0.5)) return;
@@ -161,8 +164,8 @@ export function checkReserves(site: Site, random: Random, runningIds: readonly n
   ) {
     const buyers = remaining >= ids.length && random.chance(0.5) ? ids : [random.pick(ids)];
     const requests = buyers.map((id) => site.buy(id, Math.min(MAX_TICKETS_PER_BUY, Math.floor(remaining / buyers.length))));
-    // A buy may take longer if the holder of a reserve is lost. When the kiosk that replaced the holder is reachable only through a third
-    // kiosk, it is mistaken for the holder, so the buy waits for it to return the reserve.
+    // Allow twice the time if the holder of a reserve is lost. A replacement kiosk that is reachable only through a third kiosk is mistaken
+    // for the lost holder, so the buy waits in vain for the reserve to be returned.
     awaitResults(site, requests, countUnreachable() > 0 ? 2 * RECALL_MS : RECALL_MS);
     for (const { result } of requests)
       assertRule(result!.ok, 'recall', `connected kiosks have ${remaining} tickets, but a buy got ${JSON.stringify(result)}`);

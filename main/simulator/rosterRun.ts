@@ -45,7 +45,7 @@ export function checkRoster(site: Site, random: Random, faults: Faults): void {
     if (victim === null && ids.length >= 3 && random.chance(CHANCE.theft)) victim = random.chance(0.3) ? site.leader() : anyKiosk;
     if (victim !== null && victim !== kiosk && random.chance(CHANCE.theft)) {
       site.lockOut(kiosk, victim);
-      // Leave the command out half of the time, as if the kiosk had crashed before sending it or had had no majority.
+      // Half of the time, skip the `stolen` command, as if the reporting kiosk had crashed before sending it or had no majority.
       if (random.chance(0.5)) site.submit(kiosk, { op: 'stolen', kiosks: [victim] });
     }
     if (victim !== null && random.chance(CHANCE.addition)) site.changeMembership(kiosk, random.pick(['add', 'readmit']), victim);
@@ -68,7 +68,7 @@ function restoreAll(site: Site): void {
   site.heal();
 }
 
-/** Describes a step that the log still lacks, or returns null. `ids` are the members from before the phase. */
+/** Describes a step of an enrolment or a theft that is still missing from the log, or returns null. `ids` are the original members. */
 function findUndoneStep(site: Site, ids: readonly KioskId[]): string | null {
   const { members, model } = site.checker;
   const unentered = ids.flatMap((id) => (model.stolen.has(id) ? [] : site.listLockedOut(id))).find((kiosk) => !model.stolen.has(kiosk));

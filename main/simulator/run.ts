@@ -149,7 +149,7 @@ function injectFaults(site: Site, random: Random, faults: Faults, ids: readonly 
     if (members.length > 0 && random.chance(0.3)) site.changeMembership(random.pick(ids), 'leader', random.pick(members));
     else if (members.length > 0 && random.chance(0.1)) site.move(random.pick(ids), random.pick(members), random.int(7_500, 7_600));
     else if (nonMembers.length > 0 && random.chance(0.6)) site.changeMembership(random.pick(ids), 'add', random.pick(nonMembers));
-    // If members can lose their data, removing others might leave no majority.
+    // Remove members only in runs without data loss, because the two together might leave no majority.
     else if (members.length > 1 && faults.wipeRate === 0)
       site.changeMembership(random.pick(ids), 'remove', random.chance(0.7) ? random.pick(members) : random.pick(ids));
   }

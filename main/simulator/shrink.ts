@@ -2,7 +2,7 @@ import { type Faults, NO_FAULTS } from './faults';
 import { type RunOptions, runRandomSimulation } from './run';
 
 const TRACE_TAIL_LINES = 80;
-/** The kinds of faults that can be turned off. The bounds of delays are not among them. */
+/** The kinds of faults that can be turned off. Fields ending in Min or Max are left out, because they only set the range of a delay. */
 const FAULT_KINDS = (Object.keys(NO_FAULTS) as (keyof Faults)[]).filter((kind) => !kind.endsWith('Min') && !kind.endsWith('Max'));
 
 interface Failure {

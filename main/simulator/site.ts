@@ -87,10 +87,10 @@ export class Site implements World {
   readonly checker = new Checker();
   readonly kiosks = new Map<KioskId, SimulatedKiosk>();
   readonly messageCounts = new Map<string, number>();
-  /** If false, kiosks stay linked to a kiosk that the log lists as stolen. Real kiosks do so briefly, until they have closed the links. */
+  /** If false, links to a kiosk that the log lists as stolen stay open. This simulates the short time before real kiosks close them. */
   closesLinks = true;
   onApplied: (kiosk: KioskId, entry: AppliedEntry) => void = () => {};
-  /** Returns a timeout for a new client, which then makes only one attempt, or null for a client that retries until it has a result. */
+  /** Returns the timeout of a new client. With a timeout, the client makes one attempt. With null, it retries until it has a result. */
   drawTimeout: () => number | null = () => null;
   /** The kiosk whose state hash is altered in all messages to and from it, as if its state differed. */
   diverged: KioskId | null = null;

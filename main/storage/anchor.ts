@@ -2,9 +2,9 @@ import { stat } from 'node:fs/promises';
 import { birthTime, fileSize, writeDurably } from './files';
 
 /**
- * An anchor makes it possible to distinguish a file from a copy of it. The anchor is an empty file next to the real one. It is never
- * written again, so its inode number and timestamps are stable, and the real file records them. If both files are copied, the new anchor no
- * longer matches that record.
+ * An anchor makes it possible to distinguish a data file from a copy of it. The anchor is an empty file next to the data file. The anchor
+ * is never written again, so its inode number and timestamps are stable, and they are recorded in the data file. If both files are copied,
+ * the copied anchor no longer matches that record.
  */
 
 /** The fields that a file stores so that a copy of it can be detected. */
@@ -15,14 +15,14 @@ export interface Origin {
   readonly made?: unknown;
 }
 
-/** Creates the anchor of a file if it is missing, and returns the text that the file has to record. @throws the system's error */
+/** Creates a file's anchor if it is missing, and returns the anchor's fingerprint, to be stored in the file. @throws the system's error */
 export async function ensureAnchor(file: string): Promise<string> {
   const anchor = anchorFile(file);
   if ((await fileSize(anchor)) === null) await writeDurably(anchor, '');
   return anchorFingerprint(anchor);
 }
 
-/** Reports whether a file is a copy. Only a file from an earlier version can be `unknown`. @throws the system's error */
+/** Reports whether a file is a copy. The result is `unknown` only for a file written by an earlier version. @throws the system's error */
 export async function checkOrigin(file: string, recorded: Origin): Promise<'original' | 'copy' | 'unknown'> {
   if (recorded.anchor === undefined) {
     if (recorded.made !== (await birthTime(file))) return 'copy';

@@ -25,8 +25,8 @@ interface SlotRange {
 }
 
 /**
- * The archive file that is being written, with a copy of it in memory. The copy is kept as bytes, because thousands of entry objects would
- * live just long enough for the garbage collector to copy each of them twice.
+ * The archive file that is being written, with a copy of it in memory. The copy is kept as bytes rather than as entry objects, because
+ * thousands of long-lived objects would slow down garbage collection.
  */
 class OpenFile {
   private length = 0;
@@ -232,7 +232,9 @@ export class Archive {
     await openFile.handle.close();
   }
 
-  /** Seals the complete lines of a file that an earlier run left open. The journal has the remaining entries. */
+  /**
+   * Seals a file that an earlier run left open, keeping only its complete lines. Any entries that were cut off are still in the journal.
+   */
   private async sealLeftover(name: string): Promise<void> {
     const file = path.join(this.folder, name);
     const first = Number(OPEN_NAME.exec(name)![1]);
@@ -356,6 +358,6 @@ async function listFiles(folder: string): Promise<readonly ArchiveFile[]> {
     const [, first, last] = SEALED_NAME.exec(name) ?? OPEN_NAME.exec(name) ?? [];
     return first === undefined ? [] : [{ name, first: Number(first), last: last === undefined ? null : Number(last) }];
   });
-  // If two files hold a slot, prefer the one that reaches further; the file being written comes last.
+  // Sort by last slot, highest first, so that of two overlapping files the one that reaches further is used. The open file sorts last.
   return files.sort((a, b) => (b.last ?? 0) - (a.last ?? 0));
 }

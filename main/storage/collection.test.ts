@@ -8,7 +8,7 @@ import { findStalledWrite, writeDurably } from './files';
 import { Disk, MOUNT_POINT, mount } from './testing/disk';
 import { spyOnSync } from './testing/sync';
 
-// NeDB must be loaded after the simulated disk.
+// Import NeDB only after the simulated disk is installed, so that it uses the simulated file system.
 const { Collection } = await import('./collection');
 const { default: Datastore } = await import('nedb-promises');
 

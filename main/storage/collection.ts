@@ -13,7 +13,7 @@ const SLACK_BYTES = 64 * 1024;
 export interface CollectionOptions<T> {
   readonly file: string;
   readonly schema: z.ZodType<T>;
-  /** Matches the JSON files in the same folder in which older versions kept one value each. Its first group is the id. */
+  /** Matches the names of the JSON files in which older versions stored the values, one per file. The first capture group is the id. */
   readonly oldFiles: RegExp;
   /**
    * Reports whether a value is unsafe when out of date. Such a value is dropped if any later line of the file is lost, because that line
@@ -94,7 +94,8 @@ export class Collection<T> {
     const data = await DataFile.open(file);
     for (const name of await this.findOldFiles()) {
       const oldFile = path.join(folder, name);
-      // Invalid contents are skipped, but a read error is thrown. If that file were skipped, a later import would overwrite newer values.
+      // Skip a file with invalid contents, but throw if it can't be read. An unreadable file that was skipped might be imported at a later
+      // start, and would then overwrite newer values.
       const value = this.parse(oldFile, tryParseJson(await readFile(oldFile, 'utf8')) ?? null);
       if (value === undefined) continue;
       await data.update({ _id: oldFiles.exec(name)![1]!, value }).finally(() => data.close());
@@ -126,7 +127,7 @@ export class Collection<T> {
     await writeDurably(file, encodeLines(this.findUsableLines(bytes)));
   }
 
-  /** Returns the payloads of the intact lines, except for values that are `isUnsafeIfStale` and come before a lost line. */
+  /** Returns the payloads of the intact lines. A value for which `isUnsafeIfStale` is true is left out if any later line was lost. */
   private findUsableLines(bytes: Buffer): readonly string[] {
     const { schema, isUnsafeIfStale } = this.options;
     const { tail, payloads } = scan(bytes);

@@ -46,7 +46,7 @@ export class DataFile {
 
   /**
    * Loads or creates a file. NeDB rewrites the file when loading it, so the caller must hold the lock on the data folder, and must have
-   * checked the file with `scan`. The rewrite makes all that was read durable, even if an earlier fsync has failed.
+   * checked the file with `scan`. The rewrite also makes all loaded documents durable, even if an earlier fsync has failed.
    * @throws the system's error
    */
   static async open(file: string): Promise<DataFile> {
@@ -89,7 +89,7 @@ export class DataFile {
     const { file } = this;
     await this.handle?.close();
     this.handle = null;
-    // If the file is missing, NeDB would load an unfinished rewrite as if it were the data.
+    // Delete NeDB's temporary file. If the data file is missing, NeDB would otherwise load that unfinished rewrite in its place.
     await rm(`${file}~`, { force: true });
     const originalContents = (await fileSize(file)) === null ? null : await readFile(file);
     // Sync the file here first. NeDB syncs it too, but discards the error code if that fails.
@@ -107,7 +107,7 @@ export class DataFile {
       },
     } as Parameters<typeof Datastore.create>[0]);
     await this.store.load().catch((error: unknown) => {
-      // This is how NeDB reports that an fsync of its rewrite has failed.
+      // NeDB throws a TypeError when the fsync of its rewrite fails, so translate that into a meaningful error.
       throw error instanceof TypeError ? new Error('fsync failed', { cause: error }) : error;
     });
     // NeDB treats any error in looking up a file as "not found", and then empties the file. Restore it.
@@ -145,7 +145,7 @@ export class DataFile {
     await change();
     if (this.bytes === sizeBefore) return;
     await this.handle.datasync();
-    // Check that the synced file has not been replaced. These calls are synchronous, so they run only after the disk has responded.
+    // Check that the synced file has not been replaced. A blocking call is acceptable here, because the disk has just responded.
     const { ino, size } = statSync(this.file);
     invariant(size === this.bytes && (ino === this.inode || process.platform === 'win32'), `${this.file} was replaced while it was open`);
     // Check that the file is still writable: while ext4 is turning read-only after an error, a sync may succeed without writing anything.
@@ -172,7 +172,7 @@ export async function openLog(file: string, recordCount: number): Promise<DataFi
   return data;
 }
 
-/** Appends one group to a file from `openLog`. @throws StorageError */
+/** Appends documents to a file from `openLog`, with one write and one fsync. @throws StorageError */
 export function appendToLog(data: DataFile, documents: readonly Document[]): Promise<void> {
   return data.insert(documents).catch((error) => Promise.reject(ioError('write', data.file, error)));
 }

@@ -12,7 +12,7 @@ const FILE = 'fences.json';
 const fileSchema = z.partialRecord(z.enum(FENCE_KINDS), fenceSchema);
 
 /**
- * Reads the fences (stored reasons not to sell) in a data folder. A damaged file itself counts as a fence.
+ * Reads the fences (stored reasons not to sell) in a data folder. If the file is damaged, the damage is itself returned as a fence.
  * @throws the system's error if the file can't be read
  */
 export async function readFences(folder: string): Promise<FencesByKind> {

@@ -59,7 +59,7 @@ it('leaves the old file and nothing else after a failure', async () => {
 /** The functions that any module may import from `fs`. None of them writes to a file. */
 const READ_ONLY_IMPORTS =
   /^(type .*|constants|createReadStream|watch|(access|chmod|exists|l?stat|statfs|mkdir|mkdtemp|read.*|realpath|rm)(Sync)?)$/;
-/** The modules that may import other `fs` functions, because they do something other than write whole files, and those imports. */
+/** The modules that are allowed further `fs` functions, each with the functions that it may import and the reason. */
 const EXCEPTIONS = {
   'status/logFile.ts': ['appendFile', 'appendFileSync', 'rename'], // appends and rotates
   'operator/doctor/checks.ts': ['open'], // measures the disk

@@ -53,13 +53,13 @@ export async function birthTime(file: string | FileHandle): Promise<string> {
   return String((await (typeof file === 'string' ? stat(file, { bigint: true }) : file.stat({ bigint: true }))).birthtimeNs);
 }
 
-/** The contents of a new file: text (written as UTF-8), bytes, a stream, or a function that makes the text from its `birthTime`. */
+/** The contents of a new file: text (written as UTF-8), bytes, a stream, or a function that builds the text from the file's `birthTime`. */
 export type FileContents = string | Uint8Array | AsyncIterable<Uint8Array> | ((createdAt: string) => string);
 
 /** When each write in flight began, by the monotonic clock. */
 const writesInFlight = new Map<string, number>();
 
-/** Registers a write for `findStalledWrite` until it settles. */
+/** Tracks a write until it settles, so that `findStalledWrite` can report it if it hangs. */
 export function trackWrite<T>(file: string, write: Promise<T>): Promise<T> {
   writesInFlight.set(file, performance.now());
   return write.finally(() => writesInFlight.delete(file));
@@ -101,7 +101,7 @@ async function replaceFile(file: string, contents: FileContents, mode: number): 
 }
 
 /**
- * Like `writeDurably`, but never replaces a file. It claims the name with an empty file first, which a crash may leave behind.
+ * Like `writeDurably`, but never replaces a file. It first reserves the name by creating an empty file, which a crash may leave behind.
  * @throws the system's error: EEXIST if the name is taken
  */
 export async function createDurably(file: string, contents: FileContents): Promise<void> {

@@ -7,7 +7,7 @@ import { fileSize, TEMP_SUFFIX, writeDurably } from './files';
 export const GITIGNORE = '.gitignore';
 
 /**
- * Adds the rules that are missing to the `.gitignore` of a folder. Existing rules stay, and a new file also ignores itself.
+ * Adds any missing patterns to a folder's `.gitignore`, and keeps the existing ones. A newly created `.gitignore` also ignores itself.
  * @param patterns names directly in the folder, in git's syntax
  */
 export async function ignoreInGit(folder: string, patterns: readonly string[]): Promise<void> {
@@ -22,7 +22,7 @@ export async function ignoreInGit(folder: string, patterns: readonly string[]): 
 }
 
 /**
- * Makes git ignore a whole folder if it holds only this program's files, and otherwise only those files.
+ * Makes git ignore this program's files in a folder. If the folder holds nothing else, the whole folder is ignored.
  * @param ownNames the names of those files; a trailing `*` is a wildcard
  */
 export async function ignoreFolderInGit(folder: string, ownNames: readonly string[]): Promise<void> {

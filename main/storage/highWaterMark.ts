@@ -33,7 +33,7 @@ export class HighWaterMark {
   }
 
   /**
-   * Opens the mark for writing. If that fails, the kiosk runs without it, because this is only one of several checks.
+   * Opens the mark for writing. If that fails, the kiosk runs without a mark, because there are other checks for an outdated journal.
    * @param folder the folder of all marks, which is created if it is missing
    * @param lastId the number of the newest journal record
    */
@@ -45,7 +45,9 @@ export class HighWaterMark {
     return new HighWaterMark(null);
   }
 
-  /** Raises the mark to a durable journal record. It does not wait for the write, because the mark's disk may hang too. */
+  /**
+   * Raises the mark to `lastId`, which must be durable in the journal. It does not wait for the write, because the mark's disk may hang.
+   */
   raise(lastId: number): void {
     this.pendingMark = lastId;
     this.pendingWrite ??= this.flush();

@@ -29,7 +29,7 @@ const headSchema = z.strictObject({
   kiosk: kioskIdSchema,
   uid: z.string(),
   incarnation: incarnationSchema,
-  /** The highest ballot promised or accepted before this segment, this kiosk's own included. */
+  /** The highest ballot that this kiosk promised or accepted before this segment, including the ballots of its own campaigns. */
   promised: ballotSchema,
   signed: bootstrapSchema.nullable(),
   chosen: z.int().min(0),

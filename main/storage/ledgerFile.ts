@@ -12,8 +12,8 @@ const DAMAGED_FAULT = { reason: 'is damaged', loses: 'folder' } as const;
 
 /**
  * Reads all intact records of a ledger. Its kiosk may be running, so this does not use NeDB, which would rewrite the file.
- * @returns the records, and in `missing` the 1-based numbers of lost ones. If the end of the file is damaged, the last of those numbers
- * stands for all the records that were lost there
+ * @returns the records, and in `missing` the 1-based numbers of the lost records. If the end of the file is damaged, it is not known how
+ * many records were lost there, so only one number is listed for them
  * @throws the system's error, or a StorageError for a record that it does not understand
  */
 export async function readLedger(file: string) {
@@ -42,9 +42,9 @@ function parseRecords(file: string, documents: readonly Document[]): LedgerRecor
 }
 
 /**
- * The ledger of offline sales in the data folder, plus a counter of its records that is stored outside that folder. The counter detects a
- * folder that was restored from an old copy. An offline kiosk needs it, because no peer could tell it so. Both files are created with the
- * first record.
+ * The ledger of offline sales in the data folder, plus a counter of its records that is stored outside that folder. The counter reveals
+ * when the folder was restored from an old copy, which an offline kiosk can't learn from its peers. Both files are created with the first
+ * record.
  */
 export class LedgerFile {
   private readonly file: string;

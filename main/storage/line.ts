@@ -5,10 +5,10 @@ import { crc32 } from 'node:zlib';
  *
  *     length:8 remaining:8 payloadCrc:8 headerCrc:8 space payload newline
  *
- * in lower-case hexadecimal. `length` is that of the payload in bytes; `remaining` counts the bytes from this
- * line's first to the end of its append group. The header has a checksum of its own, so that a flipped length
- * is not mistaken for a torn tail. The payload is JSON with everything beyond ASCII escaped: NeDB takes
- * U+2028, U+2029 and U+0085 for line ends.
+ * The four header fields are in lower-case hexadecimal. `length` is the payload's size in bytes. `remaining` counts the bytes from the
+ * start of this line to the end of its append group, that is, of the lines that were written together. The header has its own checksum, so
+ * that a corrupted length is not mistaken for an interrupted write. The payload is JSON with all non-ASCII characters escaped, because NeDB
+ * treats U+2028, U+2029 and U+0085 as line ends.
  */
 const FIELD_LENGTH = 8;
 const HEADER_BYTES = 4 * FIELD_LENGTH + 1;
@@ -33,7 +33,7 @@ export function escapeNonAscii(json: string): string {
   return json.replace(/[\u007f-\uffff]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
-/** Encodes a payload as a line without its newline. `remainingBytes` counts from its start to the end of its append group. */
+/** Encodes a payload as a line without its newline. `remainingBytes` counts from the line's start to the end of its append group. */
 export function encodeLine(payload: string, remainingBytes: number): string {
   return encodeHeader(payload, remainingBytes) + payload;
 }
@@ -95,7 +95,7 @@ function readHeader(text: string): Header | null {
 
 export interface ScanResult {
   readonly payloads: readonly string[];
-  /** The offset at which the last complete line ends, including its newline if it has one. If the file has a fault, it begins here. */
+  /** The offset just after the last complete line and its newline, if any. Any fault in the file begins at this offset. */
   readonly goodBytes: number;
   /** How the file ends: `whole` if it has no fault, `torn` if only the last append group was cut short, and otherwise `damaged`. */
   readonly tail: 'whole' | 'torn' | 'damaged';
@@ -134,7 +134,7 @@ function isTornHeader(bytes: Buffer, offset: number, groupEnd: number | null): b
   const rest = bytes.subarray(offset);
   if (groupEnd !== null && bytes.length > groupEnd) return false;
   if (rest.length < HEADER_BYTES) return isHeaderPrefix(rest) || hasNulSector(bytes, offset, bytes.length);
-  // The length of a new group is unknown without its header, so only zeros may follow.
+  // This header begins a new append group, whose length is therefore unknown. It counts as torn only if the rest of the file is zeros.
   if (groupEnd === null) return endsInZeros(bytes, offset, offset + HEADER_BYTES);
   return hasNulSector(bytes, offset, Math.min(offset + HEADER_BYTES, bytes.length));
 }
@@ -153,7 +153,10 @@ function hasNulSector(bytes: Buffer, from: number, to: number): boolean {
   return endsInZeros(bytes, from, to);
 }
 
-/** Reports whether the file has only zeros from some offset in [from, to) on. This happens if an earlier write filled part of a sector. */
+/**
+ * Reports whether the file is all zeros from some offset in [from, to) to its end. A torn write leaves such zeros when it began in a sector
+ * that an earlier write had partly filled.
+ */
 function endsInZeros(bytes: Buffer, from: number, to: number): boolean {
   const firstZero = bytes.indexOf(NUL, from);
   return firstZero !== -1 && firstZero < to && isZero(bytes, firstZero, bytes.length);

@@ -31,7 +31,7 @@ async function writeJournal(groups: readonly (readonly JournalRecord[])[]): Prom
   return groups.flat();
 }
 
-/** Deletes the high-water mark, to simulate a power cut that came before the last append group was synced and the mark was raised. */
+/** Deletes the high-water mark. This simulates a power cut before the last append was synced and the mark was raised. */
 async function cutPower(): Promise<void> {
   await rm(options.marksFolder, { recursive: true });
 }

@@ -253,7 +253,8 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   const notes: string[] = [];
   let mayBootstrap = false;
   if (options.rejoin && (await readMarker(options).catch(() => null)) !== null) {
-    // A kiosk that rejoins normally must not bootstrap a site. Allow it if nothing was ever chosen, or the site could never open.
+    // Normally, a kiosk that rejoins must not bootstrap a site. Make an exception if its journal has no chosen entry, because the site may
+    // not have been bootstrapped yet, and could then never open.
     mayBootstrap = !(await hasChosenEntries(options));
     await retire(folder, 'the operator asked for it');
   }
@@ -295,7 +296,7 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   const marker = await readMarker(options);
   if (segmentNumbers.length === 0 && (marker !== null || (await fileSize(path.join(folder, LEDGER_FILE))) !== null))
     throw new StorageError('damaged', `the data folder ${folder} was in use, but its journal is gone`);
-  // Set aside the segments before the last gap in the numbering. A power cut during a checkpoint can bring deleted segments back.
+  // Segments before the last gap in the numbering are stale. They were deleted by a checkpoint, but a power cut has brought them back.
   const staleSegments = segmentNumbers.splice(
     0,
     segmentNumbers.findLastIndex((number, index) => number !== (segmentNumbers[index - 1] ?? 0) + 1),
@@ -371,7 +372,7 @@ async function findArchivedBeyond(
   return learnRecords;
 }
 
-/** Begins a new incarnation in an empty folder. It writes the marker durably, so that the marker exists before the kiosk first votes. */
+/** Begins a new incarnation in an empty folder. The folder's marker file is made durable before the kiosk can cast its first vote. */
 async function beginIncarnation(
   options: StoreOptions,
   lock: Lock,
@@ -442,8 +443,8 @@ async function readMarker(options: StoreOptions): Promise<Marker | null> {
 }
 
 /**
- * Rejects an outdated copy of the data folder. A copy that reaches the high-water mark is accepted, so that the folder can be moved to
- * another disk.
+ * Rejects an outdated copy of the data folder. A copy whose journal reaches the high-water mark is up to date and is accepted, so that the
+ * folder can be moved to another disk.
  * @throws StorageError if votes may be missing
  */
 function checkNotOutdated({ folder }: StoreOptions, marker: Marker | null, markReading: MarkReading, lastId: number): void {

@@ -34,7 +34,7 @@ export class Admissions {
     }
   }
 
-  /** Records a first entry or a re-entry. */
+  /** Records that a ticket's holder has entered, for the first time or again. */
   add(key: TicketKey, admission: Admission): void {
     const previous = this.find(key);
     if (previous !== null) this.rows.setByte(previous.row, STATE_OFFSET, PAST);
@@ -79,7 +79,7 @@ export class Admissions {
     this.write(key, { ...last, presence: 'out', leftAt });
   }
 
-  /** Undoes an admission, so that the ticket is in the state that it had before. */
+  /** Undoes an admission, which returns the ticket to its previous state. */
   undo({ row, isReentry }: LastAdmission): void {
     this.rows.setByte(row, STATE_OFFSET, isReentry ? OUT : PAST);
   }

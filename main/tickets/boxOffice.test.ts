@@ -284,7 +284,7 @@ describe('shifts', () => {
     const close = (kiosk: number, at: number) =>
       applyOne(tickets, shiftCommand(kiosk, at, { kind: 'close', shift: kiosk, counted: kiosk }));
     expect(close(2, midnight + 60_000)).toMatchObject({ closed: { z: 1 } });
-    // This kiosk's clock is a day behind.
+    // Kiosk 3's clock is behind, and still shows the previous day.
     expect(close(3, midnight - 1)).toMatchObject({ closed: { z: 2 } });
     expect(close(3, midnight)).toMatchObject({ ok: false, reason: 'no_shift' });
     applyOne(tickets, shiftCommand(2, midnight, { kind: 'open', float: 0 }));

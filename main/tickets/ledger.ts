@@ -22,9 +22,10 @@ type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;
 type CommandRecord = Extract<LedgerRecord, { t: 'command' }>;
 
 /**
- * One kiosk's record of what it has done offline: sales, print claims, scans and opened shifts. Until these are reported, the ledger stands
- * in for the log, applying the same rules to the applied state plus the unreported records. It is not part of the replicated state. The
- * caller must make each record durable before revealing the outcome to anybody.
+ * One kiosk's record of what it has done offline: sales, print claims, scans and opened shifts. Until these are reported to the log, the
+ * ledger decides commands in place of the log. It uses the same rules, and takes both the applied state and its own unreported records into
+ * account. The ledger is not part of the replicated state. The caller must make each record durable before revealing the outcome to
+ * anybody.
  */
 export class Ledger {
   /** The number of records. */
@@ -114,7 +115,7 @@ export class Ledger {
     return asPrinted({ ...sale, marks: { ...sale.marks, confirmed } });
   }
 
-  /** Stops reporting a sale that the log can't record, and its print claims. They are tried again after the next start. */
+  /** Stops reporting a sale that the log can't record, along with that sale's print claims. Reporting is tried again after a restart. */
   skipReporting(name: string): void {
     this.salesToReport.delete(name);
     this.commandsToReport.delete(deriveSubject({ op: 'print', sale: name }));
@@ -126,8 +127,8 @@ export class Ledger {
   }
 
   /**
-   * Returns up to `limit` commands that are ready to be reported, and that may be applied in any order. These are the oldest unreported
-   * command of each subject (see `deriveSubject`), except where the command refers to a sale that has to be reported first.
+   * Returns up to `limit` commands that are ready to be reported, and that may be applied in any order. It picks the oldest unreported
+   * command for each drawer, ticket or sale (see `deriveSubject`), and skips a command whose sale has to be reported first.
    */
   nextReports(limit: number): readonly OfflineCommand[] {
     const reports: OfflineCommand[] = [];
@@ -197,7 +198,7 @@ export class Ledger {
     return numbersIn(reserve, event).filter((number) => number > soldUpTo);
   }
 
-  /** Returns the record of the sale that a buy would make from a reserve, or a refusal. It changes nothing. `at` is in ms since 1970. */
+  /** Plans a buy from a reserve without changing anything. Returns the sale's ledger record, or a refusal. `at` is in ms since 1970. */
   planSale(command: BuyCommand, reserve: Reserve, at: number): SaleRecord | Refused {
     const state = this.state();
     const order = resolveOrder(state, command);
@@ -237,7 +238,7 @@ export class Ledger {
   }
 
   /**
-   * Returns the record of a command with its result, or a refusal. It changes nothing.
+   * Plans an offline command without changing anything. Returns its ledger record, which includes the result, or a refusal.
    * @param at the time in ms since 1970
    * @param inFlight other commands of this kiosk that may have taken effect in the log. Their print claims and admissions count as applied
    */
@@ -250,7 +251,7 @@ export class Ledger {
     return result.ok ? { t: 'command', command, result: { ...result, slot: this.state().applied, offline: true } } : result;
   }
 
-  /** Decides a scan by the applied log and the unreported scans, without recording it. */
+  /** Decides a scan from the applied log and this ledger's unreported scans, without recording the scan. */
   checkScan(scan: Scan): ReturnType<typeof checkAtGate> {
     return checkAtGate(this.state(), scan, this.unreportedFor(deriveSubject({ op: 'admit', ...scan })) as AdmitCommand[]);
   }
@@ -269,7 +270,7 @@ export class Ledger {
     return sale.status === 'cancelled' ? refuseCancelled(command) : saleResult(sale);
   }
 
-  /** Returns a sale for screens and printers if the ledger knows more about it than the log, and otherwise null. */
+  /** Returns the view of a sale if the sale or its printing is not reported yet. Otherwise returns null, and the log's view applies. */
   view(name: string): SaleView | null {
     const marks = this.findMarks(name);
     if (marks === null) return null;
@@ -277,7 +278,7 @@ export class Ledger {
     return sale.row === NO_ROW.row ? { ...saleView(sale, [], () => false), unreported: true } : this.state().view(sale);
   }
 
-  /** Returns the print marks of a sale if the ledger knows more about it than the log, and otherwise null. */
+  /** Returns the print state of a sale if the sale or its printing is not reported yet, and otherwise null. */
   findMarks(name: string): PrintMarks | null {
     const commands = this.unreportedFor(deriveSubject({ op: 'print', sale: name }));
     const sale = commands.length > 0 || this.unreportedSale(name) !== null ? this.findSale(name) : null;
@@ -341,12 +342,12 @@ export class Ledger {
     return (isOwnPrint && state.sales.find(command.sale)?.own === false) || state.knownResult(command) !== null;
   }
 
-  /** Returns the number that the log has given to a shift that was opened offline, or null if it has not yet. */
+  /** Returns the number that the log has given to a shift that was opened offline, or null if the shift has no number yet. */
   private findShift(opening: RequestId, { kiosk, clerk }: Pick<Command, 'kiosk' | 'clerk'>): number | null {
     const { shifts } = this.state();
     const result = this.state().findStoredResult(opening)?.result;
     if (result === undefined) return null;
-    // If the log refused the opening, an earlier request had already opened a shift for this clerk, so use that shift.
+    // If the log refused to open the shift, it is because the clerk already had an open one, so use that shift instead.
     return result.ok && result.op === 'shift' ? result.shift : (shifts.findOpen(kiosk, clerk)?.shift ?? null);
   }
 
@@ -411,8 +412,8 @@ function replayPrints(sale: Sale, commands: readonly OfflineCommand[]): { marks:
   const results = commands.map((command) => {
     if (command.op === 'confirm') return confirm.apply({ sales }, command, sale.slot);
     invariant(command.op === 'print', `a ${command.op} is applied to the paper of sale ${saleId(sale)}`);
-    // Only a sale's owner prints offline, so the kiosk in the command is treated as the owner. If the ledger may have lost print claims,
-    // the command has no incarnation. It then matches no owner, and gets copies instead of originals.
+    // The owner of the sale is taken to be the incarnation in the command, because only the owner prints offline. If the ledger may have
+    // lost print claims, the command has no incarnation, so it does not count as the owner's and gets copies instead of originals.
     return print.apply({ sales, findOwner: () => command.incarnation ?? '' }, command, sale.slot);
   });
   return { marks, result: results.at(-1) };

@@ -36,7 +36,7 @@ export class Pool {
   /** The free ticket numbers, as ascending, non-adjacent ranges. */
   private free: Range[];
   private freeCount: number;
-  /** Numbers that no longer exist, because the capacity was lowered after a higher number had been taken. They are ascending. */
+  /** The holes that lowering the capacity has left in the ticket numbers, as ascending ranges. These numbers no longer exist. */
   private gaps: Range[] = [];
   /** How many numbers are held back: not for sale, because a lost kiosk or a lost part of the log may have sold them. */
   heldBack = 0;
@@ -48,7 +48,7 @@ export class Pool {
   private downward = false;
   /** The number of tickets sold in each category, including retired ones. */
   private soldByCategory: number[] = [];
-  /** Tickets that are held for customers. Their numbers still count as free. */
+  /** The tickets that are held for customers. A hold has no ticket numbers, so held tickets are still included in `free`. */
   holds = new Holds();
   /** The number of ticket holders who are currently inside the venue. */
   inside = 0;
@@ -148,7 +148,7 @@ export class Pool {
     return this.spec.capacity + countNumbers(this.gaps);
   }
 
-  /** The number furthest along in selling order that is sold or lent. If none is, this is the number that will be sold first. */
+  /** The last number in selling order that is sold or lent. If there is none, it is the number that will be sold first. */
   get lastTaken(): number {
     if (!this.downward) return Math.max(1, this.highestSold);
     const [first, count] = this.free[0] ?? [1, 0];
@@ -178,7 +178,7 @@ export class Pool {
     return Math.min(this.salesEnd ?? Number.POSITIVE_INFINITY, this.holds.deadline, this.recallEnd);
   }
 
-  /** Ends the sales, holds and recall that are due at `now`, the log's time. */
+  /** Ends whatever is due at `now`, the log's time: the event's sales, its holds, or its recall. */
   advance(now: number): void {
     if (now >= this.recallEnd) this.recalled = null;
     this.holds.expire(now);
@@ -188,8 +188,8 @@ export class Pool {
   }
 
   /**
-   * Reopens sales. If their scheduled end has passed, they continue until the event is over. If the event is already over, they continue
-   * until somebody closes them. `now` is the log's time.
+   * Reopens sales. If the scheduled end of sales has passed, sales continue until the event is over. If the event itself is already over,
+   * they continue until somebody closes them. `now` is the log's time.
    */
   reopen(now: number): void {
     this.isOpen = true;
@@ -257,7 +257,7 @@ export class Pool {
   }
 
   /**
-   * Takes n numbers from the end that is sold first.
+   * Takes the next `n` free ticket numbers in selling order.
    * @returns the numbers, ascending
    * @throws InvariantError if fewer than n are free: the caller has to check
    */

@@ -14,7 +14,7 @@ const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);
 const SLOT_COUNT = 60;
 const EVENTS = [event('match', 30), { ...event('gala', 7), reentry: true }, event('solo', 1)];
 
-/** The outcomes that the random logs must reach, so that the comparison with the model covers them. Refusals go by message code. */
+/** The outcomes that the random logs must reach, so that the comparison with the model covers them. Refusals are named by message code. */
 const OUTCOMES = {
   buy: `ok sold_out not_enough category_sold_out category_not_enough closed sales_ended event_cancelled unknown_event unknown_category
     unknown_hold price_changed not_paid not_free part_unfit shift_closed unknown_shift cancelled id_reused`,
@@ -214,7 +214,7 @@ it('another kiosk computes the same from a log that was sent as JSON, even if it
     for (const { slot, value, results, hash } of entries) {
       expect([otherKiosk.apply(slot, valueSchema.parse(throughJson(value))), otherKiosk.hash], `seed ${seed}`).toEqual([results, hash]);
       if ((slot + seed) % 15 !== 0) continue;
-      // Neither the state that made a snapshot nor the one that was restored from it may change it.
+      // The snapshot's bytes must stay unchanged, although both the original state and the restored one have applied more entries since.
       expect(hashParts()).toEqual(partHashes);
       const original = otherKiosk;
       snapshot = original.snapshot();

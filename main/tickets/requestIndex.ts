@@ -10,9 +10,9 @@ const FNV_OFFSET_BASIS = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
 
 /**
- * Maps request ids to row numbers at 8 bytes per bucket; a Map of strings would need about 100 MB for a million ids. Only hashes are
- * stored, so the caller must confirm a match by reading the row. The index is sharded because resizing a single table of three million ids
- * took longer than an election.
+ * A compact map from request ids to row numbers. It needs 8 bytes per bucket, whereas a Map of strings would need about 100 MB for a
+ * million ids. Only hashes are stored, so the caller must confirm a match by reading the row. The index is sharded because resizing a
+ * single table of three million ids blocked the process for longer than the election timeout.
  */
 export class RequestIndex {
   private readonly tables = new Array<Table | undefined>(SHARD_COUNT);

@@ -9,7 +9,7 @@ import type { Inventory, Pool } from './pool';
 const REMOVAL_BAN_MS = 60_000;
 /** How long an alarm is shown, unless it is resolved sooner. An alarm for a ticket sold twice is shown at least until the event is over. */
 export const ALARM_MS = 24 * 60 * 60 * 1_000;
-/** The size of each reserve's range of sale ids. It exceeds the size of a batch, so these ids can't collide with those of online sales. */
+/** The size of each reserve's range of sale ids. It exceeds the size of a batch, so offline and online sale ids can't collide. */
 const IDS_PER_RESERVE = MAX_RESERVE_TOTAL + 1;
 
 type Item = Reserve['items'][number];
@@ -151,7 +151,7 @@ export class Reserves {
     return reserve;
   }
 
-  /** Bans a kiosk that is being removed from borrowing for REMOVAL_BAN_MS, which makes it return its reserve. `now` is the log's time. */
+  /** Bans a kiosk from borrowing for REMOVAL_BAN_MS, so that it returns its reserve before it is removed. `now` is the log's time. */
   recallFrom(kiosk: KioskId, now: number): void {
     const borrower = this.borrower(kiosk);
     if (borrower !== undefined) borrower.leavingUntil = now + REMOVAL_BAN_MS;
@@ -173,7 +173,8 @@ export class Reserves {
   }
 
   /**
-   * Ends a reserve. The numbers that are certainly unsold go back to the pool, and are the return value. The others are held back.
+   * Ends a reserve. The numbers that are certainly unsold go back to the pool, and the others are held back from sale. Returns the numbers
+   * that went back to the pool.
    * @param state the new state of the reserve; a settled reserve is deleted
    */
   end(
@@ -198,8 +199,8 @@ export class Reserves {
   }
 
   /**
-   * After a recovery, marks the lent numbers for which `mayBeSold` is true. The lost part of the log may have returned them to the pool and
-   * sold them, so they are never freed.
+   * After a recovery, marks the lent numbers for which `mayBeSold` is true, so that they are never put back on sale. In the lost part of
+   * the log, they may have been returned to the pool and sold.
    */
   markUncertain(event: string, mayBeSold: (number: number) => boolean): void {
     for (const item of this.all.flatMap(({ items }) => items))

@@ -9,14 +9,14 @@ export interface Reversal {
   readonly ticketIndexes: readonly number[];
   /** `void` for a refund, and `cancelled` for a sale that was cancelled before the customer got a ticket. */
   readonly status: 'cancelled' | 'void';
-  /** True if the sale's shift was already closed. Its Z report then still counts the sale, and lists the cancellation separately. */
+  /** True if the sale's shift was already closed. The closing report then still counts the sale, and lists the cancellation separately. */
   readonly afterClose: boolean;
   readonly slot: Slot;
   /** The log's time, in ms since 1970. */
   readonly at: number;
   readonly kiosk: KioskId;
   readonly clerk: string;
-  /** Who approved it with a PIN; null if no approval was needed. */
+  /** Who approved the reversal with a PIN; null if no approval was needed. */
   readonly approver: string | null;
   readonly reason: string | null;
 }

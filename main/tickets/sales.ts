@@ -90,7 +90,7 @@ export interface Sale extends NewSale {
   readonly claimsAt: number;
 }
 
-/** All sales in log order, and the requests that were cancelled before they were sold. */
+/** All sales in log order. The table also has a row for each request that was cancelled before it made a sale. */
 export class Sales {
   private readonly index = new RequestIndex();
   /** The rows of offline sales, by sale id and by request id. An offline sale shadows an online one with the same request id. */
@@ -224,7 +224,7 @@ export class Sales {
     this.mark(sale, ticketIndex, CONFIRMED);
   }
 
-  /** Number of rows: sales, and requests cancelled before they were sold. */
+  /** The number of rows. It counts sales, and requests that were cancelled before they made a sale. */
   get count(): number {
     return this.rows.count;
   }

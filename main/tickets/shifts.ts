@@ -26,9 +26,9 @@ export interface Transaction {
 type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<NonNullable<ShiftView['closed']>, 'cancelledSince'> };
 
 /**
- * The shifts with their cash drawers. A clerk has at most one open shift per kiosk, whose totals are updated as sales are applied. A closed
- * shift never changes: later sales are refused, and later cancellations are listed separately. The number of a closed shift's Z report
- * (closing report) is derived from its row, so these numbers have no gaps.
+ * The shifts with their cash drawers. A clerk has at most one open shift per kiosk, and the shift's totals are updated as sales are
+ * applied. A closed shift never changes: later sales are refused, and later cancellations are listed separately. Each closed shift has a Z
+ * report (closing report), whose number is derived from the shift's row so that the numbering has no gaps.
  */
 export class Shifts {
   private readonly open: Map<number, OpenShift>;
@@ -100,13 +100,13 @@ export class Shifts {
     this.add(shift, side, transaction, 1);
   }
 
-  /** Adds an offline sale to an open shift. For a closed shift, whose report never changes, it is listed as an adjustment. */
+  /** Adds an offline sale to a shift. If the shift is closed, its report can't change, so the sale is listed as an adjustment instead. */
   addReportedSale(shift: number, sale: Transaction): void {
     if (this.open.has(shift)) this.add(shift, 'sold', sale, 1);
     else addAdjustment(this.reportedSince, shift, sale);
   }
 
-  /** Removes a cancelled sale from an open shift. For a closed shift, whose report never changes, it is listed as an adjustment. */
+  /** Removes a cancelled sale from a shift. If the shift is closed, its report can't change, so an adjustment is listed instead. */
   subtractSale(shift: number, sale: Transaction): void {
     if (this.open.has(shift)) this.add(shift, 'sold', sale, -1);
     else addAdjustment(this.cancelledSince, shift, sale);
@@ -162,7 +162,7 @@ export class Shifts {
   }
 }
 
-/** Adds a sale to the adjustments of a Z report. Their cash amounts include rounding. */
+/** Adds a sale to the adjustments of a shift's closing report. Adjustments do not list cash rounding separately. */
 function addAdjustment(sums: Map<number, SumsByKind>, shift: number, sale: Transaction): void {
   sums.set(shift, addToSums(sums.get(shift) ?? NO_SUMS, { ...sale, takings: { ...sale.takings, rounding: 0 } }, 1));
 }

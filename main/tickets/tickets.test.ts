@@ -154,7 +154,7 @@ describe('printed tickets (S23)', () => {
     expect(applyOne(tickets, receipt('p1'))).toMatchObject({ ok: true, copies: [0], duplicate: true });
     expect(applyOne(tickets, receipt('p2'))).toMatchObject({ ok: true, copies: [1] });
     expect(applyOne(tickets, printCommand('print', 'p2', '2.1', 1))).toMatchObject({ ok: false, reason: 'id_reused' });
-    // The receipt was printed, so the sale can only be voided. None of its tickets was printed.
+    // The receipt was printed, so the sale can't be cancelled and must be voided, even though none of its tickets was printed.
     const commandFields = { requestId: 'undo', kiosk: 1, clerk: 'ann', issued: 0, at: 1 };
     expect(applyOne(tickets, commandSchema.parse({ op: 'cancel', ...commandFields, target: 'a' }))).toMatchObject({
       ok: false,
@@ -281,7 +281,7 @@ describe('change', () => {
       { ok: false, op: 'change', reason: 'not_allowed', message: "kiosk 7 is the last member and can't be removed; add another one first" },
     ]);
     expect(applyOne(tickets, change('plain', 'add', 4))).toMatchObject({ ok: false, reason: 'not_allowed' });
-    // The outcome comes from the leader, not the client, so it is not part of the request.
+    // A change with a different `outcome` is still the same request, because the leader sets that field and not the client.
     expect(tickets.knownResult(change('unknown_kiosk', 'remove', 7))).toEqual(results[2]);
   });
 });

@@ -105,9 +105,9 @@ export class Tickets implements State {
   readonly inventory: Inventory;
   readonly reserves: Reserves;
   readonly roster: Roster;
-  /** The results of membership changes and of the reports of offline kiosks. Sales and cancelled requests are in `sales`. */
+  /** The results that never expire: those of successful membership changes and of commands that were executed offline. */
   private readonly permanentResults: ResultTable;
-  /** The results of all other requests, for RESULTS_KEPT_SLOTS. */
+  /** The results of all other requests, except those recorded in `sales`. Each is kept for RESULTS_KEPT_SLOTS slots. */
   readonly recentResults: ResultTable;
   private readonly membership: MembershipEntry[];
   private slot: Slot;
@@ -301,7 +301,7 @@ export class Tickets implements State {
     return this.inventory.pools[index]!.spec;
   }
 
-  /** The sale made by a request; null if it was not sold. */
+  /** Returns the sale that a request made, or null if it made none. */
   findSaleByRequest(id: RequestId): SaleView | null {
     const sale = this.sales.findByRequest(id);
     return sale === null || sale.status === 'never' ? null : this.view(sale);
@@ -407,14 +407,16 @@ export class Tickets implements State {
 
   /** Applies a command at most once. A repeat gets the original result, and a request that is too old to deduplicate is refused. */
   private applyOnce(slot: Slot, index: number, command: Command): CommandResult {
-    // `lend` and `settle` skip deduplication and expiry: they are idempotent, and their kiosk may have been offline for days.
+    // `lend` and `settle` skip the checks for duplicates and expiry. Repeating them is harmless, and the kiosk that sent them may have been
+    // offline for days.
     if (command.op === 'lend' || command.op === 'settle') return this.applyCommand(command, slot, index);
     const storedResult = this.findEarlierResult(command);
     if (storedResult !== null) return { ...storedResult, duplicate: true };
     const request = offlineRequest(command);
     if (request !== null) return this.applyReport(command, request, slot, index);
     const result = this.isExpired(command) ? refuseExpired(command) : this.applyCommand(command, slot, index);
-    // A sale needs no stored result, because `findEarlierResult` finds it among the sales. `lent` is not final: the request will be retried.
+    // Store the result, with two exceptions. A successful buy is already recorded among the sales, and a `lent` refusal is not final
+    // because the request will be retried.
     if (result.ok ? result.op !== 'buy' : result.reason !== 'lent') this.storeResult(command, result);
     return result;
   }

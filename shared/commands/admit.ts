@@ -19,7 +19,7 @@ const requestSchema = z.strictObject({
   /** The default is `in`. */
   action: actionSchema.optional(),
   manager: managerFlagSchema,
-  /** The event that the gate admits. By default it admits all of today's events. */
+  /** The event that the gate admits visitors to. By default the gate accepts tickets for all of today's events. */
   gate: nameIdSchema.optional(),
   ...requestFields,
 });
@@ -56,7 +56,7 @@ export interface AdmitResult extends AppliedResult<'admit'> {
 const FLAGS = ['--out', '--undo', '--manager'];
 const ACTION_TEXTS: Readonly<Record<GateAction, string>> = { in: 'let in', out: 'let out', undo: 'undone' };
 
-/** Admits a ticket holder once. A repeat scan is refused with the time and place of the first. It can also check out or undo a scan. */
+/** Admits a ticket holder, checks one out, or undoes a scan. A repeated admission is refused, with the time and place of the first. */
 export const admit = {
   op: 'admit',
   permission: (admission: AdmitRequest) => (admission.manager === true ? 'clerks' : 'admit'),

@@ -39,7 +39,7 @@ const requestSchema = z.strictObject({
     .array(
       z.strictObject({
         n: quantitySchema,
-        /** If the event and category are omitted, the first category of the first open event is sold. */
+        /** The default event is the next one that has tickets on sale. The default category is the event's first. */
         event: nameIdSchema.optional(),
         category: nameIdSchema.optional(),
       }),

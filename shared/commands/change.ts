@@ -32,8 +32,8 @@ const commandSchema = z.strictObject({
   ...recallFields,
   change: changeSchema,
   /**
-   * Set by the leader if the command leaves the membership unchanged, and gives the outcome. Such a command is logged in an ordinary batch
-   * rather than as a configuration entry.
+   * The outcome of a command that leaves the membership unchanged. The leader sets it, and logs such a command in an ordinary batch rather
+   * than as a configuration entry.
    */
   outcome: z.enum(['already', 'done', 'change_pending', 'unknown_kiosk', 'not_allowed', 'withdrawn', 'lent']).optional(),
 });

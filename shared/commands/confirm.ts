@@ -10,8 +10,8 @@ const fields = {
   sale: saleIdSchema,
   ...printTargetFields,
   /**
-   * Set if printing failed, to release the print claims. It lists the copy number of each claim. A claim is not released if the ticket has
-   * been claimed again since.
+   * Set if printing failed, in order to release the print claims. It lists the copy number that each claim was granted. A ticket's claim is
+   * not released if the ticket has been claimed again since.
    */
   missing: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY).optional(),
 };

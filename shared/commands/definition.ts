@@ -75,7 +75,7 @@ export interface AppliedResult<Op extends string> {
   readonly ok: true;
   readonly op: Op;
   readonly slot: Slot;
-  /** Set if the request had been applied before, so this repeats its first result. */
+  /** Set if the request had already been applied. The result is then the one from the first time. */
   readonly duplicate?: true;
   /** Set if the kiosk executed the command offline and will report it later. `slot` is then the last slot that the kiosk has applied. */
   readonly offline?: true;

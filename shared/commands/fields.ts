@@ -60,8 +60,8 @@ export const offlineFields = {
 /** Fields that identify a sale's owner. Only the owner may print its originals or cancel it. See "Printing" in docs/reserves.md. */
 export const ownerFields = {
   /**
-   * The issuing kiosk's incarnation, which proves that the kiosk owns the sale. A kiosk that may have lost some of the sale's print claims
-   * leaves this field out.
+   * The issuing kiosk's incarnation, which proves that the kiosk owns the sale. A kiosk that may have lost its record of the sale's print
+   * claims leaves this field out, so that it can't print a second original.
    */
   incarnation: incarnationSchema.optional(),
 };

@@ -31,7 +31,7 @@ const requestSchema = z.strictObject({
   action: z.discriminatedUnion('kind', [
     z.strictObject({
       kind: z.literal('make'),
-      /** The event to hold tickets for. The default is the first open event. */
+      /** The event to hold tickets for. The default is the next event that has tickets on sale. */
       event: nameIdSchema.optional(),
       n: quantitySchema,
       for: holderSchema,

@@ -14,8 +14,8 @@ const commandSchema = z.strictObject({
   incarnation: reserveSchema.shape.incarnation,
   certificate: reserveSchema.shape.certificate,
   /**
-   * The id of the kiosk's newest reserve, or null if it has had none. This guards against a delayed duplicate of the command: the duplicate
-   * names an outdated reserve, so nothing is lent.
+   * The id of the kiosk's newest reserve, or null if it has had none. A delayed duplicate of this command names an outdated reserve here,
+   * and so lends nothing.
    */
   after: reserveIdSchema.nullable(),
   /**

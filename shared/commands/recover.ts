@@ -19,8 +19,8 @@ const requestSchema = z.strictObject({
 });
 
 /**
- * The tickets that a recovery withholds from sale, because they may have been sold in the lost part of the log. For each event, these are
- * all free numbers up to `upTo`, in selling order.
+ * The tickets that a recovery withholds from sale, because they may have been sold in the lost part of the log. For each event, all free
+ * numbers are withheld from the start of the selling order up to `upTo`.
  */
 export const withheldRangesSchema = z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(1).max(MAX_CAPACITY) })).max(200);
 export type WithheldRanges = z.infer<typeof withheldRangesSchema>;

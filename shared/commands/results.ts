@@ -46,7 +46,7 @@ export type CommandResult =
       readonly op: Command['op'];
       readonly reason: AppliedReason;
       readonly message: string;
-      /** The message as a code and values, so that a window can translate it. */
+      /** The same message as a code with values, so that the user interface can translate it. */
       readonly said: LocalizedMessage;
       /** For `sold_out` and `not_enough`: how many tickets of the event are available. It is absent if a quota caused the refusal. */
       readonly remaining?: number;

@@ -48,7 +48,7 @@ export interface StatusResponse {
   readonly reserves?: readonly ReserveView[];
   /** The state of this kiosk's own reserve. It is absent if the kiosk has never asked for a reserve or worked offline. */
   readonly reserve?: LocalReserveView;
-  /** This kiosk's checks from "Ready for tonight?", if the request has asked for them. */
+  /** The results of this kiosk's readiness checks (shown as "Ready for tonight?"), if the request asked for them. */
   readonly checks?: readonly Check[];
 }
 

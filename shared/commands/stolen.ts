@@ -19,7 +19,7 @@ export interface StolenResult extends AppliedResult<'stolen'> {
 
 export interface StolenResponse extends ResponseTo<StolenResult> {
   readonly kiosks: readonly KioskId[];
-  /** The kiosks that the stolen ones have enrolled, directly or indirectly, and that are still trusted. A thief may have enrolled them. */
+  /** The kiosks that a stolen kiosk enrolled, directly or indirectly, and that are still trusted. They may belong to the thief. */
   readonly enrolled: readonly KioskId[];
 }
 

@@ -40,7 +40,7 @@ export class EscrowRig {
   };
   readonly guard = { maySellOffline: true };
   readonly fences = { isFenced: false };
-  /** The ids that the escrow has reported as in flight, and the results that it has given. */
+  /** The request ids that the escrow has reported as in flight, and the results that it has sent to clients. */
   readonly inFlight: string[] = [];
   readonly results: CommandResult[] = [];
   readonly inputs: Parameters<EngineDeps['enqueueInput']>[0][] = [];

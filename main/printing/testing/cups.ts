@@ -117,7 +117,7 @@ export class TestCupsServer {
 
   private async configure(printers: readonly string[]): Promise<void> {
     const resolvePath = (...segments: string[]) => path.join(this.folder, ...segments);
-    // The mode matters, because CUPS refuses to run a backend from a group-writable folder.
+    // Set the mode explicitly, because CUPS refuses to run a backend from a group-writable folder.
     for (const name of ['etc/ppd', 'cache', 'state/certs', 'spool', 'bin/backend', 'bin/filter', 'tmp', 'out'])
       await mkdir(resolvePath(name), { recursive: true, mode: 0o755 });
     for (const kind of ['daemon', 'notifier'])
@@ -198,7 +198,7 @@ OpPolicy default
 `;
 }
 
-/** Returns a CUPS backend script that saves each page in a file named after the time and the job, or fails as the `setMode` file says. */
+/** Returns a CUPS backend script that saves each page in a file named after the time and the job, or fails as `setMode` has requested. */
 function backendScript(folder: string): string {
   return `#!/bin/sh
 # job-id user title copies options [file]

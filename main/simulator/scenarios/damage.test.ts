@@ -4,7 +4,7 @@ import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS,
 describe.each(SEEDS)('lost data, seed %i', (seed) => {
   it.each(['memory', 'journals'])('S13: peers notice from their %s that a disk has lost records, and the kiosk does not vote', (source) => {
     const site = openSite(seed);
-    // The damaged kiosk must be a follower, and the leader the peer that notices, because only the leader receives a follower's votes.
+    // Damage a follower's disk. The leader can then notice the loss, because it is the only kiosk that receives the follower's votes.
     const leader = site.awaitLeader();
     const follower = leader === 2 ? 1 : 2;
     for (let sale = 0; sale < 10; sale += 1) awaitResult(site, site.buy(leader, 1));

@@ -25,7 +25,7 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
     const site = new Site({ seed, initialMembers: 3 });
     site.crash(3);
     site.run(1_000);
-    // Kiosk 3 signs, and dies before the others hear of it. Then its folder is lost.
+    // Kiosk 3 signs the bootstrap entry, and crashes before the others receive the signature. Then its data folder is lost.
     site.start(3);
     site.run(30);
     for (const kiosk of [1, 2, 3]) site.crash(kiosk);
@@ -49,7 +49,7 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
     site.start(2);
     const blockedSale = site.buy(3, 1);
     site.run(5_000);
-    // Kiosks 2 and 3 are running, but they are not a majority, because kiosk 2 has lost its vote.
+    // Kiosks 2 and 3 are running, but they are not a majority, because kiosk 2 has lost its data and may no longer vote.
     expect(blockedSale.result).toBeNull();
     expect(site.view(2).role).toBe(site.kiosk(2).tickets.applied > 0 ? 'learner' : 'founding');
     site.start(1);

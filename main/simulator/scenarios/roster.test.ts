@@ -5,7 +5,7 @@ import type { Site } from '../site';
 import { awaitResult, SEEDS } from './harness';
 import { addStolenKiosk, delayOwnAddition, listMembers, openCurrentSite, waitUntil } from './roster';
 
-/** Returns a list to which the `change` and `stolen` commands of the log are added from now on, as "clerk op". */
+/** Starts recording the `change` and `stolen` commands that reach the log, and returns the growing list. Each item is "clerk op". */
 function recordCommands(site: Site): readonly string[] {
   const commands: string[] = [];
   let lastSlot = site.checker.length;

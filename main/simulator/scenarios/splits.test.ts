@@ -13,7 +13,7 @@ function listSplits(n: number): { left: number[]; right: number[] }[] {
 }
 
 function expectNoSales(site: Site, group: readonly number[], requests: readonly ClientRequest[]): void {
-  // Requests at a minority get no answer during the split.
+  // Requests made on the minority side get no response while the network is split.
   for (const request of requests) if (group.includes(request.command.kiosk)) expect(request.result).toBeNull();
   for (const kiosk of group) expect(site.view(kiosk).canPropose).toBe(false);
 }

@@ -50,7 +50,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     site.run(100);
     site.crash(kiosk);
     site.start(kiosk);
-    // Only the log knows whether it was sold, and the log can't be reached.
+    // The restarted kiosk is cut off and can't find out whether the buy succeeded, so the request must still be listed as pending.
     expect(site.view(kiosk).pending.map(({ requestId }) => requestId)).toEqual(['in-flight']);
     site.heal();
     expect(awaitResult(site, site.retry(kiosk, sale))).toMatchObject({ ok: true });

@@ -99,7 +99,10 @@ export class Disk {
 
   constructor(private readonly random: Random) {}
 
-  /** Skips `calls` modifying calls, and injects a fault into the next one whose trace line contains `pattern`. Resolves at that moment. */
+  /**
+   * Injects a fault into the first modifying call whose trace line contains `pattern`, after skipping `calls` modifying calls. The promise
+   * resolves when the fault is injected.
+   */
   scheduleFault(kind: Fault, calls: number, pattern: string): Promise<void> {
     return new Promise((onFault) => {
       this.fault = { kind, calls, pattern, onFault };
@@ -396,7 +399,7 @@ redirect(fs.promises, {
 });
 syncBuiltinESMExports();
 
-// A killed process would release its lock, but the simulated ones all run in the test's process.
+// Disable the folder lock. Simulated processes all run in the test's process, so killing one would not release its lock.
 vi.doMock('../lock', () => ({ lockFolder: async () => ({ add: async () => {}, release: async () => {} }) }));
 
 const { Store } = await import('../store');

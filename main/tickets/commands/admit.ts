@@ -42,8 +42,8 @@ export const admit: CommandHandler<AdmitCommand> = {
     if (isReport && action !== 'in' && admission?.kiosk !== kiosk) {
       // If the log refused the offline scan that is being undone, there is no admission to undo. Only the scan's alarm is withdrawn.
       const wasRefused = action === 'undo' && withdrawAlarm(state, command);
-      // Also refuse the report if the last admission was made at another gate after this gate lost contact. This gate did not know of that
-      // admission, so its undo or exit can't refer to it, and that visitor is still inside.
+      // Also refuse the undo or check-out if another gate admitted the ticket after this gate went offline. This gate did not know of that
+      // admission, so it can't have meant to end it.
       if (wasRefused || (admission !== undefined && admission.slot > command.issued))
         return createRefusal('admit', 'not_inside', messageFields('not_inside', number, event));
     }
@@ -62,8 +62,8 @@ export const admit: CommandHandler<AdmitCommand> = {
 };
 
 /**
- * Decides a scan for an offline gate, without changing the state. A ticket that was sold after the last applied slot is admitted on its
- * signature alone.
+ * Decides a scan for an offline gate, without changing the state. A ticket that was sold after the last applied slot is unknown here, so it
+ * is admitted if its code has a valid signature.
  * @param earlierScans the scans of this ticket that the applied log does not have, oldest first
  */
 export function checkAtGate(state: State, scan: Scan, earlierScans: readonly AdmitCommand[]): AdmitResult | Refused {
@@ -80,8 +80,8 @@ export function checkAtGate(state: State, scan: Scan, earlierScans: readonly Adm
 }
 
 /**
- * Returns a ticket as it was when an offline gate scanned it. A visitor whom another gate admitted during the outage, and checked out only
- * after this scan, was still inside then. The scan is therefore a conflict, not a re-entry.
+ * Returns a ticket's state at the time when an offline gate scanned it. Suppose that another gate admitted the holder during the outage,
+ * and checked them out only after this scan. The holder was then still inside, so this scan is a conflict and not a re-entry.
  */
 function atTimeOfScan(ticket: FoundTicket | Refused, { kiosk, issued, at }: AdmitCommand): FoundTicket | Refused {
   if (!ticket.ok || ticket.last?.leftAt === undefined) return ticket;
@@ -90,7 +90,7 @@ function atTimeOfScan(ticket: FoundTicket | Refused, { kiosk, issued, at }: Admi
   return wasInside ? { ...ticket, last: { ...ticket.last, presence: 'in' } } : ticket;
 }
 
-/** Returns the last admission with a ticket after one more scan of it has succeeded. */
+/** Returns what a ticket's last admission becomes after this scan has succeeded. */
 function afterScan(last: KnownAdmission | null, { action, issued: slot, at, kiosk, clerk }: AdmitCommand): KnownAdmission | null {
   if (action === 'in') return { presence: 'in', isReentry: last !== null, admission: { slot, at, kiosk, clerk } };
   return last !== null && (action === 'out' || last.isReentry) ? { ...last, presence: 'out' } : null;
@@ -138,7 +138,7 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   const { sale: id, event, number, secret = 0 } = scan;
   const sale = state.sales.reported({ sale: id, secret }) ?? state.sales.find(id);
   if (sale === null) return findUnreportedTicket(state, scan);
-  // The code has a valid signature, but whoever made it did not know the sale's secret.
+  // Refuse a code with the wrong secret as forged, even though its signature is valid.
   if (sale.secret !== secret) return createRefusal('admit', 'bad_code', messageFields('ticket_forged', id));
   const item = sale.items.find(({ pool, tickets }) => pool.spec.id === event && tickets.includes(number));
   if (item === undefined) return createRefusal('admit', 'unknown_sale', messageFields('not_of_sale', id, number, event));
@@ -175,7 +175,7 @@ export function unreportedKey({ inventory }: State, event: string, number: numbe
   return { sale: 2 ** 31 + inventory.ids.indexOf(event) * MAX_CAPACITY + number, ticketIndex: 0 };
 }
 
-/** Reports whether a gate has admitted somebody with this number while its sale was not reported yet. */
+/** Reports whether a gate has admitted a ticket with this number whose offline sale has not been reported yet. */
 export function wasAdmittedUnreported(state: State, event: string, number: number): boolean {
   return state.admissions.find(unreportedKey(state, event, number)) !== null;
 }

@@ -11,7 +11,7 @@ export const change: CommandHandler<ChangeCommand> = {
   fingerprint: ({ change: details }) => [details.kind, details.kiosk, ...(details.kind === 'address' ? [details.host, details.port] : [])],
 
   apply({ reserves, roster, now }, { change: { kind, kiosk }, outcome }, slot) {
-    // If the kiosk is enrolled but not yet a member, removing it only withdraws its permission to add itself.
+    // If the kiosk is enrolled but not yet a member, a removal only withdraws the kiosk's permission to join.
     if (kind === 'remove' && roster.endJoining(kiosk)) return { ok: true, op: 'change', slot };
     switch (outcome) {
       case 'already':

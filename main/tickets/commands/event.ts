@@ -57,8 +57,8 @@ export const event: CommandHandler<EventCommand> = {
 type EventChange = Extract<EventCommand['action'], { kind: 'change' }>;
 
 /**
- * Returns a refusal if the new capacity is too low for the tickets that are sold or held, or null if it is acceptable. If lowering it needs
- * numbers that are lent, this recalls the reserves and returns the result `lent`.
+ * Checks a new capacity, and returns null if it is acceptable. Returns a refusal if it is too low for the tickets that are sold or held. If
+ * it can be reached only by taking numbers back from reserves, this recalls the reserves and returns the refusal `lent`.
  */
 function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity = pool.spec.capacity): CommandResult | null {
   const demand = { pool, n: pool.spec.capacity - capacity, available: pool.available };

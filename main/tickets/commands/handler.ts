@@ -48,7 +48,7 @@ export interface CommandHandler<C> {
   /** Returns the fields that make two commands the same request. A command that reuses an id with another fingerprint is refused. */
   fingerprint(command: C): readonly unknown[];
   /**
-   * Changes the state, or refuses the command. A refused command has no effect of its own, but a `lent` refusal starts a recall of
+   * Changes the state, or refuses the command. A refusal changes nothing, with two exceptions: a `lent` refusal starts a recall of
    * reserves, and the refused report of an offline scan may raise or withdraw an alarm.
    * @param index the position of the command in its batch, starting at 1
    */

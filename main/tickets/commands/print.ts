@@ -36,7 +36,7 @@ export const print = {
   },
 } satisfies CommandHandler<PrintCommand>;
 
-/** Records that tickets were printed, or releases their claims if they certainly were not. It also applies to refunded sales. */
+/** Records that tickets were printed, or releases their claims if printing certainly failed. This is allowed even after a refund. */
 export const confirm = {
   fingerprint: ({ sale, receipt, tickets, missing = null }) => [sale, receipt === true ? 'receipt' : tickets, missing],
 

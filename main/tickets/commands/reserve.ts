@@ -50,7 +50,7 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
       // A number below the reserve's range suggests that the operator typed a count instead of a ticket number.
       if (upTo === undefined || (upTo > 0 && upTo < first))
         return createRefusal('write-off', 'not_allowed', messageFields('write_off_asks', event, first, tickets.at(-1)!));
-      // A number that a gate has admitted was sold, whatever the operator says.
+      // A ticket that a gate has admitted must have been sold, so raise the operator's number to cover it.
       lastSold.set(event, Math.max(upTo, ...tickets.filter((number) => wasAdmittedUnreported(state, event, number))));
     }
     const freed = state.reserves.end(
@@ -65,12 +65,12 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
 /** The kinds of notes that raise an alarm for the manager. */
 const ALARM_KINDS: ReadonlySet<Note['kind']> = new Set(['sold_twice', 'repeated', 'request_cancelled']);
 
-/** Records the offline sales of a reserve. No sale is refused, because customers already hold the tickets. It is idempotent. */
+/** Records the offline sales of a reserve. No sale is refused, because customers already hold the tickets. The command is idempotent. */
 export const settle: CommandHandler<SettleCommand> = {
   fingerprint: ({ reserve }) => [reserve],
   apply(state, command, slot, index) {
-    // Only a current member may own the sales that it reports. If the kiosk has been readmitted as a new incarnation, that incarnation
-    // would become the owner without knowing which tickets were printed. So record the sales as printed and without an owner.
+    // If the reporting incarnation is no longer a member, record its sales as printed and without an owner. Otherwise a new incarnation of
+    // the same kiosk would become their owner without knowing which tickets were printed.
     const mayOwn = state.isMember(command.incarnation);
     const reports = command.sales.map((sale) => recordOfflineSale(state, sale.own && !mayOwn ? asPrinted(sale) : sale, slot, index));
     const reserve = state.reserves.get(command.reserve);
@@ -154,8 +154,8 @@ function claimRequest(
   if (earlierSale.status === 'never' || earlierSale.status === 'cancelled')
     return { requestId: altId, notes: [{ kind: 'request_cancelled', sale }] };
   const other = saleId(earlierSale);
-  // The kiosk may have sent the request before it went offline, and then sold from its reserve instead. If that first attempt was applied
-  // too, it is cancelled here, because a separate `cancel` command could expire.
+  // The kiosk may have sent the request before it went offline, and then sold from its reserve instead. If the first attempt also made a
+  // sale, cancel that sale here. A separate `cancel` command would not be reliable, because it could expire.
   const wasGivenUp =
     offlineSale.gaveUp && earlierSale.kiosk === kiosk && earlierSale.name === undefined && sameItems(earlierSale, toBuyItems(offlineSale));
   const incarnation = state.findOwner(earlierSale) ?? undefined;
@@ -165,7 +165,8 @@ function claimRequest(
 }
 
 /**
- * Marks a number from an offline sale as sold. It is still in its reserve, unless that reserve was written off or lost in a recovery.
+ * Marks a ticket number from an offline sale as sold. The number is normally still in its reserve, unless that reserve was written off or
+ * lost in a recovery.
  * @returns another sale that has the same number, or null
  */
 function claimNumber(state: State, pool: Pool, number: number): Sale | null {

@@ -67,7 +67,7 @@ function notCancellable(target: string): CommandResult {
   return createRefusal('cancel', 'not_allowed', messageFields('not_cancellable', target));
 }
 
-/** Refunds tickets. Cash is paid from the drawer of the clerk who makes the refund, whichever drawer received it. */
+/** Refunds tickets. Cash is paid from the drawer of the clerk who makes the refund, even if the sale was paid into another drawer. */
 export const voidSale: CommandHandler<VoidCommand> = {
   fingerprint: ({ sale, tickets = [] }) => [sale, tickets],
 
@@ -118,7 +118,7 @@ export function isUsed({ admissions }: State, { row }: Sale, ticketIndex: number
   return admissions.find({ sale: row, ticketIndex }) !== null;
 }
 
-/** Reverses the sale of some tickets, given by their indexes in the sale. Unused numbers return to the pool; used ones stay taken. */
+/** Refunds or cancels the tickets at these indexes in the sale. Their numbers return to the pool, except for tickets that were used. */
 function reverseTickets(
   state: State,
   slot: Slot,

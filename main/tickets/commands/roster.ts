@@ -43,8 +43,8 @@ export const stolen: CommandHandler<StolenCommand> = {
 };
 
 /**
- * Returns a refusal if `issuer` may not report these kiosks as stolen. The issuer must be a member that is not stolen, and can't report
- * itself, so at least one member always remains that is not stolen.
+ * Returns a refusal if `issuer` may not report these kiosks as stolen. The issuer must be a member, must not be stolen, and can't report
+ * itself. This ensures that the site always keeps at least one member that is not stolen.
  */
 export function checkTheft(state: State, issuer: KioskId, kiosks: readonly KioskId[]): Refused | null {
   if (kiosks.includes(issuer)) return createRefusal('stolen', 'not_allowed', messageFields('stolen_self', issuer));

@@ -25,7 +25,7 @@ export interface Position {
   readonly index: number;
 }
 
-/** The result that a request has from a position in the log onwards. */
+/** One of the results of a request. It applies from this position in the log until the next version. */
 export interface ResultVersion extends Position {
   readonly result: ExpectedResult;
 }
@@ -34,9 +34,9 @@ interface Ticket {
   readonly event: string;
   readonly category: string;
   readonly number: number;
-  /** In cents. */
+  /** The ticket's price in cents. */
   readonly price: number;
-  /** The index of its item in the sale. */
+  /** The index of the sale item that this ticket belongs to. */
   readonly item: number;
   claims: number;
   returned: boolean;
@@ -47,14 +47,14 @@ export interface ModelSale {
   readonly requestId: string;
   readonly kiosk: number;
   readonly offline: boolean;
-  /** The only incarnation that may print its originals or cancel it; undefined if any may. */
+  /** The only incarnation that may print the sale's original tickets or cancel the sale; undefined if any kiosk may. */
   readonly owner: string | undefined;
   readonly tickets: readonly Ticket[];
   readonly shift: number | null;
   status: 'live' | 'cancelled' | 'void';
   payment: PaymentDetails;
   readonly receipt: { claims: number };
-  /** The result of its request: first the original one, then one for each later change to the sale. */
+  /** The results of the sale's request: first the original result, then one for each later change to the sale. */
   readonly results: ResultVersion[];
 }
 
@@ -78,7 +78,7 @@ export class Model {
   readonly sales = new Map<string, ModelSale>();
   /** The incarnation of each member. */
   members: Pick<ReadonlyMap<number, string>, 'get' | 'size'> = new Map();
-  /** The scans that admitted somebody at an offline gate but that the log refuses, as "kiosk sale event number". Each is kept for a day. */
+  /** The scans that an offline gate accepted but the log refused, each as "kiosk sale event number". They are kept for a day. */
   conflicts: { readonly scan: string; readonly until: number }[] = [];
   readonly stolen = new Set<number>();
   /** The kiosks that are enrolled and may still add themselves. */
@@ -402,7 +402,7 @@ export class Model {
     const pages = command.receipt ? [sale.receipt] : tickets;
     if (command.op === 'print') {
       if (tickets.some(({ returned }) => returned)) return refuse('already_void');
-      // Copy 0 is the original, which only the owner gets.
+      // Only the sale's owner may print an original (copy 0). For any other kiosk, count the original as already claimed.
       if (sale.owner !== undefined && sale.owner !== command.incarnation) for (const ticket of tickets) ticket.claims ||= 1;
       return this.succeed({ sale: sale.id, copies: pages.map((page) => page.claims++) });
     }
@@ -412,7 +412,7 @@ export class Model {
     return this.succeed({ sale: sale.id });
   }
 
-  /** Applies a scan that a gate has decided offline. If the log refuses the admission, it is a conflict until that gate undoes it. */
+  /** Applies a scan that a gate has decided offline. An admission that the log refuses counts as a conflict until the gate undoes it. */
   private reportScan(command: CommandOf<'admit'>): ExpectedResult {
     const { action, kiosk, sale, event, number, at } = command;
     const ticket = `${sale} ${event} ${number}`;
@@ -422,7 +422,7 @@ export class Model {
       this.conflicts.splice(conflictIndex, 1);
       return refuse('not_inside');
     }
-    // A gate can undo an admission, or scan its holder out, only if the gate made that admission or knew of it before going offline.
+    // A gate may undo an admission or check the visitor out only if it made that admission itself, or knew of it before going offline.
     const isUnknown = last !== undefined && last.kiosk !== kiosk && last.slot > command.issued;
     if (action !== 'in' && isUnknown) return refuse('not_inside');
     const result = this.admit(command, at, isUnknown && at < (last.leftAt ?? 0));
@@ -430,7 +430,7 @@ export class Model {
     return result;
   }
 
-  /** @param wasInside true if the ticket's holder has left since, but was inside at the time of this scan */
+  /** @param wasInside true if the ticket's holder was inside at the time of this scan, although they have left since */
   private admit(command: CommandOf<'admit'>, at: number, wasInside = false): ExpectedResult {
     const { action, sale: id, event, number, gate, kiosk, clerk, manager } = command;
     const sale = this.sales.get(id);
@@ -589,7 +589,7 @@ export class Model {
     return given < due ? null : { kind, given, change: given - due, rounding: due - total };
   }
 
-  /** Returns how many cents of a payment stay in the drawer as cash, given that the sale's valid tickets cost `total`. */
+  /** Returns how many cents of a payment stay in the drawer as cash. `total` is the price of the sale's unrefunded tickets. */
   private cashPart({ kind, given }: PaymentDetails, total: number): number {
     if (kind === 'card') return 0;
     return kind === 'split' && given < total ? given : this.round(total);

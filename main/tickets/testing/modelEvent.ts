@@ -3,7 +3,7 @@ import type { AppliedReason } from '../../../shared/commands/results';
 import type { EventSpec } from '../../../shared/domain/site';
 
 interface ModelCategory {
-  /** In cents. */
+  /** The price of one ticket, in cents. */
   price: number;
   quota: number;
   sold: number;
