@@ -20,33 +20,35 @@ function withPeerLogs(...others: readonly (readonly [kiosk: number, LogStatus])[
   const clock = { now: HOUR / 2 };
   const logs = new OtherLogs();
   for (const [kiosk, status] of others) logs.record(kiosk, status, clock.now);
-  return { holdsBack: (own: OwnLog) => logs.holdsBack(own, clock.now), clock };
+  return { findReasonToStop: (own: OwnLog) => logs.findReasonToStop(own, clock.now), clock };
 }
 
 describe('if a site has two logs', () => {
   it('the recovered kiosk holds back if a majority of the old members was never gone', () => {
     const aliveStatus = { ...NEVER_RECOVERED, openMs: HOUR };
-    expect(withPeerLogs([2, aliveStatus]).holdsBack(RECOVERED)).toBeNull();
-    const { holdsBack, clock } = withPeerLogs([2, aliveStatus], [3, aliveStatus], [4, aliveStatus]);
-    expect(holdsBack(RECOVERED)).toMatchObject({ code: 'recovery_was_needless', values: [[2, 3], 1] });
+    expect(withPeerLogs([2, aliveStatus]).findReasonToStop(RECOVERED)).toBeNull();
+    const { findReasonToStop, clock } = withPeerLogs([2, aliveStatus], [3, aliveStatus], [4, aliveStatus]);
+    expect(findReasonToStop(RECOVERED)).toMatchObject({ code: 'recovery_was_needless', values: [[2, 3], 1] });
     clock.now += OTHER_LOG_TTL_MS + 1;
-    expect(holdsBack(RECOVERED)).toBeNull();
+    expect(findReasonToStop(RECOVERED)).toBeNull();
   });
 
   it('a majority that was restarted after the recovery continues if it has sold since then', () => {
     const restartedStatus = { ...NEVER_RECOVERED, soldMs: HOUR / 4 };
-    expect(withPeerLogs([2, restartedStatus], [3, restartedStatus]).holdsBack(RECOVERED)).toMatchObject({ code: 'recovery_was_needless' });
-    const { holdsBack, clock } = withPeerLogs([1, recoveredLog(HOUR / 2)]);
-    expect(holdsBack({ ...OLD_MEMBER, soldAt: clock.now - HOUR / 4 })).toBeNull();
-    expect(holdsBack({ ...OLD_MEMBER, soldAt: clock.now - HOUR })).toMatchObject({ code: 'older_generation', values: [1, 2, 2] });
+    expect(withPeerLogs([2, restartedStatus], [3, restartedStatus]).findReasonToStop(RECOVERED)).toMatchObject({
+      code: 'recovery_was_needless',
+    });
+    const { findReasonToStop, clock } = withPeerLogs([1, recoveredLog(HOUR / 2)]);
+    expect(findReasonToStop({ ...OLD_MEMBER, soldAt: clock.now - HOUR / 4 })).toBeNull();
+    expect(findReasonToStop({ ...OLD_MEMBER, soldAt: clock.now - HOUR })).toMatchObject({ code: 'older_generation', values: [1, 2, 2] });
   });
 
   it('exactly one side holds back, whenever the old members came back', () => {
     for (const openMs of [0, 5_000, MIN_ESTABLISHED_MS - 1, MIN_ESTABLISHED_MS, HOUR / 4, HOUR]) {
       const returnedStatus = { ...NEVER_RECOVERED, openMs };
-      const recoveredReason = withPeerLogs([2, returnedStatus], [3, returnedStatus]).holdsBack(RECOVERED);
-      const { holdsBack, clock } = withPeerLogs([1, recoveredLog(HOUR / 2)]);
-      const oldMemberReason = holdsBack({ ...OLD_MEMBER, openSince: clock.now - openMs });
+      const recoveredReason = withPeerLogs([2, returnedStatus], [3, returnedStatus]).findReasonToStop(RECOVERED);
+      const { findReasonToStop, clock } = withPeerLogs([1, recoveredLog(HOUR / 2)]);
+      const oldMemberReason = findReasonToStop({ ...OLD_MEMBER, openSince: clock.now - openMs });
       const sellingSides = [recoveredReason, oldMemberReason].filter((reason) => reason === null);
       expect(sellingSides, String(openMs)).toHaveLength(1);
       expect(oldMemberReason === null).toBe(openMs >= MIN_ESTABLISHED_MS);
@@ -57,13 +59,19 @@ describe('if a site has two logs', () => {
     const aliveStatus = { ...NEVER_RECOVERED, openMs: HOUR };
     const secondRecovery = { incarnation: 'four', at: 1_000, before: [1, 4] };
     expect(
-      withPeerLogs([2, aliveStatus], [3, aliveStatus]).holdsBack({ ...RECOVERED, recoveries: [...RECOVERED.recoveries, secondRecovery] }),
+      withPeerLogs([2, aliveStatus], [3, aliveStatus]).findReasonToStop({
+        ...RECOVERED,
+        recoveries: [...RECOVERED.recoveries, secondRecovery],
+      }),
     ).toMatchObject({ code: 'recovery_was_needless', values: [[2, 3], 1] });
   });
 
   it('the kiosk that was recovered later holds back, if two were recovered separately', () => {
-    expect(withPeerLogs([2, recoveredLog(HOUR, 'two')]).holdsBack(RECOVERED)).toMatchObject({ code: 'recovered_twice', values: [2, 1] });
+    expect(withPeerLogs([2, recoveredLog(HOUR, 'two')]).findReasonToStop(RECOVERED)).toMatchObject({
+      code: 'recovered_twice',
+      values: [2, 1],
+    });
     const laterLog = recoveredLog(0, 'three', { incarnation: 'two', ms: HOUR / 4 });
-    expect(withPeerLogs([2, laterLog]).holdsBack(RECOVERED)).toBeNull();
+    expect(withPeerLogs([2, laterLog]).findReasonToStop(RECOVERED)).toBeNull();
   });
 });

@@ -56,7 +56,7 @@ export class OtherLogs {
   }
 
   /** Returns why this kiosk must stop selling, or null if it may sell. */
-  holdsBack(localLog: OwnLog, now: Millis): LocalizedMessage | null {
+  findReasonToStop(localLog: OwnLog, now: Millis): LocalizedMessage | null {
     const survivors = localLog.recoveries.map((): KioskId[] => []);
     let reason: LocalizedMessage | null = null;
     for (const { kiosk, other, fork, localRecovery, peerRecovery } of this.listForks(localLog, now)) {

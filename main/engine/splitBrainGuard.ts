@@ -133,7 +133,7 @@ export class SplitBrainGuard {
     const { disputedBy, canPropose, diskMs, members } = replica.view(now);
     this.decidedAt = now;
     if (canPropose) this.leaderReachedAt = now;
-    const otherLogReason = this.rememberedOtherLog(members.length) ?? this.otherLogs.holdsBack(localLog, now);
+    const otherLogReason = this.rememberedOtherLog(members.length) ?? this.otherLogs.findReasonToStop(localLog, now);
     const successorReason = this.fence('newer_generation', canPropose ? null : this.otherLogs.findSuccessor(localLog, now));
     this.problem =
       this.fence('other_log', otherLogReason) ??

@@ -6,7 +6,7 @@ import type { Identity } from './values';
 interface PeerClock {
   readonly peer: Identity;
   /** The peer's wall clock minus this node's monotonic clock, or null if that is not known. */
-  readonly epoch: number | null;
+  readonly clockOffsetMs: number | null;
 }
 
 /**
@@ -17,7 +17,7 @@ interface PeerClock {
  */
 export class ClusterTime {
   /** For each other connected member, its wall clock minus this node's monotonic clock. */
-  private peerEpochs: readonly number[] = [];
+  private peerOffsets: readonly number[] = [];
 
   constructor(private readonly core: Core) {}
 
@@ -32,17 +32,19 @@ export class ClusterTime {
 
   /** How far the local clock is ahead of the median, or 0 if it is within CLOCK_SKEW_MAX_MS. */
   get skewMs(): Millis {
-    const { core, peerEpochs } = this;
-    if (peerEpochs.length === 0) return 0;
-    const localEpoch = core.config.clock() - core.now;
-    const epochs = (core.isVoter ? [localEpoch, ...peerEpochs] : [...peerEpochs]).sort((a, b) => a - b);
-    const offsetMs = localEpoch - epochs[(epochs.length - 1) >> 1]!;
+    const { core, peerOffsets } = this;
+    if (peerOffsets.length === 0) return 0;
+    const localOffset = core.config.clock() - core.now;
+    const offsets = (core.isVoter ? [localOffset, ...peerOffsets] : [...peerOffsets]).sort((a, b) => a - b);
+    const offsetMs = localOffset - offsets[(offsets.length - 1) >> 1]!;
     return Math.abs(offsetMs) > CLOCK_SKEW_MAX_MS ? offsetMs : 0;
   }
 
   /** Stores the latest readings of the peers' clocks. Peers that are not members are ignored. */
   update(peers: Iterable<PeerClock>): void {
     const voters = new Set(this.core.voters.map(voterKey));
-    this.peerEpochs = [...peers].flatMap(({ peer, epoch }) => (epoch !== null && voters.has(voterKey(peer)) ? [epoch] : []));
+    this.peerOffsets = [...peers].flatMap(({ peer, clockOffsetMs }) =>
+      clockOffsetMs !== null && voters.has(voterKey(peer)) ? [clockOffsetMs] : [],
+    );
   }
 }

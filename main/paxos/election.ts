@@ -43,7 +43,7 @@ export interface Neighbour {
   /** The estimate of the peer's round-trip time, which is kept when the link is reopened. */
   readonly roundTrip: RoundTrip;
   /** The peer's wall clock minus this node's monotonic clock, or null before its first response. */
-  epoch: number | null;
+  clockOffsetMs: number | null;
   /** The peer's newest response: its round, and the ballot that the peer had promised. The leader uses this to confirm reads. */
   confirmed: { readonly round: number; readonly promised: Ballot } | null;
 }
@@ -108,7 +108,7 @@ export class Election {
       lastRound: 0,
       heardAt: Number.NEGATIVE_INFINITY,
       roundTrip,
-      epoch: null,
+      clockOffsetMs: null,
       confirmed: null,
     });
     this.cachedMajority = null;
@@ -321,7 +321,7 @@ export class Election {
       this.cachedMajority = null;
       neighbour.extensions = 0;
       neighbour.roundTrip.onResponse(this.core.now, roundStart.at, this.stalledMs - roundStart.stalledMs, this.reachMs(neighbour));
-      neighbour.epoch = status.clock - this.core.now;
+      neighbour.clockOffsetMs = status.clock - this.core.now;
       this.time.update(this.neighbours.values());
       neighbour.confirmed = { round, promised: status.promised };
     }

@@ -20,7 +20,7 @@ interface Download {
   readonly slot: Slot;
   readonly hash: string;
   /** The total number of parts in the snapshot. `parts` holds those that have fully arrived. */
-  readonly of: number;
+  readonly partCount: number;
   readonly parts: SnapshotPart[];
   /** The chunks of the next part that have arrived so far. */
   readonly chunks: Uint8Array[];
@@ -56,7 +56,7 @@ export class SnapshotExchange {
 
   get progress(): Progress | null {
     if (this.installingSlot !== null) return { have: 1, of: 1 };
-    return this.download === null || !this.isBusy ? null : { have: this.download.parts.length, of: Math.max(1, this.download.of) };
+    return this.download === null || !this.isBusy ? null : { have: this.download.parts.length, of: Math.max(1, this.download.partCount) };
   }
 
   /** Sets the snapshot that is served to peers. */
@@ -100,18 +100,19 @@ export class SnapshotExchange {
       this.download = null;
       return;
     }
-    const { slot, hash, parts: of, kind, part, at, size, bytes } = message;
+    const { slot, hash, parts: partCount, kind, part, at, size, bytes } = message;
     // The peer has sent the beginning of another snapshot, so start over with that one.
-    if (slot !== this.download.slot && part === 0 && at === 0) this.download = { ...this.download, slot, hash, of, parts: [], chunks: [] };
+    if (slot !== this.download.slot && part === 0 && at === 0)
+      this.download = { ...this.download, slot, hash, partCount, parts: [], chunks: [] };
     const { download } = this;
     // Never mix parts of different snapshots. Two snapshots of the same slot can differ if a node's state has diverged.
-    if (slot !== download.slot || of !== download.of || hash !== download.hash) return;
+    if (slot !== download.slot || partCount !== download.partCount || hash !== download.hash) return;
     // Ignore a chunk that is not the next one, such as a duplicate.
     if (part !== download.parts.length || at !== totalLength(download.chunks) || bytes.length === 0) return;
     this.sizer.onArrival(this.core.now - download.requestedAt, this.election.responseMs(from.kiosk));
     download.chunks.push(bytes);
     if (totalLength(download.chunks) >= size) download.parts.push({ kind, bytes: concat(download.chunks.splice(0)) });
-    if (download.parts.length < download.of) {
+    if (download.parts.length < download.partCount) {
       this.requestChunk(download);
       return;
     }
@@ -161,7 +162,7 @@ export class SnapshotExchange {
   }
 }
 
-const EMPTY_DOWNLOAD = { from: null, slot: 0, hash: '', of: 0, requestedAt: 0 };
+const EMPTY_DOWNLOAD = { from: null, slot: 0, hash: '', partCount: 0, requestedAt: 0 };
 
 function totalLength(pieces: readonly Uint8Array[]): number {
   return pieces.reduce((sum, { length }) => sum + length, 0);

@@ -21,7 +21,7 @@ const ANN = { kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
 interface SaleSpec {
   readonly n: number;
   /** Whether the sale has a second item, which is one child's ticket for the match. */
-  readonly two: boolean;
+  readonly hasSecondItem: boolean;
   readonly event: 'match' | 'gala';
   readonly category: 'adult' | 'child';
   readonly kiosk: number;
@@ -33,7 +33,7 @@ interface SaleSpec {
 
 const saleSpec: fc.Arbitrary<SaleSpec> = fc.record({
   n: fc.integer({ min: 1, max: 3 }),
-  two: fc.boolean(),
+  hasSecondItem: fc.boolean(),
   event: fc.constantFrom('match' as const, 'gala' as const),
   category: fc.constantFrom('adult' as const, 'child' as const),
   kiosk: fc.integer({ min: 1, max: 3 }),
@@ -51,7 +51,7 @@ function applySales(specs: readonly Partial<SaleSpec>[], tickets = createTickets
   for (const [index, saleSpec] of specs.entries()) {
     const {
       n = 1,
-      two = false,
+      hasSecondItem = false,
       event: eventId = 'match',
       category = 'adult',
       kiosk = 1,
@@ -61,7 +61,7 @@ function applySales(specs: readonly Partial<SaleSpec>[], tickets = createTickets
       end,
     } = saleSpec;
     const base = { kiosk, clerk: CLERKS[clerk]!, issued: 0, at };
-    const items = [{ event: eventId, category, n }, ...(two ? [{ event: 'match', category: 'child', n: 1 }] : [])];
+    const items = [{ event: eventId, category, n }, ...(hasSecondItem ? [{ event: 'match', category: 'child', n: 1 }] : [])];
     const slot = tickets.applied + 1;
     apply(tickets, { op: 'buy', requestId: `r${slot}`, ...base, items, payment: { kind: payment } });
     // The sale is voided or cancelled an hour later, by another clerk at another kiosk.
@@ -240,7 +240,17 @@ describe('a search', () => {
 });
 
 describe('an open screen', () => {
-  const sale: SaleSpec = { n: 1, two: false, event: 'match', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'cash', end: 'live' };
+  const sale: SaleSpec = {
+    n: 1,
+    hasSecondItem: false,
+    event: 'match',
+    category: 'adult',
+    kiosk: 1,
+    clerk: 0,
+    at: 0,
+    payment: 'cash',
+    end: 'live',
+  };
   /** Builds a sales history: one sale for the gala, followed by `saleCount` sales for the match, one per hour. */
   const createSeason = (saleCount: number) =>
     applySales(
@@ -290,7 +300,7 @@ describe('an open screen', () => {
 
 describe('reports', () => {
   it('count a sale under each of its events, and as refunded only with its last ticket', async () => {
-    const tickets = applySales([{ n: 2, two: true, event: 'gala', payment: 'card' }]);
+    const tickets = applySales([{ n: 2, hasSecondItem: true, event: 'gala', payment: 'card' }]);
     const totals = createTotals(() => tickets);
     const netSales = async (salesTotals: SalesTotals, event?: string) => {
       const { sales, backSales } = (await salesTotals.report({ event })).totals;
@@ -491,7 +501,7 @@ describe('reports', () => {
   });
 
   it('are CSV tables', async () => {
-    const base = { n: 2, two: true, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'card' } as const;
+    const base = { n: 2, hasSecondItem: true, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'card' } as const;
     const tickets = applySales([
       { ...base, end: 'live' },
       { ...base, end: 'void' },

@@ -127,7 +127,7 @@ export class SimulatedKiosk {
   private readonly clockOffsetMs: number;
   private jumpedMs = 0;
   /** The error of the machine's wall clock, in ms. */
-  clockOff = 0;
+  wallClockErrorMs = 0;
   private lastNow = 0;
 
   constructor(
@@ -175,14 +175,14 @@ export class SimulatedKiosk {
 
   /** Returns the wall clock of the kiosk's machine, in ms since 1970. */
   private wallClock(): number {
-    return Math.floor(EPOCH_MS + this.clockOff + this.jumpedMs + this.site.now * this.clockRate);
+    return Math.floor(EPOCH_MS + this.wallClockErrorMs + this.jumpedMs + this.site.now * this.clockRate);
   }
 
   /** Moves the kiosk's clocks ahead, as if its machine had been asleep. */
   jumpClocks(ms: number): void {
     this.jumpedMs += ms;
     // Also set a new error for the wall clock: none, ahead or behind, depending on `ms`.
-    this.clockOff = [0, CLOCK_ERROR_MS, -CLOCK_ERROR_MS][ms % 3]!;
+    this.wallClockErrorMs = [0, CLOCK_ERROR_MS, -CLOCK_ERROR_MS][ms % 3]!;
   }
 
   failDisk(): void {

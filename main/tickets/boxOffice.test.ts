@@ -9,7 +9,7 @@ import type { ShiftAction } from '../../shared/commands/shift';
 import type { Day } from '../../shared/domain/day';
 import type { Gate } from '../../shared/domain/eventTimes';
 import type { Payment } from '../../shared/domain/payment';
-import { applyOne, batch, bootstrap, buy, event, foundSite, PIN } from './fixtures';
+import { applyOne, batch, bootstrap, bootstrapSite, buy, event, PIN } from './fixtures';
 import { Tickets } from './index';
 
 let counter = 0;
@@ -19,7 +19,7 @@ function commandFields(clerk = 'ann', kiosk = 1) {
   return { requestId: `t${counter}`, kiosk, clerk, issued: 0, at: 0 };
 }
 
-const openOffice = () => foundSite(event('match', 10), event('gala', 3));
+const openOffice = () => bootstrapSite(event('match', 10), event('gala', 3));
 
 const shift = (action: ShiftAction, clerk = 'ann', kiosk = 1): Command => ({ op: 'shift', ...commandFields(clerk, kiosk), action });
 const change = (action: EventAction): Command => ({ op: 'event', ...commandFields(), action });

@@ -28,7 +28,7 @@ export function bootstrap(...events: EventSpec[]): Bootstrap {
 }
 
 /** Returns the state of a new site with these events. */
-export function foundSite(...events: EventSpec[]): Tickets {
+export function bootstrapSite(...events: EventSpec[]): Tickets {
   const tickets = new Tickets();
   tickets.apply(1, bootstrap(...events));
   return tickets;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { BuyResponse } from '../../shared/commands/buy';
-import { applyOne, batch, buy, event, foundSite, recovery } from './fixtures';
+import { applyOne, batch, bootstrapSite, buy, event, recovery } from './fixtures';
 import { Tickets } from './tickets';
 
 /** Returns a state with two sales of five tickets each, the first of which was cancelled. */
 function makeSales(): Tickets {
-  const tickets = foundSite(event('a', 20), event('b', 20));
+  const tickets = bootstrapSite(event('a', 20), event('b', 20));
   tickets.apply(2, batch(buy('one', '5 a'), buy('two', '5 a')));
   tickets.apply(3, batch({ op: 'cancel', requestId: 'c', kiosk: 1, clerk: 'operator', issued: 0, at: 0, target: 'one' }));
   return tickets;

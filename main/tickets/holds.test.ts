@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Command } from '../../shared/commands';
-import { buy, event, foundSite, recovery } from './fixtures';
+import { bootstrapSite, buy, event, recovery } from './fixtures';
 import type { Tickets } from './tickets';
 
 const toTime = (time: string) => Date.parse(`2026-12-18T${time}:00-08:00`);
@@ -10,7 +10,7 @@ const UNTIL = '2026-12-18T18:30:00-08:00';
 let tickets: Tickets;
 const holdId = '2.1';
 beforeEach(() => {
-  tickets = foundSite(MATCH);
+  tickets = bootstrapSite(MATCH);
   const action = { kind: 'make', event: 'match', n: 4, for: 'Smith', until: UNTIL } as const;
   applyAt(toTime('17:00'), { op: 'hold', requestId: 'hold', kiosk: 1, clerk: 'ann', issued: 0, at: 0, action });
 });

@@ -91,15 +91,15 @@ export class Ledger {
 
   /** The sales that the log does not have, oldest first. */
   unreportedSales(): readonly ReserveSale[] {
-    return [...this.salesToReport].flatMap((name) => this.unreportedSale(name) ?? []);
+    return [...this.salesToReport].flatMap((id) => this.unreportedSale(id) ?? []);
   }
 
   /** Returns an offline sale in the form in which it is reported. Returns null if it is already in the log, or is not in this ledger. */
-  unreportedSale(name: string): ReserveSale | null {
-    if (!this.salesToReport.has(name)) return null;
-    const { sale, opening } = this.sales.get(name)!;
+  unreportedSale(id: string): ReserveSale | null {
+    if (!this.salesToReport.has(id)) return null;
+    const { sale, opening } = this.sales.get(id)!;
     if (this.state().sales.reported(sale) === null) return opening === undefined ? sale : { ...sale, shift: this.findShift(opening, sale) };
-    this.salesToReport.delete(name);
+    this.salesToReport.delete(id);
     return null;
   }
 
@@ -116,9 +116,9 @@ export class Ledger {
   }
 
   /** Stops reporting a sale that the log can't record, along with that sale's print claims. Reporting is tried again after a restart. */
-  skipReporting(name: string): void {
-    this.salesToReport.delete(name);
-    this.commandsToReport.delete(deriveSubject({ op: 'print', sale: name }));
+  skipReporting(id: string): void {
+    this.salesToReport.delete(id);
+    this.commandsToReport.delete(deriveSubject({ op: 'print', sale: id }));
   }
 
   /** Returns the offline commands that are not yet in the log. Commands with the same subject are listed oldest first. */
@@ -271,17 +271,17 @@ export class Ledger {
   }
 
   /** Returns the view of a sale if the sale or its printing is not reported yet. Otherwise returns null, and the log's view applies. */
-  view(name: string): SaleView | null {
-    const marks = this.findMarks(name);
+  view(id: string): SaleView | null {
+    const marks = this.findMarks(id);
     if (marks === null) return null;
-    const sale = { ...this.findSale(name)!, ...marks };
+    const sale = { ...this.findSale(id)!, ...marks };
     return sale.row === NO_ROW.row ? { ...saleView(sale, [], () => false), unreported: true } : this.state().view(sale);
   }
 
   /** Returns the print state of a sale if the sale or its printing is not reported yet, and otherwise null. */
-  findMarks(name: string): PrintMarks | null {
-    const commands = this.unreportedFor(deriveSubject({ op: 'print', sale: name }));
-    const sale = commands.length > 0 || this.unreportedSale(name) !== null ? this.findSale(name) : null;
+  findMarks(id: string): PrintMarks | null {
+    const commands = this.unreportedFor(deriveSubject({ op: 'print', sale: id }));
+    const sale = commands.length > 0 || this.unreportedSale(id) !== null ? this.findSale(id) : null;
     return sale === null ? null : replayPrints(sale, commands).marks;
   }
 
@@ -351,9 +351,9 @@ export class Ledger {
     return result.ok && result.op === 'shift' ? result.shift : (shifts.findOpen(kiosk, clerk)?.shift ?? null);
   }
 
-  private findSale(name: string): Sale | null {
-    const offlineSale = this.unreportedSale(name);
-    return offlineSale === null ? this.state().sales.find(name) : this.asSale(offlineSale);
+  private findSale(id: string): Sale | null {
+    const offlineSale = this.unreportedSale(id);
+    return offlineSale === null ? this.state().sales.find(id) : this.asSale(offlineSale);
   }
 
   /** Converts an offline sale to a `Sale`. Returns null if the applied log is too old to know its events and categories. */

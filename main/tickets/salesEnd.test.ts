@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Command } from '../../shared/commands';
 import type { EventAction } from '../../shared/commands/event';
-import { buy, event, foundSite } from './fixtures';
+import { bootstrapSite, buy, event } from './fixtures';
 import { Tickets } from './tickets';
 
 const MATCH = { ...event('match', 100), starts: '2026-12-18T19:00:00-08:00' };
@@ -12,7 +12,7 @@ const MATCH_END = toTime('18T22:00:00');
 
 let tickets: Tickets;
 beforeEach(() => {
-  tickets = foundSite(NEXT_EVENT, MATCH, event('parking', 100));
+  tickets = bootstrapSite(NEXT_EVENT, MATCH, event('parking', 100));
 });
 
 /** Applies the commands as one batch with the log time `now`. The commands' own timestamps are 0. */

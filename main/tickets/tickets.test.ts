@@ -6,11 +6,11 @@ import type { CommandResult } from '../../shared/commands/results';
 import { InvariantError } from '../../shared/invariant';
 import type { Value } from '../log/values';
 import { ALPHA, NO_OP } from '../paxos';
-import { applyOne, batch, bootstrap, buy, change, event, foundSite } from './fixtures';
+import { applyOne, batch, bootstrap, bootstrapSite, buy, change, event } from './fixtures';
 import { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, SaleMatcher, Tickets } from './index';
 
 function openOffice(...pools: [string, number][]): Tickets {
-  return foundSite(...pools.map(([id, capacity]) => event(id, capacity)));
+  return bootstrapSite(...pools.map(([id, capacity]) => event(id, capacity)));
 }
 
 function run(tickets: Tickets, ...commands: Command[]): readonly CommandResult[] {
@@ -75,7 +75,7 @@ describe('buy', () => {
   });
 
   it('gives the printer the sale, once it is committed', () => {
-    const tickets = foundSite({ ...event('match', 9), starts: '2026-11-28T19:00:00-08:00' });
+    const tickets = bootstrapSite({ ...event('match', 9), starts: '2026-11-28T19:00:00-08:00' });
     run(tickets, buy('x', '9 opera'), buy('a', '2 match/child + 1 match', { kiosk: 2, clerk: 'ann', at: 77 }));
     const cancel = { op: 'cancel', requestId: 'c', kiosk: 1, clerk: 'ann', issued: 0, at: 1, target: 'unsold' };
     run(tickets, buy('b', '1 match'), commandSchema.parse(cancel), buy('d', '1 match'));
@@ -305,7 +305,7 @@ describe('resolve', () => {
 
   it('skips past events, unless all are past', () => {
     const [first, second] = ['2026-11-28T19:00:00-08:00', '2026-12-02T19:00:00-08:00'];
-    const tickets = foundSite({ ...event('match', 9), starts: first }, { ...event('gala', 9), starts: second });
+    const tickets = bootstrapSite({ ...event('match', 9), starts: first }, { ...event('gala', 9), starts: second });
     const resolveAt = (now: string) => tickets.resolveItems([{ n: 1 }], Date.parse(now));
     expect(resolveAt('2026-11-28T21:59:59-08:00')).toMatchObject({ items: [{ event: 'match' }] });
     expect(resolveAt('2026-11-28T22:00:00-08:00')).toMatchObject({ items: [{ event: 'gala' }] });
@@ -365,7 +365,7 @@ describe('the hash chain', () => {
   it('is the same in every version, because kiosks are updated one after another', () => {
     const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');
     const eventSpec = { id: 'match', name: 'Match', capacity: 3, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }] };
-    const tickets = foundSite(eventSpec);
+    const tickets = bootstrapSite(eventSpec);
     run(tickets, buy('a', '2 match'), buy('b', '2 match'));
     tickets.apply(3, NO_OP);
     // The expected hash input is written out by hand. It has sorted keys, and contains no ballots or message texts.

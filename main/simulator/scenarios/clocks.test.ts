@@ -15,7 +15,7 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
     const others = [1, 2, 3, 4, 5].filter((kiosk) => kiosk !== leader);
     for (const kiosk of others) for (const other of others) if (kiosk < other) site.cut(kiosk, other);
     site.run(3_000);
-    site.kiosk(leader).clockOff = 13 * HOUR_MS;
+    site.kiosk(leader).wallClockErrorMs = 13 * HOUR_MS;
     site.run(3_000);
     expect(awaitResult(site, site.buy(leader, 1))).toMatchObject({ ok: true });
     expect(site.leader()).toBe(leader);
@@ -26,7 +26,7 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
     const skewedKiosk = site.leader()!;
     const salesEnd = new Date(EPOCH_MS + 5 * HOUR_MS).toISOString();
     execute(site, 1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } });
-    site.kiosk(skewedKiosk).clockOff = hours * HOUR_MS;
+    site.kiosk(skewedKiosk).wallClockErrorMs = hours * HOUR_MS;
     expect(site.runUntil(() => site.leader() !== null && site.leader() !== skewedKiosk, 10_000)).toBe(true);
     const result = awaitResult(site, site.buy(skewedKiosk, 1));
     expect(result).toMatchObject({ ok: true });
@@ -36,7 +36,7 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
 
   it('sales end at the agreed time, without a sale', () => {
     const site = openSite(seed);
-    for (const kiosk of [1, 2, 3]) site.kiosk(kiosk).clockOff = kiosk === 2 ? 5 * HOUR_MS : 0;
+    for (const kiosk of [1, 2, 3]) site.kiosk(kiosk).wallClockErrorMs = kiosk === 2 ? 5 * HOUR_MS : 0;
     site.run(1_000);
     const salesEnd = new Date(EPOCH_MS + site.now + 20_000).toISOString();
     execute(site, 1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } });

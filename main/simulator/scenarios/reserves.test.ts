@@ -139,7 +139,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
 
   it("keep the site's time at a kiosk whose clock is wrong", () => {
     const site = openSiteWithReserves(seed);
-    site.kiosk(3).clockOff = 5 * 3_600_000;
+    site.kiosk(3).wallClockErrorMs = 5 * 3_600_000;
     site.run(2_000);
     cutOff(site, 3);
     const { sale } = sell(site, 3);
