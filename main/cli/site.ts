@@ -128,7 +128,7 @@ async function list(folder: string): Promise<void> {
   const site = await unwrapFileResult(loadSite(siteFileIn(folder)));
   print(`site ${site.site} (uid ${site.uid}), ${site.place || 'no place given'}, ${site.currency}, ${site.timeZone}`);
   for (const { id, name, host, port } of site.kiosks)
-    print(`kiosk ${id}  ${name}  ${host}:${port}${site.members.includes(id) ? '  founding member' : ''}`);
+    print(`kiosk ${id}  ${name}  ${formatAddress({ host, port })}${site.members.includes(id) ? '  founding member' : ''}`);
   for (const { id, name, starts, capacity, categories } of site.events) {
     const prices = categories.map((category) => `${category.id} ${formatPlainAmount(category.price, site.currency)}`).join(', ');
     print(`event ${id}  ${name}${starts === undefined ? '' : `  ${starts}`}  ${capacity} tickets: ${prices}`);
