@@ -36,6 +36,7 @@ export interface KioskOptions extends PathOptions {
 const USAGE =
   '[<kiosk_id> [--site FILE] | --join ADDRESS --code-file FILE [--name NAME]] [--data DIR] [--headless] [--rejoin] [--metrics [HOST:]PORT]';
 
+/** Adds the argument and the options that run a kiosk. `resolveKioskOptions` checks their values. */
 export function addKioskOptions(command: Command): Command {
   return command
     .argument('[kiosk_id]', "the kiosk's number (default: the kiosk that has joined with --join)", parseKioskId)
@@ -94,6 +95,7 @@ export function parseKioskArguments(
   }
 }
 
+/** Appends the usage line of the kiosk command to an error message. */
 export function withUsage(message: string): string {
   return `${message}; use: ${toolCommand('kiosk')} ${USAGE}`;
 }

@@ -31,6 +31,7 @@ export function siteOption(installedSite?: string, description = "the site's sit
   return installedSite === undefined ? option : option.default(installedSite, 'the site that this machine was set up for');
 }
 
+/** Returns the `--data` option. Its value is an absolute path. */
 export function dataOption(): Option {
   const description = "the kiosk's data folder (default: the site's folder in $QUORUM_HOME or in your data folder)";
   return new Option('--data <dir>', description).argParser(parsePath);

@@ -124,6 +124,7 @@ export async function finishLeaving(home: string = homeFolder()): Promise<void> 
   await syncFolder(home);
 }
 
+/** Returns the installed kiosk's number and the path of its site file. */
 export function locateKiosk({ site, kiosk }: Installation, home?: string): { readonly kiosk: KioskId; readonly sitePath: string } {
   return { kiosk, sitePath: installedSiteFile(site, home) };
 }

@@ -18,7 +18,7 @@ const KEYRING_FILE = 'keyring.json';
 
 const keysFileSchema = z.strictObject({ link: z.string(), signing: z.string(), certificate: z.string(), backupCode: z.string() });
 
-/** Everything secret that a kiosk has. */
+/** The contents of a kiosk's keys.json: its private keys, its certificate and the backup code. */
 export interface KioskKeys extends PrivateKeys {
   /** The self-signed certificate of the link key, in PEM. */
   readonly certificate: string;
@@ -31,6 +31,7 @@ export function keysFolder(siteFolder: string, kiosk: KioskId): string {
   return path.join(siteFolder, 'keys', `kiosk-${kiosk}`);
 }
 
+/** Returns the path of the file with a kiosk's private keys. */
 export function keysFile(siteFolder: string, kiosk: KioskId): string {
   return path.join(keysFolder(siteFolder, kiosk), KEYS_FILE);
 }
@@ -58,7 +59,7 @@ export function readKeys(siteFolder: string, kiosk: KioskId): Result<KioskKeys> 
     if (!new X509Certificate(certificate).checkPrivateKey(keys.link)) throw new Error('the certificate is for another key');
     return { ok: true, value: { ...keys, certificate, backupCode } };
   } catch (error) {
-    return describeFault(`the keys of kiosk ${kiosk}`, file, error);
+    return describeReadError(`the keys of kiosk ${kiosk}`, file, error);
   }
 }
 
@@ -95,7 +96,7 @@ export function readKeyring(siteFolder: string, kiosk: KioskId): Result<SavedKey
     return { ok: true, value: savedKeyringSchema.parse(tryParseJson(readFileSync(file, 'utf8'))) };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return { ok: true, value: EMPTY_KEYRING };
-    return describeFault("the other kiosks' keys", file, error);
+    return describeReadError("the other kiosks' keys", file, error);
   }
 }
 
@@ -131,7 +132,7 @@ export function isPinned(site: SiteFile, kiosk: KioskId, keys: PrivateKeys): boo
   return listPins(site).some((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
 }
 
-function describeFault(what: string, file: string, error: unknown): Failure {
+function describeReadError(what: string, file: string, error: unknown): Failure {
   const { code, syscall } = error as NodeJS.ErrnoException;
   if (syscall === undefined) return damaged(file, `${what} in ${file} are damaged`);
   return code === 'ENOENT' ? damaged(file, `${what} in ${file} are missing`) : unreadable(file, error);
