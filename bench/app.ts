@@ -26,14 +26,14 @@ type Display = Awaited<ReturnType<typeof startDisplay>>;
 export class App extends Program {
   private output = '';
 
-  /** `startedAt` is the time of the launch, in ms since 1970. */
+  /** `startedAt` is the time at which Electron was launched, in ms since 1970. */
   private constructor(
     command: readonly string[],
     env: NodeJS.ProcessEnv,
     private readonly display: Display,
     readonly startedAt = Date.now(),
   ) {
-    // The last two pipes are for the DevTools protocol, if a switch turns it on.
+    // The last two pipes carry the DevTools protocol, if Electron is started with the switch that enables it.
     super(command, { env, stdio: ['ignore', 'pipe', 'pipe', 'pipe', 'pipe'] });
     for (const stream of [this.child.stdout!, this.child.stderr!])
       stream.on('data', (chunk) => {
@@ -50,7 +50,7 @@ export class App extends Program {
     return new App(command, { ...windowEnvironment(display), CUPS_SERVER: '/nowhere', LANGUAGE: 'en', ...env }, display);
   }
 
-  /** Waits until the app's output matches. Throws, with the output, if the app exits first. */
+  /** Waits until the app's output matches `pattern`. If the app exits first, this throws an error that quotes the output. */
   waitForOutput(pattern: RegExp): Promise<RegExpExecArray> {
     return waitFor(`the app to write ${pattern}`, () => {
       if (this.child.stdout!.closed) throw new Error(`the app has ended:\n${this.output}`);

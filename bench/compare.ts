@@ -15,7 +15,10 @@ import { logProgress } from './system';
 const KIOSK_COUNT = 3;
 const SETTLE_MS = 500;
 const BETWEEN_TAPS_MS = 200;
-/** Unmeasured sales per kiosk before the `evening` bench. A real evening lasts hours, so V8's initial compilation should not count. */
+/**
+ * How many sales each kiosk makes before the `evening` bench starts measuring. They keep V8's initial compilation out of the result,
+ * because it does not matter in a real evening of several hours.
+ */
 const WARM_UP_SALES = 20;
 const PRINT_DRAIN_MS = 2_000;
 

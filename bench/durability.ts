@@ -10,8 +10,9 @@ const SALES_BEFORE_CUT = 3_000;
 const STRACE = 'strace -D -f --seccomp-bpf -qq -y -e trace=fdatasync -e status=successful -o'.split(' ');
 
 /**
- * Checks in two ways that a sale is on the disks of a majority before it is acknowledged. With one client, the kernel must see two syncs
- * for each sale. With 64 clients, a power cut is simulated by copying the disk image, because the copy lacks whatever was not synced.
+ * Checks in two ways that a sale is on the disks of a majority before it is acknowledged. First, one client sells, and the kernel must see
+ * two syncs for each sale. Then 64 clients sell during a simulated power cut, and no acknowledged sale may be lost. The power cut is
+ * simulated by copying the disk image, because the copy lacks whatever was not synced.
  */
 export async function durability(folder: string): Promise<Row[]> {
   if (process.getuid?.() !== 0) throw new Error('the check of durability needs root: it mounts disks of its own and traces the kiosks');
@@ -28,8 +29,8 @@ export async function durability(folder: string): Promise<Row[]> {
   const countSyncs = () => site.nodes.map((kiosk) => readFileSync(traceFile(kiosk), 'utf8').split(/journal-\d+\.db>/).length);
   const syncsBefore = countSyncs();
   await sell(site, leader, 1, { sales: SINGLE_SALES });
-  // Add up the syncs of all kiosks, because any majority may store a sale, and a lagging kiosk syncs several sales at once. Each kiosk's
-  // count is capped at the number of sales.
+  // Count the syncs of all kiosks, because any majority may store a sale, and a lagging kiosk syncs several sales at once. Cap each kiosk's
+  // count at the number of sales, so that one kiosk can't stand in for two.
   const syncs = countSyncs().map((after, index) => Math.min(after - syncsBefore[index]!, SINGLE_SALES));
 
   const acknowledgedIds = await sellUntilCut(site, leader, () => copyFileSync(image, imageCopy));

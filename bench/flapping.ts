@@ -56,8 +56,8 @@ export async function flapping(folder: string, { rounds }: Options): Promise<Row
 }
 
 /**
- * Cuts and restores links until `end`. For each time that the links were restored, it returns how many ms the affected kiosks took to reach
- * a leader again.
+ * Repeatedly cuts and restores links until the time `end`. Returns one duration per restoration: how many ms the affected kiosks took to
+ * reach a leader again.
  */
 async function flap(site: Site, hosts: Hosts, [target, chains]: (typeof PATTERNS)[keyof typeof PATTERNS], end: number): Promise<number[]> {
   const resumeMs: number[] = [];

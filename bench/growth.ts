@@ -51,7 +51,9 @@ export async function growth(folder: string, { count, passes }: Options): Promis
   return rows;
 }
 
-/** Asks the kiosk for its status every few ms during the work. The slowest response shows how long its event loop was blocked. */
+/**
+ * Runs `work` while asking the kiosk for its status every few ms. The slowest response shows how long the kiosk's event loop was blocked.
+ */
 async function watchPauses<T>(site: Site, work: () => Promise<T>): Promise<{ result: T; pauseMs: number }> {
   const connection = await site.files.connect(KIOSK);
   let pauseMs = 0;

@@ -13,7 +13,7 @@ import { checkBound, drawChart, formatTable, type Row } from './report';
 import { ensureInstalled, logProgress } from './system';
 import { click, frames, memory, scroll, start, withBaseline } from './window';
 
-/** One part of a bench. It gets an empty folder. If it throws, the bench exits and kills every program that the part started. */
+/** One part of a bench. `folder` is an empty folder for its files. If a part throws, the bench kills the part's programs and exits. */
 type Part = (folder: string, options: Options) => Promise<Row[]>;
 
 const BENCHES: Record<string, Record<string, Part>> = {

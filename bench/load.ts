@@ -28,7 +28,10 @@ export async function sellOrThrow(client: Client): Promise<string> {
   return id;
 }
 
-/** Lets each client make one sale after another, for `ms` or up to a total of `sales`. Returns the latencies in ms, and the rate. */
+/**
+ * Lets each client make one sale after another, until `ms` have passed or the clients have made `sales` sales in total. Returns the
+ * latencies in ms and the rate of sales.
+ */
 export async function sell(cluster: Cluster, node: number, clientCount: number, { ms = Infinity, sales = Infinity }) {
   const clients = await Promise.all(Array.from({ length: clientCount }, () => cluster.openClient(node)));
   const latencies: number[] = [];
@@ -55,7 +58,10 @@ export async function sellAtRate(cluster: Cluster, node: number, perSecond: numb
   client.close();
 }
 
-/** Signals the leader's main process, and returns the ms until a new sale succeeds. Each follower gets a new sale every 10 ms. */
+/**
+ * Sends `signal` to the leader's main process, and returns how many ms pass until a sale succeeds again. Meanwhile, a new sale is attempted
+ * at each follower every 10 ms.
+ */
 export async function measureOutage(cluster: Cluster, leader: number, signal: NodeJS.Signals): Promise<number> {
   const clients = await Promise.all(cluster.nodes.filter((node) => node !== leader).map((node) => cluster.openClient(node)));
   await Promise.all(clients.map(sellOrThrow));

@@ -47,7 +47,7 @@ export class Page {
     return result;
   }
 
-  /** Runs a function in the page. It can use only its arguments, which travel as JSON, and the page's globals. */
+  /** Runs a function in the page. The function can use only the page's globals and its own arguments, which are sent as JSON. */
   async evaluate<A extends unknown[], T>(code: (...args: A) => T | Promise<T>, ...args: A): Promise<T> {
     const params = { expression: `(${code})(...${JSON.stringify(args)})`, awaitPromise: true, returnByValue: true };
     return (await this.send<{ result: { value: T } }>('Runtime.evaluate', params)).result.value;

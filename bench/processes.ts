@@ -25,7 +25,10 @@ function readProc(pid: number, file: string): string {
   }
 }
 
-/** Returns a process's memory in MB: its PSS, which splits shared pages among the processes using them, or its RSS if there is no PSS. */
+/**
+ * Returns a process's memory use in MB. This is its proportional set size (PSS), which divides shared pages among the processes that use
+ * them. If the kernel reports no PSS, the resident set size (RSS) is used.
+ */
 export function memoryMb(pid: number): number {
   const match = /^Pss:\s+(\d+)/m.exec(readProc(pid, 'smaps_rollup')) ?? /^VmRSS:\s+(\d+)/m.exec(readProc(pid, 'status'));
   return Number(match?.[1] ?? 0) / 1_024;
@@ -95,7 +98,7 @@ export class Program {
         const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
         const [state, , , session] = fields;
         if (Number(session) !== this.pid) return [];
-        // User and system time of the process, then those of its children that have ended.
+        // These four fields are the user and system time of the process itself, and the user and system time of its exited children.
         const times = fields.slice(11, 15).map((ticks) => Number(ticks) * MS_PER_TICK);
         return [{ pid, state, ownMs: sum(times.slice(0, 2)), withChildrenMs: sum(times) }];
       });

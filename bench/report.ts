@@ -9,7 +9,7 @@ export interface Row {
   readonly what: string;
   readonly unit: string;
   readonly samples: readonly number[];
-  /** What the figure is compared with: one sample for each of ours, from the same pass. */
+  /** The measurement to compare with, such as etcd's. It has one sample for each of this row's samples, taken in the same pass. */
   readonly reference?: { readonly name: string; readonly samples: readonly number[] };
   readonly atMost?: number;
   readonly atLeast?: number;
@@ -19,7 +19,7 @@ export function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }
 
-/** Returns the quantile for a share from 0 to 1, interpolated between two samples. It is NaN without samples. */
+/** Returns a quantile of the samples, interpolating between neighbours. `fraction` is from 0 to 1. Returns NaN if there are no samples. */
 export function quantile(samples: readonly number[], fraction: number): number {
   const sorted = Float64Array.from(samples).sort();
   const rank = fraction * (sorted.length - 1);
@@ -31,7 +31,10 @@ export function median(samples: readonly number[]): number {
   return quantile(samples, 0.5);
 }
 
-/** Measures each contender once per pass, and returns the results of each. The order alternates, because a machine's speed drifts. */
+/**
+ * Measures each contender once per pass, and returns the results by contender. The order of the contenders alternates between passes, so
+ * that a drift in the machine's speed favours none of them.
+ */
 export async function measureInterleaved<C, R>(
   contenders: readonly C[],
   passes: number,

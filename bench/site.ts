@@ -28,7 +28,7 @@ export class Site implements Cluster {
     const nodes = Array.from({ length: kiosks }, (_, index) => index + 1);
     const site = new Site(folder, nodes, checkout);
     const events = EVENTS.map((event) => `${event}=1000000:1200`);
-    // A baseline creates its own site, because it may not understand this version's files.
+    // Let a baseline checkout create the site with its own program, because it may not understand the files that this version writes.
     const baselineCommand = checkout === ROOT ? undefined : [process.execPath, path.join(checkout, 'scripts/run.mjs'), 'site'];
     await site.files.createFiles({ name: 'bench', kiosks, members: kiosks, events }, baselineCommand);
     return site;

@@ -12,7 +12,7 @@ import { Site } from './site';
 const [KIOSK, OTHER_KIOSK] = [1, 2];
 /** How long to wait for Chromium to write its code cache, which it does some time after the page has loaded. */
 const CACHE_WRITE_MS = 3_000;
-/** The pause before memory is measured, in which V8 releases what it no longer needs. */
+/** How long to pause before measuring memory, so that V8 can release the memory that it no longer needs. */
 const GC_PAUSE_MS = 20_000;
 const WARM_UP_SALES = 10;
 const BETWEEN_TAPS_MS = 150;
@@ -20,8 +20,8 @@ const SALES_PER_SECOND = 200;
 const FRAME_MS = 1_000 / 60;
 
 /**
- * Starts a site, and leaves the measured kiosk stopped. That kiosk is first started twice, because Chromium needs two starts to fill its
- * caches.
+ * Starts a site, but leaves the kiosk to be measured stopped. That kiosk is started and stopped twice beforehand, because Chromium needs
+ * two starts to fill its caches.
  */
 async function prepareSite(folder: string, kioskCount = 3, checkout = ROOT): Promise<Site> {
   const site = await Site.create(folder, kioskCount, checkout);
@@ -175,7 +175,7 @@ export async function scroll(folder: string, { count, seconds }: Options): Promi
   ];
 }
 
-/** Runs in the page. Returns the ms between frames. If `listSelector` is a selector, that list scrolls by twenty rows per frame. */
+/** Runs in the page. Returns the ms between frames. Unless `listSelector` is null, the list that it selects scrolls 1,440 px per frame. */
 async function recordFrames(seconds: number, listSelector: string | null): Promise<number[]> {
   const times = [await new Promise(requestAnimationFrame)];
   while (times.at(-1)! - times[0]! < 1_000 * seconds) {

@@ -62,7 +62,10 @@ test('random clicks never break the page: each has an effect, and everything sho
   }
 });
 
-/** Runs in the page. Returns the clickable targets and the sale on screen, and sets `window.answered` to wait for the next change. */
+/**
+ * Runs in the page. Returns the clickable targets and the sale on screen. It also sets `window.answered` to a promise that resolves with
+ * true when the page next changes, or with false after `timeoutMs`.
+ */
 function scanPage(timeoutMs: number) {
   const answered = new Promise<boolean>((resolve) => {
     const observer = new MutationObserver((records) => {
@@ -85,7 +88,7 @@ function scanPage(timeoutMs: number) {
     const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
     if (element.matches(inertSelector) || !element.contains(document.elementFromPoint(x, y))) return [];
     const name = element.getAttribute('aria-label') ?? (element.textContent || element.outerHTML);
-    // Some keys rightly change nothing: a digit of the keypad once the field is full, and Delete once it is empty.
+    // Expect no reaction from the keypad or from Delete, because digits do nothing in a full field and Delete does nothing in an empty one.
     return [{ name, x, y, answers: element.closest('.keys-pad') === null && name !== 'Delete' }];
   });
   const result = document.querySelector('[data-testid="result"][data-state="sold"]');

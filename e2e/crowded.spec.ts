@@ -4,7 +4,7 @@ import { saveSettings } from './helpers/api';
 import { HUMAN_PACE, openSoloKiosk, resize, resultPanel } from './helpers/clerk';
 import { expectCleanLayout } from './helpers/looks';
 
-/** The hardest layout: many events, long names and large amounts on the smallest screen. */
+/** Tests the layout in its worst case: many events, long names and large amounts on the smallest screen. */
 
 const EVENT_NAMES = [
   'UCSB v UCLA',

@@ -324,7 +324,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
       expect(loggedSale).toMatchObject({ kiosk, clerk: CLERKS[kiosk].id, shift: day.tills[kiosk].shift, pay: order.pay, total, change });
       expect(loggedSale.tickets.map(({ number }) => number)).toEqual(tickets);
       expect(loggedSale.refunded.size).toBe(day.isRefunded(sale) ? tickets.length : 0);
-      // Each ticket was claimed for printing once, for its original. The reprinted sale has a second claim, for its copy.
+      // The log has one print claim for each ticket. The sale that was reprinted has two: one for the original and one for the copy.
       expect(loggedSale.claims).toBe(tickets.length * (sale === reprintedSale ? 2 : 1));
     }
     expect(sales.get(saleToVoid.sale)!.voided).toEqual({ clerk: 'ben', approver: 'mia', reason: 'Customer changed their mind' });

@@ -91,7 +91,7 @@ export class Demo extends Cluster {
     return sleep(this.isFast ? 0 : ms);
   }
 
-  /** Prints what is happening, takes pictures of these windows, and waits. */
+  /** Prints the caption, takes a picture of the window of each kiosk in `ids`, and pauses. */
   private async show(caption: string, ...ids: number[]): Promise<void> {
     this.step += 1;
     log(`\n${this.step}. ${caption}`);

@@ -159,7 +159,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await closeWith('Close');
 
   await goToScreen(page, 'Log');
-  // Create a log entry with several commands. The requests are sent from Electron's own page, so that they arrive together.
+  // Create a log entry with several commands. To be batched, the requests must arrive together, so send them from Electron's own page.
   const electronPage = await app.firstWindow();
   await electronPage.evaluate(() =>
     Promise.all(
@@ -200,7 +200,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await checkLayout('locked');
 });
 
-/** Checks each verdict of the gate, since each has its own colour. */
+/** Checks the layout of the Gate screen with each possible result of a scan, because each result has its own colour. */
 async function checkGateVerdicts(page: Page, checkLayout: (name: string) => Promise<void>): Promise<void> {
   await goToScreen(page, 'Gate');
   const { sales } = await call(page, 'search', { limit: 1 });

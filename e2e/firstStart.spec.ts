@@ -36,7 +36,7 @@ class Machine {
   private child: ChildProcess | null = null;
   readonly home: string;
 
-  /** @param cluster a site of one kiosk, which the machine can join or become */
+  /** @param cluster a site with one kiosk. The machine can join this site, or be installed as its kiosk. */
   constructor(readonly cluster: Cluster) {
     this.home = path.join(cluster.folder, 'home');
   }
@@ -72,10 +72,10 @@ class Machine {
       args: ['--lang=en-US', ...program.args, '--installed'],
       env: { ...process.env, ...this.environment, ...environment } as Record<string, string>,
     });
-    // Playwright can't return the process once it has exited, so keep it now.
+    // Keep the process object now, because Playwright can't return it after the process has exited.
     this.child = app.process();
     const page = await resolveTestPage(app, await app.firstWindow());
-    // If the page runs in a separate Chromium, give it the size of the first screen's window.
+    // If the page runs in a separate Chromium, give it the same size as the setup assistant's window.
     if (page.viewportSize() !== null) await page.setViewportSize({ width: 1024, height: 720 });
     return { app, page };
   }
@@ -111,7 +111,7 @@ async function expectSelling(page: Page): Promise<void> {
   await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling', { timeout: START_TIMEOUT_MS });
 }
 
-/** Waits until the kiosk's page has replaced the first screen and is ready to sell, and returns that page. */
+/** Waits until the kiosk's page has replaced the setup assistant and is ready to sell, and returns that page. */
 async function waitForKiosk(app: ElectronApplication): Promise<Page> {
   const findWindow = () => app.windows().find((window) => window.url().endsWith('/index.html'));
   await expect.poll(findWindow, { timeout: START_TIMEOUT_MS }).toBeDefined();
@@ -131,7 +131,7 @@ async function sellAsManager(page: Page, count: number): Promise<void> {
 test('a site is created by touch and sells, and its backup is restored by touch with the sheet', async ({ machine }) => {
   const { app, page } = await machine.start();
   await expect(page.getByRole('heading', { name: 'Set up this kiosk' })).toBeVisible({ timeout: START_TIMEOUT_MS });
-  // The main process must reject another page, even one with the same preload script.
+  // The main process must reject calls from any other page, even one with the same preload script.
   const foreignResponse = await app.evaluate(
     async ({ BrowserWindow }, preload) => {
       const foreignWindow = new BrowserWindow({ show: false, webPreferences: { preload, sandbox: true } });
@@ -157,7 +157,7 @@ test('a site is created by touch and sells, and its backup is restored by touch 
         await tapButtons(page, 'Zurich, Europe', /^Currency/, 'Australian Dollar (AUD)');
       }
       if (heading === 'The first event') {
-        // The year ends after four digits, so the next ones are the hour.
+        // The year field must take only four digits, so that the following digits go into the hour field.
         await page.getByLabel('Starts').pressSequentially('122620990730P');
         await expect(page.getByLabel('Starts')).toHaveValue('2099-12-26T19:30');
         await page.getByLabel('Starts').clear();
@@ -249,7 +249,7 @@ test('the test page and the sheet are printed completely, and the kiosk then use
     const { app, page } = await machine.start();
     const testPrinters = async () => {
       await expect(page.getByRole('button', { name: 'The front printer' })).toHaveAttribute('aria-pressed', 'true');
-      // If the chosen printer has been removed in the meantime, the first screen shows an error.
+      // If the chosen printer has been removed in the meantime, the setup assistant shows an error.
       await tapButtons(page, 'The back printer');
       await cups.removePrinter('back');
       await tapButtons(page, 'Print a test page');
@@ -413,7 +413,7 @@ test(
     const installedFile = path.join(machine.quorumHome, 'installed.json');
     const startWithDamaged = async (file: string, logged: string, folder: string) => {
       await writeFile(file, '{');
-      // Under systemd, the program restarts by exiting with a failure.
+      // Under systemd, the program exits with a failure status in order to be restarted.
       const instance = await machine.start({ QUORUM_KIOSK_SUPERVISED: '1' });
       await expect(instance.page.getByRole('status')).toContainText(`${file} is missing or damaged`, { timeout: START_TIMEOUT_MS });
       expect(await readLog(folder)).toContain(logged);
@@ -458,7 +458,7 @@ test(
       const args = ['--rejoin', '--metrics', String(port)];
       const dataFolder = path.join(machine.quorumHome, 'e2e/kiosk-1');
       await machine.run({ XDG_RUNTIME_DIR: systemd.folder }, ...args);
-      // One-time arguments are not repeated at each restart.
+      // The unit must not contain arguments that are meant for one start only, or systemd would repeat them at each restart.
       expect(await systemd.readProperty(SYSTEMD_UNIT, 'ExecStart')).not.toMatch(/rejoin|metrics/);
       const readStartPids = async () =>
         [...(await readFile(path.join(dataFolder, 'logs/kiosk.log'), 'utf8').catch(() => '')).matchAll(/ runs: .* process (\d+)/g)].map(

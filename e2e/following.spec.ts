@@ -87,7 +87,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   }
   await expect(page.getByRole('radio', { name: 'Check in' })).toBeChecked();
 
-  // The event goes on sale and gets a date while a hold is being made.
+  // While the dialog for a new hold is open, the event goes on sale and gets a date.
   await soloSite.ask(1, { op: 'event', action: { kind: 'close', event: 'match' } });
   await goToScreen(page, 'Holds');
   await page.getByRole('button', { name: 'Hold tickets' }).click();

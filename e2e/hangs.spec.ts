@@ -7,7 +7,7 @@ import { Namespace } from './harness/namespace';
 import { openSoloKiosk, sell } from './helpers/clerk';
 import { listPdfs, readPrintedTickets } from './helpers/paper';
 
-/** Pages, processes and disks that hang or fail, and how the kiosk recovers. */
+/** Tests how the kiosk recovers when a page, a process or a disk hangs or fails. */
 
 const RECOVERY_TIMEOUT_MS = 10_000;
 const ELECTRON_ONLY = onlyInElectron("it is about Electron's own processes");

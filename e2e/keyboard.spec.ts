@@ -2,7 +2,7 @@ import { expect, test } from './harness/cluster';
 import { clerkChip, openSoloKiosk, resize, resultPanel } from './helpers/clerk';
 import { KeyboardUser } from './helpers/keys';
 
-/** A day without mouse or touch, from the first manager to the Z report. */
+/** Tests a whole day with only the keyboard, from creating the first manager to closing the shift. */
 
 test.use({ site: ['--event', 'match=100:1200'] });
 

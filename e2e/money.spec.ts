@@ -4,7 +4,7 @@ import { executeOk } from './helpers/api';
 import { goToScreen, openKioskWithShift, resize, resultPanel, selectSale, typeAmount } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 
-/** Prices and payments at one window, in a country without small coins. */
+/** Tests prices and payments in a country without small coins, where cash amounts are rounded. */
 
 test.use({ site: ['--event', 'match=100:1000', '--currency', 'CHF'] });
 

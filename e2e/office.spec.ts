@@ -117,14 +117,14 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await expect(zReport).toContainText('Z report 1');
   await expect(zReport).toContainText('Difference-$1.00');
 
-  // Her shift is closed, so no cash can be paid from it.
+  // Maria's shift is closed, so she has no drawer from which to pay a cash refund.
   await selectSale(page, 1);
   await refund(page);
   await expect(page.getByRole('dialog').getByRole('alert')).toContainText('Maria has none at this kiosk; open one');
   await page.getByRole('dialog').getByRole('button', { name: 'Keep the sale' }).click();
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'live');
 
-  // Refund the card sale. Then screen, CSV and PDF must agree.
+  // Refund the card sale, and then check that the screen, the CSV export and the PDF export show the same figures.
   await page.getByTestId('sales').getByRole('button').first().click();
   await refund(page);
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'void');
@@ -177,7 +177,7 @@ test('a Z report never changes; later cancellations are listed below it', async 
   await expect(zReport).toContainText('Difference-$24.00');
   await expect(zReport).not.toContainText('cancelled');
   expect(await soloSite.ask(1, { op: 'cancel', target: 'late' })).toMatchObject({ ok: true });
-  // Check the report that is open, then the same one from the list.
+  // Check the Z report twice: as it is already shown, and after opening it again from the list of reports.
   for (const fromList of [false, true]) {
     if (fromList) await page.getByRole('region', { name: 'Reports' }).getByRole('button', { name: 'Z report 1' }).click();
     await expect(zReport).toContainText('Expected in the drawer$124.00');
@@ -371,7 +371,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(verdict).toContainText('Already used');
   await expect(verdict).toContainText('at kiosk 1 by operator');
   await expect(verdict).toContainText('Kiosk 1 · code used_before');
-  // Forge a ticket with a key stolen from a kiosk: everything is valid except the sale's secret.
+  // Forge a ticket with a key stolen from a kiosk. The ticket is signed correctly, but has the wrong secret for its sale.
   const site = await soloSite.readSite();
   const decoded = verifyCode(code, new Keyring(site.uid, listPins(site)));
   if (!decoded.ok) throw new Error(decoded.message);

@@ -23,7 +23,10 @@ import {
 import { openFlow } from './helpers/flows';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 
-/** Stalls the majority during each action of each screen. The action must take effect once, and show its outcome without another tap. */
+/**
+ * Pauses the majority of kiosks during each action that the screens offer. The action must take effect exactly once, and the screen must
+ * show its outcome without another tap.
+ */
 
 const INVALID_CODE = 'not a ticket';
 const dialog = (page: Page) => page.getByRole('dialog').last();
@@ -64,7 +67,7 @@ async function resume(cluster: Cluster): Promise<void> {
   for (const kiosk of [2, 3]) cluster.signal(kiosk, 'SIGCONT');
 }
 
-/** The number of different requests in the log, apart from those of the print queue and withdrawn ones. */
+/** Counts the distinct requests in the log. Requests from the print queue and requests that were later cancelled are left out. */
 async function countLoggedRequests(cluster: Cluster): Promise<number> {
   const { log } = (await cluster.ask(1, { op: 'show' })) as ShowResponse;
   const commands = log.flatMap((entry) => entry.commands).filter(({ op }) => op !== 'print' && op !== 'confirm');
@@ -174,13 +177,13 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await goToScreen(page, 'Gate');
   await scan(tickets[0]!.code, 'Checked in');
   await tapDuringStall(cluster, button(page, 'Undo scan'), verdict('Undone'), verdict('Checking'));
-  // The next guest does not wait for a delayed scan, and is not shown its outcome.
+  // A delayed scan does not hold up the next guest's scan, and its outcome is not shown to that next guest.
   await scanDuringStall(tickets[1]!.code, INVALID_CODE);
   await expect(page.getByTestId('delayed-scans')).toContainText('Checked in · No. 2');
   await expect(dialog(page)).toBeHidden();
   await expectCleanLayout(page, 'delayed scan');
   await button(page, 'OK').click();
-  // A guest who scans again after somebody else gets the outcome of the first scan.
+  // If a ticket whose scan is delayed is scanned again after another guest's, the screen shows the outcome of the original scan.
   await scanDuringStall(tickets[2]!.code, INVALID_CODE, tickets[2]!.code);
   await expect(verdict('Checked in')).toBeVisible();
   await expect(page.getByTestId('delayed-scans')).toBeHidden();
@@ -251,7 +254,8 @@ test('the actions of a manager', async ({ cluster }) => {
   cluster.launchHeadless(4);
   await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'lost');
   await tapDuringStall(cluster, await fillPinFor(page, 'Readmit kiosk 4'), text('Kiosk 4 can vote again'), progress);
-  // Only the leader that proposed a hand-over carries it out. If the stall makes that leader step down, the screen reports the failure.
+  // Accept both outcomes. A leadership transfer is carried out only by the leader that proposed it, so it fails if the stall makes that
+  // leader step down.
   const handOver = page.getByText(/Kiosk 4 (is now|has not become) the leader/i).first();
   await tapDuringStall(cluster, button(page, 'Make kiosk 4 the leader'), handOver, progress);
   await openFlow(page, 4, 'Retire', '4711');

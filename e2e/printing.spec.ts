@@ -59,14 +59,14 @@ test('a page that was printed although the printer reported an error: "Already p
     await waitForFailedJobs(page, n);
     return sale;
   };
-  // In the print dialog, one answer covers all failed pages.
+  // In the print dialog, the clerk decides about all failed pages with one tap.
   const firstSale = await sellAndJam(2);
   await printDialog(page).getByRole('button', { name: 'Already printed' }).click();
   await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
   await printDialog(page).getByRole('button', { name: 'Done' }).click();
   await expect.poll(() => readPrintState(page, firstSale)).toEqual([{ printed: [1, 1], confirmed: [true, true] }]);
 
-  // The clerk can also answer on the Printing screen, after closing the dialog.
+  // The clerk can also decide about a failed page later, on the Printing screen.
   const secondSale = await sellAndJam(1);
   await printDialog(page).getByRole('button', { name: 'Later' }).click();
   await goToScreen(page, 'Printing');
@@ -115,7 +115,7 @@ test('the Printing screen lists questions first, then printers, jobs in progress
         row.getAttribute('data-testid') === 'printer' ? 'printer' : (/Tickets? ([\d–-]+)/.exec(row.textContent ?? '')?.[1] ?? ''),
       ),
     );
-  // Each page of an order has its own row, in the order of the tickets. Finished ones are listed newest first.
+  // Each page has its own row. Unfinished pages are listed in ticket order, and finished pages newest first.
   await expect.poll(readRows).toEqual(['4', '5', '6', 'printer', 'printer', '7', '8', '9', '10', '3', '2', '1']);
   await cups.setMode('ok');
   await expect(page.getByText('In progress')).toBeHidden();
@@ -162,7 +162,7 @@ test('a ticket that was refunded meanwhile is not printed, and the others are', 
   await sell(page, 3);
   const sale = await waitForSale(page);
   await expect(printButton(page)).toBeEnabled();
-  // Refund a ticket behind the dialog's back, as another kiosk would.
+  // Refund a ticket while the dialog is open, as another kiosk might.
   await execute(page, { op: 'void', sale, tickets: [{ number: 1 }] });
   await printButton(page).click();
   await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');

@@ -227,7 +227,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await auditSizes('conflicts');
     await press(page, 'Close');
     await goToScreen(page, 'Log');
-    // A row shows only the first command of its batch.
+    // Find the log entry with the refused admission. If the entry is a batch, open its details, because a row shows only the first command.
     const { log } = await readWholeLog(cluster, 1);
     const { slot, commands } = log.find((entry) => entry.commands.some(({ op, result }) => op === 'admit' && !result.ok))!;
     if (commands.length > 1) await press(page, `All ${commands.length} commands in slot ${slot}`);

@@ -33,7 +33,7 @@ test('golden path: four clicks from an event to printed tickets, visible at ever
   expect(pdf).toMatch(/\/MediaBox \[0 0 22[67][\d.]* 360[\d.]*\]|\/MediaBox \[0 0 22[67][\d.]* 359[\d.]*\]/);
   await page.keyboard.press('Enter');
   await expect(dialog).toBeHidden();
-  // The last sale stays visible, and a second Enter does not sell again.
+  // The last sale stays visible, and pressing Enter a second time does not sell again.
   await page.keyboard.press('Enter');
   await expect(resultPanel(page)).toContainText('Tickets 1-2');
   for (const id of [2, 3]) await expect(eventTile(cluster.page(id), 'match')).toContainText('98 of 100 left');
@@ -217,7 +217,7 @@ test(CHECKING_TITLE, onlyInElectron('it crashes the page, which the main process
   await cluster.makeLeader(1);
   const others = [2, 3];
   await page.getByRole('button', { name: '4', exact: true }).click();
-  // The others are paused while the sale is in the leader's journal, so its outcome is unknown.
+  // Pause the other kiosks just before the leader sends them the sale, so that its outcome is unknown.
   await cluster.stallAtNextAction(1, others);
   await page.locator('.sell-button').click();
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'checking');

@@ -62,7 +62,7 @@ function resume(cluster: Cluster): void {
   for (const id of OTHER_KIOSKS) cluster.signal(id, 'SIGCONT');
 }
 
-/** Sells two tickets at kiosk 1, and fails to print them, because a file is in the place of the ticket folder. */
+/** Sells two tickets at kiosk 1, and makes printing them fail by putting a file where the ticket folder should be. */
 async function sellAndFailToPrint(cluster: Cluster): Promise<void> {
   const page = cluster.page(1);
   await writeFile(path.join(cluster.dataFolder(1), 'tickets'), '');
@@ -222,7 +222,7 @@ test('S14: a kiosk that lost its data says so, does not vote, and is readmitted 
   await expect(page.getByTestId('change-result')).toContainText('Kiosk 3 can vote again. Members now: 1 2 3');
   await expect(page.getByText('This kiosk lost its data')).toBeHidden();
   await expect(cluster.page(1).getByTestId('kiosk-3')).toHaveAttribute('data-standing', 'member');
-  // Its vote counts again: two of three can sell without kiosk 1.
+  // Kiosk 3 votes again, so kiosks 2 and 3 can sell without kiosk 1.
   await cluster.close(1);
   await goToScreen(page, 'Sell');
   expect(await sellAndDismiss(page, 1)).toBe('Ticket 4');

@@ -144,7 +144,7 @@ test(
     await demoButton(buyPage, 'Crash').click();
     await expect(dialog).toContainText('it will be plugged in again');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
-    // An unplugged window can restart crashed kiosks too, and its toast leaves the buttons visible.
+    // The window of an unplugged kiosk can also restart crashed kiosks, and the toast that appears must not cover the demo's buttons.
     await demoButton(buyPage, 'Restart').click();
     const toastBox = (await buyPage.getByTestId('toast').boundingBox())!;
     expect(toastBox.y + toastBox.height).toBeLessThan((await demoButton(buyPage, 'Restart').boundingBox())!.y);

@@ -14,7 +14,7 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
     await expect(page.getByTestId('quantity')).toHaveAttribute('data-none', 'true');
     await expect(resultPanel(page)).toHaveAttribute('data-state', 'idle');
   }
-  // Reload first, because keys that follow a scan this closely would count as part of it.
+  // Reload the page first. Otherwise the next keys would follow the scan so closely that they would count as part of it.
   await page.reload();
   await soloSite.waitUntilSelling(1);
   await page.keyboard.type('12', HUMAN_PACE);
@@ -22,7 +22,7 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
   await page.keyboard.press('Enter');
   await expect(resultPanel(page)).toContainText('Tickets 1-12');
   await print(page);
-  // The code of a screen is loaded when it is opened. The page's head lists the modules.
+  // The console's code must not be loaded until that screen is opened. Each loaded module has an element in the page's <head>.
   const script = (name: string) => page.locator(`head [src*="/${name}-"], head [href*="/${name}-"]`).first();
   await expect(script('index')).toBeAttached();
   await expect(script('ConsoleScreen')).not.toBeAttached();
@@ -31,8 +31,8 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
   expect(await runInConsole(page, 'buy 2')).toContain('sold tickets 13-14 match/adult -> sale');
   expect(await runInConsole(page, 'buy two')).toContain('the number of tickets is a whole number from 1 to 100, not "two"');
   expect(await runInConsole(page, 'status')).toContain('kiosk 1 is leader');
-  // The console prints the same text as `npm run client`. Each line runs in both, so commands that change the state carry an id, which
-  // makes the second run return the first result.
+  // The console must print the same text as `npm run client`, so run each line in both. Commands that change the state carry a request id,
+  // so that the second run returns the result of the first.
   for (const line of [
     'help',
     'status',
@@ -48,7 +48,7 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
     const output = await runInConsole(page, line);
     expect(output.trimEnd(), line).toBe((await soloSite.runClient(1, line.split(' '), { json: false })).stdout.trimEnd());
   }
-  // Up brings back earlier lines without losing the current one. Tab completes a word.
+  // The Up key recalls earlier lines without losing the current one, and the Tab key completes a word.
   const field = page.getByRole('textbox', { name: 'Command' });
   await field.fill('buy 1 ma');
   await page.keyboard.press('ArrowUp');
@@ -90,7 +90,7 @@ test(RESUME_TITLE, onlyInElectron('it is about the main process and its window')
   await windowFocused;
   await sellAndDismiss(page, 1);
 
-  // By default, Electron would keep running after an uncaught error.
+  // An uncaught error must end the process, although Electron by default keeps running.
   const exitCode = new Promise<number | null>((resolve) => app.process().once('exit', resolve));
   await app.evaluate(() => void Promise.reject(new Error('nobody caught this'))).catch(() => undefined);
   expect(await exitCode).toBe(70);

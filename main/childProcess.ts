@@ -16,7 +16,8 @@ export async function runCommand(program: string, args: readonly string[], limit
   try {
     return (await withTimeout(execution, limitMs, program)).stdout;
   } finally {
-    // Kill the program without waiting for it. execFile's `timeout` option waits for the exit, which never comes if it is stuck on a disk.
+    // Kill the program without waiting for it to exit. execFile's `timeout` option would wait, and a program that is stuck on a disk never
+    // exits.
     if (child.pid !== undefined) child.kill('SIGKILL');
     child.stdout?.destroy();
     child.stderr?.destroy();

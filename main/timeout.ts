@@ -1,4 +1,4 @@
-/** The error of `withTimeout`. It has the same code as a timeout of the operating system. */
+/** The error that `withTimeout` throws. Its `code` is the one that the operating system uses for a timeout. */
 export class TimeoutError extends Error {
   override readonly name = 'TimeoutError';
   readonly code = 'ETIMEDOUT';

@@ -6,7 +6,7 @@ import { exitWithError, log } from './setup/report.mjs';
 import { setup } from './setup.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 
-/** `npm run pictures`: updates docs/pictures with screenshots from end-to-end tests. */
+/** The pictures that `npm run pictures` updates in docs/pictures, keyed by the title of the end-to-end test that takes them. */
 const PICTURES_BY_TEST = {
   'axe finds nothing on any screen': ['sell', 'sales', 'reports', 'events', 'kiosks', 'log'],
   'an evening with': ['print', 'refunds', 'gate', 'shift'],

@@ -8,7 +8,10 @@ const SCENARIOS = Array.from({ length: 34 }, (_, index) => index + 1);
 const LIVE_SCENARIOS = [1, 3, 11, 12, 13, 14, 15, 18, 19, 21, 22, 23, 25, 29, 31, 32, 33];
 /** The scenarios that the simulator can't test, because they need real system calls, or real sockets and keys. */
 const LIVE_ONLY_SCENARIOS = [11, 15];
-/** The scenario in which each possible minority is cut off. In `npm test -- all`, the nemesis runs it with three and five real kiosks. */
+/**
+ * The scenario in which each possible minority is cut off. `npm test -- all` runs it in the fault injector (e2e/nemesis) with three and
+ * with five real kiosks.
+ */
 const CUTS_SCENARIO = 25;
 
 function readTestTitles(folder: string): string {

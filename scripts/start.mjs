@@ -37,7 +37,7 @@ npm run dist                  make installers
 const READY_TIMEOUT_MS = 60_000;
 const STOP_TIMEOUT_MS = 6_000;
 const PICTURE_TIMEOUT_MS = 20_000;
-/** The column numbers that place a window on top of the left, middle and right window. See main/window/layout.ts. */
+/** The values of `--window-column` that place a window on top of the left, middle and right window. See main/window/layout.ts. */
 const UPPER_COLUMNS = [4, 5, 6];
 
 /**
@@ -168,7 +168,8 @@ function majoritySize(members) {
 }
 
 /**
- * Describes how many kiosks must run. A kiosk that was added earlier also votes, but is not opened here.
+ * Returns a sentence about how many kiosks must run. It allows for members that were added in an earlier run, which vote although `npm
+ * start` does not open them.
  * @param {readonly number[]} members
  */
 function describeQuorum(members) {
@@ -272,7 +273,8 @@ async function main() {
       },
       (error) => {
         kiosk.child.kill('SIGKILL');
-        // Only log errors of kiosks that were opened later. If one of the first three fails, the script exits with its error.
+        // Log the error only if more than the first three kiosks have been opened. If one of those three fails, the script exits with its
+        // error.
         if (shutdown === null && kiosks.length > DEMO_KIOSKS.length) log(error.message);
       },
     );

@@ -35,7 +35,7 @@ function modulePath(...parts) {
 }
 
 /**
- * Runs a tool that has no report. It counts as one test.
+ * Runs a tool that writes no report file, such as the linter. The whole run counts as one test.
  * @param {string} name
  * @param {string[]} args
  */
@@ -72,7 +72,7 @@ async function runWithReport(args, file, countResults, env) {
 }
 
 /**
- * Runs the tests. If only a few fail, they run again: the machine may have been too slow.
+ * Runs the tests. If only a few fail, their files are run once more, because the machine may just have been too slow.
  * @param {(files: string[]) => Promise<Counts>} runFiles
  */
 async function runWithRetry(runFiles) {
@@ -82,7 +82,10 @@ async function runWithRetry(runFiles) {
   return mergeRetry(first, await runFiles([...new Set(first.failed.flatMap(({ file }) => file ?? []))]));
 }
 
-/** The arguments of the short nemesis runs, in groups. The runs of a group are concurrent, because they leave the processor mostly idle. */
+/**
+ * The arguments of the short fault-injection (nemesis) runs, in groups. The runs in a group are started together, because each leaves the
+ * processor mostly idle.
+ */
 const NEMESIS_RUNS = [
   [['--runs', '2', '--seconds', '15', '--seed', '1']],
   [['--cuts', '5', '--most', '10', '--seed', '1']],

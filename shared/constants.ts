@@ -53,7 +53,7 @@ export const CODE_LENGTH_MAX = 512;
 export const PERMISSIONS = ['sell', 'void', 'reprint', 'admit', 'reports', 'events', 'kiosks', 'clerks'] as const;
 export type Permission = (typeof PERMISSIONS)[number];
 
-/** For this long, clerks can undo their own sale or scan without a manager. */
+/** For this long after a sale or a scan, the clerk who made it can undo it without a manager. */
 export const UNDO_WINDOW_MS = 60_000;
 
 /** At most this many unprinted sales are listed for each kiosk. */

@@ -47,8 +47,8 @@ export class KioskLink {
           }
           if (text === '2') link.sendText('3');
           if (text.startsWith('40')) {
-            // Tell the kiosk to keep this connection. Between two kiosks, the one with the lower id chooses the connection, and we have the
-            // lower id.
+            // Tell the kiosk to keep this connection. Of two kiosks, the one with the lower id chooses which connection to keep, and the
+            // impersonated kiosk has the lower id.
             link.sendText('42["chosen"]');
             resolve();
           }

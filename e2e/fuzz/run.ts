@@ -95,7 +95,8 @@ export async function fuzz(site: Site, count: number, seed: number, onProgress: 
   if (lostPeers.length > 0) failures.push(`kiosk ${victim} has lost its links with ${lostPeers.join(' ')}`);
   const memoryAfter = await readMemory(pid);
   if (memoryAfter - memoryBefore > GROWTH_BYTES_MAX) failures.push(`its memory grew from ${memoryBefore} to ${memoryAfter} bytes`);
-  // Check that a machine with the code can still join. If it does not get the first free kiosk id, an attacker has been enrolled.
+  // Check that a machine with a valid invitation code can still join. It must get the first free kiosk id: a higher one would mean that an
+  // attacker has been enrolled.
   const joined = await joinSite({ code: await invite(site, victim), address: `127.0.0.1:${target.port}`, name: null, expectedSite: null });
   if (!joined.ok) failures.push(`a machine with the code could not join: ${joined.message}`);
   else if (joined.value.kiosk !== Math.max(...MEMBERS) + 1) failures.push('an attacker was enrolled');
@@ -182,7 +183,7 @@ class Sender {
       this.recordAttack('a malformed message');
       await link.waitForDrain();
     }
-    // Time a status request. Its response shows that the kiosk has read all of the batch, or nearly all.
+    // Time a status request. By the time the kiosk responds, it has read all or nearly all of the messages that were just sent.
     const requestedAt = performance.now();
     await this.site.status(this.victim);
     this.worstResponseMs = Math.max(this.worstResponseMs, performance.now() - requestedAt);

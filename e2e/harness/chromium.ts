@@ -12,7 +12,7 @@ type Listener = Parameters<Bridge['onUpdate']>[0];
 /** Globals that this file adds to Electron's page and to Chromium's. Results travel as JSON, as Playwright's serialization is slow. */
 interface Globals {
   kiosk: Bridge;
-  /** In Chromium's page: calls the bridge in Electron's page. */
+  /** Available in Chromium's page. It forwards a call to the IPC bridge in Electron's page. */
   call(...args: Parameters<Bridge['call']>): Promise<string>;
   /** In Electron's page, this forwards an update to Chromium's page. In Chromium's page, it delivers the update to the listeners. */
   update(route: string, result: string): void;
@@ -25,8 +25,8 @@ export async function resolveTestPage(app: ElectronApplication, electronPage: Pa
   // The demo also calls this, but outside a test, where `test.info()` would throw.
   const launchOptions = process.env.TEST_WORKER_INDEX === undefined ? undefined : test.info().project.use.launchOptions;
   if (launchOptions === undefined) return electronPage;
-  // Wait until the window is visible before emptying its page. The window is only shown after its first paint, so it would otherwise stay
-  // hidden. The whole call is retried, because V8 may garbage-collect the result before Playwright receives it.
+  // Wait until the window is visible before emptying its page, because a window whose page never paints stays hidden. Retry the whole call,
+  // because V8 may garbage-collect the result before Playwright receives it.
   await expect(async () => {
     const window = await app.browserWindow(electronPage);
     expect(await window.evaluate((browserWindow) => browserWindow.isVisible())).toBe(true);

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { rename, writeFile } from 'node:fs/promises';
 
 const LIBRARIES = ['x86_64-linux-gnu', 'aarch64-linux-gnu'].map((machine) => `/usr/lib/${machine}/faketime/libfaketimeMT.so.1`);
-/** How often libfaketime rereads its file, in seconds. A jump takes effect at most this late. */
+/** How often libfaketime rereads its offset file, in seconds. This is the longest delay before a clock jump takes effect. */
 const CACHE_S = 1;
 
 export function findClockLibrary(): string | null {

@@ -83,7 +83,7 @@ export class Cluster extends Site {
     for (const id of ids) this.launch(id);
   }
 
-  /** Starts kiosks 1 to 3, of which only those in `windows` get a window. Waits until those can sell, and returns the first window. */
+  /** Starts kiosks 1 to 3, and opens a window for each kiosk in `windows`. Waits until the windows can sell, and returns the first one. */
   async openSite(...windows: number[]): Promise<KioskWindow> {
     this.launchHeadless(...[1, 2, 3].filter((id) => !windows.includes(id)));
     await Promise.all(windows.map((id) => this.open(id)));
@@ -135,8 +135,8 @@ export class Cluster extends Site {
   }
 
   /**
-   * Arranges for `others` to be paused when kiosk `id` has saved its next action and is about to send it. If they were paused earlier, the
-   * kiosk might notice that it has no majority and refuse the action.
+   * Arranges for the kiosks in `others` to be paused when kiosk `id` has saved its next action and is about to send it. If they were paused
+   * earlier, kiosk `id` might notice that it has no majority and refuse the action.
    */
   async stallAtNextAction(id: number, others: readonly number[]): Promise<void> {
     base.skip(process.platform === 'win32', 'Windows has no signal that pauses a process');

@@ -7,7 +7,7 @@ import { DISK_SCRIPTS, type DiskFailure, POWER_CUT_SCRIPT } from './disks';
 import { LiveSite } from './liveSite';
 import type { Namespace } from './namespace';
 
-/** The parts of the journal's format that contain promises. */
+/** The fields of a line in the journal that can contain a Paxos promise: `h` in the header, and `r` in a record. */
 interface JournalDocument {
   readonly h?: { readonly promised: Ballot };
   readonly r?: { readonly t: string; readonly ballot?: Ballot };
@@ -30,7 +30,7 @@ export class DiskSite extends LiveSite {
     return new DiskSite(mounts).createFiles({ kiosks, members: kiosks });
   }
 
-  /** Puts a kiosk's data folder on a disk that can fail. Returns why that is impossible here, or null. */
+  /** Puts a kiosk's data folder on a disk that can fail. Returns null on success, or the reason why this machine can't do that. */
   async mount(kiosk: number, failure: DiskFailure): Promise<string | null> {
     await Promise.all([mkdir(this.backingFolder(kiosk)), mkdir(this.dataFolder(kiosk))]);
     try {
@@ -61,7 +61,7 @@ export class DiskSite extends LiveSite {
     await this.mounts!.run(DISK_SCRIPTS[failure].repair, this.backingFolder(kiosk), this.dataFolder(kiosk));
   }
 
-  /** Kills a kiosk whose disk is an ext4 image, and drops everything that had not reached that image. */
+  /** Simulates a power cut: kills the kiosk and discards all writes that had not reached its disk. The disk must be an ext4 image. */
   async cutPower(kiosk: number): Promise<void> {
     await this.kill(kiosk);
     await this.mounts!.run(POWER_CUT_SCRIPT, this.backingFolder(kiosk), this.dataFolder(kiosk));

@@ -1,4 +1,4 @@
-/** How a disk fails: the error code of the system. */
+/** The ways in which a disk can fail, named after the error code that the system returns. */
 export type DiskFailure = 'ENOSPC' | 'EIO' | 'EROFS';
 
 /** Scripts that create, break and repair a disk. $1 is the folder of its image, $2 the mount point. */

@@ -16,7 +16,7 @@ const CHANGE_TIMEOUT_MS = 60_000;
 
 export type Role = 'leader' | 'follower';
 
-/** Returns `value`. If it is a string, it is the reason why the test can't run on this machine, and the test is skipped instead. */
+/** Returns `value` unless it is a string. A string is the reason why the test can't run on this machine, and skips the test. */
 export function valueOrSkip<T>(context: TestContext, value: T | string): T {
   return typeof value === 'string' ? skipBecause(context, value) : value;
 }
@@ -34,7 +34,7 @@ export class LiveSite extends Site {
     onTestFinished(() => this.remove());
   }
 
-  /** Creates a site, and starts no kiosk. Unless `options` name events, it has 100,000 tickets of `match`. */
+  /** Creates a site without starting its kiosks. By default the site has one event, `match`, with 100,000 tickets. */
   static override create(options?: SiteOptions): Promise<LiveSite> {
     return new LiveSite().createFiles(options);
   }
@@ -59,13 +59,13 @@ export class LiveSite extends Site {
     return this.connections.ask(kiosk, request);
   }
 
-  /** Runs a line with the command-line client. Returns the last response, with the client's exit status as `exit`. */
+  /** Runs a command line with the client program. Returns the last response, with the client's exit status added as `exit`. */
   async runJsonCommand(kiosk: number, line: string): Promise<Record<string, unknown>> {
     const { responses, status } = await this.runClient(kiosk, line.split(' '));
     return { ...responses.at(-1), exit: status };
   }
 
-  /** Runs a line with the command-line client, and returns its human-readable output. */
+  /** Runs a command line with the client program, and returns the human-readable output. */
   async runTextCommand(kiosk: number, line: string): Promise<string> {
     const { stdout, stderr } = await this.runClient(kiosk, line.split(' '), { json: false });
     return stdout + stderr;
@@ -114,7 +114,7 @@ export class LiveSite extends Site {
     }
   }
 
-  /** Sells at each of these kiosks while `work` runs, unless that kiosk stops or dies first. Returns the result of `work`. */
+  /** Keeps selling at each of these kiosks while `work` runs, and returns its result. Sales at a kiosk end early if it fails or exits. */
   async whileSelling<T>(kiosks: readonly number[], work: () => Promise<T>): Promise<T> {
     let isOver = false;
     const sellers = kiosks.map(async (kiosk) => {
@@ -157,7 +157,7 @@ export class LiveSite extends Site {
     return (await this.show(kiosk)).state.events[0]!;
   }
 
-  /** Returns all applied entries of a kiosk, from slot 1 on, without their ballots, which may differ between kiosks. */
+  /** Returns all log entries that a kiosk has applied, from slot 1 on. The ballots are left out, because they may differ between kiosks. */
   async log(kiosk: number): Promise<readonly Omit<LogEntryView, 'ballot'>[]> {
     const entries: LogEntryView[] = [];
     for (let from: number | undefined = 1; from !== undefined; ) {

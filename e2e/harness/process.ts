@@ -37,7 +37,7 @@ export interface ProgramRun {
 }
 
 interface ProcessOptions extends SpawnOptionsWithoutStdio {
-  /** Written to standard input, which is then closed. If it is null, standard input stays open for `type`. */
+  /** The text to write to standard input before closing it. If this is null, standard input stays open for the `type` method. */
   readonly input?: string | null;
 }
 
@@ -86,7 +86,7 @@ export class TestProcess {
     }
   }
 
-  /** Waits until a kiosk accepts clients. Throws, with its standard error, if it exits first. */
+  /** Waits until the kiosk in this process accepts clients. If it exits first, this throws an error that quotes its standard error. */
   async waitUntilReady(): Promise<this> {
     if ((await this.waitForLine(READY_PATTERN)) === null) throw new Error(`the kiosk ended with ${await this.ended}: ${this.stderr}`);
     return this;

@@ -17,8 +17,8 @@ const SALE_INTERVAL_MS = 5_000;
 const SEASON_START = Date.UTC(2026, 8, 1);
 
 /**
- * Writes the data folder of a single kiosk whose log has this many slots, with one sale in each after the first. It uses the real state
- * machine and store, but skips the fsync for each slot, which would take most of a minute in total.
+ * Writes the data folder of a single kiosk whose log has `slotCount` slots. Every slot after the first has one sale. This uses the real
+ * state machine and store, but skips the fsync for each slot, which would take most of a minute in total.
  */
 export async function writeSeason(files: Site, kiosk: KioskId, slotCount: number): Promise<void> {
   const site = await loadSite(files.siteFile);

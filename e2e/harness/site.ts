@@ -24,7 +24,7 @@ export interface SiteOptions {
   readonly name?: string;
   /** The number of kiosks in the site file. Default: 5. */
   readonly kiosks?: number;
-  /** How many of them are members at the start. Default: 3, or all if there are fewer. */
+  /** How many of the kiosks are members at the start. Default: 3, or all kiosks if there are fewer. */
   readonly members?: number;
   /** The site's events, each as `id=capacity:price`, with the price in cents. Default: `match=100:1200`. */
   readonly events?: readonly string[];
@@ -121,7 +121,7 @@ export class Site {
     return child;
   }
 
-  /** Starts a kiosk, and waits until it accepts clients. Throws, with its standard error, if it exits first. */
+  /** Starts a kiosk, and waits until it accepts clients. If it exits first, this throws an error that quotes its standard error. */
   start(kiosk: number, options?: LaunchOptions): Promise<TestProcess> {
     return this.launch(kiosk, options).waitUntilReady();
   }
@@ -193,7 +193,7 @@ export class Site {
     }
   }
 
-  /** Waits until these kiosks have applied the same log, and returns what the first one shows. Throws after a minute. */
+  /** Waits until these kiosks have applied the same log, and returns the first kiosk's response to `show`. Throws after a minute. */
   async waitForConvergence(kiosks: readonly number[]): Promise<ShowResponse> {
     for (const deadline = performance.now() + CONVERGE_TIMEOUT_MS; ; await sleep(POLL_INTERVAL_MS)) {
       const responses = await Promise.all(kiosks.map((kiosk) => this.askUntilOk<ShowResponse>(kiosk, { op: 'show' })));

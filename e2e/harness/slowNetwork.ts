@@ -12,7 +12,7 @@ export interface LinkQuality {
   readonly lost?: number;
 }
 
-/** Packets that would wait longer than this are dropped, as by a router. */
+/** A packet that would wait in the queue for longer than this is dropped, as it would be by a router with a full buffer. */
 const BUFFER_MS = 1_000;
 const VXLAN_PORT = 4_789;
 const VXLAN_HEADER_BYTES = 8;
@@ -60,7 +60,7 @@ export class SlowNetwork {
           `ip link set line address ${macAddress(kiosk)} gso_max_segs 1 up`,
           'iptables -t mangle -A POSTROUTING -o line -j CHECKSUM --checksum-fill',
           `ip addr add ${addressOf(kiosk)}/24 dev line`,
-          // Static neighbours keep ARP requests off the slow links.
+          // Add static ARP entries, so that no ARP requests have to cross the slow links.
           ...others.map((other) => `ip neigh add ${addressOf(other)} lladdr ${macAddress(other)} dev line nud permanent`),
           // Accept direct traffic only from the relay. Otherwise multicast would let the kiosks bypass the slow links.
           `iptables -A INPUT -i cable${kiosk} ! -s ${relay} -j DROP`,

@@ -9,8 +9,8 @@ import type { LaunchOptions } from './site';
 /** Makes the kiosk do all its file operations in one thread, because strace counts system calls per thread. */
 const ONE_DISK_THREAD = { UV_THREADPOOL_SIZE: '1' };
 /**
- * How long strace pauses the kiosk on entering a system call before killing it. During the pause, any message that the kiosk sends without
- * waiting for the call still gets out.
+ * How long strace pauses the kiosk on entering a system call, before the kiosk is killed. The pause lets any message get out that the kiosk
+ * sends without waiting for that call to finish.
  */
 const KILL_DELAY_US = 50_000;
 /**
@@ -33,7 +33,8 @@ export interface CrashPoint {
 }
 
 /**
- * The nth use of the system call `call` since the kiosk started. `file` is the name of the call's file, with each number replaced by `#`.
+ * A step in a kiosk's disk activity: the nth time that it makes the system call `call` after starting. `file` is the name of the file that
+ * the call operates on, with each number replaced by `#`.
  */
 export interface SyscallStep {
   readonly call: string;
@@ -57,7 +58,7 @@ export async function whyNoStrace(): Promise<string | null> {
 /** Launch options for a kiosk that `crashAt` or `killAtCall` will attach to. */
 export const TRACEABLE: LaunchOptions = { env: ONE_DISK_THREAD };
 
-/** Returns launch options that kill the kiosk on entry to the nth call of a system call. */
+/** Returns launch options that kill the kiosk when it enters the system call `call` for the nth time. */
 export function withKillAt({ call, n }: Pick<SyscallStep, 'call' | 'n'>): LaunchOptions {
   return underStrace(['-qq', '-o', '/dev/null', '-e', `trace=${call}`, '-e', `inject=${call}:signal=KILL:when=${n}`]);
 }
@@ -82,7 +83,8 @@ function underStrace(args: readonly string[]): LaunchOptions {
 }
 
 /**
- * Reads the steps that `withSyscallLog` wrote. Of consecutive identical calls on the same kind of file, only the first and last are kept.
+ * Reads the steps from a file that `withSyscallLog` wrote. If a call is repeated several times in a row on the same kind of file, only the
+ * first and the last are returned.
  */
 export async function readSteps(file: string): Promise<readonly SyscallStep[]> {
   const counts = new Map<string, number>();
@@ -124,7 +126,7 @@ async function trace(victim: TestProcess, calls: string, filter: readonly string
     traceLines.push(line);
     if (!line.endsWith('(DELAYED)')) return;
     void victim.end();
-    // Kill strace too, or it would wait for the delay to end.
+    // Kill strace too, or it would keep running until `EXIT_DELAY_US` has passed.
     tracer.kill('SIGKILL');
   });
   await closed;

@@ -19,7 +19,7 @@ export interface LoggedSale {
   /** The refunded tickets, each as "event/number". */
   readonly refunded: Set<string>;
   voided: { readonly clerk: string; readonly approver: string | undefined; readonly reason: string | undefined } | null;
-  /** How many times its tickets were claimed for printing, summed over all tickets. */
+  /** The number of print claims in the log, summed over all tickets of the sale. */
   claims: number;
 }
 
@@ -28,7 +28,7 @@ export async function runClientCommand<A>(cluster: Cluster, kiosk: number, line:
   return JSON.parse(await runProgram('client', ...cluster.kioskArgs(kiosk), '--json', ...line.split(' '))) as A;
 }
 
-/** A kiosk's whole log and its last state, read with the command-line client. */
+/** Reads a kiosk's whole log and its latest state with the command-line client. */
 export async function readWholeLog(
   cluster: Cluster,
   kiosk: number,

@@ -46,7 +46,7 @@ export function orderTotal({ lines }: Order): number {
   return lines.reduce((sum, { event, category, n }) => sum + event.prices[category]! * n, 0);
 }
 
-/** An amount as on the screen: 1250 is $12.50. */
+/** Formats cents as the screen does: 1250 becomes "$12.50". */
 export function formatDollars(cents: number): string {
   return new Intl.NumberFormat('en-US', { style: 'currency', currency: 'USD' }).format(cents / 100);
 }
@@ -155,7 +155,7 @@ async function readShownSale(page: Page): Promise<ShownSale> {
   };
 }
 
-/** Reads ticket numbers: "Tickets 1-3, 7" is 1 2 3 7. */
+/** Parses ticket numbers from the screen: "Tickets 1-3, 7" becomes [1, 2, 3, 7]. */
 export function parseTicketNumbers(text: string): number[] {
   return [...text.matchAll(/(\d+)(?:[-–](\d+))?/g)].flatMap(([, from, to = from]) =>
     Array.from({ length: Number(to) - Number(from) + 1 }, (_, at) => Number(from) + at),
@@ -183,7 +183,7 @@ export async function sellInConsole(page: Page, { lines, pay, given }: Order): P
   };
 }
 
-/** Dismisses the outcomes that arrived while the kiosk was down. Nothing else may be unfinished. */
+/** Dismisses the outcomes of actions that were decided while the kiosk was down. No other unfinished item may be listed. */
 export async function dismissOutcomes(page: Page): Promise<void> {
   const strip = page.getByTestId('open-sales');
   await expect(async () => {

@@ -8,7 +8,7 @@ export async function goToScreen(page: Page, screen: ScreenName): Promise<void> 
   await page.getByRole('navigation').getByRole('button', { name: screen, exact: true }).click();
 }
 
-/** The button with exactly this name. If several have it, this is the last one, which is in the topmost dialog. */
+/** Returns the button with exactly this name. If several match, it returns the last one, which is in the topmost dialog. */
 export function button(within: Page | Locator, name: string | RegExp): Locator {
   return within.getByRole('button', { name, exact: true }).last();
 }
@@ -43,7 +43,7 @@ export function printDialog(page: Page) {
   return page.getByRole('dialog', { name: 'Print tickets' });
 }
 
-/** Prints with Enter, waits until everything is printed and then for `pause`, and closes the dialog with Enter. */
+/** Presses Enter in the print dialog, waits until everything is printed, awaits `pause` if given, and closes the dialog with Enter. */
 export async function print(page: Page, pause?: () => Promise<void>): Promise<void> {
   const dialog = printDialog(page);
   await dialog.locator('button:focus', { hasText: /^Print/ }).waitFor();
@@ -67,13 +67,13 @@ export async function runInConsole(page: Page, line: string): Promise<string> {
 }
 
 export async function openMessages(page: Page) {
-  // Dispatch the click directly, because the dialog may open by itself at any moment and would then cover the button.
-  // Wait for a notice other than the one about backups, which leads to Backups if it is alone.
+  // Wait for a notice other than the backup warning, because a click on that warning alone opens Backups instead of Messages. Dispatch the
+  // click directly, because the Messages dialog may open by itself at any moment and would then cover the button.
   await page.locator('.notices:has(li:not([data-testid=backup])) .notices-open').dispatchEvent('click');
   return page.getByRole('dialog', { name: 'Messages' });
 }
 
-/** Prints a sale from the list of unfinished sales, and dismisses its row if it is a delayed outcome. */
+/** Prints a sale from the Messages dialog. If the sale is listed there as a delayed action, its row is dismissed too. */
 export async function printUnfinished(page: Page, messages: Locator, sale: string): Promise<void> {
   const row = messages.locator('.open-row', { hasText: `Sale ${sale} ·` });
   const isDelayed = (await row.getAttribute('data-testid')) === 'delayed-action';

@@ -2,10 +2,13 @@ import type { Page } from '@playwright/test';
 import { expect } from '../harness/cluster';
 import { tap, tapButtons, typeByTouch } from './touch';
 
-/** The three flows of the first screen, by touches alone. Each begins at the three choices, and ends as the kiosk starts. */
+/**
+ * Drives the setup assistant by touch alone, to create, join or restore a site. Each helper begins on the assistant's first page, and ends
+ * when the kiosk starts.
+ */
 
 export interface FlowOptions {
-  /** Whether the kiosk is to be locked to the counter. The default is false. */
+  /** Whether to run in kiosk mode, that is, full screen and impossible to leave. The default is false. */
   readonly kioskMode?: boolean;
   /** Called with the heading of each step, after it is filled in and before it is confirmed. */
   readonly onStep?: (heading: string) => Promise<void>;
@@ -17,7 +20,7 @@ export interface SheetCodes {
 }
 
 export interface CreateOptions extends FlowOptions {
-  /** Leave out the name and the event if the installer has filled them in. */
+  /** The site's name. Omit both `name` and `event` if the installer has already filled them in. */
   readonly name?: string;
   readonly event?: { readonly name: string; readonly capacity: number; readonly price: string };
   readonly manager: { readonly name: string; readonly pin: string };
@@ -46,14 +49,14 @@ export async function createSite(page: Page, { name, manager, event, ...options 
 export interface JoinOptions extends FlowOptions {
   readonly code: string;
   readonly name: string;
-  /** It is typed only if the site is not found. */
+  /** The address of a kiosk of the site. It is typed only if the site is not discovered automatically. */
   readonly address?: string;
 }
 
 export async function joinSite(page: Page, { code, name, address, ...options }: JoinOptions): Promise<void> {
   await tapButtons(page, /^Join a site/);
   await confirmCounter(page, options);
-  // "Add kiosk" shows spaces where the field shows dashes.
+  // The "Add kiosk" dialog separates the groups of the code with spaces, but this field separates them with dashes.
   await typeByTouch(page.getByLabel('Code for joining'), code.replaceAll(' ', '-'));
   await typeByTouch(page.getByLabel(/^A name for this kiosk/), name);
   const join = async () => {
@@ -73,9 +76,12 @@ export interface RestoreOptions extends FlowOptions {
   readonly backup: RegExp;
   /** Whether the backup is in a folder that has to be chosen. The caller must answer the system's dialog. */
   readonly browse?: boolean;
-  /** The old recovery sheet. A data folder needs no code, and data of version 0.1.0 have no fingerprint. */
+  /**
+   * The values from the old site's recovery sheet. Omit the code when restoring a data folder, and the fingerprint when restoring data of
+   * version 0.1.0.
+   */
   readonly sheet: Partial<SheetCodes>;
-  /** The last ticket number that was seen, by the event's name. */
+  /** For each event's name, the last ticket number that is known to have been sold. */
   readonly lastSeen?: Readonly<Record<string, number>>;
 }
 
@@ -100,7 +106,7 @@ export async function restoreSite(page: Page, { backup, browse, sheet, lastSeen 
   return confirmSheet(page, options);
 }
 
-/** Taps the step's main button, and waits for the next step. The tap is repeated, because a quick one counts as a double tap. */
+/** Taps the step's main button until the next step appears. The page ignores a tap that comes too soon, taking it for a double tap. */
 async function confirmStep(page: Page, { onStep }: FlowOptions): Promise<void> {
   const heading = page.getByRole('heading', { level: 1 });
   const title = (await heading.textContent())!;
@@ -129,7 +135,7 @@ async function confirmSheet(page: Page, { onStep }: FlowOptions): Promise<SheetC
   return { fingerprint, backupCode };
 }
 
-/** Taps a button that starts the kiosk. Returns null once the first screen has closed, or else the new error that it shows. */
+/** Taps a button that starts the kiosk. Returns null once the setup assistant has closed, or else the new error that it shows. */
 async function finish(page: Page, name: string): Promise<string | null> {
   const alert = page.getByRole('alert');
   const [oldAlert] = await alert.elementHandles();

@@ -4,13 +4,13 @@ import { expectCleanLayout } from './looks';
 import { tap, tapButtons, typeByTouch } from './touch';
 
 /**
- * The guided flows of the Kiosks screen, by touches alone. `pin` is the manager's PIN, or null at a kiosk that knows no clerks. The layout
- * of every step is checked on the way.
+ * Drives the guided flows of the Kiosks screen by touch alone, and checks the layout of every step. In all helpers, `pin` is the manager's
+ * PIN, or null if the kiosk knows no clerks.
  */
 
 type Pin = string | null;
 
-/** The last ticket numbers, by the events' names. */
+/** For each event's name, the last ticket number that was sold. */
 type TicketNumbers = Readonly<Record<string, number>>;
 
 export function flowDialog(page: Page): Locator {
@@ -74,19 +74,19 @@ export interface Invitation {
   readonly address: string;
 }
 
-/** Reads the invitation that Add kiosk or Replace shows. */
+/** Reads the invitation from the open "Add kiosk" or "Replace" dialog. */
 export async function readInvitation(page: Page): Promise<Invitation> {
   const code = (await page.getByTestId('invitation-code').textContent())!.trim();
   return { code, address: (await page.getByTestId('invitation-address').first().textContent())! };
 }
 
-/** Adds a kiosk, and waits until it votes. `join` enters the invitation at the new machine. */
+/** Adds a kiosk, and waits until it is a voting member. The `join` callback must enter the invitation on the new machine. */
 export async function addKiosk(page: Page, pin: Pin, join: (invitation: Invitation) => Promise<unknown>): Promise<void> {
   await join(await invite(page, pin));
   await finishFlow(page, 'is a member');
 }
 
-/** Opens Add kiosk, and leaves its dialog open. */
+/** Opens the "Add kiosk" dialog and returns its invitation. The dialog stays open. */
 export async function invite(page: Page, pin: Pin): Promise<Invitation> {
   await showKiosks(page);
   await tapButtons(page, 'Add kiosk');
@@ -95,9 +95,9 @@ export async function invite(page: Page, pin: Pin): Promise<Invitation> {
 }
 
 interface RetireOptions {
-  /** Set if the kiosk does not answer. */
+  /** True if the kiosk to retire is not running. */
   readonly isOff?: boolean;
-  /** Set if it leaves a reserve behind, which is then written off. */
+  /** If given, the retired kiosk's reserve is written off, with these as the last ticket numbers that it sold. */
   readonly soldUpTo?: TicketNumbers;
 }
 
@@ -106,7 +106,7 @@ export async function retireKiosk(page: Page, kiosk: number, pin: Pin, options: 
   await confirmRetirement(page, options);
 }
 
-/** Completes Retire, or the second half of Replace. */
+/** Completes the open "Retire" dialog, which is also the second half of the "Replace" flow. */
 export async function confirmRetirement(page: Page, { isOff = false, soldUpTo }: RetireOptions): Promise<void> {
   if (isOff) await tick(page, 'We have the machine');
   await tapInFlow(page, 'Retire');
@@ -118,14 +118,14 @@ export async function confirmRetirement(page: Page, { isOff = false, soldUpTo }:
   await finishFlow(page, 'The reserve is written off');
 }
 
-/** Enters a kiosk as stolen, and afterwards those of the kiosks that it has enrolled that are in `enrolled`. The dialog stays open. */
+/** Marks `kiosk` as stolen. Then it also marks the kiosks in `enrolled`, which joined through the stolen one. The dialog stays open. */
 export async function enterAsStolen(page: Page, kiosk: number, pin: Pin, enrolled: readonly number[] = []): Promise<void> {
   const dialog = await openFlow(page, kiosk, 'Stolen', pin);
   for (const id of enrolled) await expect(dialog).toContainText(`Kiosk ${id}`);
   await tapInFlow(page, 'Enter as stolen');
   await expect(page.getByTestId('flow-done')).toContainText('is locked out');
   if (enrolled.length === 0) return;
-  // The question is not repeated until the flow is opened again.
+  // The dialog does not ask about the enrolled kiosks a second time until it is reopened.
   await expect(dialog.getByRole('checkbox')).toHaveCount(0);
   await tapInFlow(page, 'Close');
   await openFlow(page, kiosk, 'Stolen', pin);
@@ -140,7 +140,7 @@ export async function changeAddress(page: Page, kiosk: number, pin: Pin, address
   await tapInFlow(page, 'Save');
 }
 
-/** Completes Recover, whose dialog is open. `off` lists the missing kiosks that are not stolen. */
+/** Completes the open "Recover" dialog. `off` lists the missing kiosks, except those that are marked as stolen. */
 export async function confirmRecovery(page: Page, off: readonly number[], lastSeen: TicketNumbers): Promise<void> {
   for (const id of off) await tick(page, new RegExp(`^Kiosk ${id}\\b`));
   await tapInFlow(page, 'Continue');
@@ -149,13 +149,13 @@ export async function confirmRecovery(page: Page, off: readonly number[], lastSe
   await finishFlow(page, 'The site is recovered');
 }
 
-/** Completes Rejoin, whose dialog is open. The kiosk then restarts. */
+/** Completes the open "Rejoin" dialog. The kiosk then restarts. */
 export async function confirmRejoin(page: Page): Promise<void> {
   await tick(page, 'Another kiosk of this site is running');
   await tapInFlow(page, 'Set aside and restart');
 }
 
-/** Lets a kiosk leave its site. It then restarts with the first screen. */
+/** Makes a kiosk leave its site. The program then restarts and shows the setup assistant. */
 export async function leaveSite(page: Page, kiosk: number, pin: Pin, { erase = false, isMember = false } = {}): Promise<void> {
   await openFlow(page, kiosk, 'Leave the site', pin);
   if (erase) await tick(page, 'Erase for good');

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { expect } from '../harness/cluster';
 import { HUMAN_PACE } from './clerk';
 
-/** An upper bound on the Tab stops of any screen. An element that is not reached by then is unreachable. */
+/** The maximum number of Tab presses. An element that has not had the focus by then counts as unreachable. */
 const STOPS_MAX = 120;
 
 interface TabStop {
@@ -13,7 +13,7 @@ interface TabStop {
   readonly isCovered: boolean;
 }
 
-/** A clerk who only uses the keyboard. At every stop the test checks that the focus is visible. */
+/** Simulates a clerk who uses only the keyboard. After each press of Tab, it checks that the focus is visible. */
 export class KeyboardUser {
   constructor(private readonly page: Page) {}
 

@@ -1,7 +1,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 
-/** Checks for every screen and dialog: axe's rules, contrast in each theme, and size and distance of touch targets. */
+/** Checks that apply to every screen and dialog: axe's accessibility rules, contrast in each theme, and the size and spacing of buttons. */
 
 export const THEMES = ['light', 'dark', 'contrast'] as const;
 /** Viewport sizes in CSS pixels, from a third of a small screen to the widest. A larger window is zoomed to one of these. */
@@ -70,8 +70,8 @@ export async function expectCleanLayout(page: Page, name: string): Promise<void>
  * @param selector the elements to check, if there are any; by default, the whole page
  */
 export async function expectAccessible(page: Page, name: string, rule?: string, selector?: string): Promise<void> {
-  // AxeBuilder only serves to load axe: its own analysis is slow, as it copies every passing element out of the page. Legacy mode
-  // keeps it from opening a second page, which Electron does not allow.
+  // Use AxeBuilder only to load axe. AxeBuilder's own analysis is slow, because it copies every passing element out of the page. Legacy
+  // mode keeps AxeBuilder from opening a second page, which Electron does not allow.
   if (!(await page.evaluate(() => 'axe' in window))) await new AxeBuilder({ page }).setLegacyMode().withRules('html-has-lang').analyze();
   const findings = await page.evaluate(
     async ([rule, selector]) => {
@@ -120,7 +120,7 @@ function findCrowding({ target, minGap }: { target: number; minGap: number }): s
     if (tile.scrollWidth > tile.clientWidth) problems.push(`"${tile.textContent}" stands out of its tile`);
   for (const part of root.querySelectorAll('*')) {
     const { overflowX, textOverflow } = getComputedStyle(part);
-    // Ticket previews scroll sideways, and some texts are only for screen readers.
+    // Allow overflow where it is intended: ticket previews and fields scroll sideways, and some texts are only for screen readers.
     if (part.scrollWidth <= part.clientWidth + 1 || part.closest('.previews, .visually-hidden, input, select') !== null) continue;
     if (textOverflow !== 'ellipsis' && (overflowX !== 'visible' || part.matches('button')))
       problems.push(`"${part.textContent}" is cut off`);

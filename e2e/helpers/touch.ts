@@ -23,8 +23,8 @@ export async function tap(target: Locator): Promise<void> {
 }
 
 /**
- * Waits if a tap on another element would complete a double tap. The page ignores such a tap if the first one has brought up a new step or
- * dialog. A person needs longer to read that step, but a test may not.
+ * Waits if tapping `target` now would form a double tap with the previous tap on another element. The page ignores the second tap of a
+ * double tap if the first one opened a new step or dialog. A person never taps that fast, but a test can.
  */
 async function avoidDoubleTap(last: Tap | undefined, { target, x, y }: Omit<Tap, 'at'>): Promise<void> {
   if (last === undefined || last.target === target || Math.hypot(x - last.x, y - last.y) > DOUBLE_TAP.px) return;
@@ -54,13 +54,13 @@ export function keyboard(page: Page): Locator {
   return page.getByRole('region', { name: 'On-screen keyboard' });
 }
 
-/** Taps a field, and types at its end on the on-screen keyboard, which it then hides. A number replaces the old one. */
+/** Taps a field, appends `text` with the on-screen keyboard, and hides the keyboard. In a number field, `text` replaces the old value. */
 export async function typeByTouch(field: Locator, text: string): Promise<void> {
   const keys = keyboard(field.page());
   const key = (name: string) => keys.getByRole('button', { name, exact: true });
   await tap(field);
   await expect(keys).toBeVisible();
-  // A code is typed without its dashes, which the field adds, and without a change of layout.
+  // A code field inserts the dashes itself. Its keyboard has all letters and digits in one layout, so there is no need to switch layouts.
   const isCode = (await field.getAttribute('autocapitalize')) === 'characters';
   if (isCode) for (const character of text.replaceAll('-', '')) await touch(key(character));
   for (const character of isCode ? '' : text) {

@@ -134,7 +134,7 @@ const makeCounts = (sold: number, remaining: number) => ({
   ],
 });
 
-/** For each kind of violation, the ways to corrupt the sample so that it has one. The compiler checks that no kind is missing. */
+/** For each kind of violation, the changes to the sample history that must cause it. The compiler checks that no kind is missing. */
 const CORRUPTIONS: Record<ViolationCode, Record<string, (s: Sample) => unknown>> = {
   malformed: {
     'a response before its request': (s) => Object.assign(s.attempt('r1'), { end: 0 }),
@@ -289,7 +289,7 @@ describe('the checker', () => {
 });
 
 describe('a print claim that kiosk 1 refuses without the log, because it is cancelling the sale', () => {
-  /** Builds a history with a sale, optionally a first claim, a cancellation, and then the refused claim. */
+  /** Builds a history of a sale, an optional first print claim, a cancellation, and finally a print claim that is refused. */
   function build(cancelOptions: SendOptions, firstClaim?: SendOptions): HistoryBuilder {
     const builder = new HistoryBuilder().send(buy('r1', 2));
     if (firstClaim !== undefined) builder.send(print('p1'), firstClaim);

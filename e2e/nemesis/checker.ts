@@ -23,7 +23,7 @@ export interface Evidence {
   readonly events: readonly EventSpec[];
 }
 
-/** The minimum activity of a run. A run with less proves nothing. */
+/** How much must happen in a run. With less activity, finding no violation proves nothing. */
 export interface Minimums {
   readonly sold: number;
   readonly confirmedShows: number;
@@ -92,8 +92,8 @@ function checkRecording(attempts: readonly Attempt[], findings: Findings): void 
 }
 
 /**
- * Checks that a kiosk without a majority neither decides requests nor confirms reads. If it still receives messages from the other kiosks,
- * it may report their decisions.
+ * Checks that a kiosk without a majority neither decides requests nor confirms reads. An isolated kiosk that still receives messages is
+ * allowed to report what the other kiosks have decided.
  */
 function checkIsolation(isolation: Isolation, attempts: readonly Attempt[], attemptsById: AttemptsById, findings: Findings): void {
   const { kiosks, hears } = isolation;

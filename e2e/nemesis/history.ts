@@ -21,7 +21,7 @@ export type CommandCall = { readonly requestId: RequestId } & (
   | { readonly op: 'cancel'; readonly target: RequestId }
   | { readonly op: 'void'; readonly sale: string }
   | { readonly op: 'print'; readonly sale: string; readonly tickets: readonly { readonly event: string; readonly number: number }[] }
-  /** `change` has the same form as in the log, for example `add 4`. */
+  /** A membership change. The `change` field has the same form as in the log, for example `add 4`. */
   | { readonly op: 'change'; readonly change: string }
 );
 export type Call = CommandCall | { readonly op: 'show' };
@@ -45,7 +45,7 @@ type Failure =
 
 interface AttemptOf<Op extends Call['op'], Success> {
   readonly type: 'attempt';
-  /** Each client does one thing at a time. */
+  /** The name of the client. A client never has two attempts in flight at once. */
   readonly client: string;
   readonly kiosk: KioskId;
   /** When the request was sent, in ms of the recording process's monotonic clock. */
@@ -64,11 +64,11 @@ export type CommandAttempt =
   BuyAttempt | PrintAttempt | AttemptOf<'cancel', CancelResponse> | AttemptOf<'void', VoidResponse> | AttemptOf<'change', ChangeResponse>;
 export type Attempt = CommandAttempt | ShowAttempt;
 
-/** These kiosks could not reach a majority at any time between start and end. */
+/** An interval during which `kiosks` could not reach a majority at any time. */
 export interface Isolation {
   readonly type: 'isolation';
   readonly kiosks: readonly KioskId[];
-  /** Whether they still received messages from the others. */
+  /** Whether the isolated kiosks still received messages from the others. */
   readonly hears: boolean;
   readonly start: number;
   readonly end: number;

@@ -50,7 +50,10 @@ export function entryFingerprint({ ballot: _, ...entry }: LogEntryView): string 
   return canonicalJson(entry);
 }
 
-/** Checks that each configuration is the previous one plus its change, and is chosen only after the previous one is in force. */
+/**
+ * Checks that each membership configuration equals the previous one with its change applied, and that it was chosen only after the previous
+ * configuration had come into force.
+ */
 export function checkMembership(entries: readonly LogEntryView[], findings: Findings): void {
   let members = entries[0]?.members ?? [];
   let inForce: Slot = 0;

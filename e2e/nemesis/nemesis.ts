@@ -47,8 +47,8 @@ export class Nemesis {
   }
 
   /**
-   * Queues a process fault behind the previous one, because a busy machine may be late in undoing that one. The new fault is skipped if its
-   * planned time has passed when its turn comes.
+   * Queues a fault so that it starts only after the previous queued fault has been undone, which can be late on a busy machine. The new
+   * fault is skipped if it is overdue when its turn comes.
    */
   private enqueue(planned: PlannedFault, isOverdue: () => boolean): Promise<void> {
     this.queue = this.queue.then(() => (isOverdue() ? undefined : this.execute(planned)));
@@ -59,7 +59,7 @@ export class Nemesis {
     return this.withFault(fault, () => pause(lastsMs));
   }
 
-  /** Injects a fault and undoes it when the action has ended. Errors from either are added to `problems`. */
+  /** Injects a fault, runs `action`, and then undoes the fault. Errors are added to `problems`. */
   async withFault(fault: Fault, action: () => Promise<unknown>): Promise<void> {
     const start = now();
     try {

@@ -13,7 +13,7 @@ function read(spans: readonly Span[], start: number, end: number, mayBeOld = fal
   return { spans, start, end, mayBeOld, subject: `read ${JSON.stringify(spans)}` };
 }
 
-/** Generates a history that is usually linearizable: each operation happens near the time of its position. */
+/** Generates a history that is usually linearizable, because each operation's time roughly matches its position in the log. */
 function randomOrder(random: Random): { readonly reads: readonly Read<string>[]; readonly writes: readonly Write<string>[] } {
   const writeCount = random.int(1, 5);
   const intervalAround = (time: number) => [time - random.int(0, 12), time + random.int(0, 12)] as const;

@@ -1,15 +1,16 @@
 /**
- * Compares real time with the order of the log. Because the log fixes the order of all writes, a history is linearizable if and only if the
- * times of the writes allow that order, and every read has a position between what it must have seen and what it can't have seen. This is
- * Wing and Gong's condition for a known order of writes, and takes O(N log N) time.
+ * Compares real time with the order of the log. The log fixes the order of all writes, so a history is linearizable if and only if two
+ * conditions hold. The times of the writes must allow that order. And every read must fit at a position after the operations that ended
+ * before it, and before the writes that began after it. This is Wing and Gong's condition for a known order of writes, and checking it
+ * takes O(N log N) time.
  */
 
 /** A write with its position in the log. It may have been requested several times. */
 export interface Write<T> {
   readonly position: number;
-  /** When it was first requested. */
+  /** When the write was first requested. */
   readonly start: number;
-  /** When it was first answered, or Infinity if it never was. */
+  /** When the write was first answered, or Infinity if it never was. */
   readonly end: number;
   readonly subject: T;
 }
@@ -17,9 +18,9 @@ export interface Write<T> {
 /** A range of positions, including both ends. */
 export type Span = readonly [first: number, last: number];
 
-/** A response that is true at certain positions of the log. */
+/** A response, together with the log positions at which it would be correct. */
 export interface Read<T> {
-  /** The positions at which it is true, in ascending order. The list is empty if it was never true. */
+  /** The positions at which the response is correct, in ascending order. The list is empty if it was never correct. */
   readonly spans: readonly Span[];
   readonly start: number;
   readonly end: number;
@@ -46,7 +47,7 @@ export interface MisplacedRead<T> {
    */
   readonly kind: 'impossible-read' | 'stale-read' | 'read-went-back' | 'future-read';
   readonly read: Read<T>;
-  /** The write or the earlier read that it contradicts. */
+  /** The write or the earlier read that the offending read contradicts. */
   readonly other?: Write<T> | Read<T>;
 }
 

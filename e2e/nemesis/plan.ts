@@ -21,7 +21,7 @@ export type Fault =
   | { readonly kind: 'split'; readonly side: readonly [KioskId, KioskId] }
   /** This minority is cut off from the others, in one or both directions. */
   | { readonly kind: 'cut-off'; readonly side: readonly KioskId[]; readonly directions: readonly Direction[] }
-  /** The target's packets from or to these other kiosks are dropped. */
+  /** Packets between the target and the kiosks in `others` are dropped, in one direction only. */
   | { readonly kind: 'one-way'; readonly target: Target; readonly others: readonly KioskId[]; readonly direction: Direction }
   | { readonly kind: 'loss'; readonly target: Target; readonly share: number }
   | { readonly kind: 'slow'; readonly target: Target }
@@ -48,7 +48,7 @@ interface FaultGenerator {
   readonly draw: (random: Random, kiosks: readonly KioskId[]) => Fault;
 }
 
-/** The range of the time before the first fault, and between two faults of the same group. */
+/** The minimum and maximum pause before the first fault, and between consecutive faults in the same sequence (see `generatePlan`). */
 const GAP_MS = [250, 1_000] as const;
 const GAP_BETWEEN_CHANGES_MS = [700, 2_500] as const;
 const LEADER_CHANCE = 0.4;

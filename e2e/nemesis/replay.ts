@@ -16,7 +16,7 @@ export class Replay {
   /** The numbers of sold and lent tickets of each event after each slot, from slot 0 on. */
   readonly countsAfter: { readonly id: string; readonly capacity: number; readonly sold: number; readonly lent: number }[][] = [];
 
-  /** @param findCommand returns the whole command for its public form in the log, or null if the model should skip it */
+  /** @param findCommand converts a command as `show` displays it to the full command, or returns null if the model should skip it */
   constructor(
     events: readonly EventSpec[],
     entries: readonly LogEntryView[],

@@ -29,8 +29,9 @@ export function listWrites(attemptsById: AttemptsById, replay: Replay): Write<At
 }
 
 /**
- * Compares the responses to commands with the model, and returns each response as a read of its request's result. The read is true from the
- * log position at which the request got that result until the result changed, for example because the sale was cancelled.
+ * Compares the responses to commands with the model. Each response is also returned as a `Read`, so that its timing can be checked. A
+ * response is correct from the log position at which its request got that result until the result changes, for example because the sale is
+ * cancelled.
  */
 export function checkResponses(attemptsById: AttemptsById, replay: Replay, findings: Findings): Read<Attempt>[] {
   return [...attemptsById.values()].flat().flatMap((attempt) => {
@@ -116,7 +117,8 @@ export function checkShows(
     firstShowBySlot.set(applied, first);
     if (first.hash !== hash)
       findings.add('state-diverged', `kiosks ${first.show.kiosk} and ${show.kiosk} differ after slot ${applied}`, first.show, show);
-    // An election may add slots after the logs were read. Before slot 1, a kiosk knows no events.
+    // A `show` may be ahead of the collected log, because an election can add slots later, so clamp the slot to the log's length. Before
+    // slot 1, a kiosk knows no events.
     const counts = applied === 0 ? [] : countsAfter[Math.min(applied, entries.length)]!;
     for (const expected of counts.map((count) => ({ ...count, remaining: count.capacity - count.sold })))
       if (!events.some((event) => matches(event, expected)))

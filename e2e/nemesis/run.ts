@@ -34,15 +34,15 @@ import { firstLine } from './sandbox';
 import { type Scenario, type ScenarioResult, type TestSite, waitUntil } from './scenario';
 
 const SECOND_MS = 1_000;
-/** The minimum number of sales per planned second. A run with fewer proves nothing. */
+/** The minimum number of sales for each second of the fault plan. A run with fewer sales proves nothing. */
 const MIN_SOLD_PER_S = 3;
 const MIN_SHOWS_PER_S = 1;
 const MIN_FAULTS_PER_S = 0.3;
-/** The planned faults are repeated, for at most this many rounds, until the minimums above are reached. Slow machines need this. */
+/** How many times the fault plan may run. On a slow machine, the plan is repeated until the run has reached the minimum activity. */
 const ROUNDS_MAX = 8;
 
 export type RunMode =
-  /** Random faults of all kinds for this long, with five kiosks, of which three are members at the beginning. */
+  /** Random faults of all kinds are injected for `seconds`. The site has five kiosks, three of which start as members. */
   | { readonly kind: 'random'; readonly seconds: number }
   /** All kiosks are members, and up to `most` minorities are cut off in turn, in one or both directions. */
   | { readonly kind: 'cuts'; readonly kiosks: number; readonly most: number }
@@ -171,7 +171,7 @@ async function prepareEnvironment(
   if (whyNoSandbox !== null) {
     return { hosts: null, disk: null, clockLibrary, missing: [...missing, `faults of the network, and a full disk: ${whyNoSandbox}`] };
   }
-  // The disk comes first, because a host only sees the mounts that existed when it was created.
+  // Mount the disk before creating the hosts, because a host sees only the mounts that existed when it was created.
   let disk: SmallDisk | null = null;
   if (mode.kind !== 'cuts') {
     const kiosk = random.pick(kiosks);

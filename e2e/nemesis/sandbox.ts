@@ -1,6 +1,9 @@
 import { execOutput } from '../harness/process';
 
-/** Creates namespaces for mounts, network and processes. The system removes them all when the first process ends, even after kill -9. */
+/**
+ * The command that creates mount, network and process namespaces. The kernel removes them when their first process ends, even after kill
+ * -9.
+ */
 const UNSHARE = ['unshare', '--mount', '--net', '--pid', '--fork', '--mount-proc', '--kill-child', '--propagation', 'private'];
 /** A user other than root also needs a user namespace, which the system may forbid. */
 const AS_USER = ['--user', '--map-root-user'];

@@ -1,6 +1,6 @@
 const TOOL_SWITCH = '--tool';
 
-/** Returns the arguments after `--tool`, which runs one of the operator's command-line tools. Returns null if a kiosk is to run. */
+/** Returns the arguments after `--tool`, which selects one of the operator's command-line tools. Returns null if `--tool` is not given. */
 export function toolArguments(argv: readonly string[]): readonly string[] | null {
   const index = argv.indexOf(TOOL_SWITCH);
   return index === -1 ? null : argv.slice(index + 1);

@@ -6,7 +6,7 @@ import { TimeoutError, withTimeout } from '../timeout';
 const electron = createRequire(import.meta.url)('electron') as typeof Electron;
 
 export const { app, BrowserWindow, dialog, ipcMain, Menu, nativeTheme, powerMonitor, powerSaveBlocker, protocol, session } = electron;
-/** Returns the screen's area without the system's bars. The app must be ready. */
+/** Returns the area of the primary screen that is not covered by taskbars or panels. Call it only after the app is ready. */
 export const workArea = () => electron.screen.getPrimaryDisplay().workArea;
 export type BrowserWindow = Electron.BrowserWindow;
 

@@ -28,7 +28,7 @@ function appArguments(): readonly string[] {
   return process.argv.slice(appPathIndex + 1);
 }
 
-/** Runs a kiosk with its window. A step that returns null has already begun to end the process. */
+/** Runs a kiosk with its window. If a startup step returns null, that step is already ending the process, so this function just returns. */
 async function runKiosk(argv: readonly string[]): Promise<void> {
   setupApp();
   const unsafeSwitch = UNSAFE_SWITCHES.find((name) => app.commandLine.hasSwitch(name));
@@ -37,7 +37,7 @@ async function runKiosk(argv: readonly string[]): Promise<void> {
       `an installed kiosk does not run without Chromium's sandbox: start it as a normal user, without --${unsafeSwitch}`,
     );
 
-  // The threads share their environment, because `openWindow` may change TMPDIR.
+  // Share the environment variables with the worker, so that it sees the change if `openWindow` sets TMPDIR later.
   const worker = new Worker(buildOutputPath('main', 'worker.js'), { env: SHARE_ENV, workerData: { isInstalled: isInstalled() } });
   stopThreadBeforeExit(worker);
 

@@ -24,9 +24,9 @@ import { type KioskWindow, openWindow, relaunch } from './window';
 import type { KioskThread, MainThread } from './worker';
 
 /**
- * The main thread's side of a kiosk. The kiosk itself runs in a worker thread (`worker.ts`), where no window or dialog can delay its
- * heartbeats and votes, but which can't use Electron. The threads call each other through birpc. Calls arrive in order and have no time
- * limit. Arguments and results are copied; an error keeps its message but not its class.
+ * The main thread's side of a kiosk. The kiosk itself runs in a worker thread (`worker.ts`), so that no window or dialog can delay its
+ * heartbeats and votes. That thread can't use Electron, so the two threads call each other through birpc. Calls arrive in order and have no
+ * time limit. Arguments and results are copied; an error keeps its message but not its class.
  */
 
 export interface KioskSetup {
@@ -35,7 +35,9 @@ export interface KioskSetup {
   readonly installation: Installation | null;
 }
 
-/** Returns the kiosk on the command line, or the installed one. If there is none, it returns null and ends the process. */
+/**
+ * Returns the kiosk that the command line names, or else the installed kiosk. If there is neither, it ends the process and returns null.
+ */
 export async function findKiosk(argv: readonly string[]): Promise<KioskSetup | null> {
   const parsed = parseKioskArguments(argv);
   const fail = (message: string) => {
@@ -51,7 +53,9 @@ export async function findKiosk(argv: readonly string[]): Promise<KioskSetup | n
   return joined.ok ? { args: joined.value, installation: null } : fail(joined.message);
 }
 
-/** Opens the window of a kiosk that `peekWindowSpec` could not find. If that fails, it returns null and ends the process. */
+/**
+ * Opens a kiosk's window in case `peekWindowSpec` could not identify the kiosk earlier. On failure it ends the process and returns null.
+ */
 export async function openWindowFor({ args, installation }: KioskSetup): Promise<KioskWindow | null> {
   const { loadWindowSpec } = await import('./setup/machineSetup');
   const spec = await loadWindowSpec(args, installation);
@@ -74,7 +78,7 @@ export async function startKioskInWorker(
   const mode = windowMode(installed);
   let { rejoin } = args;
   let restartsAfterStop = false;
-  // After a failed attempt, the page keeps showing the error until a later one has succeeded.
+  // After a failed start, the page keeps showing the error until a later start has succeeded.
   const isShowingKiosk = () => kioskWindow.failure === null;
   const stop = () => {
     kioskWindow.mayClose = true;
@@ -91,12 +95,12 @@ export async function startKioskInWorker(
       await functions.restart();
     },
     async restart() {
-      // In the demo, stop without relaunching. `npm start` must be the one to start a kiosk, or it could not stop that kiosk later.
+      // In the demo, stop without relaunching, because `npm start` can only stop the kiosks that it has started itself.
       restartsAfterStop = mode !== 'demo';
       stop();
     },
     onFolderLocked(folder) {
-      // `--rejoin` moves the old data into quarantine. If this start fails, the next attempt must not do that again.
+      // `--rejoin` moves the old data into quarantine. Clear the flag, so that a retry of a failed start does not do that a second time.
       rejoin = false;
       attachLogFile(new LogFile(folder));
     },

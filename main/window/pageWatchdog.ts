@@ -2,7 +2,7 @@ import type { BrowserWindow, WebContents } from 'electron';
 import { app } from './electron';
 
 const PING_INTERVAL_MS = 1_000;
-/** A page counts as hung after this many pings without a response. One that is loading gets longer, because a cold disk is slow. */
+/** A page counts as hung after this many unanswered pings. The limit is higher while the page is loading, because a cold disk is slow. */
 const MISSED_PINGS_MAX = 6;
 const MISSED_PINGS_MAX_LOADING = 20;
 /** The minimum interval between reloads, so that a crash loop can't starve the kiosk of CPU time. */
@@ -13,7 +13,7 @@ const RELOAD_INTERVAL_MS = 5_000;
  */
 const FAILED_LAUNCHES_MAX = 6;
 const ERR_ABORTED = -3;
-/** The minimum time between kills of the GPU process. Chromium exits if that process dies several times in quicker succession. */
+/** The minimum time between kills of the GPU process. If that process dies several times at shorter intervals, Chromium exits. */
 const GPU_KILL_INTERVAL_MS = 600_000;
 const NETWORK_SERVICE = 'network.mojom.NetworkService';
 /** An animation frame is requested only once per this many pings, because drawing one costs Chromium far more than a ping does. */
@@ -73,7 +73,7 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
   const ping = async () => {
     // Unlike `WebContents.executeJavaScript`, the frame's method does not wait for the page to finish loading.
     const isFrameLate = await contents.mainFrame.executeJavaScript(PING_SCRIPT);
-    // During a load the previous blank page responds, which says nothing about the new one.
+    // Ignore responses during a load. They come from the previous blank page, and say nothing about the page that is loading.
     if (contents.isLoadingMainFrame()) return;
     missedPings = 0;
     onFrameReport(!isFrameLate);
@@ -95,8 +95,8 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
 }
 
 /**
- * Returns a function to call after each ping. If the page responds but does not draw, it kills the GPU process, which Chromium replaces.
- * The page is never reloaded for this. Only the focused window is expected to draw, because any other may be covered.
+ * Returns a function to call after each ping. If the page responds but does not draw, that function kills the GPU process, and Chromium
+ * starts a new one. The page itself is not reloaded. Only the focused window is expected to draw, because any other may be covered.
  */
 function watchFrames(window: BrowserWindow, log: (line: string) => void): (hasDrawn: boolean) => void {
   let missedFrames = 0;
@@ -115,14 +115,14 @@ function watchFrames(window: BrowserWindow, log: (line: string) => void): (hasDr
  * crash, which a stopped process can't do.
  */
 export function killPage(contents: WebContents): boolean {
-  // A stuck load may be waiting for the network service, as even local files do. Kill that service too; Chromium will restart it.
+  // Also kill Chromium's network service, because the load may be stuck there, even for a local file. Chromium restarts the service.
   if (contents.isLoadingMainFrame()) for (const { serviceName, pid } of app.getAppMetrics()) if (serviceName === NETWORK_SERVICE) kill(pid);
   return kill(contents.getOSProcessId());
 }
 
 function kill(pid: number): boolean {
   try {
-    // A page without a process has the id 0, which `kill` takes for the whole process group.
+    // Never pass 0 to `kill`, which would signal the whole process group. A page without a process has the pid 0.
     return pid > 0 && process.kill(pid, 'SIGKILL');
   } catch {
     return false;

@@ -6,7 +6,7 @@ export const PAGE_URL = `${SCHEME}://${HOST}/index.html`;
 /** The setup assistant's page, which is shown on a machine that is not set up yet. */
 export const ASSISTANT_URL = `${SCHEME}://${HOST}/assistant.html`;
 
-/** The page has no network, inline scripts or inline styles. It asks the main process for everything it needs. */
+/** Forbids network access, inline scripts and inline styles. The page asks the main process for everything it needs. */
 export const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
   "script-src 'self'",

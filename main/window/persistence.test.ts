@@ -16,7 +16,7 @@ async function withStore<T>(use: (store: Store) => Promise<T>): Promise<T> {
 const openRecords = () => new PrintQueueStore(tempPath(), expect.unreachable);
 const openSettings = () => SettingsFile.open(tempPath(), expect.unreachable);
 
-/** How each kind of data saves the word "written", and how the next process reads it. */
+/** For each kind of stored data, a function that saves the word "written", and one that reads it back as a restarted kiosk would. */
 const DATA_KINDS: Record<string, { write(): Promise<void>; read(): Promise<unknown> }> = {
   journal: {
     write: () => withStore((store) => store.append([1, 2, 3].map((generation) => ({ t: 'follow', generation, recovery: 'written' })))),

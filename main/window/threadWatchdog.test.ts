@@ -12,7 +12,7 @@ test('a thread that exits is a fatal error', () => {
 
 test('a thread may be slow, but 30 s without a response are a fatal error', async () => {
   watchKioskThread(new EventEmitter(), async () => {});
-  // Responses arrive only while the test awaits.
+  // The synchronous `advanceTimersByTime` simulates missed pings, because responses are delivered only while the test awaits.
   vi.advanceTimersByTime(29_000);
   await vi.advanceTimersByTimeAsync(60_000);
   vi.advanceTimersByTime(30_000);

@@ -27,9 +27,9 @@ export function watchKioskThread(worker: EventEmitter, ping: () => Promise<unkno
 }
 
 /**
- * Watches the main thread from the kiosk's thread, and returns the handler for its pings. If the pings stop once they have started, the
- * process is killed: the main thread is hung, so the window is frozen and signals have no effect. Nothing is logged, because the main
- * thread is the one that writes the log file.
+ * Watches the main thread from the kiosk's thread. Returns the function that the main thread must call as its ping. If the pings stop after
+ * the first one, the process is killed, because a hung main thread freezes the window and ignores signals. The kill is not logged, because
+ * only the main thread writes the log file.
  */
 export function watchMainThread(): () => void {
   let missedPings: number | null = null;

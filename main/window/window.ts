@@ -39,7 +39,10 @@ export function relaunch(): void {
   exitApp(isSupervised() ? 1 : 0);
 }
 
-/** Opens a kiosk's window. Resolves with null, and ends this process, if the window is already open or systemd takes over. */
+/**
+ * Opens a kiosk's window. If another process already has it open, or if systemd is to run the kiosk instead, this ends the process and
+ * resolves with null.
+ */
 export async function openWindow({ folder, title, locked }: WindowSpec): Promise<KioskWindow | null> {
   // Each kiosk has its own profile and lock.
   if (!claimProfile(path.join(folder, 'window'))) {
@@ -120,7 +123,7 @@ function numberSwitch(name: string): number | undefined {
   return /^-?\d+$/.test(value) ? Number(value) : undefined;
 }
 
-/** Returns the bounds that a switch such as `--window-column=2/3` asks for, or none. */
+/** Returns the window bounds that a switch such as `--window-column=2/3` asks for. Without such a switch, it sets no bounds. */
 function requestedBounds() {
   const [, column, columnCount] = /^(\d+)\/(\d+)$/.exec(switchValue('window-column')) ?? [];
   if (column === undefined || columnCount === undefined) return {};

@@ -51,7 +51,7 @@ describe('the kiosk to open a window for', () => {
     expect(peekWindowSpec([], false)).toBeNull();
     // This option changes the installation, so `peekWindowSpec` gives up and leaves it to the full startup code.
     expect(peekWindowSpec(['--metrics', '9100'], true)).toBeNull();
-    // A kiosk of release 0.1.0, and one that has left its site, show the first screen.
+    // A kiosk of release 0.1.0 and a kiosk that has left its site have no window spec, because they must show the setup assistant.
     for (const fields of [{ version: 1 }, { version: 2, left: 'keep' }]) {
       await writeJson(tempPath('installed.json'), { ...fields, site: 'match', kiosk: 1 });
       expect(peekWindowSpec([], true)).toBeNull();

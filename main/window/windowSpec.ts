@@ -29,7 +29,7 @@ export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean)
   const dataPath = args.get('--data') ?? null;
   const id = args.get('id');
   if (id !== undefined) return readWindowSpec(Number(id), args.get('--site') ?? defaultSiteFile(Number(id)), dataPath, false);
-  // `--metrics` changes the installation, so the saved one can't be relied on.
+  // Give up if `--metrics` is given, because that option changes the saved installation, which only the full startup code can do.
   if (!mayBeInstalled || args.has('--metrics')) return null;
   const installation = readJson(installationFile());
   const { version, left, site, kiosk, kioskMode } = installation ?? {};
@@ -39,8 +39,8 @@ export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean)
 }
 
 /**
- * Picks out the kiosk id (key `id`) and the options that have a value, or returns null if in doubt. `parseKioskArguments` does the checking
- * later, because loading commander would delay the window by 10 ms.
+ * Extracts the options that have a value, and the kiosk id under the key `id`. Returns null if the arguments are unclear. They are
+ * validated later by `parseKioskArguments`, which is not used here because loading commander would delay the window by 10 ms.
  */
 function peekArguments(argv: readonly string[]): ReadonlyMap<string, string> | null {
   const args = new Map<string, string>();

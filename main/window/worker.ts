@@ -42,7 +42,7 @@ export interface KioskThread {
   start(options: StartOptions): Promise<Result<RunningKiosk['readyInfo']>>;
   call(route: unknown, argument: unknown): Promise<IpcReply>;
   isSelling(): boolean;
-  /** A heartbeat in both directions: the call proves that the main thread is alive, and the response that this one is. */
+  /** A heartbeat in both directions: the call proves that the main thread is alive, and the response proves that the kiosk's thread is. */
   ping(): void;
   /** Tells the kiosk that the machine is going to sleep or has woken up. */
   onSuspendOrResume(): void;
@@ -81,8 +81,8 @@ const functions: KioskThread = {
     runningKiosk?.onActivity();
     // A page that calls a route may have lost its last result, for example in a reload, so the next update must not be a patch.
     publisher.reset(route);
-    // Publish the view again shortly. This call may return a short-lived state that the view feed never sees, and the page would otherwise
-    // keep showing that state.
+    // Publish the view again shortly. This call may return a short-lived state that is over before the next regular update is built. No
+    // update would then be sent, and the page would keep showing that state.
     if (route === 'view') setTimeout(() => void publisher.publish(route), VIEW_INTERVAL_MS);
     return router(route, argument);
   },
@@ -211,7 +211,7 @@ function publishQueue(queue: PrintQueue): void {
   });
 }
 
-/** Throws the error for the clerk. The main thread has already logged the cause. */
+/** Throws the error that tells the clerk that a PDF could not be made. The main thread has already logged the cause. */
 function throwPdfFailed(): never {
   throw appError('pdf_failed');
 }

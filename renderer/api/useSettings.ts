@@ -5,7 +5,7 @@ import { setLanguage } from '../messages';
 import { notify } from './call';
 import { getCached, queryClient, useRoute } from './queries';
 
-/** Returns the settings of this window, and a function that changes and saves some of them. */
+/** Returns the settings of this window, and a function that applies and saves a partial change to them. */
 export function useSettings(): readonly [Settings, (change: Partial<Settings>) => void] {
   return [useRoute('settings').data ?? DEFAULT_SETTINGS, updateSettings];
 }

@@ -29,7 +29,7 @@ export function useConsole(visible: boolean) {
   const [entries, setEntries] = useState<readonly ConsoleEntry[]>([]);
   const lastKey = useRef(0);
   const [pinPrompt, setPinPrompt] = useState<{ readonly onEnd: (approval: Approval | null) => void } | null>(null);
-  /** Sends a line. If it needs a manager's PIN, this asks for one and sends the line again. */
+  /** Sends a command line to the kiosk. If the command needs a manager's PIN, this asks for the PIN and sends the line again. */
   const send = async (line: string) => {
     const output = await call('console', { line, approval: null });
     if (!output.needsPin) return output;

@@ -15,9 +15,9 @@ import { SelectField } from '../ui/fields';
 interface PinDialogProps {
   /** The permission that the approver must have. */
   readonly needs: Permission;
-  /** The dialog's texts. By default they tell a clerk to ask a manager, and a manager to enter the PIN again. */
+  /** Custom texts for the dialog. The default texts ask a clerk to fetch a manager, or ask a signed-in manager to enter the PIN again. */
   readonly texts?: { readonly title: string; readonly text: string; readonly allow: string };
-  /** Tries a PIN. Resolves with an error to show, or with null. */
+  /** Called with the entered PIN. Resolves with an error to show in the dialog, or with null if there is none. */
   readonly onSubmit: (approval: Approval) => Promise<DisplayError | null>;
   readonly onClose: () => void;
 }
@@ -50,14 +50,14 @@ export function ApprovalDialog({ request, onEnd, ...props }: ApprovalDialogProps
 
 interface ManagerGateProps {
   readonly title: string;
-  /** Set while the content needs no PIN. */
+  /** If true, the content is shown without asking for a PIN. */
   readonly isOpen?: boolean;
   readonly onClose: () => void;
-  /** Renders the content, which must send the PIN with each call. It is undefined where none is needed. */
+  /** Renders the content, which must send `approval` with each of its calls. `approval` is undefined if no PIN is needed. */
   readonly children: (approval: Approval | undefined) => ReactNode;
 }
 
-/** Asks for a manager's PIN, and then shows its content. The PIN is forgotten when the dialog closes or the screen locks. */
+/** Asks for a manager's PIN before showing `children`. The PIN is forgotten when the dialog closes or the screen locks. */
 export function ManagerGate({ title, isOpen = false, onClose, children }: ManagerGateProps) {
   const { session } = useRoute('view').data!;
   const [approval, setApproval] = useState<Approval>();
@@ -66,7 +66,7 @@ export function ManagerGate({ title, isOpen = false, onClose, children }: Manage
   return <ManagerPinDialog title={title} onEnd={(entered) => (entered === null ? onClose() : setApproval(entered))} />;
 }
 
-/** Asks for a manager's PIN until it is correct. `onEnd` receives it, or null if the dialog was closed. */
+/** Asks for a manager's PIN until a correct one is entered. `onEnd` receives the approval, or null if the dialog was closed. */
 export function ManagerPinDialog({ title, onEnd }: { title: string; onEnd: (approval: Approval | null) => void }) {
   const check = (entered: Approval) =>
     call('checkManager', entered).then(() => {
@@ -77,7 +77,7 @@ export function ManagerPinDialog({ title, onEnd }: { title: string; onEnd: (appr
   return <PinDialog needs="kiosks" texts={texts} onSubmit={check} onClose={() => onEnd(null)} />;
 }
 
-/** Asks for the name and the PIN of somebody who has a permission. */
+/** Asks for the name and the PIN of a clerk who has the permission `needs`. */
 function PinDialog({ needs, texts: customTexts, onSubmit, onClose }: PinDialogProps) {
   const { session } = useRoute('view').data!;
   const texts = customTexts ?? (hasAccess(session, [needs]) ? messages.approval.own : messages.approval);

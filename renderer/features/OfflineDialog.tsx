@@ -1,7 +1,10 @@
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 
-/** Replaces a dialog that needs the log while the kiosk is offline, so that nobody counts or pays out money that can't be recorded. */
+/**
+ * Shown while the kiosk is offline, in place of a dialog that would write to the log. This keeps clerks from counting or paying out money
+ * that can't be recorded.
+ */
 export function OfflineDialog({ title, onClose }: { title: string; onClose: () => void }) {
   return (
     <Dialog title={title} onClose={onClose}>

@@ -141,7 +141,7 @@ interface TicketChoiceProps {
 }
 
 function TicketChoice({ tickets, excludedKeys, onChange }: TicketChoiceProps) {
-  // While "all" is chosen, tapping a ticket selects only that ticket.
+  // If all tickets are selected, a tap selects only the tapped one. So start from a state in which all tickets are excluded.
   const baseKeys = excludedKeys.size === 0 ? tickets.map(({ key }) => key) : [...excludedKeys];
   const toggle = (key: string) =>
     onChange(new Set(baseKeys.includes(key) ? baseKeys.filter((other) => other !== key) : [...baseKeys, key]));

@@ -23,7 +23,7 @@ export interface SiteContext {
 
 type Op = CommandView['op'];
 
-/** How the window describes a command in the log, and its result if it succeeded. */
+/** The functions that describe a logged command, and the result of a successful one, for the window. */
 interface CommandText<O extends Op> {
   readonly request: (command: CommandView<O>, terms: SiteContext) => string;
   readonly done: (result: ResultView<O>, terms: SiteContext, command: CommandView<O>) => string;

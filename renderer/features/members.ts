@@ -3,7 +3,7 @@ import type { Slot } from '../../shared/ballot';
 
 export { isMember, isOnline } from '../../shared/readiness/members';
 
-/** Returns whether a kiosk has committed this slot, according to its last heartbeat. */
+/** Returns whether a kiosk has committed this slot, is still behind it, or is unreachable, according to the kiosk's last heartbeat. */
 export function replicationState({ chosen }: KioskSummary, slot: Slot): 'has' | 'behind' | 'away' {
   if (chosen === null) return 'away';
   return chosen >= slot ? 'has' : 'behind';

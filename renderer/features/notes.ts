@@ -1,6 +1,6 @@
 import type { Note } from '../../shared/domain/reserves';
 
-/** The display priority of each kind of note. A lower number is more important. */
+/** The display priority of each kind of note about offline sales. A lower number is more important. */
 const PRIORITY: Readonly<Record<Note['kind'], number>> = {
   sold_twice: 0,
   admitted_twice: 0,
@@ -22,8 +22,8 @@ export function isAlarm({ kind }: Note): boolean {
 }
 
 /**
- * Returns the notes to show to a clerk, the most important first. `replaced` needs no action, so it is shown only if there is no other
- * kind.
+ * Returns the notes to show to a clerk, the most important first. Notes of the kind `replaced` need no action, so they are shown only if
+ * there are no other notes.
  */
 export function notesToShow(notes: readonly Note[]): readonly Note[] {
   const actionableNotes = notes.filter(({ kind }) => kind !== 'replaced');

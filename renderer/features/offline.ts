@@ -13,8 +13,8 @@ export function isOffline({ reserve, connection }: Omit<View, 'events'>): boolea
 }
 
 /**
- * Returns the events with the stock that this kiosk can sell. Offline, the stock is its reserve, and its own clock decides whether sales
- * have ended.
+ * Returns the events, each with the stock that this kiosk can sell. While the kiosk is offline, its stock is its reserve, and it uses `now`
+ * to decide whether an event's sales have ended.
  */
 export function localEvents(view: View, now = siteTime()): readonly EventState[] {
   if (!isOffline(view)) return view.events;

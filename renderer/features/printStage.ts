@@ -4,8 +4,8 @@ import { isInProgress, needsClerk, type PrintJobView, type PrintReason } from '.
 export type PrintStage = 'ready' | 'under_way' | 'look' | 'printed' | 'trouble';
 
 /**
- * Summarizes the jobs of a print request. A job that has left the queue counts as finished, because either a clerk has resolved it or its
- * sale was undone.
+ * Returns the overall stage of a print request from the states of its jobs. A job that is no longer in the queue counts as finished,
+ * because either a clerk has resolved the job or its sale was undone.
  * @param jobCount how many jobs the request created
  */
 export function printStage(jobs: readonly PrintJobView[], jobCount: number): PrintStage {

@@ -3,8 +3,8 @@ import { messages } from '../messages';
 import { toast } from './Toast';
 
 /**
- * Asks `npm start` to open a kiosk of the demo. That kiosk may be running already, because this window can't tell an unplugged kiosk from
- * one that has crashed.
+ * Asks `npm start` to open a kiosk of the demo. The request may be for a kiosk that is still running, because this window can't tell an
+ * unplugged kiosk from one that has crashed.
  */
 export function startKiosk(id: number): void {
   notify('startKiosk', id);

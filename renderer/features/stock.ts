@@ -1,7 +1,7 @@
 import type { EventState } from '../../shared/domain/events';
 import { isOver, sortByDate } from '../../shared/domain/eventTimes';
 
-/** Stock counts as low below this number of tickets, or below this fraction of the capacity. */
+/** An event's stock counts as low if it is under `LOW_STOCK_COUNT` tickets, or under `LOW_STOCK_RATIO` of the event's capacity. */
 const LOW_STOCK_COUNT = 10;
 const LOW_STOCK_RATIO = 0.1;
 

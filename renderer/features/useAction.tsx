@@ -58,8 +58,8 @@ export function useUnwatchedActions(): readonly ActionView[] {
 }
 
 /**
- * Tells the main process that the clerk has seen an outcome. If the screen has locked meanwhile, the outcome is shown again after
- * unlocking.
+ * Tells the main process that the clerk has seen the outcome of a request, once `whenSeen` has resolved. If the screen has locked by then,
+ * the outcome is shown again after unlocking.
  */
 export async function acknowledge(id: string, whenSeen?: Promise<unknown>): Promise<void> {
   updateWatches((watch) => watch.id === id, { id, owner: null, fingerprint: '' });
@@ -113,7 +113,7 @@ export interface Action {
 export function useAction(onDetach?: () => void): Action {
   const owner = useId();
   const latestRequestId = useRef('');
-  /** The ids of this hook's requests in flight, including detached ones, by fingerprint. */
+  /** Maps the fingerprint of each request that this hook has in flight to the request's id. Detached requests are included. */
   const inFlightIds = useRef(new Map<string, string>()).current;
   const [error, setError] = useState<DisplayError | null>(null);
   const [approvalPrompt, setApprovalPrompt] = useState<{

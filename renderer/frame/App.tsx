@@ -82,7 +82,10 @@ export function App() {
   return <FullPageNotice kind="loading" title={messages.state.loading} />;
 }
 
-/** The whole window. Its state outlives a session, whereas the state of `SignedIn` is dropped when the screen locks or the clerk changes. */
+/**
+ * The whole window. State that is held here outlives a clerk's session, whereas the state of `SignedIn` is dropped when the screen locks or
+ * the clerk changes.
+ */
 function Kiosk({ view }: { view: KioskView }) {
   const [screen, setScreen] = useState<Page>(initialScreen(view.kiosk.id));
   const [setUpOpen, setSetUpOpen] = useState(false);
@@ -172,7 +175,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
   const jobs = queue?.jobs.filter((job) => job.sale === newSaleId) ?? [];
   const isPrinting = (printsAtOnce && newSaleId !== null && newSaleId !== autoPrintedSale) || jobs.some(isInProgress);
   const openSales = useOpenSales(mayPrint, saleToPrint ?? (isPrinting ? newSaleId : null));
-  // On the Gate screen, delayed scans don't open the Messages dialog, because a dialog blocks scanning. That screen lists them itself.
+  // On the Gate screen, delayed scans don't open the Messages dialog, because a dialog blocks scanning. The Gate screen lists them instead.
   const [messagesOpen, setMessagesOpen] = useMessagesDialog(
     openSales.actions.filter(({ command }) => screen !== 'gate' || command.op !== 'admit'),
   );

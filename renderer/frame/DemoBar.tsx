@@ -26,7 +26,7 @@ export function initialScreen(kiosk: number): Screen {
 export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: Screen; onScreen: (screen: Screen) => void }) {
   const [confirmingCrash, setConfirmingCrash] = useState(false);
   const { demo } = messages;
-  // This window can't tell which of these kiosks have crashed. It asks for all of them, and `npm start` skips those that are running.
+  // This window can't tell which unreachable kiosks have crashed, so it asks `npm start` to restart them all. Running kiosks are skipped.
   const unreachableKiosks = view.kiosks.filter((kiosk) => isMember(kiosk) && !kiosk.linked);
   const restart = () => {
     for (const { id } of unreachableKiosks) notify('startKiosk', id);

@@ -168,7 +168,7 @@ export function notesText(notes: readonly Note[]): string {
   return sentences.join(' ');
 }
 
-/** Returns one notice that counts the delayed actions and unprinted sales, or none if there are none. */
+/** Returns a single notice that counts the delayed actions and unprinted sales, or an empty list if there is nothing to count. */
 export function openSalesNotices({ actions, unprinted, elsewhere }: OpenSales): readonly NoticeItem[] {
   const pendingCount = actions.filter(({ response }) => response === null).length;
   const counts = [
@@ -196,7 +196,10 @@ type Report = NonNullable<LocalReserveView['reported']>;
  */
 const dismissalKey = ({ reserve, sales, notes }: Report) => `reported ${reserve} ${sales} ${notes.length}`;
 
-/** Returns notices for offline sales that have reached the log. A notice with notes stays until a clerk dismisses it. */
+/**
+ * Returns notices for offline sales that have reached the log. If the report has notes, such as a warning about a changed price, its notice
+ * stays until a clerk dismisses it.
+ */
 export function useReportNotices(latestReport: Report | null): readonly NoticeItem[] {
   const [reports, setReports] = useState<readonly Report[]>([]);
   const dismiss = (report: Report) => {

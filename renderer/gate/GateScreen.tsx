@@ -167,7 +167,10 @@ interface UndoButtonProps {
   readonly onUndo: (scan: Scan) => void;
 }
 
-/** Undoes the last scan. If that scan found the ticket already used, the button undoes the earlier check-in instead, and asks first. */
+/**
+ * A button that undoes the last scan. If that scan was refused because the ticket was already used, the button asks for confirmation and
+ * undoes the earlier check-in instead.
+ */
 function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
   const [scanToConfirm, setScanToConfirm] = useState<Scan | null>(null);
   const checkIn = scan?.response.ok === false ? scan.response.first : undefined;

@@ -77,7 +77,7 @@ export function isUndoable(response: Response): boolean {
 interface ResponseVerdictProps {
   readonly response: Response;
   readonly view: KioskView;
-  /** False if the gate is set to today's events and there are none, so that it refuses every ticket. */
+  /** False if the gate admits today's events but there are no events today, in which case it refuses every ticket. */
   readonly hasEvents: boolean;
 }
 

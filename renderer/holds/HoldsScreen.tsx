@@ -24,7 +24,10 @@ interface HoldsScreenProps {
   readonly onSell: (event: EventState, hold: Hold) => void;
 }
 
-/** Lists the holds in the order in which they expire. The buttons ignore a double tap, whose second tap would hit the next row. */
+/**
+ * Lists the holds in the order in which they expire. The buttons ignore the second tap of a double tap, because another row may have moved
+ * under the finger by then.
+ */
 export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
   const [dialogOpen, setDialogOpen] = useState(false);
   const { run, error, dialog } = useAction();

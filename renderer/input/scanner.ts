@@ -34,7 +34,10 @@ export interface TypingState {
 
 export const NO_TYPING: TypingState = { at: Number.NEGATIVE_INFINITY, digits: 0, scanner: false };
 
-/** Records a key press. A letter, or more digits than a quantity can have, marks the input as a scanner's until the next pause. */
+/**
+ * Returns the state after a key press. A letter, or more digits than a quantity can have, marks the input as coming from a scanner until
+ * the next pause.
+ */
 export function trackTyping(state: TypingState, key: Key): TypingState {
   const at = key.timeStamp;
   const isSameBurst = at - state.at < HUMAN_PAUSE_MS;
@@ -45,8 +48,8 @@ export function trackTyping(state: TypingState, key: Key): TypingState {
 }
 
 /**
- * A burst of key presses, decoded in two ways. Most scanners emulate a US keyboard (a German layout then swaps Y and Z), but some are set
- * to the machine's layout.
+ * A burst of key presses, decoded with both the US keyboard layout and this machine's. Most scanners emulate a US keyboard, so a German
+ * layout would swap their Y and Z, but some scanners are set to the machine's layout.
  */
 export interface Scan {
   readonly at: number;

@@ -120,7 +120,7 @@ function TargetDialog({ approval, onClose }: ApprovedDialogProps) {
 
 function SheetDialog({ approval, onClose }: ApprovedDialogProps) {
   const texts = messages.recoverySheet;
-  // The PIN is checked only once, and neither it nor the sheet stays in the cache.
+  // Fetch the sheet only once, so that the PIN is not checked again. `gcTime: 0` drops both from the cache when the dialog closes.
   const sheet = useQuery({ ...routeQuery('recoverySheet', { approval }), staleTime: 'static', gcTime: 0 });
   const print = useCall('printRecoverySheet');
   return (

@@ -5,7 +5,7 @@ import type { KioskId } from '../../shared/ballot';
 export interface MeshLink {
   readonly a: KioskId;
   readonly b: KioskId;
-  /** `both` if each reports that it reaches the other, `one` if only `a` reports that. */
+  /** `both` if each kiosk reports that it reaches the other, `one` if only `a` does, and `none` if neither does. */
   readonly kind: 'both' | 'one' | 'none';
 }
 

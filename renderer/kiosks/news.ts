@@ -5,7 +5,7 @@ import { siteTime } from '../api/clock';
 import { isMember, isOnline } from '../features/members';
 import { useEffect } from '../ui/effects';
 
-/** How many news items are kept, which is as many as fit beside the connection diagram. */
+/** How many changes are kept. This many fit beside the connection diagram. */
 const NEWS_MAX = 5;
 
 /** A change in a kiosk's connection, membership or leadership, as seen by this kiosk. */
@@ -16,7 +16,7 @@ export interface KioskActivity {
   readonly at: number;
 }
 
-/** Lists the changes between two views. Connections come first, because they cause the other changes. */
+/** Lists the changes between two lists of kiosks. Lost and new connections are listed first, because they cause the other changes. */
 export function diffKiosks(before: readonly KioskSummary[], after: readonly KioskSummary[], at: number): readonly KioskActivity[] {
   const transitions = (kind: KioskActivity['kind'], predicate: (kiosk: KioskSummary) => boolean, from: typeof before, to: typeof after) =>
     to

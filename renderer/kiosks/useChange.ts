@@ -29,7 +29,7 @@ type ChangeState =
 
 const NO_CHANGE: ChangeState = { kind: 'none' };
 
-/** The kind of change. `add_kiosk` is the same as `change add`. */
+/** Returns the kind of membership change that a request asks for. The `add_kiosk` command counts as `change add`. */
 export function changeKind(request: ChangeRequest): Change['kind'] {
   return request.op === 'add_kiosk' ? 'add' : request.change;
 }
@@ -77,9 +77,9 @@ export function useMembershipChange(visible: boolean) {
   const { progress = null, cancelling = false } = change.delayed ?? {};
   const currentState: ChangeState = state.kind === 'working' ? { ...state, progress, withdrawing: cancelling } : state;
   return {
-    /** A change that is still waiting for a PIN has not begun. */
+    /** The state of the current change. It is `NO_CHANGE` while the PIN dialog is still open. */
     state: change.approval ? NO_CHANGE : currentState,
-    /** The dialog that asks for a manager's PIN. Whoever calls `run` without one must render it. */
+    /** The dialog that asks for a manager's PIN. A component that calls `run` without an approval must render this dialog. */
     pinDialog: change.approval,
     async run(request: ChangeRequest, approval?: Approval) {
       if (change.busy) return;
@@ -88,7 +88,7 @@ export function useMembershipChange(visible: boolean) {
       const response = await change.run({ ...request, id }, approval);
       setState(response === null ? NO_CHANGE : stateAfterResponse(request, response));
     },
-    /** Hides the outcome of the last change. It is called before a guided flow, which would make that outcome out of date. */
+    /** Hides the outcome of the last change. Call it before opening a guided flow, which may make that outcome out of date. */
     dismiss: () => setState((old) => (old.kind === 'working' ? old : NO_CHANGE)),
     async withdraw(target: string) {
       const response = await withdrawal.run({ op: 'cancel', target });

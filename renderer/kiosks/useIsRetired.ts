@@ -5,7 +5,8 @@ import { useRoute } from '../api/queries';
 export function useIsRetired(): (kiosk: KioskSummary) => boolean {
   const changes = useRoute('membershipChanges').data ?? [];
   return ({ id, standing }) => {
-    // The changes are listed newest first. A kiosk that a recovery has left out was not retired, and is expected back.
+    // Find the change that removed the kiosk; the list is newest first. Only an ordinary configuration change retires a kiosk. One that was
+    // dropped by a recovery is expected to come back.
     const lastAsMember = changes.findIndex(({ members }) => members.includes(id));
     return standing === 'none' && changes[lastAsMember - 1]?.kind === 'configuration';
   };

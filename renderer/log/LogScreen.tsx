@@ -94,7 +94,8 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
     if (rowShift !== 0) list.current.scrollTop = offset + rowShift * ROW_PX;
   });
 
-  // Scroll to the target slot once its row exists. The list may first have to switch sections, or the filter may have to load more.
+  // Scroll to the target slot once its row exists. Before that, the list may have to show another section of the log, or the event filter
+  // may have to load more entries.
   useEffect(() => {
     if (targetSlot === null || filter.searching) return;
     virtualizer.scrollToIndex(layout.rowAt(targetSlot), { align: 'start' });

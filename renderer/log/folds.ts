@@ -4,8 +4,8 @@ import type { LogWindow } from './logWindow';
 import type { Range } from './useLogFilter';
 
 /**
- * Runs of consecutive no-ops, newest first. Each is collapsed into one row, because every membership change is followed by many no-ops
- * (`ALPHA` of them).
+ * The runs of consecutive no-ops in the log, newest first. Each run is collapsed into one row, because every membership change is followed
+ * by many no-ops (`ALPHA` of them).
  */
 export type Folds = readonly Range[];
 

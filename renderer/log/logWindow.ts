@@ -18,7 +18,7 @@ export function logWindow(firstSlot: Slot, applied: Slot, anchor: Slot | null): 
   return { newest, oldest: Math.max(firstSlot, newest - ROWS_MAX + 1) };
 }
 
-/** Returns an anchor whose section contains `slot`, preferring the current one. */
+/** Returns an anchor for `logWindow` such that the listed section contains `slot`. The current anchor is kept if possible. */
 export function findAnchor(slot: Slot, firstSlot: Slot, applied: Slot, anchor: Slot | null): Slot | null {
   const { newest, oldest } = logWindow(firstSlot, applied, anchor);
   if (slot >= oldest && slot <= newest) return anchor;

@@ -14,7 +14,9 @@ export interface LogShape {
   readonly folds: Folds;
 }
 
-/** Loads the pages of the committed log that hold these slots, and updates `shape` with the first slot and the no-ops they contain. */
+/**
+ * Loads the pages of the committed log that contain `slots`. It also records in `shape` the log's first slot and the no-ops on those pages.
+ */
 export function useLog(slots: readonly Slot[], shape: LogShape, setShape: (shape: LogShape) => void) {
   const pageStarts = new Set(slots.map((slot) => slot - ((slot - 1) % PAGE_SIZE)));
   const results = useQueries({

@@ -29,7 +29,7 @@ function entries({ from, to }: Range): LogEntryView[] {
   return Array.from({ length: to - from + 1 }, (_, index) => entry(from + index));
 }
 
-/** Reads until there are enough matches. Returns the scan and the number of pages. */
+/** Reads pages of the fake log until the search is complete. Returns the final scan and the number of pages that were read. */
 function readAll(
   scan: LogScan,
   applied: number,

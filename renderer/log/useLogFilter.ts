@@ -25,8 +25,8 @@ export function startScan(event: string, applied: Slot): LogScan {
 }
 
 /**
- * Returns the next range to read, or null if the search is complete. New entries come first, then older ones until there are `minMatches`
- * matches and slot `untilSlot` is reached.
+ * Returns the next range of slots to read, or null if the search is complete. Newly added entries are read first. Older entries follow,
+ * until there are `minMatches` matches and the search has reached slot `untilSlot`.
  */
 export function nextRange(
   scan: LogScan,

@@ -26,7 +26,10 @@ export function useOpenSales(mayPrint: boolean, printingSale: string | null): Op
   };
 }
 
-/** Holds whether the Messages dialog is open. It opens by itself for each new outcome, unless the clerk has cancelled that action. */
+/**
+ * Holds whether the Messages dialog is open. The dialog opens by itself when a delayed action gets its outcome, unless the clerk has
+ * cancelled that action.
+ */
 export function useMessagesDialog(actions: readonly ActionView[]): readonly [boolean, (open: boolean) => void] {
   const [isOpen, setIsOpen] = useState(false);
   const [seenIds, setSeenIds] = useState<readonly string[]>([]);

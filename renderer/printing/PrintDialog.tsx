@@ -201,7 +201,10 @@ interface PreviewsProps {
   readonly frozenSvgs: ReadonlyMap<string, string>;
   readonly selection: readonly TicketDocument[];
   readonly failed: boolean;
-  /** Whether to label the tickets that were printed earlier. Above a job that is waiting, the label would suggest that it is done. */
+  /**
+   * Whether to label the tickets that were printed earlier. This is false while a job is waiting for a majority, because the label would
+   * suggest that the job is done.
+   */
   readonly marksPrinted: boolean;
   readonly onToggle: (ticket: TicketDocument, selected: boolean) => void;
 }

@@ -45,7 +45,7 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
     observer.observe(element);
     // Redraw the chart when the system switches between light and dark mode.
     const darkScheme = matchMedia('(prefers-color-scheme: dark)');
-    // Rebuild the paths too, or the bars would keep their original colour.
+    // Make the chart rebuild its cached drawing paths too, or the bars would keep their original colour.
     const redraw = () => chart.redraw(true, true);
     darkScheme.addEventListener('change', redraw);
     // Always print with the light colours: those for the dark theme would be white on white.

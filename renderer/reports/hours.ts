@@ -57,7 +57,10 @@ function emptyBar(at: number): Bar {
   return { at, tickets: 0, cents: 0 };
 }
 
-/** Returns the axis labels for `ticks`, in seconds since 1970. If they span several days, the first hour of each day also gets the date. */
+/**
+ * Returns the axis labels for `ticks`, which are in seconds since 1970. If the ticks span several days, the first label of each day also
+ * shows the date.
+ */
 export function tickLabels(ticks: readonly number[], unit: Bars['unit'], timeZone: string, locale: string): string[] {
   const dayFormat = new Intl.DateTimeFormat(locale, { timeZone, day: 'numeric', month: 'short' });
   const hourFormat = new Intl.DateTimeFormat(locale, { timeZone, hour: 'numeric' });

@@ -14,8 +14,8 @@ const EXTRA_ROWS_MAX = 300;
 export type SearchFilter = Omit<SearchQuery, 'before' | 'until' | 'limit'>;
 
 /**
- * Pins the oldest end of a result list, so that new sales don't push rows out. `until` is the page cursor at which the list ends.
- * `rowCount` is the expected number of rows at the time of pinning. `queryKey` identifies the search.
+ * The fixed oldest end of a result list, which keeps new sales from pushing old rows out. `until` is the page cursor at which the list
+ * ends, `rowCount` is the number of rows that were expected when the end was fixed, and `queryKey` identifies the search.
  */
 interface ListEnd {
   readonly queryKey: string;

@@ -8,7 +8,7 @@ import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { formatMoney, formatNarrowMoney } from '../ui/format';
 import { cashPart, suggestCashAmounts, type Tender } from './tender';
 
-/** How many banknote buttons fit between "exact" and "other", depending on the length of the longest label. */
+/** How many banknote buttons fit between the "Exact" and "Other amount" buttons, depending on the length of the longest label. */
 const BANKNOTE_LAYOUTS = [
   { maxLabelLength: 6, buttonCount: 3 },
   { maxLabelLength: 8, buttonCount: 2 },

@@ -54,7 +54,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   const disabledReason = sale.unseen
     ? 'unseen'
     : findDisabledReason({ ...order, view, events, event, sale: sale.state, session: view.session, currency });
-  /** The sale whose refund dialog is open, because undoing it needs a reason or a manager. */
+  /** The id of the sale whose refund dialog is open, or null. The dialog opens if undoing the sale needs a reason or a manager. */
   const [refundSaleId, setRefundSaleId] = useState<string | null>(null);
   const saleToRefund = useSaleView(refundSaleId);
   const [cardOrder, setCardOrder] = useState<OrderDraft | null>(null);

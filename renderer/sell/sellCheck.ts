@@ -23,7 +23,7 @@ export type DisabledReason =
   /** The clerk has not yet seen that the last sale was refused. */
   | 'unseen'
   | Exclude<SellingStatus, 'selling' | 'offline'>
-  /** The kiosk is offline, and its reserve can't serve this cart. */
+  /** The kiosk is offline, and the cart can't be sold from its reserve of tickets. */
   | 'none_here'
   | 'no_reserve'
   | 'line_not_here'

@@ -44,7 +44,10 @@ export function useOrder(allEvents: readonly EventState[]) {
 
   const holds = allEvents.flatMap((owner) => (owner.holds ?? []).map((hold) => ({ event: owner.id, hold })));
   const activeHold = holds.find(({ hold }) => hold.id === holdId) ?? null;
-  /** Sets the cart. If no line is for the hold's event, the hold is deselected, so that the next customer does not get its tickets. */
+  /**
+   * Sets the cart. If no line in it is for the hold's event, the hold is deselected, so that the next customer does not get the held
+   * tickets.
+   */
   const updateCart = (next: Cart, hold: string | undefined) => {
     const holdEvent = holds.find((entry) => entry.hold.id === hold)?.event;
     setCart(next);

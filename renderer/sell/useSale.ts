@@ -98,7 +98,7 @@ export function stateAfterSaleUpdate(state: SaleState, sale: SaleView): SaleStat
   return printed === state.printed && isUnchanged ? state : { ...state, printed, sold: isUnchanged ? state.sold : sold };
 }
 
-/** Whether a new sale can begin, which is once the previous one has its response. */
+/** Whether a new sale can begin. That is the case unless the previous sale is still waiting for its response. */
 export function canBeginSale(state: SaleState): boolean {
   return toPendingSale(state) === null;
 }
@@ -110,8 +110,8 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   const [buy, cancel, refund] = [useAction(), useAction(), useAction()];
   const [{ pending: resumedSale, last: lastSaleId }] = useState(savedTill);
   /**
-   * The state of the current sale. It is initially null, unless a pending sale is resumed. While it is null, the screen loads the last sale
-   * from before the reload or screen lock.
+   * The state of the current sale. After a reload or a screen lock, it starts as the pending sale if there is one. Otherwise it starts as
+   * null, and the last completed sale is loaded to fill it.
    */
   const [storedState, setState] = useState<SaleState | null>(resumedSale && { kind: 'selling', pending: resumedSale });
 

@@ -25,8 +25,8 @@ interface CountDialogProps {
 }
 
 /**
- * Lets the clerk count the drawer by notes and coins, and then closes the shift. The expected amount is hidden. If the count differs from
- * it, the clerk is asked to count again.
+ * Lets the clerk count the drawer by notes and coins, and then closes the shift. The expected amount is hidden, and the clerk is asked to
+ * count again if the counted amount differs.
  */
 export function CountDialog({ shift, isOtherClerk, view, onDone, onClose }: CountDialogProps) {
   const { currency } = view.site;

@@ -130,7 +130,7 @@ function ChangesSinceClosing({
   );
 }
 
-/** Returns how much the sales reported or cancelled after closing change a shift's expected cash, in cents. */
+/** Returns the change in a closed shift's expected cash, in cents, that results from sales reported or cancelled after the closing. */
 export function cashSinceClosing({ reportedSince, cancelledSince }: NonNullable<ShiftView['closed']>): number {
   return (reportedSince?.cash.cents ?? 0) - (cancelledSince?.cash.cents ?? 0);
 }

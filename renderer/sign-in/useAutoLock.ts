@@ -6,7 +6,7 @@ const MS_PER_MINUTE = 60_000;
 const POLL_MS = 1_000;
 const INPUT_EVENTS = ['pointerdown', 'keydown', 'wheel'] as const;
 
-/** Locks the screen after this many minutes without input, counting time asleep. 0 disables the lock. */
+/** Locks the screen after this many minutes without input, including time in which the machine was asleep. 0 disables the lock. */
 export function useAutoLock(minutes: number, signedIn: boolean): void {
   useEffect(() => {
     if (!signedIn || minutes === 0) return undefined;
@@ -35,8 +35,8 @@ function now(): Moment {
 }
 
 /**
- * A moment on two clocks, in ms. The wall clock keeps running while the machine sleeps. The monotonic clock does not, but nobody can set
- * it.
+ * A point in time on both the wall clock and the monotonic clock, in ms. Only the wall clock keeps running while the machine sleeps, but
+ * only the monotonic clock is safe from being set.
  */
 interface Moment {
   readonly wall: number;

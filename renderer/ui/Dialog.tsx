@@ -24,11 +24,11 @@ export function Dialog({ title, className = '', finished = false, onClose, child
   useLayoutEffect(() => {
     const dialog = ref.current;
     dialog?.showModal();
-    // Without this, a form that scrolls would get the focus instead of its first field.
+    // Chromium focuses a scrollable form itself when the dialog opens. Move the focus to the first field or button instead.
     if (document.activeElement instanceof HTMLFormElement) dialog?.querySelector<HTMLElement>('input, select, button')?.focus();
     return () => dialog?.close();
   }, []);
-  // The close event is asynchronous, so the dialog may have been opened again by now.
+  // Check that the dialog is still closed, because the close event is asynchronous and the dialog may have been reopened since.
   const handleClose = () => {
     if (ref.current?.open === false) onClose();
   };

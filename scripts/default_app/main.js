@@ -41,7 +41,8 @@ try {
     internalApp.setAppPath(folder);
   }
   const entry = loader._resolveFilename(folder, null, true);
-  // Await the import, as a packaged application does. A top-level `await app.whenReady()` then hangs in development just as it would there.
+  // Await the import, as Electron does for a packaged application. A mistake such as a top-level `await app.whenReady()` then hangs in
+  // development too, not only after packaging.
   await import(pathToFileURL(entry).href);
 } catch (error) {
   console.error('The application threw an error while it was loaded:\n', error);

@@ -20,8 +20,8 @@ export async function prepareSite(source, releaseFolder) {
 }
 
 /**
- * Returns the revision of a package that is built at a given time, such as 20261128190000. It becomes part of a deb's version, so that
- * apt installs every newer build over an older one, even if only the template differs.
+ * Returns the revision number for a package that is built at `time`, such as 20261128190000. The revision is part of the Debian package's
+ * version, so apt installs every newer build over an older one, even if only the site template differs.
  * @param {Date} time
  */
 export function formatRevision(time) {

@@ -27,8 +27,8 @@ export async function installPackages(packages, timeoutMs = LOCK_TIMEOUT_MS) {
 }
 
 /**
- * Runs apt-get. Resolves with null on success, or with a description of the process that holds a lock it needs. apt's own
- * DPkg::Lock::Timeout is not enough, because it only waits for dpkg's locks, not for those on the package lists and downloads.
+ * Runs apt-get. Resolves with null on success, or with a description of the other process if one holds a lock that apt-get needs. apt's
+ * option DPkg::Lock::Timeout is not enough, because it waits only for dpkg's locks, not for those on the package lists and downloads.
  * @param {readonly string[]} args
  */
 async function aptGet(args) {

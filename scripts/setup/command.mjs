@@ -7,7 +7,7 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 const INTERRUPTED_STATUS = 130;
 
 /**
- * Runs a command and shows its output only if it fails. After Ctrl-C this program ends as soon as the command has ended.
+ * Runs a command, and shows its output only if it fails. On Ctrl-C, this script stops the command, waits for it to end, and then exits.
  * @param {string} command
  * @param {readonly string[]} args
  * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, timeoutMs?: number }} [options]

@@ -65,8 +65,8 @@ function findMissing(packages) {
 }
 
 /**
- * Returns a package's name on this system. Ubuntu 24.04 and Debian 13 added "t64" to the names of many libraries, and there apt refuses
- * to install "libasound2".
+ * Returns a package's name on this system. Ubuntu 24.04 and Debian 13 added "t64" to the names of many libraries, and apt on those systems
+ * refuses old names such as "libasound2".
  * @param {Package} entry
  * @param {string} statusFile dpkg's list of installed packages
  */
@@ -93,7 +93,7 @@ function isDebian() {
   }
 }
 
-/** Reports whether this is root on Debian or Ubuntu. Only then can the set-up install everything, and only then can every test run. */
+/** Reports whether this process runs as root on Debian or Ubuntu. Only then can the set-up install everything that the tests need. */
 export function isDebianRoot() {
   return isDebian() && process.getuid?.() === 0;
 }

@@ -28,7 +28,7 @@ export function demoFolder() {
 }
 
 /**
- * Makes the demo site unless it exists: three members, and a season of soccer.
+ * Creates the demo site unless it exists. The site has three members and a season of soccer matches.
  * @returns the path of its site file, and whether the site is new
  */
 export function makeDemoSite() {

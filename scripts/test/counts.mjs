@@ -96,7 +96,8 @@ export function canRetry({ failed }) {
 }
 
 /**
- * Combines two runs. A test that failed and then passed is flaky. One that failed in the second run has failed.
+ * Combines the results of a run and its retry. A test that passed only in the retry counts as flaky, and one that failed in the retry
+ * counts as failed.
  * @param {Counts} first
  * @param {Counts} second the results of retrying the files that had failures
  * @returns {Counts}

@@ -163,7 +163,7 @@ function findHardCodedTexts(source: string): readonly string[] {
 }
 
 describe('refusals', () => {
-  /** Messages that need not give both a reason and a remedy. The only one is the message for unexpected errors. */
+  /** The codes that are exempt from the rule that a message gives both a reason and a remedy. */
   const EXEMPT_CODES = new Set<string>(['unexpected']);
   it.each(LANGUAGES)('say what to do, in %s, after the reason', (language) => {
     const errors = CATALOGUES[language].errors as unknown as Readonly<Record<string, (...values: unknown[]) => string>>;

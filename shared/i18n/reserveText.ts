@@ -4,7 +4,7 @@ import { formatTicketRanges } from './ticketText';
 
 // This file imports no schemas, because the page loads it at start-up.
 
-/** Converts a note to a message. Scan times are shown in `timeZone`. */
+/** Converts a note about an offline sale or scan to a message. Scan times are shown in `timeZone`. */
 export function describeNote(note: Note, timeZone = 'UTC'): LocalizedMessage {
   const zoned = ({ at }: { at: number }) => ({ at, timeZone });
   switch (note.kind) {

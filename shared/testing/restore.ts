@@ -1,6 +1,6 @@
 import { afterEach, vi } from 'vitest';
 
-// Vitest loads this before every unit test file. The hook runs after the file's own `afterEach` hooks.
+// Vitest loads this file before every unit test file, so this hook runs after the test file's own `afterEach` hooks.
 afterEach(() => {
   vi.useRealTimers();
   vi.restoreAllMocks();

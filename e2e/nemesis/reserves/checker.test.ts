@@ -79,7 +79,7 @@ const HISTORY = [
   showAttempt('h'),
 ];
 
-/** Replaces commands in all logs or only in that of kiosk 2, or adds a line to the history. */
+/** A change to the correct run. It replaces commands in all logs, or only in kiosk 2's log (`atKiosk2`), or adds a history `line`. */
 type Change = Partial<typeof LOG> & { readonly atKiosk2?: Partial<typeof LOG>; readonly line?: HistoryLine };
 
 function checkChanged({ atKiosk2, line, ...atAllKiosks }: Change) {

@@ -54,8 +54,8 @@ export function checkReserveHistory(history: readonly HistoryLine[], dumps: read
 }
 
 /**
- * Rebuilds a command from its public form, for the model. The public form of a print lacks its tickets, so prints are skipped
- * here and left to `checkPrints`.
+ * Rebuilds the full command for the model from the form that `show` displays. That form omits the tickets of a print command, so this
+ * returns null for prints, which `checkPrints` checks instead.
  * @param price the price of a ticket, in cents
  */
 function toCommand(logged: LoggedCommand, price: number): Command | null {
@@ -71,7 +71,7 @@ function toCommand(logged: LoggedCommand, price: number): Command | null {
   return { ...logged, sales } as unknown as Command;
 }
 
-/** The times after `since` at which a kiosk answered with a new sale from its reserve. */
+/** Returns the times after `since` at which the kiosk `at` responded with a new sale from its reserve. */
 export function offlineSaleTimes(history: readonly HistoryLine[], at: KioskId, since: number): readonly number[] {
   const times = new Map<string, number>();
   for (const { kiosk, outcome, end } of listAttempts(history, 'buy'))
@@ -96,7 +96,7 @@ function checkBuy(attempt: BuyAttempt, model: Model, refusedIds: ReadonlySet<str
     findings.add('wrong-response', `sale ${id} is different in the log`, attempt, sale);
 }
 
-/** Checks that every sale was requested at its kiosk, and that no kiosk sold a request offline twice. */
+/** Checks that a client requested each sale at the kiosk that made it, and that no kiosk made two offline sales for one request. */
 function checkRequests(buys: readonly BuyAttempt[], model: Model, findings: Findings<ReserveCode>): void {
   const requestKeys = new Set(buys.map(({ kiosk, call }) => `${kiosk} ${call.requestId} ${call.items[0]?.n}`));
   const offlineSales = new Map<string, ModelSale>();

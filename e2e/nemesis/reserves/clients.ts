@@ -10,7 +10,7 @@ import type { Requester } from '../requester';
 export const RESERVE_EVENT = { event: 'match', category: 'adult', capacity: 30_000, priceCents: 1_200, keep: 200 };
 
 const THINK_MS = [20, 160] as const;
-/** The range of request timeouts. The shortest expire before a kiosk notices that it is cut off. */
+/** The minimum and maximum timeout of a request. The shortest timeouts expire before a kiosk notices that it is cut off. */
 const TIMEOUT_MS = [300, 2_500] as const;
 const LONG_TIMEOUT_MS = 30_000;
 const RETRY_MS = 40;
@@ -49,7 +49,7 @@ export class Client {
     }
   }
 
-  /** Buys at a connected kiosk, and reports whether it sold. Throws if there is no final response. */
+  /** Buys `n` tickets at a connected kiosk, and reports whether they were sold. Throws if there is no final response. */
   async buy(n: number): Promise<boolean> {
     const call = this.buyCall(n);
     for (let tries = 0; tries < TRIES_MAX; tries += 1) {

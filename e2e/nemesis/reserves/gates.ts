@@ -4,7 +4,7 @@ import { type TestSite, waitUntil } from '../scenario';
 import { RESERVE_EVENT } from './clients';
 
 const TIMEOUT_MS = 30_000;
-/** Refusals that say nothing about the ticket, so the scan is repeated. */
+/** The reasons for a refusal that have nothing to do with the ticket. A scan that is refused for one of them is repeated. */
 const TRANSIENT_REASONS = ['no_majority', 'timeout', 'unreachable', 'faulty'];
 
 /** Checks offline admission: two tickets are scanned at a gate that is cut off, and the second is also scanned at another gate. */

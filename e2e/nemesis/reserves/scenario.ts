@@ -14,8 +14,8 @@ import { GateCheck } from './gates';
 
 const CLIENTS_PER_KIOSK = 2;
 /**
- * The range for the number of sales that a kiosk must make while it is cut off, and again after a restart. The total can exceed 25, in
- * which case the sales are reported in two log entries.
+ * The minimum and maximum number of sales that a kiosk must make while it is cut off, and again after a restart. Together these can exceed
+ * `MAX_SALES_PER_SETTLE`, so that some kiosks need two log entries to report their offline sales.
  */
 const SALE_COUNT_RANGE = [3, 20] as const;
 const KILL_CHANCE = 0.5;
@@ -25,13 +25,13 @@ const EXTRA_FAULTS_CHANCE = 0.5;
 /** Extra faults begin within this time after a cut ends, so they can hit a kiosk while it reports its offline sales. */
 const EXTRA_FAULTS_MS = 3_000;
 /**
- * The range for how long the links stay up after a cut before they fail again, which happens up to twice. The shortest times interrupt a
- * kiosk while it refills its reserve or reports its sales.
+ * After a cut, the links may fail again up to twice. This is the minimum and maximum time that they stay up in between. The shortest times
+ * interrupt a kiosk while it refills its reserve or reports its sales.
  */
 const FLAP_MS = [50, 700] as const;
 /**
- * The number of tickets left for the last phase of the sell-out. It is small enough for one buy, and large enough for a reserve at every
- * kiosk.
+ * How many tickets are left when the last phase of selling out the event begins. They are few enough to be bought in one request, but
+ * enough for every kiosk to hold a reserve.
  */
 const LAST_TICKET_COUNT = 90;
 /** How many recent slots are searched for a recall. Selling all the reserves takes fewer slots than this. */
@@ -143,7 +143,7 @@ async function sellOffline(site: TestSite, kiosk: KioskId, { killed, sales, drai
   if (drained) await drain(site, kiosk);
 }
 
-/** Buys the rest of a reserve, and then asks for one more ticket. */
+/** Buys all tickets that are left in a kiosk's reserve, and then tries to buy one more. */
 function drain(site: TestSite, kiosk: KioskId): Promise<void> {
   return waitUntil(site, `kiosk ${kiosk} has sold its whole reserve`, async () => {
     const remaining = (await site.operator.status(kiosk))?.reserve?.left[0]?.n;

@@ -5,7 +5,7 @@ interface Operation {
   readonly end: number;
   /** A write's position in the log; null for a read. */
   readonly position: number | null;
-  /** Whether a read is true after this many writes. */
+  /** For a read, reports whether its response is correct once `position` writes have taken effect. */
   readonly holds: (position: number) => boolean;
 }
 

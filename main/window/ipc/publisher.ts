@@ -11,7 +11,7 @@ export class Publisher {
     private readonly send: (route: string, update: Update) => void,
   ) {}
 
-  /** Sends the route's current result or a patch to it. It sends nothing if the page has no access to the route. */
+  /** Sends the route's current result to the page, in full or as a patch. Nothing is sent if the page has no access to the route. */
   async publish(route: string): Promise<void> {
     const reply = await this.router(route, undefined);
     if (!reply.ok) return;

@@ -4,7 +4,10 @@ import type { Router } from '../../requests/routes';
 import { ipcMain } from '../electron';
 import { isAppUrl } from '../pages';
 
-/** Connects the page of one window with a router. A window opens before its kiosk runs, so calls wait until their route is served. */
+/**
+ * Passes calls from one window's page to a router. The window opens before its kiosk runs, so each call waits until `serve` has enabled its
+ * route.
+ */
 export class IpcServer {
   private router: Router | null = null;
   private servedRoutes: readonly unknown[] | undefined;

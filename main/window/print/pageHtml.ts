@@ -1,6 +1,6 @@
 import type { PageSize } from '../../printing';
 
-/** Joins SVG pages into HTML, with the style that prints each on a page of this size. */
+/** Joins SVG pages into HTML, and adds the CSS that prints each of them on its own sheet of the given size. */
 export function pagesHtml(pages: readonly string[], { widthMm, heightMm }: PageSize): string {
   return `<style>@page{size:${widthMm}mm ${heightMm}mm;margin:0}html,body{margin:0}svg{display:block;width:${widthMm}mm;height:${heightMm}mm;break-after:page}svg:last-child{break-after:auto}</style><body>${pages.join('')}</body>`;
 }

@@ -5,7 +5,7 @@ import { createPdfPrinter, printWindowToPdf } from './pdf';
 
 const TICKET_SIZE = { widthMm: 80, heightMm: 127 };
 const hang = () => new Promise<never>(() => undefined);
-/** What goes wrong with the next pages that are opened, in order. */
+/** The faults to simulate. Each newly opened page takes the next one from this list. */
 const faults: ('hangs' | 'crashes' | 'does not load')[] = [];
 
 /** A fake of a hidden window's `WebContents`. As in Electron, a load fails if it starts while the previous one is finishing. */

@@ -9,7 +9,7 @@ import { documentHtml, pagesHtml } from './pageHtml';
 const MM_PER_INCH = 25.4;
 const BASE_TIMEOUT_MS = 5_000;
 const TIMEOUT_PER_PAGE_MS = 200;
-/** The timeout of the second attempt is multiplied by this factor, in case the machine is merely slow. */
+/** The second attempt to print gets this many times the timeout of the first, in case the machine is merely slow. */
 const RETRY_FACTOR = 4;
 const WINDOW_PDF_TIMEOUT_MS = 15_000;
 

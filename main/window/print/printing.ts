@@ -4,9 +4,15 @@ import { CupsSpooler, type DocumentPrinter, type PageDeps, PrintQueue, renderJob
 import { isBeingCancelled } from '../../requests/openSales';
 import { pagesHtml } from './pageHtml';
 
-/** The delay before the queue's first round, which keeps it out of startup. By then the kiosk is selling, or shows why it can't. */
+/**
+ * The delay before the print queue first polls the spooler, so that polling does not slow down startup. By then the kiosk is selling, or
+ * shows why it can't.
+ */
 const FIRST_POLL_MS = 1_000;
-/** The delay between a view change and resuming the queue. It lets the page draw first, as the first round loads the printing code. */
+/**
+ * How long to wait after a view change before resuming the print queue. This lets the page draw first, because the queue's first run has to
+ * load the printing code.
+ */
 const RESUME_DELAY_MS = 100;
 
 export interface PrintingDeps {
@@ -60,13 +66,13 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
     isBeingCancelled: (requestId) => isBeingCancelled(service.view(), requestId),
     isOffline: () => latestView.connection !== 'selling',
     owns: (sale) => deps.kiosk.owns(sale),
-    // A claim names the clerk who is signed in now, because that clerk hands the ticket out.
+    // Attribute each print claim to the clerk who is signed in now, because that clerk hands the ticket out.
     execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
     render: (job, sale) => renderJob(job, sale, createPageDeps(deps), job.printer === null ? deps.pdf : document),
     log: deps.log,
     firstPollMs: FIRST_POLL_MS,
   });
-  // Jobs may be waiting for a majority or for a sale's outcome. Both change the view, so each new view resumes the queue.
+  // Resume the queue on every new view. Jobs may be waiting for a majority or for a sale's outcome, and either one changes the view.
   service.subscribe((view) => {
     latestView = view;
     if (view.connection !== 'starting') setTimeout(() => queue.resume(), RESUME_DELAY_MS);

@@ -30,8 +30,8 @@ const PREFLIGHT_ERRORS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Prints through Electron on a system without CUPS (Windows). Electron reports neither the state of a printer nor that of a job, and
- * can't cancel one. So only a clerk can say that a page was printed. Its documents are the HTML of `pagesHtml`.
+ * Prints through Electron on a system without CUPS, that is, on Windows. Electron can't report the state of a printer or a job, and can't
+ * cancel a job, so only a clerk can confirm that a page was printed. The documents to print are HTML from `pagesHtml`.
  */
 export class SystemSpooler implements Spooler {
   readonly tracksJobs = false;
@@ -70,7 +70,8 @@ export class SystemSpooler implements Spooler {
       });
     }, PRINT_TIMEOUT_MS);
     return result.catch((error: Error): Submitted => {
-      // After a timeout or a crash, the page may still be printed. Reporting `refused` would make the next print a second original.
+      // After a timeout or a crash, the page may still be printed. If this reported `refused`, the next print would not be marked as a
+      // copy, and the ticket could have two originals.
       if (wasSent) return { kind: 'unclear' };
       return {
         kind: 'refused',
@@ -79,7 +80,7 @@ export class SystemSpooler implements Spooler {
     });
   }
 
-  /** Finds no jobs, because Electron does not report what has become of one. */
+  /** Always returns an empty map, because Electron does not report the state of print jobs. */
   async find(): Promise<ReadonlyMap<string, SpooledState>> {
     return new Map();
   }

@@ -26,7 +26,7 @@ export function ScreenKeyboard() {
   const pressEnter = () => {
     const dialog = field.closest('dialog, .assistant-step');
     if (dialog === null) field.form?.querySelector<HTMLElement>('[type="submit"]')?.click();
-    // In a dialog and on the first screen, Enter moves to the next field instead of submitting.
+    // In a dialog and in the setup assistant, Enter moves to the next field instead of submitting the form.
     const fields = [...(dialog?.querySelectorAll<HTMLElement>('input:not([type="checkbox"]), [role="spinbutton"]') ?? [])];
     focusField(fields[fields.indexOf(field) + 1] ?? null);
   };
@@ -57,8 +57,8 @@ function shouldCapitalize({ autocapitalize, value, selectionStart }: HTMLInputEl
 }
 
 /**
- * Edits a field with `execCommand`, because nothing else edits like a real key: it types at the caret, respects the field's maximum length,
- * and fires an input event.
+ * Edits a field with `execCommand`. It is the only API that behaves like a real key: it types at the caret, respects the field's maximum
+ * length, and fires an input event.
  */
 function editField(field: HTMLInputElement, command: 'insertText' | 'delete', text?: string): void {
   field.focus();

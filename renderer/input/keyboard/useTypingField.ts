@@ -13,9 +13,9 @@ function focusedField(): HTMLInputElement | null {
 }
 
 /**
- * Returns the field that needs the on-screen keyboard, and a function that focuses another field or, given null, hides the keyboard. A page
- * can't detect a physical keyboard, and some touchscreens report themselves as a mouse. So a touch always opens the on-screen keyboard, and
- * a mouse click opens it until somebody has typed on a physical one.
+ * Returns the field that needs the on-screen keyboard, and a function that focuses another field or, given null, hides the keyboard. A
+ * touch always opens the on-screen keyboard. A mouse click opens it too, because some touchscreens report themselves as a mouse, but only
+ * until somebody has typed on a physical keyboard.
  */
 export function useTypingField(): readonly [HTMLInputElement | null, (next: HTMLElement | null) => void] {
   const [field, setField] = useState<HTMLInputElement | null>(null);

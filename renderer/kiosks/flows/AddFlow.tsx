@@ -19,16 +19,16 @@ import { RetireFlow } from './RetireFlow';
 const POLL_MS = 500;
 const MS_PER_SECOND = 1_000;
 
-/** Shows a code, and then the progress of the machine that uses it. `name` is the name that this machine gets. */
+/** Shows an invitation code, and then the progress of the machine that joins with it. If `name` is given, the new kiosk gets that name. */
 export function AddFlow({ name }: { name?: string }) {
   const [attempt, setAttempt] = useState(0);
   return <Invitation key={attempt} name={name} onNewCode={() => setAttempt(attempt + 1)} />;
 }
 
-/** Lets a new machine join under the name of a kiosk, and then retires that kiosk. */
+/** Replaces a kiosk: a new machine joins under the old kiosk's name, and then the old kiosk is retired. */
 export function ReplaceFlow({ kiosk }: { kiosk: KioskSummary }) {
   const successor = findSuccessor(useFlow().view, kiosk);
-  // Once the old kiosk is being retired, the successor may briefly show as joining again.
+  // Remember that the successor has joined, because it may briefly show as joining again while the old kiosk is being retired.
   const [hasJoined, setHasJoined] = useState(false);
   const [isInviting, setIsInviting] = useState(successor === undefined);
   if (!hasJoined && successor?.standing === 'member') setHasJoined(true);
@@ -38,7 +38,7 @@ export function ReplaceFlow({ kiosk }: { kiosk: KioskSummary }) {
   return <Newcomer id={successor.id} name={successor.name} onNewCode={() => setIsInviting(true)} />;
 }
 
-/** One invitation, which lasts as long as this component. */
+/** Opens an invitation when this component mounts, shows its state, and cancels it when the component unmounts. */
 function Invitation({ name, onNewCode }: { name: string | undefined; onNewCode: () => void }) {
   const { approval } = useFlow();
   const [opened, setOpened] = useState<OpenInvitation | null>(null);
@@ -66,7 +66,10 @@ function Invitation({ name, onNewCode }: { name: string | undefined; onNewCode: 
 
 let lastRequest: Promise<unknown> = Promise.resolve();
 
-/** Sends a request after the earlier ones have ended. Checking a PIN takes time, so a cancellation could otherwise overtake its invitation. */
+/**
+ * Sends a request after all earlier ones have ended. Otherwise the request that cancels an invitation could overtake the one that opens it,
+ * which is slower because of its PIN check.
+ */
 const enqueue: typeof send = (...request) => {
   const response = lastRequest.then(() => send(...request));
   lastRequest = response;
@@ -75,7 +78,7 @@ const enqueue: typeof send = (...request) => {
 
 function Code({ invitation: { code, addresses, expiresAt }, name }: { invitation: OpenInvitation; name: string | undefined }) {
   const { add } = messages.flows;
-  // The expiry is by this machine's clock, not the site's.
+  // Convert the site's time to this machine's clock, on which `expiresAt` is based.
   const now = useNow(MS_PER_SECOND) + useFlow().view.clockOffMs;
   const seconds = Math.max(0, Math.floor((expiresAt - now) / MS_PER_SECOND));
   return (
@@ -102,7 +105,7 @@ function Code({ invitation: { code, addresses, expiresAt }, name }: { invitation
   );
 }
 
-/** Shows who has used the code, and its progress until it votes. */
+/** Shows which machine has used the invitation code, and its progress towards becoming a voting member. */
 function Newcomer({ id, name, onNewCode }: { id: number; name: string; onNewCode: () => void }) {
   const { view, onFlow } = useFlow();
   const { add } = messages.flows;

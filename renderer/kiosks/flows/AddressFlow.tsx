@@ -7,7 +7,7 @@ import { inputError } from '../../ui/errors';
 import { TextField } from '../../ui/fields';
 import { FlowDialog, Success, useFlow } from './FlowDialog';
 
-/** Gives a kiosk's new address. Without a majority the log can't record it, but this kiosk dials it all the same. */
+/** Asks for a kiosk's new address. Without a majority the log can't record the address, but this kiosk still tries to connect to it. */
 export function AddressFlow({ kiosk }: { kiosk: KioskSummary }) {
   const { approval, action } = useFlow();
   const texts = messages.flows.address;

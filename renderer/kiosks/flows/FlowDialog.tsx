@@ -12,19 +12,22 @@ import { TextField } from '../../ui/fields';
 import { StatusLine } from '../../ui/layout';
 import { type Flow, lacksMajority } from './flow';
 
-/** The frame of every flow, and the parts that several flows use. */
+/** The dialog in which every guided flow is shown, and the components and hooks that several flows share. */
 
-/** The screens to which a flow can lead. */
+/** The screens that a guided flow can open. */
 export type FlowScreen = 'clerks' | 'shift';
 
 interface FlowState {
   readonly view: KioskView;
   readonly title: string;
-  /** The manager's PIN, which every step sends along. It is undefined where none is needed. */
+  /** The manager's PIN, which every step sends with its requests. It is undefined if no PIN is needed. */
   readonly approval: Approval | undefined;
-  /** Sends the flows' requests. It outlives a flow, so that a late response does not interrupt the next one as a message. */
+  /**
+   * Sends the requests of all flows. They share one `Action`, so that a late response to an earlier flow does not open the Messages dialog
+   * over the current one.
+   */
   readonly action: Action;
-  /** Goes on to another flow with the same PIN, or closes the dialog. */
+  /** Switches to another flow without asking for the PIN again, or closes the dialog if `flow` is null. */
   readonly onFlow: (flow: Flow | null) => void;
   /** Closes the dialog, and shows another screen. */
   readonly onScreen: (screen: FlowScreen) => void;
@@ -39,19 +42,19 @@ export function useFlow(): FlowState {
 interface FlowDialogProps {
   /** The step's main button. Without it, the dialog can only be closed. */
   readonly action?: { readonly label: string; readonly run: () => void; readonly disabled?: boolean; readonly danger?: boolean } | null;
-  /** Set if closing the dialog no longer cancels anything. */
+  /** If true, the closing button is labelled "Close" instead of "Cancel", because there is nothing left to cancel. */
   readonly done?: boolean;
-  /** See `DialogActions`. */
+  /** If true, the closing button gets the focus. See `DialogActions`. */
   readonly focusClose?: boolean;
   readonly error?: DisplayError | Error | null;
   readonly children: ReactNode;
 }
 
-/** One step of a flow. */
+/** Shows one step of a guided flow as a dialog. */
 export function FlowDialog({ action = null, done = false, focusClose = false, error = null, children }: FlowDialogProps) {
   const { title, onFlow } = useFlow();
   const { close, cancel } = messages.common;
-  // The key gives each step a dialog of its own, so that the second half of a double tap is ignored (see `useTouchInput`).
+  // The React key remounts the dialog for each step, so that `useTouchInput` ignores the second tap of a double tap.
   return (
     <Dialog key={action?.label} title={title} className="flow" onClose={() => onFlow(null)}>
       <DialogForm onSubmit={() => !action?.disabled && action?.run()}>{children}</DialogForm>
@@ -79,7 +82,7 @@ export function Success({ text }: { text: string }) {
   );
 }
 
-/** While this kiosk can't change the log, says so, and leads on to a recovery if that is possible. */
+/** Shows a warning while this kiosk can't write to the log. If this kiosk could recover the site, a button opens the recovery flow. */
 export function MajorityWarning() {
   const { view, onFlow } = useFlow();
   if (view.connection === 'selling') return null;
@@ -91,7 +94,10 @@ export function MajorityWarning() {
   );
 }
 
-/** Asks for one ticket number per event. No field has a default, and `numbers` is null until each has a valid number. */
+/**
+ * Returns one field per event for entering a ticket number, and the entered `numbers`. The fields start empty, and `numbers` is null until
+ * all of them are valid.
+ */
 export function useTicketNumbers(events: readonly { readonly event: string; readonly label: string }[]) {
   const [texts, setTexts] = useState<ReadonlyMap<string, string>>(new Map());
   const numbers = events.map(({ event }) => ({ event, upTo: Number.parseInt(texts.get(event) ?? '', 10) }));
@@ -107,7 +113,7 @@ export function useTicketNumbers(events: readonly { readonly event: string; read
   return { fields, numbers: numbers.every(({ upTo }) => upTo <= MAX_CAPACITY) ? numbers : null };
 }
 
-/** Returns the kiosks that are ticked, and the props of each kiosk's checkbox. */
+/** Returns the ids of the ticked kiosks, and a function that returns the props for a kiosk's checkbox. */
 export function useTickedKiosks() {
   const [ticked, setTicked] = useState<readonly number[]>([]);
   const checkbox = (id: number) => ({

@@ -27,7 +27,7 @@ interface FlowHostProps {
 /** Asks for a manager's PIN, and then shows a flow. */
 export function FlowHost({ flow, view, onFlow, onScreen: showScreen }: FlowHostProps) {
   const action = useAction();
-  // Backups asks for the PIN itself, and only for the steps that need it.
+  // Don't ask for the PIN here, because the Backups dialog asks for it itself in the steps that need it.
   if (flow.kind === 'backups') return <BackupsDialog view={view} onClose={() => onFlow(null)} />;
   const title = findTitle(flow, view);
   const onScreen = (screen: FlowScreen) => {
@@ -114,7 +114,7 @@ function findTitle(flow: GatedFlow, view: KioskView): string {
   }
 }
 
-/** Returns a kiosk that has a card. A running kiosk never drops one from its list. */
+/** Returns the kiosk with this id. It is always found, because a running kiosk never removes an entry from `view.kiosks`. */
 function findKiosk({ kiosks }: KioskView, id: number): KioskSummary {
   return kiosks.find((kiosk) => kiosk.id === id)!;
 }

@@ -10,7 +10,10 @@ import { Checkbox } from '../../ui/fields';
 import { FlowDialog, Success, useFlow, useTickedKiosks, useTicketNumbers, Warning } from './FlowDialog';
 import { describeKiosk, findKioskAhead } from './flow';
 
-/** Continues the site with this kiosk alone, once a manager has checked the missing kiosks and given the last seen ticket numbers. */
+/**
+ * Recovers a site that has lost its majority, with this kiosk as the only member. A manager must first confirm that the missing kiosks are
+ * off, and enter the last ticket number that was seen for each event.
+ */
 export function RecoverFlow() {
   const { view, approval } = useFlow();
   const texts = messages.flows.recover;
@@ -32,7 +35,7 @@ export function RecoverFlow() {
       </FlowDialog>
     );
 
-  // Nobody can look at a stolen kiosk, and it is locked out anyway.
+  // Don't ask the manager to check stolen kiosks, because they are out of reach and already locked out.
   const missing = view.kiosks.filter((kiosk) => isMember(kiosk) && !isOnline(kiosk) && kiosk.stolen === null);
   const areAllOff = missing.every(({ id }) => ticked.includes(id));
   if (!hasContinued || !areAllOff)

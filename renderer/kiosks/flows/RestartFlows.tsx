@@ -10,7 +10,7 @@ import { Checkbox, SegmentedControl, toOptions } from '../../ui/fields';
 import { FlowDialog, useFlow, Warning } from './FlowDialog';
 import { findRemedy, isIndispensable } from './flow';
 
-/** The flows that concern this machine, and end with a restart. */
+/** The guided flows for rejoining and leaving the site. Both apply to this machine, and end with a restart. */
 
 const DATA_CHOICES = ['keep', 'erase'] as const;
 

@@ -16,17 +16,19 @@ import { useMembershipChange } from '../useChange';
 import { FlowDialog, MajorityWarning, Success, useFlow, useTicketNumbers, Warning } from './FlowDialog';
 import { describeFailureCost, describeKiosk } from './flow';
 
-/** How often the drives are searched for a ledger. */
+/** How often the connected drives are searched for the lost kiosk's ledger of offline sales. */
 const LEDGER_POLL_MS = 2_000;
 
 interface RetireFlowProps {
   readonly kiosk: KioskSummary;
   readonly intro?: string | null;
-  /** Set if the kiosk is to be entered as stolen afterwards. */
+  /** If true, the flow continues by marking the retired kiosk as stolen. */
   readonly isStolen?: boolean;
 }
 
-/** Removes a kiosk from the members. If it could not return its reserve, this leads on to the write-off. */
+/**
+ * Removes a kiosk from the members. If the kiosk could not return its reserve of tickets, the flow then offers to write the reserve off.
+ */
 export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlowProps) {
   const { view, approval, onFlow } = useFlow();
   const { retire, writeOff } = messages.flows;
@@ -82,7 +84,7 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlow
   );
 }
 
-/** Frees the unsold tickets of a lost reserve, after importing its kiosk's ledger if there is one. */
+/** Frees the unsold tickets of a lost reserve. If the ledger of the kiosk that held the reserve is available, it is imported first. */
 export function WriteOffFlow({ id }: { id: string }) {
   const { view, approval, action } = useFlow();
   const { writeOff } = messages.flows;

@@ -10,18 +10,21 @@ import { useIsRetired } from '../useIsRetired';
 import { FlowDialog, MajorityWarning, Success, useFlow, useTickedKiosks, Warning } from './FlowDialog';
 import { describeKiosk, holdsMajority } from './flow';
 
-/** Locks a kiosk out, and asks about the kiosks that it has enrolled. Afterwards it asks about any that a thief has added meanwhile. */
+/**
+ * Locks out a stolen kiosk, and offers to lock out the kiosks that joined through it too. If more such kiosks turn up afterwards, perhaps
+ * added by the thief, the dialog offers them as well.
+ */
 export function StolenFlow({ id }: { id: number }) {
   const { view, approval, action, onFlow } = useFlow();
   const texts = messages.flows.stolen;
   const [ticked, checkbox] = useTickedKiosks();
   const [wasEntered, setWasEntered] = useState(false);
   const [isGone, setIsGone] = useState(false);
-  /** The enrolled kiosks that were listed when the manager confirmed. */
+  /** The ids of the enrolled kiosks that the manager had already seen when confirming. They are not offered again. */
   const [reviewed, setReviewed] = useState<readonly number[]>([]);
   const isRetired = useIsRetired();
   const isLost = view.lostKiosks.includes(id);
-  // A kiosk from before a restore may have no card.
+  // This may be undefined, because a kiosk from before the site was restored need not be in the list.
   const kiosk = view.kiosks.find((other) => other.id === id);
   const stolen = kiosk?.stolen ?? (wasEntered ? 'logged' : null);
   const name = kiosk === undefined ? messages.common.kiosk(id) : describeKiosk(kiosk);
@@ -73,7 +76,7 @@ export function StolenFlow({ id }: { id: number }) {
   );
 }
 
-/** Tells the manager what the thief still has, and leads to the screens on which something can be done about it. */
+/** Lists what the manager should do after a theft, such as changing the PINs, with buttons that open the relevant screens. */
 function NextSteps({ id, isLost }: { id: number; isLost: boolean }) {
   const { view, onScreen } = useFlow();
   const texts = messages.flows.stolen;

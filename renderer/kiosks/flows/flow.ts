@@ -7,8 +7,8 @@ import { messages } from '../../messages';
 import type { Progress } from '../useChange';
 
 /**
- * A guided flow, which `FlowHost` shows as a dialog. `menu` lists the flows for one kiosk. A flow derives its step from the kiosk's view
- * wherever it can, so that it continues where it was if it is opened again, even at another kiosk.
+ * A guided flow, which `FlowHost` shows as a dialog. The kind `menu` lists the flows for one kiosk. Wherever possible, a flow derives its
+ * current step from the `KioskView`, so that it resumes at the same step when it is reopened, even at another kiosk.
  */
 export type Flow =
   | { readonly kind: 'add' | 'recover' | 'rejoin' | 'leave' }
@@ -17,7 +17,7 @@ export type Flow =
   | { readonly kind: 'writeOff'; readonly reserve: string }
   | { readonly kind: 'backups' };
 
-/** Returns the flow that remedies a message, or null. */
+/** Returns the flow that solves the problem that a message reports, or null if there is none. */
 export function findFlowFor({ code, values }: LocalizedMessage): Flow | null {
   switch (code) {
     case 'snapshot_damaged':
@@ -55,7 +55,7 @@ export function offerText({ kind }: Flow): string {
   return kind === 'add' || kind === 'menu' ? messages.common.open : messages.flows[kind].open;
 }
 
-/** Reports whether this kiosk is a healthy member that reaches too few of the others. Only such a kiosk can recover the site. */
+/** Reports whether this kiosk is a healthy member that can't reach a majority. Only such a kiosk can recover the site. */
 export function lacksMajority({ connection, problem, role, reached, memberCount }: KioskView): boolean {
   if (connection === 'selling' || connection === 'starting' || problem !== null || role === 'removed') return false;
   return memberCount > 0 && !isMajority(reached, memberCount);
@@ -75,19 +75,19 @@ export function holdsMajority({ connection, kiosks, memberCount }: KioskView, id
   return connection === 'selling' && !isMajority(otherVoters.length, memberCount);
 }
 
-/** Returns the connected member that has the longest log, if that is longer than this kiosk's. A recovery must start there. */
+/** Returns the connected member with the longest log, if its log is longer than this kiosk's. A recovery must be run on that member. */
 export function findKioskAhead({ kiosks }: KioskView): KioskSummary | undefined {
   const ownSlot = kiosks.find(({ self }) => self)?.chosen ?? 0;
   const ahead = kiosks.filter(({ standing, chosen }) => standing === 'member' && (chosen ?? 0) > ownSlot);
   return ahead.toSorted((a, b) => b.chosen! - a.chosen!)[0];
 }
 
-/** Returns the kiosk that has joined under the name of `old`, in order to replace it. If several have tried, this is the latest. */
+/** Returns the kiosk that has joined under the same name as `old` in order to replace it. If there are several, it returns the newest. */
 export function findSuccessor({ kiosks }: KioskView, old: KioskSummary): KioskSummary | undefined {
   return kiosks.findLast((kiosk) => kiosk.id > old.id && kiosk.name === old.name && !kiosk.stolen && (isMember(kiosk) || kiosk.joining));
 }
 
-/** Returns how far a kiosk that has used a code is on its way to a vote, or null once it votes. */
+/** Returns an invited kiosk's progress towards becoming a voting member, or null once it is one. */
 export function findJoinProgress({ applied }: KioskView, kiosk: KioskSummary | undefined): Progress | null {
   if (kiosk?.standing === 'member') return null;
   if (kiosk?.standing === 'joining') return { progress: 'voting', percent: 0 };
@@ -95,14 +95,17 @@ export function findJoinProgress({ applied }: KioskView, kiosk: KioskSummary | u
   return { progress: 'catching_up', percent: Math.min(100, Math.floor((100 * kiosk.chosen) / applied)) };
 }
 
-/** Reports whether a reserve can be written off: it is lost, or has been written off with a number that may have been too high. */
+/**
+ * Reports whether a reserve can be written off. That is the case if it is lost. A write-off can also be repeated, because the last sold
+ * ticket number that was entered may have been too high.
+ */
 export function canWriteOff({ warnings }: KioskView, { id, state }: Pick<ReserveView, 'id' | 'state'>): boolean {
   return (
     state === 'lost' || state === 'written_off' || warnings.some(({ code, values }) => code === 'own_reserve_lost' && values[0] === id)
   );
 }
 
-/** Returns what one failure would cost a site with this many members, or null if the site would survive it. */
+/** Returns a warning about what would happen if one kiosk failed, or null if the site has enough members to survive that. */
 export function describeFailureCost(memberCount: number): string | null {
   if (memberCount === 1) return messages.flows.failureCost.one;
   return memberCount === 2 ? messages.flows.failureCost.two : null;

@@ -1,5 +1,6 @@
-// The messages that a kiosk sends to people: refusals, errors and warnings. `../messages.ts` has the functions that create them.
-// Their types are declared here because they are recursive: the codes are the keys of `errors`, and one message can quote another.
+// The messages that a kiosk sends to people: refusals, errors and warnings. `../messages.ts` has the functions that create them. The
+// message types are declared in this file because they are recursive: the codes are the keys of `errors`, and one message can quote
+// another.
 
 import { formatPlainAmount } from '../../domain/money';
 
