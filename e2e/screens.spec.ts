@@ -125,7 +125,7 @@ test.describe(() => {
           const startedAt = performance.now();
           list.scrollTop += rowsPerFrame * rowPx;
           await new Promise(requestAnimationFrame);
-          // Count each slow frame as a possible rest. The list loads its rows whenever it rests, that is, has not scrolled for 150 ms.
+          // Count each slow frame as a possible pause in scrolling. The list loads its rows whenever it has not scrolled for 150 ms.
           if (performance.now() - startedAt > 100) stats.rests += 1;
           stats.mostRows = Math.max(stats.mostRows, list.querySelectorAll('.log-row').length);
         }
