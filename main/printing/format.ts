@@ -1,5 +1,6 @@
 import { centsPerUnit, currencyFormatOptions } from '../../shared/domain/money';
 import type { Catalogue } from '../../shared/i18n/catalogue';
+import { getDateFormat, getNumberFormat } from '../../shared/i18n/formatters';
 
 export type PrintTexts = Catalogue['paper'];
 
@@ -9,15 +10,13 @@ export function formatPrice(cents: number, currency: string, texts: PrintTexts):
 }
 
 export function formatAmount(cents: number, currency: string, { locale }: PrintTexts): string {
-  return new Intl.NumberFormat(locale, currencyFormatOptions(currency)).format(cents / centsPerUnit(currency));
+  return getNumberFormat(locale, currencyFormatOptions(currency)).format(cents / centsPerUnit(currency));
 }
 
 export function formatDate(at: string | number, timeZone: string, { locale }: PrintTexts): string {
-  return new Intl.DateTimeFormat(locale, { timeZone, weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' }).format(
-    new Date(at),
-  );
+  return getDateFormat(locale, { timeZone, weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' }).format(new Date(at));
 }
 
 export function formatTime(at: string | number, timeZone: string, { locale }: PrintTexts): string {
-  return new Intl.DateTimeFormat(locale, { timeZone, hour: 'numeric', minute: '2-digit' }).format(new Date(at));
+  return getDateFormat(locale, { timeZone, hour: 'numeric', minute: '2-digit' }).format(new Date(at));
 }

@@ -1,5 +1,6 @@
 import type { Figures } from '../../shared/api/reports';
 import { dayRange } from '../../shared/domain/day';
+import { getDateFormat } from '../../shared/i18n/formatters';
 
 const MS_PER_HOUR = 3_600_000;
 const MS_PER_SECOND = 1_000;
@@ -62,8 +63,8 @@ function emptyBar(at: number): Bar {
  * shows the date.
  */
 export function tickLabels(ticks: readonly number[], unit: Bars['unit'], timeZone: string, locale: string): string[] {
-  const dayFormat = new Intl.DateTimeFormat(locale, { timeZone, day: 'numeric', month: 'short' });
-  const hourFormat = new Intl.DateTimeFormat(locale, { timeZone, hour: 'numeric' });
+  const dayFormat = getDateFormat(locale, { timeZone, day: 'numeric', month: 'short' });
+  const hourFormat = getDateFormat(locale, { timeZone, hour: 'numeric' });
   const dates = ticks.map((tick) => dayFormat.format(tick * MS_PER_SECOND));
   const spansSeveralDays = new Set(dates).size > 1;
   return ticks.map((tick, index) => {

@@ -1,22 +1,9 @@
 import { centsPerUnit, currencyFormatOptions } from '../../shared/domain/money';
+import { getDateFormat, getNumberFormat } from '../../shared/i18n/formatters';
 import { messages } from '../messages';
 
-/** The formatters created so far, by locale and options. They are cached because they are slow to create. */
-const formatters = new Map<string, Intl.NumberFormat | Intl.DateTimeFormat>();
-
-function numberFormat(options: Intl.NumberFormatOptions): Intl.NumberFormat {
-  const key = `${messages.locale}n${JSON.stringify(options)}`;
-  const format = formatters.get(key) ?? new Intl.NumberFormat(messages.locale, options);
-  formatters.set(key, format);
-  return format as Intl.NumberFormat;
-}
-
-function dateFormat(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
-  const key = `${messages.locale}d${JSON.stringify(options)}`;
-  const format = formatters.get(key) ?? new Intl.DateTimeFormat(messages.locale, options);
-  formatters.set(key, format);
-  return format as Intl.DateTimeFormat;
-}
+const numberFormat = (options: Intl.NumberFormatOptions) => getNumberFormat(messages.locale, options);
+const dateFormat = (options: Intl.DateTimeFormatOptions) => getDateFormat(messages.locale, options);
 
 /** Formats an amount in cents. `short` leaves out ".00", for buttons and chart axes. */
 export function formatMoney(cents: number, currency: string, short = false): string {

@@ -1,0 +1,16 @@
+/** The formatters created so far, by locale and options. They are reused because creating one takes far longer than using it. */
+const formatters = new Map<string, Intl.NumberFormat | Intl.DateTimeFormat>();
+
+/** Like `new Intl.NumberFormat`, but returns the same object for the same arguments. @throws RangeError if they are invalid */
+export function getNumberFormat(locale: string, options: Intl.NumberFormatOptions): Intl.NumberFormat {
+  const key = `${locale}n${JSON.stringify(options)}`;
+  if (!formatters.has(key)) formatters.set(key, new Intl.NumberFormat(locale, options));
+  return formatters.get(key) as Intl.NumberFormat;
+}
+
+/** Like `new Intl.DateTimeFormat`, but returns the same object for the same arguments. @throws RangeError if they are invalid */
+export function getDateFormat(locale: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+  const key = `${locale}d${JSON.stringify(options)}`;
+  if (!formatters.has(key)) formatters.set(key, new Intl.DateTimeFormat(locale, options));
+  return formatters.get(key) as Intl.DateTimeFormat;
+}
