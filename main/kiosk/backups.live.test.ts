@@ -19,9 +19,13 @@ it('a site is restored from its automatic backup on a new machine, which another
   await mkdir(stick);
   expect(await site.ask(1, { op: 'backups', target: stick })).toMatchObject({ ok: true, isRunning: true });
   await expect.poll(() => site.ask(1, { op: 'backups' })).toMatchObject({ lastGoodAt: expect.any(Number), error: null });
-  await site.killKiosks([1, 2, 3]);
+  // At the end of the evening, the clerk closes the shift and exits at once. The last sale must still get into a backup.
+  for (const line of ['shift open 0', 'buy 1', 'shift close 0', 'stop'])
+    expect(await site.runJsonCommand(1, line)).toMatchObject({ ok: true });
+  await site.process(1).ended;
+  await site.killKiosks([2, 3]);
 
-  const [name] = await readdir(path.join(stick, BACKUPS_FOLDER));
+  const name = (await readdir(path.join(stick, BACKUPS_FOLDER))).sort().at(-1);
   const { backupCode } = unwrap(readKeys(site.siteFolder, 1));
   const backup = unwrap(await inspectBackup(path.join(stick, BACKUPS_FOLDER, name!), backupCode));
   const { host, port } = (await site.readSite()).kiosks[0]!;
@@ -37,7 +41,7 @@ it('a site is restored from its automatic backup on a new machine, which another
   await site.start(joined.kiosk);
   await site.expectStatus(6, { members: [6, 7] });
   expect(await site.sellWithRetry(7, 'joined')).toEqual([99]);
-  expect(await site.firstEvent(7)).toMatchObject({ sold: 4 });
+  expect(await site.firstEvent(7)).toMatchObject({ sold: 5 });
 });
 
 it('a kiosk sells on while its backup drive hangs or fails, and backs up again afterwards', async (context) => {

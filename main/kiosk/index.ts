@@ -47,8 +47,8 @@ import {
   RELOAD_INTERVAL_MS,
   RESERVE_RETURN_TIMEOUT_MS,
   STOP_POLL_MS,
-  STOP_PRINTING_MS,
   STOP_TIMEOUT_MS,
+  STOP_WORK_MS,
 } from './timing';
 
 export interface KioskOptions {
@@ -386,8 +386,11 @@ class Kiosk implements DriverListener {
       if (!(error instanceof TimeoutError)) throw error;
       this.options.log(`${error.message}; the kiosk stops anyway`);
     };
-    const printingDone = withTimeout(this.finishWork(STOP_PRINTING_MS), STOP_PRINTING_MS, 'printing').catch(logTimeout);
-    const closed = printingDone.then(() => this.close());
+    const workDone = Promise.all([
+      withTimeout(this.finishWork(STOP_WORK_MS), STOP_WORK_MS, 'printing').catch(logTimeout),
+      withTimeout(this.backups.finish(), STOP_WORK_MS, 'the backup').catch(logTimeout),
+    ]);
+    const closed = workDone.then(() => this.close());
     await withTimeout(closed, STOP_TIMEOUT_MS, 'closing the links and the data folder').catch(logTimeout);
     this.resolveStopped(0);
   }

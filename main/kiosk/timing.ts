@@ -14,8 +14,8 @@ export const RESERVE_RETURN_TIMEOUT_MS = 1_500;
 /** `stop` waits at most this long for the hand-over of leadership. */
 export const HAND_OVER_MS = 2_000;
 export const STOP_POLL_MS = 20;
-/** Before the hand-over, `stop` waits at most this long for pages that are being printed. */
-export const STOP_PRINTING_MS = 4_000;
+/** Before the hand-over, `stop` waits at most this long for pages that are being printed, and for a backup that is due. */
+export const STOP_WORK_MS = 4_000;
 /** This long after `stop`, the kiosk exits without waiting for anything else. */
 export const STOP_TIMEOUT_MS = 8_000;
 /** This long after `stop`, a process that has not managed to exit is killed. The documented limit is 10 s. */

@@ -126,6 +126,12 @@ export class AutomaticBackups {
     return this.running?.done ?? Promise.resolve();
   }
 
+  /** Begins a backup if one is due, and resolves once no backup is running. A kiosk calls this before it stops. */
+  async finish(): Promise<void> {
+    this.tick();
+    await this.running?.done;
+  }
+
   /** Aborts the running backup, if any, and resolves once it has ended. An aborted backup does not count as failed. */
   async abort(): Promise<void> {
     this.running?.abort.abort();
