@@ -16,7 +16,7 @@ export interface EngineRules extends Rules {
   mayEndLost(isEmpty: boolean): boolean;
   /** Whether an offline kiosk may claim a sale's tickets for printing: only if it owns the sale. */
   mayPrintOffline(isOwner: boolean): boolean;
-  /** Whether a kiosk may act as the owner of a sale: only if its ledger has lost none of the sale's print claims. */
+  /** Whether a kiosk may act as the owner of a sale: only if its ledger still records every print of that sale. */
   actsAsOwner(isComplete: boolean): boolean;
   /** Whether the owner of a sale may propose to cancel it: only if its ledger has no print claim for that sale. */
   mayCancel(isClaimed: boolean): boolean;

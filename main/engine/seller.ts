@@ -163,7 +163,7 @@ export class Seller {
     for (const [id, timedCommand] of this.proposed) if (this.serveIfDue(timedCommand)) this.proposed.delete(id);
   }
 
-  /** Whether no leader is reachable or about to be elected, and nothing prevents this kiosk from working offline. */
+  /** Whether this kiosk should work offline: it reaches no leader, expects none soon, and the guard allows offline sales. */
   private get isCutOff(): boolean {
     const { replica } = this.deps;
     if (replica.canPropose || (replica.electing && this.leaderlessMs < ELECTION_WAIT_MS)) return false;

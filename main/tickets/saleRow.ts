@@ -95,9 +95,9 @@ function linesAt(view: DataView, clerkAt: number): number {
   return claimsAt + 2 + view.getUint16(claimsAt);
 }
 
-function hasTicket(view: DataView, linesStart: number, event: number | undefined, ticket: number | undefined): boolean {
-  let at = linesStart + 1;
-  for (let line = view.getUint8(linesStart); line > 0; line -= 1) {
+function hasTicket(view: DataView, itemsOffset: number, event: number | undefined, ticket: number | undefined): boolean {
+  let at = itemsOffset + 1;
+  for (let line = view.getUint8(itemsOffset); line > 0; line -= 1) {
     const rangeCount = view.getUint16(at + LINE_BYTES - 2);
     const isEventMatch = event === undefined || view.getUint16(at) === event;
     at += LINE_BYTES;
@@ -133,9 +133,9 @@ export function readSaleFacts(rows: Rows, row: number): SaleFacts | null {
   invariant(payment !== undefined, 'a sale was paid in no known way');
   const clerkAt = at + ROW_OFFSETS.id + 1 + view.getUint8(at + ROW_OFFSETS.id);
   const clerk = decoder.decode(new Uint8Array(view.buffer, view.byteOffset + clerkAt + 2, view.getUint16(clerkAt)));
-  const linesStart = linesAt(view, clerkAt);
-  let offset = linesStart + 1;
-  const lines = Array.from({ length: view.getUint8(linesStart) }, () => {
+  const itemsOffset = linesAt(view, clerkAt);
+  let offset = itemsOffset + 1;
+  const lines = Array.from({ length: view.getUint8(itemsOffset) }, () => {
     const event = view.getUint16(offset);
     const category = view.getUint16(offset + 2);
     const price = view.getUint32(offset + 4);
