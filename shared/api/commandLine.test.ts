@@ -82,6 +82,7 @@ describe('a correct line', () => {
     ['event cancel match', { op: 'event', action: { kind: 'cancel', event: 'match' } }],
     ['backups', { op: 'backups' }],
     ['backups /media/Stick', { op: 'backups', target: '/media/Stick' }],
+    ['backups /media/USB DISK', { op: 'backups', target: '/media/USB DISK' }],
     ['refunds', { op: 'refunds' }],
     ['refunds match', { op: 'refunds', event: 'match' }],
     [

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { type LocalizedMessage, toEnglish } from '../i18n/messages';
 import type { Definition } from './definition';
-import { requireOneArgument } from './parsing';
 
 /** The automatic backups of one kiosk. */
 export interface BackupState {
@@ -26,7 +25,7 @@ export const backups = {
   help: [{ usage: 'backups [folder]', description: "this kiosk's automatic backups; a folder's full path makes it their target" }],
   parse: (words): z.infer<typeof requestSchema> => ({
     op: 'backups',
-    ...(words.length === 0 ? {} : { target: requireOneArgument(words, 'backups takes one folder') }),
+    ...(words.length === 0 ? {} : { target: words.join(' ') }),
   }),
   formatResponse({ target, lastGoodAt, error, isRunning }: { readonly ok: true; readonly op: 'backups' } & BackupState): string {
     if (target === null) return 'this kiosk makes no backups: give the full path of a folder or a stick';
