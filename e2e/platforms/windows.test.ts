@@ -1,4 +1,4 @@
-import { cp, rm } from 'node:fs/promises';
+import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { scripts } from '../../package.json';
@@ -40,7 +40,7 @@ it('the other scripts use no more of the shell than these', () => {
   for (const script of Object.values(scripts)) expect(script).toMatch(/^(exec node|biome|tsc|electron-vite) [\w ./=-]+$/);
 });
 
-it('kiosks on Windows sell, survive a kill, restart, notice a copied folder and add a kiosk', { timeout: 300_000 }, async () => {
+it('kiosks on Windows sell, survive a kill, notice a copied folder, add kiosks and back up', { timeout: 300_000 }, async () => {
   const siteFile = path.join(wine.folder, 'Süd', 'site.json');
   const dataFolder = (id: number) => path.join(wine.folder, `kiosk ${id}`);
   const kioskArgs = (id: number) => [String(id), '--site', toWindowsPath(siteFile), '--data', toWindowsPath(dataFolder(id))];
@@ -93,7 +93,16 @@ it('kiosks on Windows sell, survive a kill, restart, notice a copied folder and 
   expect(await request(1, 'change', 'readmit', '3')).toMatchObject({ ok: true });
   expect(await request(1, 'add_kiosk', '4')).toMatchObject({ ok: true });
   await expectSale(4, [7]);
-  expect(await request(3, 'show')).toMatchObject({ confirmed: true, state: { members: [1, 2, 3, 4] } });
+
+  // A new machine joins with a code, while kiosk 1 makes a backup.
+  const [codeFile, stick] = [path.join(wine.folder, 'code.txt'), path.join(wine.folder, 'USB stick')];
+  await mkdir(stick);
+  const [{ code, addresses }] = await Promise.all([request(1, 'invite'), request(1, 'backups', toWindowsPath(stick))]);
+  await writeFile(codeFile, `${code}\r\n`);
+  await start(5, node('out/main/cli.js', 'kiosk', '--join', addresses[0], '--code-file', toWindowsPath(codeFile)));
+  await expect.poll(() => request(1, 'backups'), POLL_OPTIONS).toMatchObject({ lastGoodAt: expect.any(Number), error: null });
+  await expect.poll(() => request(3, 'show'), POLL_OPTIONS).toMatchObject({ confirmed: true, state: { members: [1, 2, 3, 4, 5] } });
+
   const upperCaseArgs = kioskArgs(4).map((word) => word.replace('kiosk 4', 'KIOSK 4'));
   expect(await npm('run', 'client', '--', ...upperCaseArgs, 'stop').exited).toMatchObject({ status: 0 });
   expect(await processes.get(4)!.exited).toMatchObject({ status: 0 });
