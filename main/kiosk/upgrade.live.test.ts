@@ -14,7 +14,7 @@ import { audit } from '../operator/audit';
 import { openSource } from '../operator/source';
 import { APP_VERSION } from '../version';
 import { bundleCli } from './testing/bundle';
-import { createSiteFromRelease, type RecordedResponses, unpackReleaseProgram } from './testing/keptRelease';
+import { createSiteFromRelease, RELEASES, type RecordedResponses, unpackReleaseProgram } from './testing/keptRelease';
 import { runOfficeDay } from './testing/officeDay';
 
 /** Tests upgrades from the last release, whose program and data are kept in `testing/releases`, to the current sources. */
@@ -121,9 +121,9 @@ describe('the kept release', () => {
     expect(await site.ask(1, { op: 'refunds' })).toMatchObject(recordedResponses.refunds);
     expect(await site.ask(2, { op: 'admit', code: recordedResponses.code, gate: 'match' })).toMatchObject({ ok: true });
     await site.askUntilOk(1, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'now' });
-    // Offline reserves can't be enabled until the third kiosk is known to support them.
+    // The kept data of 0.1.0 predate offline reserves, which can't be enabled until the third kiosk is known to support them.
     const reserveRequest: Request = { op: 'event', action: { kind: 'change', event: 'match', keep: 5 } };
-    expect(await site.ask(1, reserveRequest)).toMatchObject({ said: { code: 'not_yet' } });
+    if (RELEASES[0] === '0.1.0') expect(await site.ask(1, reserveRequest)).toMatchObject({ said: { code: 'not_yet' } });
     await start(BUILD_FOLDER, [3]);
     await expect.poll(() => site.ask(1, reserveRequest)).toMatchObject({ ok: true });
     await expect.poll(async () => (await site.status(1)).reserves?.length).toBe(3);
