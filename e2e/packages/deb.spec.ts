@@ -181,8 +181,14 @@ test('the package installs; a normal user starts a kiosk, joins another with --j
   expect(await site.tool(1, 'backup', '1', backup)).toContain(`wrote ${backup}: slots 1 to`);
   expect(await site.tool(1, 'audit', backup)).toMatch(/signed by the site.*THE HISTORY IS VERIFIED/s);
 
-  // Start the kiosk again without --join. Without user namespaces, the sandbox uses its SUID helper.
+  // Another site's package differs only in its revision and its template. To save a build, install this one over itself while kiosk 1 is
+  // running, and then replace the template. The kiosks must keep their site and its sales.
   await site.kill(2);
+  await runAsRoot('dpkg', '--install', debCopy);
+  const otherTemplate = { site: 'other', currency: 'EUR', timeZone: 'Europe/Berlin' };
+  await writeFile(toHostPath('/opt/quorum-kiosk/resources/template.json'), JSON.stringify(otherTemplate));
+
+  // Start the kiosk again without --join. Without user namespaces, the sandbox uses its SUID helper.
   await site.start(2, '--disable-namespace-sandbox');
   expect(await site.client(2, 'buy', '1')).toMatchObject({ ok: true, remaining: 97 });
   const renderers = (await site.user.processes()).filter(({ command }) => command.includes('--type=renderer'));

@@ -37,6 +37,12 @@ async function openCounter(page: Page): Promise<void> {
   await expect(page.getByTestId('shift-report')).toContainText('X report');
 }
 
+/** Returns the leader that a kiosk shows, or null if it shows none. */
+async function readLeader(page: Page): Promise<number | null> {
+  const match = /kiosk (\d+) leads/.exec((await page.getByTestId('majority-bar').textContent())!);
+  return match === null ? null : Number(match[1]);
+}
+
 async function expectAdmitted(page: Page, code: string): Promise<void> {
   await showScreen(page, 'Gate');
   await expect(await scan(page, code)).toHaveAttribute('data-tone', 'good');
@@ -149,12 +155,23 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await expectReady(4);
   });
 
+  await test.step('the leader dies, and the others sell on', async () => {
+    await expect.poll(() => readLeader(office)).not.toBeNull();
+    const leader = (await readLeader(office))!;
+    // Kiosk 2 has closed its shift, and kiosk 4 is stolen.
+    const seller = leader === 3 ? 5 : 3;
+    await venue.machines.get(leader)!.process.end();
+    const page = await kiosk(seller);
+    await expect.poll(async () => (await readLeader(page)) ?? leader, { intervals: [100] }).not.toBe(leader);
+    await sellTicket(seller, 7);
+  });
+
   await test.step('all machines die; a new one restores the site from the stick, sells, and admits an old ticket', async () => {
     await venue.cutPower();
     await venue.plugStickInto(6);
     const page = await switchOn(6);
     const pictures = withPictures(page, { 'Is this your backup?': 'restore' });
-    await restoreSite(page, { backup: /BACKUP/, sheet, lastSeen: { Gala: 6 }, ...pictures });
+    await restoreSite(page, { backup: /BACKUP/, sheet, lastSeen: { Gala: 7 }, ...pictures });
     await openCounter(await kiosk(6));
     // After a restore, tickets are sold from the other end.
     await sellTicket(6, 500);
