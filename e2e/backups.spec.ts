@@ -2,7 +2,7 @@ import { mkdir, readdir, rename } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test } from './harness/cluster';
 import { countAndClose, goToScreen, openKioskWithShift, press, resize } from './helpers/clerk';
-import { enterManagerPin } from './helpers/flows';
+import { confirmSheetKept, enterManagerPin } from './helpers/flows';
 import { auditScreen } from './helpers/looks';
 
 test('a manager chooses a place once, and a closed shift is backed up there', async ({ soloSite }) => {
@@ -12,10 +12,12 @@ test('a manager chooses a place once, and a closed shift is backed up there', as
   await resize(app, page, 1024, 720);
   await expect(page.getByTestId('backup')).toContainText('No backup');
   await page.locator('.notices-open').click();
+  await press(page, 'Backups');
   await expect(dialog).toContainText('makes no backups yet');
   await auditScreen(page, 'backups-none');
   await press(dialog, 'Choose a place');
   await enterManagerPin(page, '4711');
+  await confirmSheetKept(page);
   await expect(dialog).toContainText('stick');
   await auditScreen(page, 'backups-drives');
   await press(dialog, 'Use a folder');

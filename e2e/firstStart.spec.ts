@@ -157,6 +157,8 @@ test('a site is created by touch and sells, and its backup is restored by touch 
         await tapButtons(page, 'Zurich, Europe', /^Currency/, 'Australian Dollar (AUD)');
       }
       if (heading === 'The first event') {
+        await tapButtons(page, 'Tomorrow');
+        await expect(page.getByLabel('Starts')).toHaveValue(/T19:00$/);
         // The year field must take only four digits, so that the following digits go into the hour field.
         await page.getByLabel('Starts').pressSequentially('122620990730P');
         await expect(page.getByLabel('Starts')).toHaveValue('2099-12-26T19:30');

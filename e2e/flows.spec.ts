@@ -120,9 +120,10 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await newcomers.enrol(await invite(page, PIN), 'North');
       await expect(dialog).toContainText('Kiosk 2 (North) has used the code');
       await newcomers.start(2, newcomers.dataFolder(2));
-      await expect(dialog).toContainText('With two kiosks, both are needed');
+      await expect(dialog).toContainText('is a member');
       await expect(button(dialog, 'Close')).toBeFocused();
       await finishFlow(page, 'Kiosk 2 (North) is a member');
+      await expect(page.getByText('With two kiosks, both are needed')).toBeVisible();
       await site.kill(2);
       await expect(page.getByTestId('why')).toContainText('needs a majority');
       await openFlowFromNotice(page, /Recover$/, PIN);

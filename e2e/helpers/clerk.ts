@@ -67,7 +67,7 @@ export async function runInConsole(page: Page, line: string): Promise<string> {
 }
 
 export async function openMessages(page: Page) {
-  // Wait for a notice other than the backup warning, because a click on that warning alone opens Backups instead of Messages. Dispatch the
+  // Wait for a notice other than the backup warning, because a click on that warning alone opens its remedy, not Messages. Dispatch the
   // click directly, because the Messages dialog may open by itself at any moment and would then cover the button.
   await page.locator('.notices:has(li:not([data-testid=backup])) .notices-open').dispatchEvent('click');
   return page.getByRole('dialog', { name: 'Messages' });

@@ -129,14 +129,13 @@ async function confirmSheet(page: Page, { onStep }: FlowOptions): Promise<SheetC
     (await page.getByTestId('sheet-fingerprint').textContent())!,
     (await page.getByTestId('sheet-backupCode').textContent())!,
   ];
-  await tap(page.getByRole('checkbox'));
   await onStep?.('Recovery sheet');
-  expect(await finish(page, 'Start selling')).toBeNull();
+  expect(await finish(page, /^(Later|Start selling)$/)).toBeNull();
   return { fingerprint, backupCode };
 }
 
 /** Taps a button that starts the kiosk. Returns null once the setup assistant has closed, or else the new error that it shows. */
-async function finish(page: Page, name: string): Promise<string | null> {
+async function finish(page: Page, name: string | RegExp): Promise<string | null> {
   const alert = page.getByRole('alert');
   const [oldAlert] = await alert.elementHandles();
   await tapButtons(page, name);

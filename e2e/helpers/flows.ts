@@ -36,6 +36,16 @@ export async function enterManagerPin(page: Page, pin: Pin): Promise<void> {
   if (pin !== null) await tapButtons(page.getByRole('dialog'), ...pin, 'Continue');
 }
 
+/** Confirms that the recovery sheet is kept, as a manager must before choosing a kiosk's first place for backups. */
+export async function confirmSheetKept(page: Page): Promise<void> {
+  const dialog = page.getByRole('dialog', { name: 'Recovery sheet' });
+  await expect(dialog.getByTestId('sheet-backupCode')).toBeVisible();
+  await expect(dialog.getByRole('button', { name: 'Continue' })).toBeDisabled();
+  await expectCleanLayout(page, 'the recovery sheet');
+  await tap(dialog.getByRole('checkbox'));
+  await tapButtons(dialog, 'Continue');
+}
+
 async function showKiosks(page: Page): Promise<void> {
   await tapButtons(page.getByRole('navigation'), 'Kiosks');
 }

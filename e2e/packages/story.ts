@@ -7,7 +7,7 @@ import { expect } from '../harness/cluster';
 import { scan } from '../helpers/boxOffice';
 import { button, resultPanel, type ScreenName } from '../helpers/clerk';
 import { createSite, type FlowOptions, joinSite, restoreSite } from '../helpers/firstScreen';
-import { addKiosk, enterManagerPin, finishFlow, openFlow, tapInFlow } from '../helpers/flows';
+import { addKiosk, confirmSheetKept, enterManagerPin, finishFlow, openFlow, tapInFlow } from '../helpers/flows';
 import { scanFirstCode } from '../helpers/paper';
 import { tap, tapButtons } from '../helpers/touch';
 import type { Venue } from './venue';
@@ -118,6 +118,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await showScreen(office, 'Kiosks');
     await tapButtons(office, 'Backups', 'Choose a place');
     await enterManagerPin(office, MANAGER.pin);
+    await confirmSheetKept(office);
     await tapButtons(office, 'BACKUP');
     await expect(office.getByRole('dialog')).toContainText('Last good backup');
     await expect(office.getByTestId('backup')).toBeHidden();

@@ -1,12 +1,15 @@
 import { useState } from 'react';
 import { OPERATOR } from '../../shared/domain/clerks';
+import { toDateInput } from '../../shared/domain/day';
 import type { EventSpec } from '../../shared/domain/site';
 import { useCall } from '../api/queries';
 import { type FormError, toEventAction, toEventForm } from '../features/eventForm';
 import { isManagerComplete, ManagerFields, NO_MANAGER } from '../features/ManagerFields';
 import { makeSlug } from '../features/slug';
 import { DateField } from '../input/DateField';
+import { DEFAULT_TIME, stepTime } from '../input/keyboard/DateKeys';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { inputError } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { formatFullDate } from '../ui/format';
@@ -41,6 +44,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
     onNext: () => setIndex(index + 1),
   };
 
+  const today = toDateInput(Date.now(), timeZone) + (event.starts.match(/T.*/)?.[0] ?? DEFAULT_TIME);
   const updateEvent = (change: Partial<typeof event>) => {
     setEvent({ ...event, ...change });
     setEventError(null);
@@ -120,19 +124,13 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
           error={eventError && inputError(() => messages.events.inputErrors[eventError])}
           onNext={checkEvent}
         >
-          <div className="form-pair">
+          <div className="form-row">
             <TextField
               label={messages.common.name}
               autoCapitalize="words"
               maxLength={120}
               value={event.name}
               onValue={(name) => updateEvent({ name })}
-            />
-            <DateField
-              label={messages.events.times.starts}
-              timeZone={timeZone}
-              value={event.starts}
-              onValue={(starts) => updateEvent({ starts })}
             />
             <TextField
               label={messages.events.capacity}
@@ -141,6 +139,16 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
               onValue={(capacity) => updateEvent({ capacity })}
             />
             <TextField label={texts.price(currency)} inputMode="decimal" value={event.price} onValue={(price) => updateEvent({ price })} />
+          </div>
+          <div className="form-row">
+            <DateField
+              label={messages.events.times.starts}
+              timeZone={timeZone}
+              value={event.starts}
+              onValue={(starts) => updateEvent({ starts })}
+            />
+            <Button onClick={() => updateEvent({ starts: today })}>{messages.sales.periods.today}</Button>
+            <Button onClick={() => updateEvent({ starts: stepTime(today, 'day', 1) })}>{texts.tomorrow}</Button>
           </div>
           <p className="hint">{texts.eventHint}</p>
         </Step>

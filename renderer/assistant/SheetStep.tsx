@@ -1,28 +1,28 @@
 import { FileDown, Printer } from 'lucide-react';
-import { useState } from 'react';
 import type { AssistantState } from '../../shared/api/assistant';
 import { useCall } from '../api/queries';
 import { RecoverySheetCard } from '../features/RecoverySheetCard';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { Checkbox } from '../ui/fields';
 import { Step } from './Step';
 
-/** The last step of creating or restoring a site. The site exists by now, so there is no way back. */
+/**
+ * The last step of creating or restoring a site. The site exists by now, so there is no way back. Keeping the sheet can be put off, because
+ * it is of no use without a backup, and the Backups dialog asks for it before the first one.
+ */
 export function SheetStep({ sheet, choices }: NonNullable<AssistantState['finished']>) {
-  const [isKept, setKept] = useState(false);
   const [print, save, start] = [useCall('printFirstSheet'), useCall('saveFirstSheet'), useCall('startSelling')];
   const texts = messages.recoverySheet;
   return (
     <Step
       title={texts.title}
       progress={messages.assistant.siteReady}
-      next={messages.assistant.finish}
-      canContinue={isKept}
+      next={print.isSuccess || save.isSuccess ? messages.assistant.finish : messages.common.later}
       busy={start.isPending || start.isSuccess}
       error={start.error ?? print.error ?? save.error}
       onNext={() => start.mutate()}
     >
+      <p>{messages.assistant.sheetHint}</p>
       <RecoverySheetCard sheet={sheet} />
       <div className="form-pair">
         {choices.printer !== null && (
@@ -35,7 +35,6 @@ export function SheetStep({ sheet, choices }: NonNullable<AssistantState['finish
         </Button>
       </div>
       <p role="status">{[print.isSuccess ? texts.printed : '', save.isSuccess ? texts.saved(save.data) : ''].join(' ').trim()}</p>
-      <Checkbox label={messages.assistant.sheetKept} checked={isKept} onChecked={setKept} />
     </Step>
   );
 }

@@ -8,18 +8,13 @@ const FIELDS = ['site', 'date', 'fingerprint', 'backupCode'] as const;
 export function RecoverySheetCard({ sheet }: { sheet: RecoverySheet }) {
   const texts = messages.recoverySheet;
   return (
-    <>
-      <dl className="card recovery-sheet">
-        {FIELDS.map((field) => (
-          <div key={field}>
-            <dt className="label">{texts[field]}</dt>
-            <dd data-testid={`sheet-${field}`}>{sheet[field]}</dd>
-          </div>
-        ))}
-      </dl>
-      <p className="hint">
-        {texts.purpose} {texts.keep}
-      </p>
-    </>
+    <dl className="card recovery-sheet">
+      {FIELDS.map((field) => (
+        <div key={field}>
+          <dt className="label">{texts[field]}</dt>
+          <dd data-testid={`sheet-${field}`}>{sheet[field]}</dd>
+        </div>
+      ))}
+    </dl>
   );
 }

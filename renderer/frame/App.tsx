@@ -227,7 +227,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
     ...reports,
     ...unprintableNotices(view, queue?.blockedSales ?? 0),
     ...openSalesNotices(openSales),
-    ...backupNotices(view, siteTime(), setFlow),
+    ...backupNotices(view, siteTime(), setFlow, () => setScreen('kiosks')),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.strip } as const] : []),
   ]);
   return (
@@ -240,7 +240,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
           view={view}
           offlineText={offlineTitle(view, screen, order.event)}
           notices={notices}
-          onOpenMessages={() => (notices.every(({ id }) => id === 'backup') ? setFlow({ kind: 'backups' }) : setMessagesOpen(true))}
+          onOpenMessages={() => (notices.every(({ id }) => id === 'backup') ? notices[0]?.action?.run() : setMessagesOpen(true))}
           onSetUp={onSetUp}
           onScreen={setScreen}
         />

@@ -89,18 +89,21 @@ export function stateNotices(
  * Warns a manager if the site has no recent backup, or if this kiosk's last one has failed.
  * @param now the site's time, in ms since 1970
  */
-export function backupNotices(view: KioskView, now: number, onFlow: (flow: Flow) => void): readonly NoticeItem[] {
+export function backupNotices(view: KioskView, now: number, onFlow: (flow: Flow) => void, onKiosks: () => void): readonly NoticeItem[] {
   const { session, kiosks, site } = view;
   if (session.state !== 'signed_in' || session.demo || !hasAccess(session, ['kiosks'])) return [];
   const ageMs = findNewestBackup(kiosks, now)?.ageMs ?? null;
-  const { none, noneText, old, failed, seeWhy } = messages.backups;
+  const { alone, aloneText, none, noneText, old, failed, seeWhy } = messages.backups;
   const flow = { kind: 'backups' } as const;
   const warn = (title: string, text: string): readonly NoticeItem[] => [
     { id: 'backup', kind: 'note', title, text, action: { label: offerText(flow), run: () => onFlow(flow) } },
   ];
   if (ageMs !== null && ageMs >= BACKUP_OLD_MS) return warn(old(formatDate(now - ageMs, site.timeZone)), seeWhy);
   if (view.backup.error !== null) return warn(failed, seeWhy);
-  return ageMs === null ? warn(none, noneText) : [];
+  if (ageMs !== null) return [];
+  if (view.memberCount > 1) return warn(none, noneText);
+  // This is probably a new site, so lead its manager to the screen that has both of the next steps.
+  return [{ id: 'backup', kind: 'note', title: alone, text: aloneText, action: { label: messages.nav.kiosks, run: onKiosks } }];
 }
 
 /**

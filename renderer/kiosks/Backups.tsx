@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { Check, Hourglass, OctagonAlert, Usb } from 'lucide-react';
+import { Check, Hourglass, OctagonAlert, Printer, Usb } from 'lucide-react';
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
@@ -11,7 +11,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, ErrorText, messageError } from '../ui/errors';
-import { TextField } from '../ui/fields';
+import { Checkbox, TextField } from '../ui/fields';
 import { formatFullDate } from '../ui/format';
 import { StatusLine } from '../ui/layout';
 
@@ -28,18 +28,27 @@ interface ApprovedDialogProps {
 /** The dialogs for this kiosk's automatic backups and for the recovery sheet. */
 export function BackupsDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
   const [step, setStep] = useState<Step>('state');
+  const [isSheetKept, setSheetKept] = useState(false);
   const back = () => setStep('state');
+  // Nobody can open a backup without the recovery sheet, so ask for it before this kiosk makes its first one.
+  const needsSheet = view.backup.target === null && !isSheetKept;
   return (
     <>
       {step === 'state' && <StateDialog view={view} onStep={setStep} onClose={onClose} />}
       {step === 'target' && (
         <ManagerGate title={messages.backups.choose} onClose={back}>
-          {(approval) => <TargetDialog approval={approval ?? null} onClose={back} />}
+          {(approval) =>
+            needsSheet ? (
+              <SheetDialog view={view} approval={approval ?? null} onKept={() => setSheetKept(true)} onClose={back} />
+            ) : (
+              <TargetDialog approval={approval ?? null} onClose={back} />
+            )
+          }
         </ManagerGate>
       )}
       {step === 'sheet' && (
         <ManagerGate title={messages.recoverySheet.title} onClose={back}>
-          {(approval) => <SheetDialog approval={approval ?? null} onClose={back} />}
+          {(approval) => <SheetDialog view={view} approval={approval ?? null} onClose={back} />}
         </ManagerGate>
       )}
     </>
@@ -118,22 +127,33 @@ function TargetDialog({ approval, onClose }: ApprovedDialogProps) {
   );
 }
 
-function SheetDialog({ approval, onClose }: ApprovedDialogProps) {
+interface SheetDialogProps extends ApprovedDialogProps {
+  readonly view: KioskView;
+  /** If this is set, the dialog asks the user to confirm that the sheet is kept, and then calls it. */
+  readonly onKept?: () => void;
+}
+
+function SheetDialog({ view, approval, onKept, onClose }: SheetDialogProps) {
   const texts = messages.recoverySheet;
+  const [isKept, setKept] = useState(false);
+  const maySee = hasAccess(view.session, ['clerks']);
   // Fetch the sheet only once, so that the PIN is not checked again. `gcTime: 0` drops both from the cache when the dialog closes.
-  const sheet = useQuery({ ...routeQuery('recoverySheet', { approval }), staleTime: 'static', gcTime: 0 });
+  const sheet = useQuery({ ...routeQuery('recoverySheet', { approval }), enabled: maySee, staleTime: 'static', gcTime: 0 });
   const print = useCall('printRecoverySheet');
   return (
     <Dialog title={texts.title} onClose={onClose}>
       {sheet.data !== undefined && <RecoverySheetCard sheet={sheet.data} />}
+      <p className="hint">
+        {maySee ? texts.purpose : texts.askManager} {texts.keep}
+      </p>
+      {onKept !== undefined && <Checkbox label={texts.kept} checked={isKept} onChecked={setKept} />}
       {print.isSuccess && <StatusLine tone="good">{texts.printed}</StatusLine>}
       <ErrorLine error={sheet.error ?? print.error} />
-      <DialogActions
-        close={messages.common.close}
-        confirm={texts.print}
-        disabled={print.isPending}
-        onConfirm={() => print.mutate({ approval })}
-      />
+      <DialogActions close={messages.common.close} {...(onKept && { confirm: messages.flows.next, disabled: !isKept, onConfirm: onKept })}>
+        <Button icon={Printer} disabled={!maySee || print.isPending} onClick={() => print.mutate({ approval })}>
+          {texts.print}
+        </Button>
+      </DialogActions>
     </Dialog>
   );
 }

@@ -5,7 +5,8 @@ import { useLayoutEffect } from '../../ui/effects';
 import { writeField } from '../writeField';
 import { Key } from './Key';
 
-const DEFAULT_TIME = 'T19:00';
+/** The time of day that a date gets until the user sets one. */
+export const DEFAULT_TIME = 'T19:00';
 const FORMATS = {
   month: { month: 'short', year: 'numeric' },
   day: { weekday: 'short', month: 'short', day: 'numeric' },

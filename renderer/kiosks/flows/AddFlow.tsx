@@ -13,7 +13,7 @@ import { type DisplayError, refusalError } from '../../ui/errors';
 import { StatusLine } from '../../ui/layout';
 import { JoinSteps } from '../ChangeLine';
 import { FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
-import { describeFailureCost, describeKiosk, findJoinProgress, findSuccessor } from './flow';
+import { describeKiosk, findJoinProgress, findSuccessor } from './flow';
 import { RetireFlow } from './RetireFlow';
 
 const POLL_MS = 500;
@@ -83,10 +83,7 @@ function Code({ invitation: { code, addresses, expiresAt }, name }: { invitation
   const seconds = Math.max(0, Math.floor((expiresAt - now) / MS_PER_SECOND));
   return (
     <>
-      <ol className="flow-list">
-        <li>{add.install}</li>
-        <li>{add.enter}</li>
-      </ol>
+      <p>{add.enter}</p>
       <p className="flow-code" data-testid="invitation-code">
         {code.split('-').map((group, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two groups can be equal
@@ -117,10 +114,7 @@ function Newcomer({ id, name, onNewCode }: { id: number; name: string; onNewCode
   return (
     <FlowDialog done focusClose action={progress === null ? { label: add.another, run: onNewCode } : null}>
       {progress === null ? (
-        <>
-          <Success text={add.joined(kiosk)} />
-          <Warning text={describeFailureCost(view.memberCount)} />
-        </>
+        <Success text={add.joined(kiosk)} />
       ) : (
         <>
           <StatusLine>

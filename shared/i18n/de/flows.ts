@@ -18,16 +18,15 @@ export const flows: Catalogue['flows'] = {
 
   add: {
     title: 'Einen Kiosk aufnehmen',
-    install: 'Den neuen Rechner mit diesem Netz verbinden und dort Quorum Kiosk öffnen.',
-    enter: 'Dort „Standort beitreten“ wählen und diesen Code eingeben.',
-    address: 'Findet er den Standort nicht von selbst, auch diese Adresse eingeben:',
-    timeLeft: (time) => `Der Code gilt einmal, noch ${time} Min. Wird dieser Dialog geschlossen, verfällt er.`,
+    enter: 'Am neuen Rechner „Standort beitreten“ wählen und diesen Code eingeben.',
+    address: 'Er muss in diesem Netz sein. Falls er nach einer Adresse fragt:',
+    timeLeft: (time) => `Gilt einmal, noch ${time} Min. Lassen Sie diesen Dialog offen.`,
     expired: 'Dieser Code gilt nicht mehr. Lassen Sie sich einen neuen geben.',
     failed:
       'Ein Rechner hat den Code benutzt, aber der Standort konnte das nicht bestätigen. Prüfen Sie, ob die anderen Kioske laufen, und nehmen Sie einen neuen Code.',
     newCode: 'Neuer Code',
     joining: (kiosk) => `${kiosk} hat den Code benutzt`,
-    joiningText: 'Er startet, lädt die Verkäufe und erhält dann seine Stimme. Das läuft weiter, wenn Sie den Dialog schließen.',
+    joiningText: 'Er lädt die Verkäufe. Sie können diesen Dialog schließen.',
     stranger: 'Das ist nicht unser Rechner',
     joined: (kiosk) => `${kiosk} ist Mitglied und kann verkaufen.`,
     another: 'Weiteren Kiosk aufnehmen',
@@ -44,7 +43,7 @@ export const flows: Catalogue['flows'] = {
 
   retire: {
     open: 'Stilllegen',
-    hint: 'Er verkauft nicht mehr, und seine Stimme zählt nicht mehr.',
+    hint: 'Er verkauft nicht mehr und gehört nicht mehr zum Standort.',
     title: (id) => `Kiosk ${id} stilllegen`,
     connected: (kiosk) =>
       `${kiosk} gibt seinen Vorrat zurück, verkauft nicht mehr und verliert seine Stimme. Lassen Sie ihn bis dahin eingeschaltet.`,

@@ -17,15 +17,14 @@ export const flows = {
 
   add: {
     title: 'Add a kiosk',
-    install: 'Connect the new machine to this network, and open Quorum Kiosk on it.',
-    enter: 'Choose “Join a site” there, and enter this code.',
-    address: 'If it does not find the site by itself, also enter this address:',
-    timeLeft: (time: string) => `The code works once, for another ${time} min. Closing this dialog ends it.`,
+    enter: 'On the new machine, choose “Join a site” and enter this code.',
+    address: 'It must be on this network. If it asks for an address:',
+    timeLeft: (time: string) => `Works once, for ${time} min. Keep this dialog open.`,
     expired: 'This code is no longer valid. Get a new one.',
     failed: 'A machine used the code, but the site could not confirm it. Check that the other kiosks are running, and get a new code.',
     newCode: 'New code',
     joining: (kiosk: string) => `${kiosk} has used the code`,
-    joiningText: 'It starts, loads the sales and then gets its vote. This goes on if you close the dialog.',
+    joiningText: 'It is loading the sales. You may close this dialog.',
     stranger: 'That is not our machine',
     joined: (kiosk: string) => `${kiosk} is a member, and can sell.`,
     another: 'Add another kiosk',
@@ -42,9 +41,10 @@ export const flows = {
 
   retire: {
     open: 'Retire',
-    hint: 'It stops selling, and its vote no longer counts.',
+    hint: 'It stops selling, and is no longer part of the site.',
     title: (id: number) => `Retire kiosk ${id}`,
-    connected: (kiosk: string) => `${kiosk} returns its reserve, stops selling and loses its vote. Leave it on until that is done.`,
+    connected: (kiosk: string) =>
+      `${kiosk} returns its reserve, stops selling and is removed from the site. Leave it on until that is done.`,
     away: (kiosk: string) => `${kiosk} does not answer. It may still be selling from its reserve, and its keys still work.`,
     inOurHands: 'We have the machine, and it is switched off',
     missing: 'We don’t have it: enter it as stolen',
