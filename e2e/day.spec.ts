@@ -347,7 +347,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
         ]);
       }
       expect(z!.sums, `kiosk ${kiosk}`).toMatchObject({
-        'Opening float': formatDollars(FLOATS[kiosk]),
+        'Starting cash': formatDollars(FLOATS[kiosk]),
         'Expected in the drawer': formatDollars(cash),
         Counted: formatDollars(cash),
         Difference: formatDollars(0),

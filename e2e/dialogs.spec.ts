@@ -59,7 +59,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
 
   await goToScreen(page, 'Shift');
   await press(page, 'Open a shift');
-  await typeAmount(page, 'Float', 10_000);
+  await typeAmount(page, 'Starting cash', 10_000);
   await checkLayout('shift-open');
   await closeWith('Cancel');
   await openShift(page, 10_000);

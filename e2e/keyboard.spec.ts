@@ -53,9 +53,9 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
 
   await keys.activate('Shift');
   await keys.activate('Open a shift');
-  await keys.expectFocus('Float');
+  await keys.expectFocus('Starting cash');
   await keys.expectFocusTrap('Open a shift');
-  await keys.fill('Float', '10000');
+  await keys.fill('Starting cash', '10000');
   await keys.press('Enter');
   await expect(page.getByTestId('shift-report')).toContainText('X report');
   await keys.activate('Pay in');

@@ -135,7 +135,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
 
   await goToScreen(page, 'Shift');
   await button(page, 'Open a shift').click();
-  await typeAmount(page, 'Float', 10_000);
+  await typeAmount(page, 'Starting cash', 10_000);
   await tapDuringStall(cluster, button(page, 'Open'), report('X report'));
   await tapDuringStall(cluster, await fillDrawerDialog(page, 'Pay in', 10_000), text('$100.00 paid in.'));
   await tapDuringStall(cluster, await fillDrawerDialog(page, 'Pay out', 5_000), report('Expected in the drawer$150.00'));

@@ -173,7 +173,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await expect(page.getByTestId('majority-bar')).toContainText('Cut off: no reserve for this event');
     await goToScreen(page, 'Shift');
     await press(page, 'Open a shift');
-    await typeAmount(page, 'Float', FLOAT_CENTS);
+    await typeAmount(page, 'Starting cash', FLOAT_CENTS);
     await press(page.getByRole('dialog'), 'Open');
     await goToScreen(page, 'Sell');
     await expect(page.locator('.why')).toContainText('Can’t reach others; event has no reserve');

@@ -119,7 +119,7 @@ export function clerkChip(page: Page, name: string) {
 export async function openShift(page: Page, cents: number): Promise<number> {
   await goToScreen(page, 'Shift');
   await press(page, 'Open a shift');
-  await typeAmount(page, 'Float', cents);
+  await typeAmount(page, 'Starting cash', cents);
   await press(page.getByRole('dialog'), 'Open');
   await expect(page.getByTestId('shift-report')).toContainText('X report');
   const status = page.locator('.clerk-chip', { hasText: /Shift \d+ open/ });

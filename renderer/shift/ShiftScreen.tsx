@@ -40,16 +40,25 @@ export function ShiftScreen({ view }: { view: KioskView }) {
   const [selectedShiftNumber, setSelectedShiftNumber] = useState<number | null>(null);
 
   const findShift = (number: number) => shifts?.find(({ shift }) => shift === number) ?? null;
+  const kioskName = (id: number) => messages.flows.named(id, view.kiosks.find((kiosk) => kiosk.id === id)?.name ?? `Kiosk ${id}`);
   const ownShift = closedShiftNumber === null ? session.shift : zReport;
   const report = selectedShiftNumber === null ? ownShift : findShift(selectedShiftNumber);
+  /** An open shift of another clerk or kiosk, if one is shown. The header then has the button for that shift, not for the clerk's own. */
+  const otherShift = report?.closed === null && report.shift !== session.shift?.shift ? report : null;
   return (
     <div className="page shift">
       <PageHeader title={messages.shift.title}>
-        {session.shift === null ? (
+        {otherShift !== null && (
+          <Button icon={LockKeyhole} disabled={!session.clerk?.permissions.includes('clerks')} onClick={() => setShiftToCount(otherShift)}>
+            {messages.shift.closeFor(otherShift.shift)}
+          </Button>
+        )}
+        {session.shift === null && (
           <Button kind="primary" disabled={!hasAccess(session, ['sell'])} onClick={() => setDrawerStep('open')}>
             {messages.shift.open}
           </Button>
-        ) : (
+        )}
+        {session.shift !== null && otherShift === null && (
           <>
             <Button icon={ArrowDownToLine} onClick={() => setDrawerStep('in')}>
               {messages.shift.in}
@@ -71,13 +80,6 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           ) : (
             <>
               <ShiftReport shift={report} view={view} />
-              {report.closed === null &&
-                report.shift !== session.shift?.shift &&
-                session.clerk?.permissions.includes('clerks') === true && (
-                  <Button icon={LockKeyhole} className="not-printed" onClick={() => setShiftToCount(report)}>
-                    {messages.shift.closeFor(report.shift)}
-                  </Button>
-                )}
               <PdfButton name={report.closed === null ? `x-report-shift-${report.shift}` : `z-report-${report.closed.z}`} />
             </>
           )}
@@ -99,7 +101,9 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                     <FileText aria-hidden="true" />
                     <span className="row-text">
                       <strong>{shift.closed === null ? messages.shift.x(shift.shift) : messages.shift.z(shift.closed.z)}</strong>
-                      <span>{formatTimestamp(shift.closed?.at ?? shift.openedAt, site.timeZone)}</span>
+                      <span>
+                        {kioskName(shift.kiosk)} · {formatTimestamp(shift.closed?.at ?? shift.openedAt, site.timeZone)}
+                      </span>
                     </span>
                     {shift.closed !== null && (
                       <span className="row-amount flex-column numeric">

@@ -33,7 +33,7 @@ export const shift: Catalogue['shift'] = {
   listEmpty: 'Es wurde noch keine Schicht geöffnet.',
   count: {
     title: 'Kassenabschluss',
-    text: 'Alle Scheine und Münzen in der Kasse zählen. Der Sollbestand steht danach im Z-Bericht.',
+    text: 'Das Geld in der Kasse zählen; ist sie leer, 0 tippen. Der Sollbestand erscheint danach.',
     other: 'Anderer Betrag',
     next: 'Weiter',
     done: 'Schicht schließen',

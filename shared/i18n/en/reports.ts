@@ -8,7 +8,7 @@ export const shift = {
   opened: (name: string, kiosk: number, at: string) => `${name}, kiosk ${kiosk}, opened ${at}.`,
   closedAt: (name: string, at: string) => `Closed by ${name}, ${at}.`,
   sold: 'Sold',
-  float: 'Opening float',
+  float: 'Starting cash',
   cashSold: 'Cash sales',
   cashBack: 'Cash refunds',
   rounding: 'Cash rounding',
@@ -31,7 +31,7 @@ export const shift = {
   listEmpty: 'No shifts yet.',
   count: {
     title: 'Count and close',
-    text: 'Count all the cash in the drawer. The expected amount is shown afterwards, in the Z report.',
+    text: 'Count the cash in the drawer, or tap 0 if it is empty. The expected amount is shown afterwards.',
     other: 'Other amount',
     next: 'Next',
     done: 'Close the shift',
@@ -41,7 +41,7 @@ export const shift = {
     closeWith: (amount: string) => `Close with ${amount}`,
   },
   steps: {
-    open: { title: 'Open a shift', text: 'Count the cash that is in the drawer now.', amount: 'Float', done: 'Open' },
+    open: { title: 'Open a shift', text: 'Count the cash that is in the drawer now.', amount: 'Starting cash', done: 'Open' },
     in: { title: 'Pay in', text: 'For example, change from the bank.', amount: 'Amount', done: 'Confirm' },
     out: { title: 'Pay out', text: 'For example, a safe drop.', amount: 'Amount', done: 'Confirm' },
   },
