@@ -148,6 +148,12 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await checkLayout('clerk-new');
   await closeWith('Cancel');
   await addClerk(page, 'Tom Fischer', '2222', ['Sell', 'Check in']);
+  await press(page, 'Edit Tom Fischer');
+  await dialog.getByLabel('New PIN').fill('3333');
+  await dialog.getByLabel('Repeat the PIN').fill('3334');
+  await expect(dialog.getByRole('button', { name: 'Save' })).toBeDisabled();
+  await checkLayout('clerk-pin');
+  await closeWith('Cancel');
 
   await goToScreen(page, 'Kiosks');
   await press(page, 'More for kiosk 1');

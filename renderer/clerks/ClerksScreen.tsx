@@ -8,6 +8,7 @@ import { makeSlug } from '../features/slug';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
+import { isPinConfirmed, RepeatedPinFields } from '../input/RepeatedPinFields';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
@@ -74,10 +75,11 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
   const [permissionEdits, setPermissionEdits] = useState<Partial<Record<Permission, boolean>>>({});
   const savedPermissions = clerk?.permissions ?? ['sell', 'reprint', 'admit'];
   const permissions = PERMISSIONS.filter((permission) => permissionEdits[permission] ?? savedPermissions.includes(permission));
-  const [pin, setPin] = useState('');
+  const [pins, setPins] = useState({ pin: '', again: '' });
+  const { pin } = pins;
   const [active = clerk?.active ?? true, setActive] = useState<boolean>();
   const { run, busy, error, dialog } = useAction(onClose);
-  const isPinValid = pin.length >= PIN_DIGITS_MIN || (clerk !== null && pin === '');
+  const isPinValid = clerk === null ? pin.length >= PIN_DIGITS_MIN : pin === '' || isPinConfirmed(pins);
   const canSubmit = name.trim() !== '' && isPinValid && !busy;
 
   const submit = async () => {
@@ -116,8 +118,15 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
             />
           ))}
         </fieldset>
-        <PinField label={clerk === null ? messages.setUp.pin : messages.clerks.newPin} pin={pin} onPin={setPin} focused={false} />
+        {clerk === null ? (
+          <PinField label={messages.setUp.pin} pin={pin} onPin={(digits) => setPins({ ...pins, pin: digits })} focused={false} />
+        ) : (
+          <div className="pin flex-column">
+            <RepeatedPinFields label={messages.clerks.newPin} pins={pins} onChange={setPins} />
+          </div>
+        )}
         {clerk !== null && <Checkbox label={messages.clerks.active} checked={active} onChecked={setActive} />}
+        {clerk !== null && pin !== '' && <p className="hint">{messages.clerks.signsOut(clerk.name)}</p>}
       </DialogForm>
       <ErrorLine error={error} />
       <DialogActions confirm={messages.common.save} disabled={!canSubmit} />

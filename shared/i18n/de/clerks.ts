@@ -83,6 +83,7 @@ export const clerks: Catalogue['clerks'] = {
     kiosks: 'Kioske verwalten',
     clerks: 'Mitarbeiter verwalten',
   },
-  newPin: 'Neue PIN (leer: unverändert)',
+  newPin: 'Neue PIN (optional)',
+  signsOut: (name) => `Beim Speichern wird ${name} überall abgemeldet. Dann gilt nur die neue PIN.`,
   active: 'Anmeldung erlaubt',
 };

@@ -81,6 +81,7 @@ export const clerks = {
     kiosks: 'Manage kiosks',
     clerks: 'Manage clerks',
   },
-  newPin: 'New PIN (leave empty to keep it)',
+  newPin: 'New PIN (optional)',
+  signsOut: (name: string) => `Saving signs ${name} out at every kiosk. Then only the new PIN works.`,
   active: 'Can sign in',
 };

@@ -1,0 +1,53 @@
+import { type ReactNode, useState } from 'react';
+import { messages } from '../messages';
+import { Keypad } from './Keypad';
+import { PIN_DIGITS_MAX, PIN_DIGITS_MIN, PinField } from './PinField';
+
+export interface RepeatedPin {
+  readonly pin: string;
+  /** The PIN as it was typed the second time. */
+  readonly again: string;
+}
+
+export function isPinConfirmed({ pin, again }: RepeatedPin): boolean {
+  return pin.length >= PIN_DIGITS_MIN && again === pin;
+}
+
+interface RepeatedPinFieldsProps {
+  /** The label of the first field. */
+  readonly label: string;
+  readonly pins: RepeatedPin;
+  readonly onChange: (pins: RepeatedPin) => void;
+  /** Another field, which is shown at the start of the same row. */
+  readonly children?: ReactNode;
+}
+
+/** Asks for a new PIN twice, because a typo could lock out the only manager. One keypad serves both fields. */
+export function RepeatedPinFields({ label, pins, onChange, children }: RepeatedPinFieldsProps) {
+  const [activeField, setActiveField] = useState<keyof RepeatedPin>('pin');
+  const { pin, again } = pins;
+  const update = (field: keyof RepeatedPin, digits: string) => onChange({ pin, again, [field]: digits.slice(0, PIN_DIGITS_MAX) });
+  return (
+    <>
+      <div className={children === undefined ? 'form-pair' : 'form-row'}>
+        {children}
+        {(['pin', 'again'] as const).map((field) => (
+          <PinField
+            key={field}
+            label={field === 'pin' ? label : messages.setUp.again}
+            pin={pins[field]}
+            onPin={(digits) => update(field, digits)}
+            keypad={false}
+            focused={false}
+            onFocus={() => setActiveField(field)}
+          />
+        ))}
+      </div>
+      <Keypad
+        onDigit={(digit) => update(activeField, `${pins[activeField]}${digit}`)}
+        onErase={() => update(activeField, pins[activeField].slice(0, -1))}
+      />
+      {again !== '' && again.length >= pin.length && again !== pin && <p className="dialog-warning">{messages.setUp.differ}</p>}
+    </>
+  );
+}
