@@ -186,7 +186,7 @@ test('three touches sell and print a ticket, the change is the largest on screen
   for (const ticket of ['Ticket 2', 'Ticket 3']) {
     await sellOneTicket();
     await expect(resultPanel(page)).toContainText(ticket);
-    await expect(resultPanel(page)).toContainText('Printed');
+    await expect(resultPanel(page)).toContainText('Saved as PDF');
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await expect(page.getByTestId('change-due')).toContainText('$5.00');
   }

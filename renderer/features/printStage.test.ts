@@ -39,8 +39,10 @@ describe('a page that may have been printed', () => {
 });
 
 it('a sale is printed once each of its tickets has come out, and a copy does not count twice', () => {
-  const ticketJob = (number: number, state = 'done') => ({ state, tickets: [{ event: 'match', number }] }) as unknown as PrintJobView;
+  const ticketJob = (number: number, state = 'done') =>
+    ({ state, file: null, tickets: [{ event: 'match', number }] }) as unknown as PrintJobView;
   expect(printProgress([ticketJob(1), ticketJob(2)], 2, false)).toBe('printed');
+  expect(printProgress([{ ...ticketJob(1), file: 'tickets.pdf' }], 1, false)).toBe('savedPdf');
   expect(printProgress([ticketJob(1), ticketJob(1)], 2, false)).toBe('notPrinted');
   expect(printProgress([ticketJob(1), ticketJob(2, 'printing')], 2, true)).toBe('printing');
   expect(printProgress([ticketJob(1, 'failed'), ticketJob(2, 'printing')], 2, true)).toBe('notPrinted');

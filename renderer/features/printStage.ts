@@ -24,7 +24,7 @@ export function mayHavePrinted(job: PrintJobView): boolean {
   return needsClerk(job) && UNCERTAIN_REASONS.includes(job.reason);
 }
 
-export type PrintProgress = 'notPrinted' | 'printing' | 'printed';
+export type PrintProgress = 'notPrinted' | 'printing' | 'printed' | 'savedPdf';
 
 /**
  * Returns the print progress of a sale of `n` tickets. It is based on this kiosk's print jobs rather than on the log, which does not
@@ -32,6 +32,7 @@ export type PrintProgress = 'notPrinted' | 'printing' | 'printed';
  */
 export function printProgress(jobs: readonly PrintJobView[], n: number, inProgress: boolean): PrintProgress {
   const printedTickets = jobs.flatMap(({ state, tickets }) => (state === 'done' ? tickets : []));
-  if (new Set(printedTickets.map(({ event, number }) => `${event}/${number}`)).size >= n) return 'printed';
+  if (new Set(printedTickets.map(({ event, number }) => `${event}/${number}`)).size >= n)
+    return jobs.some(({ state, file }) => state === 'done' && file === null) ? 'printed' : 'savedPdf';
   return inProgress && !jobs.some(needsClerk) ? 'printing' : 'notPrinted';
 }

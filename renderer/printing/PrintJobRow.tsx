@@ -71,7 +71,8 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
     <li className={`open-row print-row print-row-${job.state}`} data-testid="print-row" data-state={job.state}>
       <div className="open-text">
         <strong>
-          {messages.print.states[job.state]} · {job.kind === 'receipt' ? messages.print.receipt : ticketsText(job)}
+          {job.state === 'done' && job.file !== null ? messages.print.savedPdf : messages.print.states[job.state]} ·{' '}
+          {job.kind === 'receipt' ? messages.print.receipt : ticketsText(job)}
           {copyNumber > 0 && ` · ${messages.print.copy(copyNumber)}`}
         </strong>
         <span>

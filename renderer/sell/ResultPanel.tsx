@@ -115,7 +115,7 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
       );
     case 'sold': {
       const { sold } = state;
-      const progress = state.printed ? 'printed' : props.printing;
+      const progress = state.printed && props.printing !== 'savedPdf' ? 'printed' : props.printing;
       const { change, kind } = sold.payment;
       const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);
       return (

@@ -110,6 +110,7 @@ export const result: Catalogue['result'] = {
   savedOn: 'gesichert',
   changeDue: 'Rückgeld',
   printed: 'Gedruckt',
+  savedPdf: 'Als PDF gespeichert',
   printing: 'Druckt …',
   notPrinted: 'Nicht gedruckt',
   reprint: 'Nachdruck',

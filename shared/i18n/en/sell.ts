@@ -110,6 +110,7 @@ export const result = {
   savedOn: 'saved on',
   changeDue: 'Change',
   printed: 'Printed',
+  savedPdf: 'Saved as PDF',
   printing: 'Printing …',
   notPrinted: 'Not printed',
   reprint: 'Reprint',
