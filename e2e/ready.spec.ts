@@ -42,7 +42,7 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
     const target = path.join(cluster.folder, 'stick');
     await mkdir(target);
     await cluster.askUntilOk(2, { op: 'backups', target });
-    await expect(site.locator('[data-check=backups]')).toContainText(/Last one \d+ s ago, at kiosk 2/);
+    await expect(site.locator('[data-check=backups]')).toContainText(/Last one \d+ s ago, at kiosk 2.*own disk/);
     await expect(check(1, 'printer')).toContainText(/Can’t be reached.*Check that it is on and connected/);
     await resize(app, page, 1440, 810);
     await auditScreen(page, 'faults');
@@ -52,7 +52,7 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
     await expect(kiosk(1)).toContainText(/Keep it on.*back to work: kiosk 3/);
     await expect(site).toContainText('Kiosks running: 2 of 3');
     const { stdout } = await cluster.runProgram('doctor', cluster.kioskArgs(1));
-    expect(stdout).toMatch(/\[ ok \] backups: .*at kiosk 2\n.*switching off: Keep it on.*kiosk 3/);
+    expect(stdout).toMatch(/\[WARN\] backups: .*at kiosk 2\n.*own disk.*\n.*switching off: Keep it on.*kiosk 3/);
 
     await saveSettings(page, { language: 'de', theme: 'dark' });
     await page.reload();

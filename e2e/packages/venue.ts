@@ -1,4 +1,4 @@
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
 import { chromium, type Page } from '@playwright/test';
@@ -67,7 +67,7 @@ export class Venue {
       TZ: 'America/New_York',
     });
     for (const folder of [venue.stick, path.dirname(venue.executable), ...ids.map((id) => venue.home(id))]) await mkdir(folder);
-    await user.chown(user.home);
+    for (const folder of [user.home, venue.stick]) await user.chown(folder);
     await execOutput('tar', '-xzf', archive, '--strip-components=1', '-C', path.dirname(venue.executable));
     return venue;
   }
@@ -76,9 +76,9 @@ export class Venue {
     return path.join(this.user.home, 'program', 'quorum-kiosk');
   }
 
-  /** The folder with the contents of the venue's USB stick. */
+  /** The folder with the contents of the venue's USB stick. It is in memory, so that a kiosk does not take it for its own disk. */
   get stick(): string {
-    return path.join(this.user.home, 'stick');
+    return path.join('/dev/shm', `${this.user.name}-stick`);
   }
 
   /** Mounts the stick on one machine. /media becomes a file system of its own, so that the stick is another device than its parent. */
@@ -109,6 +109,7 @@ export class Venue {
   async close(): Promise<void> {
     await this.user.remove();
     await this.hosts.close();
+    await rm(this.stick, { recursive: true, force: true });
   }
 
   private home(id: number): string {

@@ -87,7 +87,7 @@ export class Status {
     const { clockOffMs, diskMs, members } = driver.view();
     const { reserves, now } = engine.tickets;
     const { ledger } = engine.escrow;
-    const { target, lastGoodAt, error } = this.deps.backups.state;
+    const { target, lastGoodAt, error, isOnOwnDisk } = this.deps.backups.state;
     const isDiskStalled = diskMs > DISK_STALL_MS || findStalledWrite(WRITE_STALLED_MS) !== null;
     links.reports.announce({
       version: APP_VERSION,
@@ -98,7 +98,7 @@ export class Status {
       printer: this.printer,
       expectsReserve: members.length > 1 && [...reserves.fairShares(self.id, members.length, now).values()].some((share) => share > 0),
       unreported: ledger.unreportedSales().length + ledger.unreportedCommands().filter(({ op }) => op === 'admit').length,
-      backup: target === null ? null : { lastGoodAt, hasFailed: error !== null },
+      backup: target === null ? null : { lastGoodAt, hasFailed: error !== null, isOnOwnDisk },
     });
   }
 

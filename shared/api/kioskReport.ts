@@ -20,8 +20,10 @@ export const kioskReportSchema = z.object({
   unreported: z.int().min(0),
   /**
    * The state of the kiosk's backups, or null if it makes none. `lastGoodAt` is the time of the last good backup, in ms since 1970 by the
-   * kiosk's clock. `hasFailed` is true if the latest attempt failed.
+   * kiosk's clock. `hasFailed` is true if the latest attempt failed, and `isOnOwnDisk` if they go to the disk with the kiosk's data.
    */
-  backup: z.object({ lastGoodAt: z.int().min(0).max(8.64e15).nullable(), hasFailed: z.boolean() }).nullable(),
+  backup: z
+    .object({ lastGoodAt: z.int().min(0).max(8.64e15).nullable(), hasFailed: z.boolean(), isOnOwnDisk: z.boolean().optional() })
+    .nullable(),
 });
 export type KioskReport = z.infer<typeof kioskReportSchema>;

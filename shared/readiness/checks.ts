@@ -77,7 +77,7 @@ export function checkSales({ kiosk, kiosks, why }: SiteFacts, { ready: { sales }
   return bad(sales.stopped, 'said' in why ? notSelling(why, kiosk.id) : sales.remedy);
 }
 
-/** Checks that at least one member has a recent backup. One is enough, because every backup contains the sales of the whole site. */
+/** Checks that at least one member has a recent backup outside its own disk. One is enough, because a backup has the whole site's sales. */
 export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { backup } }: Texts): Finding {
   const newest = findNewestBackup(kiosks, now);
   // Reports are not saved. After a restart, nothing is known of the backups at a kiosk that has been unreachable since.
@@ -85,7 +85,10 @@ export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { b
   if (newest === null && unheard.length > 0) return warning(backup.unknown(listIds(unheard)), backup.unknownRemedy);
   if (newest === null) return warning(backup.noneInSite, backup.siteRemedy);
   const what = backup.newest(formatMs(newest.ageMs), newest.kiosk);
-  return newest.ageMs < BACKUP_OLD_MS ? good(what) : warning(what, backup.remedy);
+  if (newest.ageMs >= BACKUP_OLD_MS) return warning(what, backup.remedy);
+  const withOtherDisk = kiosks.filter(({ report }) => !report?.backup?.isOnOwnDisk);
+  const isSafe = (findNewestBackup(withOtherDisk, now)?.ageMs ?? BACKUP_OLD_MS) < BACKUP_OLD_MS;
+  return isSafe ? good(what) : warning(what, backup.ownDiskRemedy);
 }
 
 /** Returns the member with the newest good backup, and that backup's age, or null if none has reported one. */
@@ -143,7 +146,8 @@ function checkBackup(report: KioskReport, { now }: KioskFacts, { ready: { backup
   const ageMs = findBackupAge(report, now);
   const what = ageMs === null ? backup.never : backup.age(formatMs(ageMs));
   if (report.backup.hasFailed) return warning(backup.failed(what), backup.remedy);
-  return ageMs !== null && ageMs < BACKUP_OLD_MS ? good(what) : warning(what, backup.remedy);
+  if (ageMs === null || ageMs >= BACKUP_OLD_MS) return warning(what, backup.remedy);
+  return report.backup.isOnOwnDisk ? warning(what, backup.ownDiskRemedy) : good(what);
 }
 
 function withReport(check: (report: KioskReport, facts: KioskFacts, texts: Texts) => Finding | null) {

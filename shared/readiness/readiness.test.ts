@@ -7,6 +7,7 @@ import { assessReadiness } from './readiness';
 const HOUR_MS = 3_600_000;
 const NOW = Date.UTC(2026, 5, 1);
 const backupOf = (hoursAgo: number, hasFailed = false) => ({ backup: { lastGoodAt: NOW - hoursAgo * HOUR_MS, hasFailed } });
+const ON_OWN_DISK = { report: { backup: { ...backupOf(1).backup, isOnOwnDisk: true } } };
 const BACKED_UP = { report: backupOf(3) };
 
 function assess(kiosks: readonly Differences[], site?: Partial<SiteFacts>) {
@@ -57,6 +58,7 @@ it.each<[string, Differences]>([
   ['reserve, warning: Offline sales and scans that the others don’t have yet: 4', { report: { unreported: 4 } }],
   ['backup, warning: Last one 40 h ago', { report: backupOf(40) }],
   ['backup, warning: The latest attempt failed. Last one 5 h ago', { report: backupOf(5, true) }],
+  ['backup, warning: Last one 60 min ago', ON_OWN_DISK],
   ['backup, warning: None yet', { report: { backup: { lastGoodAt: null, hasFailed: false } } }],
 ])('blames only the kiosk that has the fault: %s', (fault, kiosk) => {
   expect(listFaults([BACKED_UP, kiosk, {}])).toEqual([`2 ${fault}`]);
@@ -96,6 +98,7 @@ it.each<[string, readonly Differences[], string]>([
   ['a fresh one at any member', [{ report: backupOf(40) }, BACKED_UP], 'good'],
   ['a fresh one at a member that is off', [{}, { ...AWAY, ...BACKED_UP }], 'good'],
   ['one at a kiosk whose clock is days behind', [{}, { report: { ...backupOf(100), clockOffMs: -99 * HOUR_MS } }], 'good'],
+  ['one on a kiosk’s own disk, and an old one on a stick', [ON_OWN_DISK, { report: backupOf(40) }], 'warning'],
   ['one from the future', [{}, { report: backupOf(-100) }], 'warning'],
   ['one at a retired kiosk', [{}, { ...BACKED_UP, standing: 'none' }], 'warning'],
   ['one at a stolen kiosk', [{}, { ...BACKED_UP, stolen: 'here' }], 'warning'],

@@ -11,6 +11,8 @@ export const ready: Catalogue['ready'] = {
   faults: (n) => `${n} ${n === 1 ? 'Punkt ist' : 'Punkte sind'} zu klären. Diese Seite aktualisiert sich selbst.`,
   noFaults: 'Alle Prüfungen sind bestanden. Diese Seite aktualisiert sich selbst.',
   states: { good: 'In Ordnung', warning: 'Warnung', bad: 'Störung' },
+  stolenShift: (shift, kiosk) =>
+    `Schicht ${shift} ist am gestohlenen Kiosk ${kiosk} noch offen. Wählen Sie sie unter „Schicht“, und schließen Sie sie.`,
   here: 'Dieser Kiosk',
   lastKnown: 'Zuletzt bekannt',
   names: {
@@ -93,6 +95,7 @@ export const ready: Catalogue['ready'] = {
     unknown: (kiosks) => `Hier ist keine Sicherung bekannt, aber Kiosk ${kiosks} hat sich nicht gemeldet`,
     unknownRemedy: 'Verbinden Sie zuerst alle Kioske. Vielleicht macht einer von ihnen die Sicherungen.',
     noneInSite: 'Kein Kiosk hat eine Sicherung gemeldet',
+    ownDiskRemedy: 'Sie liegt auf der Festplatte dieses Kiosks und ginge mit ihm verloren. Wählen Sie dort unter „Kioske“ einen USB-Stick.',
     siteRemedy: 'Stecken Sie einen USB-Stick in einen Kiosk und wählen Sie ihn dort unter „Kioske“ für die Sicherungen.',
   },
   canSwitchOff: 'Darf ausgeschaltet oder aktualisiert werden',
@@ -103,7 +106,7 @@ export const ready: Catalogue['ready'] = {
     unreachable: 'Falls er läuft, hat er vielleicht noch Verkäufe zu melden. Verbinden Sie ihn zuerst.',
     onlyKiosk: 'Er ist der einzige Kiosk; ohne ihn wird nichts verkauft. Warten Sie bis Kassenschluss.',
     twoKiosks:
-      'Bei zwei Kiosken sind beide nötig. Der andere verkauft sonst nur seinen Vorrat. Warten Sie bis Kassenschluss, oder fügen Sie einen dritten hinzu.',
+      'Ein Standort mit zwei Kiosken braucht beide. Der andere könnte höchstens noch aus einem Vorrat verkaufen. Warten Sie bis Kassenschluss, oder fügen Sie einen dritten hinzu.',
     majority: (kiosks) => `Ohne ihn bleiben zu wenige Kioske zum Verkaufen. Nehmen Sie zuerst wieder in Betrieb: Kiosk ${kiosks}.`,
     wrongClock: (kiosks) => `Ohne ihn ginge der Standort nach einer falschen Uhr. Stellen Sie zuerst Datum und Uhrzeit an Kiosk ${kiosks}.`,
     weakLinks: 'Den anderen fehlen Verbindungen, um ohne ihn zu verkaufen. Stellen Sie diese zuerst her.',

@@ -10,6 +10,8 @@ export const ready = {
   faults: (n: number) => `${n} ${n === 1 ? 'thing needs' : 'things need'} attention. This page updates itself.`,
   noFaults: 'All checks have passed. This page updates itself.',
   states: { good: 'Good', warning: 'Warning', bad: 'Fault' },
+  stolenShift: (shift: number, kiosk: number) =>
+    `Shift ${shift} is still open at the stolen kiosk ${kiosk}. Select it under Shift, and close it.`,
   here: 'This kiosk',
   lastKnown: 'Last known',
   names: {
@@ -91,6 +93,7 @@ export const ready = {
     unknown: (kiosks: string) => `No backup is known here, but kiosk ${kiosks} has not been heard from`,
     unknownRemedy: 'Get all kiosks linked first. One of them may be making the backups.',
     noneInSite: 'No kiosk has reported a backup',
+    ownDiskRemedy: 'It is on that kiosk’s own disk, and would be lost with it. Choose a USB stick there, under Kiosks, Backups.',
     siteRemedy: 'Plug a USB stick into one kiosk, and choose it for backups on the Kiosks screen there.',
   },
   canSwitchOff: 'Can be switched off or updated',
@@ -100,7 +103,8 @@ export const ready = {
     yes: 'The others sell on. Switch off only one kiosk at a time.',
     unreachable: 'If it is running, it may have offline sales to report. Get it linked first.',
     onlyKiosk: 'It is the only kiosk, so nothing is sold while it is off. Wait until closing time.',
-    twoKiosks: 'A site of two needs both. The other would sell only its reserve. Wait until closing time, or add a third kiosk.',
+    twoKiosks:
+      'A site of two needs both. The other would stop selling, except from a reserve if it has one. Wait until closing time, or add a third kiosk.',
     majority: (kiosks: string) => `Without it, too few kiosks are left to sell. First get these back to work: kiosk ${kiosks}.`,
     wrongClock: (kiosks: string) => `Without it, the site would go by a wrong clock. First correct the date and time at kiosk ${kiosks}.`,
     weakLinks: 'The others are not linked well enough to sell without it. Repair their links first.',
