@@ -228,9 +228,9 @@ test('a kiosk from before a restore stops the sales until it is entered as stole
   await openFlowFromNotice(page, 'Stolen', PIN);
   const dialog = flowDialog(page);
   await expect(dialog).toContainText('switch it off instead');
-  await expect(button(dialog, 'Enter as stolen')).toBeDisabled();
+  await expect(button(dialog, 'Mark as stolen')).toBeDisabled();
   await tick(page, 'It is not in our hands');
-  await tapInFlow(page, 'Enter as stolen');
+  await tapInFlow(page, 'Mark as stolen');
   await expect(dialog).toContainText(/no longer holds up sales here.*has the old backup code/);
   await tapInFlow(page, 'Change the PINs');
   await expect(page.getByTestId('clerk-maria')).toBeVisible();

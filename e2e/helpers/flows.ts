@@ -132,7 +132,7 @@ export async function confirmRetirement(page: Page, { isOff = false, soldUpTo }:
 export async function enterAsStolen(page: Page, kiosk: number, pin: Pin, enrolled: readonly number[] = []): Promise<void> {
   const dialog = await openFlow(page, kiosk, 'Stolen', pin);
   for (const id of enrolled) await expect(dialog).toContainText(`Kiosk ${id}`);
-  await tapInFlow(page, 'Enter as stolen');
+  await tapInFlow(page, 'Mark as stolen');
   await expect(page.getByTestId('flow-done')).toContainText('is locked out');
   if (enrolled.length === 0) return;
   // The dialog does not ask about the enrolled kiosks a second time until it is reopened.
@@ -140,7 +140,7 @@ export async function enterAsStolen(page: Page, kiosk: number, pin: Pin, enrolle
   await tapInFlow(page, 'Close');
   await openFlow(page, kiosk, 'Stolen', pin);
   for (const id of enrolled) await tick(page, new RegExp(`^Kiosk ${id}\\b`));
-  await tapInFlow(page, 'Enter these as stolen too');
+  await tapInFlow(page, 'Mark these as stolen too');
   for (const id of enrolled) await expect(page.getByTestId(`kiosk-${id}`)).toContainText('Stolen');
 }
 

@@ -132,9 +132,9 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
   await test.step('a stolen kiosk sells no more, and the ticket that it has printed is admitted', async () => {
     const ticket = await sellTicket(4, 5);
     await openFlow(office, 4, 'Stolen', MANAGER.pin);
-    await expect(button(office, 'Enter as stolen')).toBeEnabled();
+    await expect(button(office, 'Mark as stolen')).toBeEnabled();
     await takePicture(office, 'stolen');
-    await tapInFlow(office, 'Enter as stolen');
+    await tapInFlow(office, 'Mark as stolen');
     await finishFlow(office, 'Kiosk 4 (East) is locked out');
     const thief = await kiosk(4);
     await expect(thief.locator('body')).toContainText('was entered as stolen');

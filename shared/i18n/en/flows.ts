@@ -47,7 +47,7 @@ export const flows = {
       `${kiosk} returns its reserve, stops selling and is removed from the site. Leave it on until that is done.`,
     away: (kiosk: string) => `${kiosk} does not answer. It may still be selling from its reserve, and its keys still work.`,
     inOurHands: 'We have the machine, and it is switched off',
-    missing: 'We don’t have it: enter it as stolen',
+    missing: 'We don’t have it: mark it as stolen',
     afterwards: (cost: string) => `Afterwards: ${cost}`,
     last: 'This is the only kiosk of the site, so it can’t be retired. Add another one first.',
     done: (kiosk: string) => `${kiosk} is retired.`,
@@ -75,7 +75,7 @@ export const flows = {
   stolen: {
     open: 'Stolen',
     hint: 'It is stolen or missing. Lock it out for good.',
-    title: (id: number) => `Enter kiosk ${id} as stolen`,
+    title: (id: number) => `Mark kiosk ${id} as stolen`,
     text: (kiosk: string) =>
       `${kiosk} will be locked out and removed. Its reserve will stay out of sale, and the gates will refuse tickets that it has not reported. Its other tickets stay valid.`,
     final: 'This can’t be undone. If the machine turns up, it has to leave the site and join as a new kiosk.',
@@ -83,17 +83,17 @@ export const flows = {
       'These kiosks joined through it, and a thief can add kiosks too. Tick only those that you did not add or don’t recognise: they will be locked out for good as well.',
     retired: (kiosk: string) => `${kiosk} (retired)`,
     addedAt: (kiosk: string, time: string) => `${kiosk}, added ${time}`,
-    confirm: 'Enter as stolen',
+    confirm: 'Mark as stolen',
     lost: (kiosk: string) =>
       `${kiosk} is from before the restore, so this site can’t stop it. It goes on selling the same seats, and the gates refuse its new tickets. If you can get to it, switch it off instead.`,
     notInOurHands: 'It is not in our hands',
     lostDone: (kiosk: string) =>
-      `${kiosk} is entered as stolen, and no longer holds up sales here. That machine itself may still be selling.`,
+      `${kiosk} is marked as stolen, and no longer holds up sales here. That machine itself may still be selling.`,
     stopsSales:
       'The site would lose its majority, and sales would stop until you switch other kiosks on or recover. Retiring first avoids that.',
     retireFirst: (id: number) => `Retire kiosk ${id} first`,
-    afterRetiring: 'It is not locked out yet. Continue, and enter it as stolen.',
-    confirmMore: 'Enter these as stolen too',
+    afterRetiring: 'It is not locked out yet. Continue, and mark it as stolen.',
+    confirmMore: 'Mark these as stolen too',
     done: (kiosk: string) => `${kiosk} is locked out.`,
     onlyHere: (kiosk: string) => `${kiosk} is locked out at this kiosk. The others follow as soon as a majority is connected.`,
     backups: (id: number) =>
