@@ -152,6 +152,8 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await dialog.getByLabel('New PIN').fill('3333');
   await dialog.getByLabel('Repeat the PIN').fill('3334');
   await expect(dialog.getByRole('button', { name: 'Save' })).toBeDisabled();
+  await dialog.getByLabel('Repeat the PIN').fill('3333');
+  await expect(dialog.getByText('Saving signs Tom Fischer out')).toBeInViewport();
   await checkLayout('clerk-pin');
   await closeWith('Cancel');
 

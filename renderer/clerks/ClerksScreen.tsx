@@ -123,10 +123,10 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
         ) : (
           <div className="pin flex-column">
             <RepeatedPinFields label={messages.clerks.newPin} pins={pins} onChange={setPins} />
+            {isPinConfirmed(pins) && <p className="dialog-warning">{messages.clerks.signsOut(clerk.name)}</p>}
           </div>
         )}
         {clerk !== null && <Checkbox label={messages.clerks.active} checked={active} onChecked={setActive} />}
-        {clerk !== null && pin !== '' && <p className="hint">{messages.clerks.signsOut(clerk.name)}</p>}
       </DialogForm>
       <ErrorLine error={error} />
       <DialogActions confirm={messages.common.save} disabled={!canSubmit} />
