@@ -217,7 +217,7 @@ test('a theft without a majority leads on to a recovery, and is then entered in 
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('a kiosk from before a restore stops the sales until it is entered as stolen', async ({ cluster }) => {
+test('a kiosk from before a restore stops the sales until it is marked as stolen', async ({ cluster }) => {
   await cluster.editSite((site) => ({ ...site, members: [1] }));
   await writeKeyring(cluster.siteFolder, 1, { ...EMPTY_KEYRING, lost: [2] });
   const { page } = await cluster.open(1);
@@ -241,5 +241,5 @@ test('a kiosk from before a restore stops the sales until it is entered as stole
   await page.getByRole('textbox', { name: 'Command' }).fill('add_kiosk 2');
   await page.keyboard.press('Enter');
   await enterManagerPin(page, PIN);
-  await expect(page.getByRole('log')).toContainText('kiosk 2 is entered as stolen and stays locked out');
+  await expect(page.getByRole('log')).toContainText('kiosk 2 is marked as stolen and stays locked out');
 });

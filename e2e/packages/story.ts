@@ -137,7 +137,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await tapInFlow(office, 'Mark as stolen');
     await finishFlow(office, 'Kiosk 4 (East) is locked out');
     const thief = await kiosk(4);
-    await expect(thief.locator('body')).toContainText('was entered as stolen');
+    await expect(thief.locator('body')).toContainText('was marked as stolen');
     await tapButtons(thief, '1');
     await expect(thief.locator('.sell-button')).toBeDisabled();
     await expectAdmitted(await kiosk(3), ticket);

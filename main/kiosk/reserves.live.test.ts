@@ -150,7 +150,7 @@ describe('a reserve', () => {
     expect(await verifyForged()).toMatchObject({ said: { code: 'not_reported_by' } });
     expect(await site.runTextCommand(1, 'stolen 3')).toContain(`kiosk 3: locked out, reserve ${reserveId} written off`);
     expect(await site.runTextCommand(1, 'status')).toContain(', stolen');
-    expect(await site.runTextCommand(1, 'add_kiosk 3')).toContain('is entered as stolen');
+    expect(await site.runTextCommand(1, 'add_kiosk 3')).toContain('is marked as stolen');
     expect(await admit(codes[1]!)).toMatchObject({ said: { code: 'ticket_of_thief' } });
     expect(await verifyForged()).toMatchObject({ said: { code: 'ticket_of_thief' } });
     await expect.poll(async () => (await site.status(1)).members).toEqual([1, 2]);
@@ -191,10 +191,10 @@ describe('a kiosk that restarts without a network sells nothing', () => {
     await expectToSellOfflineAgain();
   });
 
-  it('after it has heard that it was entered as stolen', async () => {
+  it('after it has heard that it was marked as stolen', async () => {
     await continueWithoutThird();
     await site.askUntilOk(1, { op: 'stolen', kiosks: [3], id: 'stolen' });
-    await expectToRemember(/entered as stolen/);
+    await expectToRemember(/marked as stolen/);
   });
 
   it('after it has heard of a newer generation, until it rejoins', async () => {

@@ -99,7 +99,7 @@ describe('kiosks that are missing from the site file', () => {
 describe('the only member of a site', () => {
   beforeEach(() => site.editSite((file) => ({ ...file, members: [1] })).then(() => undefined));
 
-  it('sells nothing while a kiosk from before a restore answers, unless that is entered as stolen', LONG_TIMEOUT, async () => {
+  it('sells nothing while a kiosk from before a restore answers, unless that is marked as stolen', LONG_TIMEOUT, async () => {
     await writeKeyring(site.siteFolder, 1, { ...EMPTY_KEYRING, lost: [2] });
     await site.start(1);
     await expect.poll(() => buy(1, 'before'), POLL_OPTIONS).toMatchObject({ ok: true });

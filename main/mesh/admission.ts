@@ -36,7 +36,7 @@ export function checkKey({ keyring, acceptsVouched, onLostKey }: KeyOptions, pee
     return refused(`it is kiosk ${kiosk}, or was let in by it, before the site was restored: switch it off, or let it leave the site`);
   }
   if (trust === 'stolen')
-    return { ok: true, kiosk, refusal: { message: `kiosk ${kiosk} was entered as stolen, so its keys are refused`, isStolen: true } };
+    return { ok: true, kiosk, refusal: { message: `kiosk ${kiosk} was marked as stolen, so its keys are refused`, isStolen: true } };
   if (trust === 'pinned' || acceptsVouched(kiosk)) return { ok: true, kiosk, refusal: null };
   const message = `kiosk ${kiosk} is neither in the site file nor in the log: add it at a member, with add_kiosk ${kiosk}`;
   return { ok: true, kiosk, refusal: { message } };

@@ -42,11 +42,11 @@ describe('a stolen kiosk', () => {
   it('is refused by either side, and told why', async () => {
     const listener = await network.startMesh(2, keys2, { keyring: makeKeyring({ stolen: [1] }) });
     const dialer = await network.startMesh(1, keys1, { peers: [at(2, listener)] });
-    await listener.waitForRefusal(/kiosk 1 was entered as stolen/);
+    await listener.waitForRefusal(/kiosk 1 was marked as stolen/);
     expect([listener.links, dialer.links]).toEqual([[], []]);
     const stolenNode = await network.startMesh(2, keys2);
     const caller = await network.startMesh(1, keys1, { peers: [at(2, stolenNode)], keyring: makeKeyring({ stolen: [2] }) });
-    await caller.waitForRefusal(/kiosk 2 was entered as stolen/);
+    await caller.waitForRefusal(/kiosk 2 was marked as stolen/);
     for (const node of [dialer, stolenNode]) await node.waitForRefusal(/told that it is stolen/);
     expect(caller.links).toEqual([]);
   });

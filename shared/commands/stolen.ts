@@ -43,7 +43,7 @@ export const stolen = {
   },
   formatResponse: ({ kiosks, reserves, enrolled, requestId }: StolenResponse) =>
     `kiosk ${kiosks.join(', ')}: ${outcomeText({ reserves })} (${requestId})` +
-    (enrolled.length === 0 ? '' : `\nit enrolled kiosk ${enrolled.join(', ')}; enter any that is not yours as stolen too`),
+    (enrolled.length === 0 ? '' : `\nit enrolled kiosk ${enrolled.join(', ')}; mark any that is not yours as stolen too`),
   view: defineLogView({
     command: ({ kiosks }: StolenCommand) => ({ kiosks }),
     result: ({ reserves }: StolenResult) => ({ reserves }),

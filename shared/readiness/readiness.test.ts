@@ -40,7 +40,7 @@ it('finds no fault in a good site, even one of a single kiosk', () => {
 it.each<[string, Differences]>([
   ['links, bad: Can’t be reached; last heard 3 min ago', AWAY],
   ['links, bad: Can’t be reached; not heard since this kiosk started', { ...AWAY, heardMs: null, report: null }],
-  ['links, bad: Entered as stolen, but still a member', { ...AWAY, stolen: 'here' }],
+  ['links, bad: Marked as stolen, but still a member', { ...AWAY, stolen: 'here' }],
   ['links, bad: It has lost its data, and has no vote', { standing: 'lost' }],
   ['links, bad: Linked, but not selling', { report: { isSelling: false } }],
   ['links, warning: No link with kiosk 3', { reaches: [1] }],

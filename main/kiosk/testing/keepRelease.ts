@@ -125,7 +125,7 @@ async function waitUntil(what: string, condition: () => Promise<boolean>): Promi
     if (performance.now() > deadline) throw new Error(`waited in vain until ${what}`);
 }
 
-/** Enrols a machine that never starts, and enters it as stolen. */
+/** Enrols a machine that never starts, and marks it as stolen. */
 async function enrolStranger(site: Site): Promise<void> {
   const { host, port } = (await site.readSite()).kiosks[0]!;
   const { code } = (await site.askUntilOk(1, { op: 'invite' })) as unknown as OpenInvitation;

@@ -131,7 +131,7 @@ describe('the doctor', () => {
     await chmod(keysFile, 0o644);
     expect(await findCheck('keys')).toMatchObject({ state: 'bad', remedy: expect.stringContaining('chmod 600') });
     await writeKeyring(folder, 1, { ...EMPTY_KEYRING, stolen: [1] });
-    expect(await findCheck('keys')).toMatchObject({ state: 'bad', what: expect.stringContaining('entered as stolen') });
+    expect(await findCheck('keys')).toMatchObject({ state: 'bad', what: expect.stringContaining('marked as stolen') });
     await writeFile(keysFile, await readFile(path.join(keysFolder(folder, 2), KEYS_FILE)));
     expect(await findCheck('keys')).toMatchObject({ state: 'bad', what: expect.stringContaining('not those that the site file pins') });
     await rm(keysFile);

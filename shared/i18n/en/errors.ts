@@ -229,8 +229,8 @@ export const errors = {
   members_only: (kiosk: number) => `kiosk ${kiosk} is not a member of this site, so nothing was changed; do this at a kiosk that is`,
   no_such_kiosk: (kiosk: number) => `this site has no kiosk ${kiosk}, so nothing was changed; check the number`,
   kiosk_stolen: (kiosk: number) =>
-    `kiosk ${kiosk} is entered as stolen and stays locked out; if you have the machine back, let it leave the site and join as a new kiosk`,
-  stolen_self: (kiosk: number) => `kiosk ${kiosk} can't enter itself as stolen; do this at another kiosk`,
+    `kiosk ${kiosk} is marked as stolen and stays locked out; if you have the machine back, let it leave the site and join as a new kiosk`,
+  stolen_self: (kiosk: number) => `kiosk ${kiosk} can't mark itself as stolen; do this at another kiosk`,
   stolen_only_here: (kiosks: string) =>
     `kiosk ${kiosks} is locked out at this kiosk, and the others will follow once there is a majority; switch them on or, if they are lost too, recover the site`,
   clerks_exist: () => 'this site already has clerks; sign in as one of them',
@@ -423,9 +423,9 @@ export const errors = {
   // Conditions that make a kiosk wait. It resumes automatically once they are resolved.
   port_taken: (port: number) => `waiting for port ${port}, which another process is using; if this does not change, end that process`,
   own_certificate_revoked: (kiosk: number) =>
-    `kiosk ${kiosk} was entered as stolen; to use this machine again, let it leave the site and join as a new kiosk`,
+    `kiosk ${kiosk} was marked as stolen; to use this machine again, let it leave the site and join as a new kiosk`,
   lost_kiosk_runs: (kiosk: number) =>
-    `kiosk ${kiosk} from before the restore, or a kiosk that it let in, is still running and may sell the same tickets; switch that machine off or let it leave the site. If it isn't yours, enter kiosk ${kiosk} as stolen`,
+    `kiosk ${kiosk} from before the restore, or a kiosk that it let in, is still running and may sell the same tickets; switch that machine off or let it leave the site. If it isn't yours, mark kiosk ${kiosk} as stolen`,
   fences_unreadable: (file: string) =>
     `${file} is damaged, so this kiosk does not know whether it may sell offline; connect it to the other kiosks`,
   runs_twice: (kiosk: number) =>

@@ -125,7 +125,7 @@ export const commands = {
   saleReported: (sale: string) => `sale ${sale} reported`,
   salesReported: (n: number) => `${n === 0 ? 'no' : n} sales reported`,
   enrol: (kiosk: number, name: string, address: string) => `Enrol “${name}” at ${address} as kiosk ${kiosk}`,
-  stolen: (kiosks: string) => `Enter kiosk ${kiosks} as stolen`,
+  stolen: (kiosks: string) => `Mark kiosk ${kiosks} as stolen`,
   lockedOut: 'locked out',
   writtenOff: (reserve: string) => `reserve ${reserve} written off`,
   writeOff: (reserve: string) => `Write off reserve ${reserve}`,

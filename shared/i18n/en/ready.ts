@@ -40,7 +40,7 @@ export const ready = {
     none: 'Linked with no other kiosk',
     missing: (kiosks: string) => `No link with kiosk ${kiosks}`,
     missingRemedy: 'Check the cables, and that all kiosks are on the same network.',
-    stolen: 'Entered as stolen, but still a member',
+    stolen: 'Marked as stolen, but still a member',
     stolenRemedy: 'Leave the other kiosks on. They remove it as soon as more than half of all kiosks are linked.',
     lost: 'It has lost its data, and has no vote',
     lostRemedy: 'Readmit it on the Kiosks screen.',
