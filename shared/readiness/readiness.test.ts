@@ -64,6 +64,12 @@ it.each<[string, Differences]>([
   expect(listFaults([BACKED_UP, kiosk, {}])).toEqual([`2 ${fault}`]);
 });
 
+it('counts a fault of the only backup once, although both the site and the kiosk show it', () => {
+  for (const kiosk of [ON_OWN_DISK, { report: backupOf(40) }])
+    expect(assess([kiosk, {}])).toMatchObject({ state: 'warning', faultCount: 1 });
+  expect(assess([{}, {}]).faultCount).toBe(1);
+});
+
 it('compares versions by their numbers', () => {
   expect(listFaults([BACKED_UP, { report: { version: '1.10.0' } }])).toEqual(['1 version, warning: 1.9.0, but another kiosk has 1.10.0']);
 });

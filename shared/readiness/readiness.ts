@@ -36,8 +36,11 @@ export function assessReadiness(site: SiteFacts, now: number, texts: Texts): Rea
   kiosks.sort(
     (a, b) => WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state) || Number(isOnline(a.kiosk)) - Number(isOnline(b.kiosk)),
   );
-  const findings = [...siteChecks, ...kiosks.flatMap(({ checks }) => checks.filter(({ isLastKnown }) => !isLastKnown))];
-  return { state: findWorstState(findings), faultCount: findings.filter(({ state }) => state !== 'good').length, site: siteChecks, kiosks };
+  const kioskChecks = kiosks.flatMap(({ checks }) => checks.filter(({ isLastKnown }) => !isLastKnown));
+  // The check of the site's backups may only repeat the fault of the kiosk that makes them. Count that fault once.
+  const distinct = siteChecks.filter(({ remedy }) => !kioskChecks.some((check) => check.name === 'backup' && check.remedy === remedy));
+  const faults = [...distinct, ...kioskChecks].filter(({ state }) => state !== 'good');
+  return { state: findWorstState(faults), faultCount: faults.length, site: siteChecks, kiosks };
 }
 
 /** Returns the checks of the local kiosk and of its site as one list, for `doctor`. */
