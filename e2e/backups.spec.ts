@@ -34,6 +34,8 @@ test('a manager chooses a place once, and a closed shift is backed up there', as
   await press(dialog, 'Recovery sheet');
   await enterManagerPin(page, '4711');
   await expect(page.getByTestId('sheet-backupCode')).toHaveText(/^(\w{5}-){3}\w{5}$/);
+  await expect(dialog).toContainText('Copy the sheet by hand');
+  await expect(dialog.getByRole('button', { name: 'Print the sheet' })).toBeHidden();
   await auditScreen(page, 'backups-sheet');
   await press(dialog, 'Close', 'Close');
   await goToScreen(page, 'Shift');

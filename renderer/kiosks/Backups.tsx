@@ -140,19 +140,23 @@ function SheetDialog({ view, approval, onKept, onClose }: SheetDialogProps) {
   // Fetch the sheet only once, so that the PIN is not checked again. `gcTime: 0` drops both from the cache when the dialog closes.
   const sheet = useQuery({ ...routeQuery('recoverySheet', { approval }), enabled: maySee, staleTime: 'static', gcTime: 0 });
   const print = useCall('printRecoverySheet');
+  const lacksPrinter = view.kiosks.find(({ self }) => self)?.report?.printer?.label === null;
   return (
     <Dialog title={texts.title} onClose={onClose}>
       {sheet.data !== undefined && <RecoverySheetCard sheet={sheet.data} />}
       <p className="hint">
         {maySee ? texts.purpose : texts.askManager} {texts.keep}
       </p>
+      {maySee && lacksPrinter && <p>{texts.copy}</p>}
       {onKept !== undefined && <Checkbox label={texts.kept} checked={isKept} onChecked={setKept} />}
       {print.isSuccess && <StatusLine tone="good">{texts.printed}</StatusLine>}
       <ErrorLine error={sheet.error ?? print.error} />
       <DialogActions close={messages.common.close} {...(onKept && { confirm: messages.flows.next, disabled: !isKept, onConfirm: onKept })}>
-        <Button icon={Printer} disabled={!maySee || print.isPending} onClick={() => print.mutate({ approval })}>
-          {texts.print}
-        </Button>
+        {!lacksPrinter && (
+          <Button icon={Printer} disabled={!maySee || print.isPending} onClick={() => print.mutate({ approval })}>
+            {texts.print}
+          </Button>
+        )}
       </DialogActions>
     </Dialog>
   );
