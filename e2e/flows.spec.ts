@@ -57,7 +57,7 @@ class Newcomers {
   }
 
   /** Joins the site with a new kiosk, but does not start it. Returns the kiosk's id. */
-  async enrol(invitation: Invitation, name: string): Promise<number> {
+  async enrol(invitation: Invitation, name: string | null): Promise<number> {
     const files = await joinSite({ ...invitation, name, expectedSite: null });
     if (!files.ok) throw new Error(files.message);
     const { kiosk } = files.value;
@@ -162,6 +162,8 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await newcomers.start(4);
       await openFlow(page, 3, 'Replace', PIN);
       await expect(button(dialog, 'Retire')).toBeDisabled();
+      await expect(dialog).toContainText('may still be selling from its reserve');
+      await expect(card(3).locator('.chip')).toHaveClass('chip');
       await confirmRetirement(page, { isOff: true, soldUpTo: { Match: 0 } });
       await expect(page.getByText('Kiosk 3 holds')).toBeHidden();
       await expect(card(3)).toContainText(/Retired.*Add again/);
@@ -203,6 +205,25 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
   } finally {
     await newcomers.close();
   }
+});
+
+test('a dead kiosk with a default name and an open shift is replaced', async ({ cluster }) => {
+  const { page } = await cluster.openSite(1);
+  await createManager(page, 'Maria', PIN);
+  await cluster.askUntilOk(3, { op: 'shift', clerk: 'maria', action: { kind: 'open', float: 500 } });
+  await cluster.kill(3);
+  const newcomers = new Newcomers(cluster);
+  const dialog = await openFlow(page, 3, 'Replace', PIN);
+  const id = await newcomers.enrol(await readInvitation(page), null);
+  await expect(dialog).toContainText(new RegExp(`Kiosk ${id} has used the code.*retire kiosk 3 afterwards`));
+  await newcomers.start(id);
+  await expect(dialog).toContainText('Kiosk 3 does not answer, but its keys still work.');
+  await tick(page, 'We have the machine');
+  await tapInFlow(page, 'Retire');
+  await expect(dialog).toContainText(/is still open at kiosk 3.*wipe or destroy its disk/);
+  await finishFlow(page, 'Kiosk 3 is retired');
+  await tapButtons(page, 'Ready for tonight?');
+  await expect(page.getByText('is still open at kiosk 3')).toBeVisible();
 });
 
 test('a theft without a majority leads on to a recovery, and is then entered in the log', async ({ cluster }) => {

@@ -48,7 +48,7 @@ export function KioskCard(props: KioskCardProps) {
             {messages.kiosks.leads}
           </span>
         ) : (
-          <span className={`chip chip-${kiosk.standing}`}>
+          <span className={kiosk.standing === 'member' && !isOnline(kiosk) ? 'chip' : `chip chip-${kiosk.standing}`}>
             {props.isRetired ? messages.kiosks.retired : messages.kiosks.standing[kiosk.standing]}
           </span>
         )}

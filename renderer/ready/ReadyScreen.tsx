@@ -1,19 +1,15 @@
-import { useQuery } from '@tanstack/react-query';
 import { ArrowLeft, CircleCheck, Hand, OctagonAlert, Power, TriangleAlert } from 'lucide-react';
-import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import type { Check } from '../../shared/domain/findings';
 import { assessReadiness, type KioskReadiness } from '../../shared/readiness/readiness';
 import { useNow } from '../api/clock';
-import { routeQuery } from '../api/queries';
+import { LeftOpenShifts } from '../features/LeftOpenShifts';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { PageHeader, ScrollRegion } from '../ui/layout';
 
 /** How often the displayed ages of the backups are updated. Everything else is updated whenever the view changes. */
 const AGE_INTERVAL_MS = 5_000;
-/** How many of the latest shifts are searched for one that is open at a stolen kiosk. */
-const SHIFTS_MAX = 50;
 const ICONS = { good: CircleCheck, warning: TriangleAlert, bad: OctagonAlert } as const;
 
 /** "Ready for tonight?": one verdict for the site, and the checks of every kiosk. */
@@ -38,7 +34,7 @@ export function ReadyScreen({ view, onBack }: { view: KioskView; onBack: () => v
         </div>
         <CheckList checks={site} />
       </div>
-      <StolenShifts view={view} />
+      <LeftOpenShifts view={view} />
       <ul className="ready-kiosks">
         {kiosks.map((kiosk) => (
           <KioskChecks key={kiosk.kiosk.id} {...kiosk} />
@@ -46,20 +42,6 @@ export function ReadyScreen({ view, onBack }: { view: KioskView; onBack: () => v
       </ul>
     </ScrollRegion>
   );
-}
-
-/** Reminds the manager of shifts that are still open at stolen kiosks. They don't affect sales, so they don't count as faults. */
-function StolenShifts({ view }: { view: KioskView }) {
-  const stolenIds = view.kiosks.filter(({ stolen }) => stolen !== null).map(({ id }) => id);
-  const enabled = stolenIds.length > 0 && hasAccess(view.session, ['reports']);
-  const { data: shifts = [] } = useQuery({ ...routeQuery('shifts', { before: null, limit: SHIFTS_MAX }), enabled });
-  return shifts
-    .filter(({ kiosk, closed }) => closed === null && stolenIds.includes(kiosk))
-    .map(({ shift, kiosk }) => (
-      <p key={shift} className="dialog-warning">
-        {messages.ready.stolenShift(shift, kiosk)}
-      </p>
-    ));
 }
 
 function KioskChecks({ kiosk, state, checks, switchOff }: KioskReadiness) {

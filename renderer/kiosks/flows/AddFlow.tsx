@@ -13,34 +13,38 @@ import { type DisplayError, refusalError } from '../../ui/errors';
 import { StatusLine } from '../../ui/layout';
 import { JoinSteps } from '../ChangeLine';
 import { FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
-import { describeKiosk, findJoinProgress, findSuccessor } from './flow';
+import { describeKiosk, findInheritedName, findInvited, findJoinProgress, findSuccessor } from './flow';
 import { RetireFlow } from './RetireFlow';
 
 const POLL_MS = 500;
 const MS_PER_SECOND = 1_000;
 
-/** Shows an invitation code, and then the progress of the machine that joins with it. If `name` is given, the new kiosk gets that name. */
-export function AddFlow({ name }: { name?: string }) {
+/** Shows an invitation code, and then the progress of the machine that joins with it. `old` is the kiosk that it replaces, if any. */
+export function AddFlow({ old }: { old?: KioskSummary }) {
   const [attempt, setAttempt] = useState(0);
-  return <Invitation key={attempt} name={name} onNewCode={() => setAttempt(attempt + 1)} />;
+  return <Invitation key={attempt} old={old} onNewCode={() => setAttempt(attempt + 1)} />;
 }
 
-/** Replaces a kiosk: a new machine joins under the old kiosk's name, and then the old kiosk is retired. */
+/** Replaces a kiosk: a new machine joins, and then the old kiosk is retired. */
 export function ReplaceFlow({ kiosk }: { kiosk: KioskSummary }) {
-  const successor = findSuccessor(useFlow().view, kiosk);
+  const { view } = useFlow();
+  const [earlierKiosks] = useState(view.kiosks);
+  // A successor that does not inherit the name can be recognised only while this dialog stays open.
+  const successor = findSuccessor(view, kiosk) ?? findInvited(view, earlierKiosks);
   // Remember that the successor has joined, because it may briefly show as joining again while the old kiosk is being retired.
   const [hasJoined, setHasJoined] = useState(false);
   const [isInviting, setIsInviting] = useState(successor === undefined);
   if (!hasJoined && successor?.standing === 'member') setHasJoined(true);
   if (hasJoined)
     return <RetireFlow kiosk={kiosk} intro={successor && isMember(kiosk) ? messages.flows.replace.joined(successor.id) : null} />;
-  if (isInviting || successor === undefined) return <AddFlow name={kiosk.name} />;
-  return <Newcomer id={successor.id} name={successor.name} onNewCode={() => setIsInviting(true)} />;
+  if (isInviting || successor === undefined) return <AddFlow old={kiosk} />;
+  return <Newcomer id={successor.id} name={successor.name} old={kiosk} onNewCode={() => setIsInviting(true)} />;
 }
 
 /** Opens an invitation when this component mounts, shows its state, and cancels it when the component unmounts. */
-function Invitation({ name, onNewCode }: { name: string | undefined; onNewCode: () => void }) {
+function Invitation({ old, onNewCode }: { old: KioskSummary | undefined; onNewCode: () => void }) {
   const { approval } = useFlow();
+  const name = old && findInheritedName(old);
   const [opened, setOpened] = useState<OpenInvitation | null>(null);
   const [error, setError] = useState<DisplayError | null>(null);
   useEffect(() => {
@@ -53,7 +57,7 @@ function Invitation({ name, onNewCode }: { name: string | undefined; onNewCode: 
   const query = { ...routeQuery('invitation'), queryKey: ['invitation', opened?.expiresAt] };
   const invitation = useQuery({ ...query, enabled: opened !== null, refetchInterval: POLL_MS, refetchIntervalInBackground: true }).data;
   const { add } = messages.flows;
-  if (invitation?.state === 'used') return <Newcomer id={invitation.kiosk} name={invitation.name} onNewCode={onNewCode} />;
+  if (invitation?.state === 'used') return <Newcomer id={invitation.kiosk} name={invitation.name} old={old} onNewCode={onNewCode} />;
   if (error !== null || (invitation !== undefined && invitation.state !== 'open'))
     return (
       <FlowDialog action={{ label: add.newCode, run: onNewCode }} error={error}>
@@ -103,7 +107,7 @@ function Code({ invitation: { code, addresses, expiresAt }, name }: { invitation
 }
 
 /** Shows which machine has used the invitation code, and its progress towards becoming a voting member. */
-function Newcomer({ id, name, onNewCode }: { id: number; name: string; onNewCode: () => void }) {
+function Newcomer({ id, name, old, onNewCode }: { id: number; name: string; old: KioskSummary | undefined; onNewCode: () => void }) {
   const { view, onFlow } = useFlow();
   const { add } = messages.flows;
   const kiosk = describeKiosk({ id, name });
@@ -121,7 +125,9 @@ function Newcomer({ id, name, onNewCode }: { id: number; name: string; onNewCode
             <strong>{add.joining(kiosk)}</strong>
             <JoinSteps progress={progress} />
           </StatusLine>
-          <p>{add.joiningText}</p>
+          <p>
+            {add.joiningText} {old && messages.flows.replace.retireLater(old.id)}
+          </p>
         </>
       )}
       <MajorityWarning />

@@ -5,6 +5,7 @@ import type { TicketNumbers } from '../../../shared/domain/reserves';
 import { localized } from '../../../shared/i18n/messages';
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { routeQuery } from '../../api/queries';
+import { LeftOpenShifts } from '../../features/LeftOpenShifts';
 import { isMember, isOnline } from '../../features/members';
 import { findName } from '../../features/orderText';
 import { messages } from '../../messages';
@@ -54,6 +55,7 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlow
       <FlowDialog done action={reserve ? { label: writeOff.open, run: () => onFlow({ kind: 'writeOff', reserve: reserve.id }) } : null}>
         <Success text={retire.done(name)} />
         {reserve && <Warning text={retire.reserveLeft(countTickets(reserve.items))} />}
+        <LeftOpenShifts view={view} />
         <p>{retire.giveAway}</p>
       </FlowDialog>
     );
@@ -65,12 +67,14 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlow
       </FlowDialog>
     );
   const failureCost = describeFailureCost(view.memberCount - 1);
+  const holdsReserve = view.reserves.some(({ kiosk: holder, state }) => holder === kiosk.id && state === 'open');
+  const away = holdsReserve ? retire.awayWithReserve : retire.away;
   const run = () => change.run({ op: 'change', change: 'remove', kiosk: kiosk.id }, approval);
   const disabled = view.connection !== 'selling' || !(isOnline(kiosk) || isInOurHands);
   return (
     <FlowDialog action={{ label: retire.open, run, disabled, danger: true }}>
       {intro !== null && <p>{intro}</p>}
-      <p>{isOnline(kiosk) ? retire.connected(name) : retire.away(name)}</p>
+      <p>{isOnline(kiosk) ? retire.connected(name) : away(name)}</p>
       {!isOnline(kiosk) && (
         <>
           <Checkbox label={retire.inOurHands} checked={isInOurHands} onChecked={setIsInOurHands} />

@@ -1,7 +1,17 @@
 import { expect, it } from 'vitest';
 import type { KioskSummary, KioskView } from '../../../shared/api/service';
 import { localized } from '../../../shared/i18n/messages';
-import { canWriteOff, findJoinProgress, findKioskAhead, findRemedy, findSuccessor, holdsMajority, isIndispensable } from './flow';
+import {
+  canWriteOff,
+  findInheritedName,
+  findInvited,
+  findJoinProgress,
+  findKioskAhead,
+  findRemedy,
+  findSuccessor,
+  holdsMajority,
+  isIndispensable,
+} from './flow';
 
 function kiosk(id: number, fields: Partial<KioskSummary> = {}): KioskSummary {
   return {
@@ -57,6 +67,17 @@ it('finds the machine that replaces a kiosk by its name, so that a replacement c
     findSuccessor(view({ kiosks: [kiosk(1, { name: 'North' }), old, kiosk(3), kiosk(4, { name: 'North', ...fields })] }), old)?.id;
   expect([successor({}), successor({ standing: 'none', joining: true })]).toEqual([4, 4]);
   expect([successor({ standing: 'none' }), successor({ stolen: 'here' })]).toEqual([undefined, undefined]);
+});
+
+it('passes a chosen name on to a replacement, but not a default name', () => {
+  expect([kiosk(2, { name: 'North gate' }), kiosk(2)].map(findInheritedName)).toEqual(['North gate', undefined]);
+});
+
+it('recognises a kiosk that has just joined with a code of this kiosk', () => {
+  const joined = (id: number, by: number) => kiosk(id, { enrolment: { by, clerk: null, at: 0 } });
+  const earlier = [kiosk(1), joined(2, 1)];
+  const invited = (...added: KioskSummary[]) => findInvited(view({ kiosk: kiosk(1), kiosks: [...earlier, ...added] }), earlier)?.id;
+  expect([invited(), invited(joined(3, 2)), invited(joined(3, 1), joined(4, 2))]).toEqual([undefined, undefined, 3]);
 });
 
 it('follows a newcomer until it votes', () => {

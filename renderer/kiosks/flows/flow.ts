@@ -87,6 +87,16 @@ export function findSuccessor({ kiosks }: KioskView, old: KioskSummary): KioskSu
   return kiosks.findLast((kiosk) => kiosk.id > old.id && kiosk.name === old.name && !kiosk.stolen && (isMember(kiosk) || kiosk.joining));
 }
 
+/** Returns the newest kiosk that has joined with a code of this kiosk, and is not among the `earlier` kiosks. */
+export function findInvited({ kiosk: self, kiosks }: KioskView, earlier: readonly KioskSummary[]): KioskSummary | undefined {
+  return kiosks.findLast((kiosk) => kiosk.enrolment?.by === self.id && !kiosk.stolen && !earlier.some(({ id }) => id === kiosk.id));
+}
+
+/** Returns the name that a kiosk passes on to its replacement. A default name is not passed on, because it would state the wrong number. */
+export function findInheritedName({ name }: KioskSummary): string | undefined {
+  return /^Kiosk \d+$/.test(name) ? undefined : name;
+}
+
 /** Returns an invited kiosk's progress towards becoming a voting member, or null once it is one. */
 export function findJoinProgress({ applied }: KioskView, kiosk: KioskSummary | undefined): Progress | null {
   if (kiosk?.standing === 'member') return null;

@@ -34,9 +34,10 @@ export const flows: Catalogue['flows'] = {
 
   replace: {
     open: 'Ersetzen',
-    hint: 'Ein neuer Rechner übernimmt seinen Namen. Danach wird der alte stillgelegt.',
+    hint: 'Ein neuer Rechner tritt an seine Stelle. Danach wird der alte stillgelegt.',
     title: (id) => `Kiosk ${id} ersetzen`,
     takesName: (name) => `Der neue Rechner übernimmt den Namen „${name}“, gleich welcher Name dort eingegeben wird.`,
+    retireLater: (id) => `Wenn Sie ihn schließen, legen Sie danach Kiosk ${id} still: auf seiner Karte „Mehr“, dann „Stilllegen“ wählen.`,
     unfinished: (successor) => `Kiosk ${successor} ersetzt ihn: zum Abschluss „Mehr“, dann „Ersetzen“ wählen`,
     joined: (successor) => `Der neue Rechner ist als Kiosk ${successor} beigetreten. Legen Sie jetzt den alten still.`,
   },
@@ -47,14 +48,16 @@ export const flows: Catalogue['flows'] = {
     title: (id) => `Kiosk ${id} stilllegen`,
     connected: (kiosk) =>
       `${kiosk} gibt seinen Vorrat zurück, verkauft nicht mehr und verliert seine Stimme. Lassen Sie ihn bis dahin eingeschaltet.`,
-    away: (kiosk) => `${kiosk} antwortet nicht. Er verkauft vielleicht noch aus seinem Vorrat, und seine Schlüssel gelten noch.`,
+    away: (kiosk) => `${kiosk} antwortet nicht, aber seine Schlüssel gelten noch.`,
+    awayWithReserve: (kiosk) => `${kiosk} antwortet nicht. Er verkauft vielleicht noch aus seinem Vorrat, und seine Schlüssel gelten noch.`,
     inOurHands: 'Wir haben den Rechner, und er ist ausgeschaltet',
     missing: 'Wir haben ihn nicht: als gestohlen eintragen',
     afterwards: (cost) => `Danach gilt: ${cost}`,
     last: 'Dies ist der einzige Kiosk des Standorts, er lässt sich nicht stilllegen. Nehmen Sie zuerst einen weiteren auf.',
     done: (kiosk) => `${kiosk} ist stillgelegt.`,
     reserveLeft: (n) => `Er konnte seinen Vorrat nicht zurückgeben. Tickets, die bis zum Abschreiben nicht im Verkauf sind: ${n}.`,
-    giveAway: 'Bevor Sie den Rechner weggeben, wählen Sie dort „Standort verlassen“, damit seine Schlüssel gelöscht werden.',
+    giveAway:
+      'Der Rechner hat noch seine Schlüssel. Bevor Sie ihn weggeben, wählen Sie dort „Standort verlassen“. Startet er nicht mehr, löschen oder zerstören Sie seine Festplatte.',
   },
 
   writeOff: {

@@ -11,8 +11,8 @@ export const ready: Catalogue['ready'] = {
   faults: (n) => `${n} ${n === 1 ? 'Punkt ist' : 'Punkte sind'} zu klären. Diese Seite aktualisiert sich selbst.`,
   noFaults: 'Alle Prüfungen sind bestanden. Diese Seite aktualisiert sich selbst.',
   states: { good: 'In Ordnung', warning: 'Warnung', bad: 'Störung' },
-  stolenShift: (shift, kiosk) =>
-    `Schicht ${shift} ist am gestohlenen Kiosk ${kiosk} noch offen. Wählen Sie sie unter „Schicht“, und schließen Sie sie.`,
+  leftOpenShift: (shift, kiosk) =>
+    `Schicht ${shift} ist an Kiosk ${kiosk} noch offen, der außer Betrieb ist. Wählen Sie sie unter „Schicht“, zählen Sie die Kasse und schließen Sie sie.`,
   here: 'Dieser Kiosk',
   lastKnown: 'Zuletzt bekannt',
   names: {

@@ -32,9 +32,10 @@ export const flows = {
 
   replace: {
     open: 'Replace',
-    hint: 'A new machine takes over its name. Then the old one is retired.',
+    hint: 'A new machine takes its place. Then the old one is retired.',
     title: (id: number) => `Replace kiosk ${id}`,
     takesName: (name: string) => `The new machine takes the name “${name}”, whichever name is entered there.`,
+    retireLater: (id: number) => `If you close it, retire kiosk ${id} afterwards: choose More on its card, then Retire.`,
     unfinished: (successor: number) => `Kiosk ${successor} replaces it: choose More, then Replace, to finish`,
     joined: (successor: number) => `The new machine has joined as kiosk ${successor}. Now retire the old one.`,
   },
@@ -45,14 +46,16 @@ export const flows = {
     title: (id: number) => `Retire kiosk ${id}`,
     connected: (kiosk: string) =>
       `${kiosk} returns its reserve, stops selling and is removed from the site. Leave it on until that is done.`,
-    away: (kiosk: string) => `${kiosk} does not answer. It may still be selling from its reserve, and its keys still work.`,
+    away: (kiosk: string) => `${kiosk} does not answer, but its keys still work.`,
+    awayWithReserve: (kiosk: string) => `${kiosk} does not answer. It may still be selling from its reserve, and its keys still work.`,
     inOurHands: 'We have the machine, and it is switched off',
     missing: 'We don’t have it: mark it as stolen',
     afterwards: (cost: string) => `Afterwards: ${cost}`,
     last: 'This is the only kiosk of the site, so it can’t be retired. Add another one first.',
     done: (kiosk: string) => `${kiosk} is retired.`,
     reserveLeft: (n: number) => `It could not return its reserve. Tickets that stay out of sale until you write it off: ${n}.`,
-    giveAway: 'Before you give the machine away, choose “Leave the site” on it, so that its keys are deleted.',
+    giveAway:
+      'The machine still has its keys. Before you give it away, choose “Leave the site” on it. If it no longer starts, wipe or destroy its disk.',
   },
 
   writeOff: {

@@ -10,8 +10,8 @@ export const ready = {
   faults: (n: number) => `${n} ${n === 1 ? 'thing needs' : 'things need'} attention. This page updates itself.`,
   noFaults: 'All checks have passed. This page updates itself.',
   states: { good: 'Good', warning: 'Warning', bad: 'Fault' },
-  stolenShift: (shift: number, kiosk: number) =>
-    `Shift ${shift} is still open at the stolen kiosk ${kiosk}. Select it under Shift, and close it.`,
+  leftOpenShift: (shift: number, kiosk: number) =>
+    `Shift ${shift} is still open at kiosk ${kiosk}, which is out of service. Select it under Shift, count its cash and close it.`,
   here: 'This kiosk',
   lastKnown: 'Last known',
   names: {

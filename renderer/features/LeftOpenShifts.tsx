@@ -1,0 +1,23 @@
+import { useQuery } from '@tanstack/react-query';
+import { hasAccess } from '../../shared/api/access';
+import type { KioskView } from '../../shared/api/service';
+import { routeQuery } from '../api/queries';
+import { messages } from '../messages';
+import { isMember } from './members';
+
+/** How many of the latest shifts are searched. */
+const SHIFTS_MAX = 50;
+
+/** Reminds the manager of shifts that are still open at kiosks that are stolen or are no longer members. */
+export function LeftOpenShifts({ view }: { view: KioskView }) {
+  const goneIds = view.kiosks.filter((kiosk) => kiosk.stolen !== null || !isMember(kiosk)).map(({ id }) => id);
+  const enabled = goneIds.length > 0 && hasAccess(view.session, ['reports']);
+  const { data: shifts = [] } = useQuery({ ...routeQuery('shifts', { before: null, limit: SHIFTS_MAX }), enabled });
+  return shifts
+    .filter(({ kiosk, closed }) => closed === null && goneIds.includes(kiosk))
+    .map(({ shift, kiosk }) => (
+      <p key={shift} className="dialog-warning">
+        {messages.ready.leftOpenShift(shift, kiosk)}
+      </p>
+    ));
+}
