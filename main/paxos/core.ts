@@ -40,8 +40,10 @@ export class Core {
   suspendedByApp = false;
   /** The members whose state differs from this node's, while neither side has a majority. */
   disputedBy: readonly KioskId[] = [];
-  /** The highest commit index that was written to the journal, or is covered by a snapshot. */
+  /** The highest commit index that has a journal record of its own, or is covered by a snapshot. A barrier requires that. */
   savedCommitIndex: Slot;
+  /** The commit index in the last accept record of this run. A restart applies the log at least this far, once that record is durable. */
+  commitIndexInLastVote: Slot = 0;
   /** The commands of local clients that may take effect but have no known outcome. They survive a restart. */
   readonly pending: Map<RequestId, Command>;
   /**
@@ -86,7 +88,7 @@ export class Core {
   }
 
   write(record: JournalRecord): Lsn {
-    if (record.t === 'accept') this.savedCommitIndex = Math.max(this.savedCommitIndex, record.chosen);
+    if (record.t === 'accept') this.commitIndexInLastVote = record.chosen;
     return this.out.write(record, this.now);
   }
 

@@ -206,7 +206,7 @@ export class Replica<A extends App = App> {
         this.onInstalled(input.start);
         return;
       case 'save-commit-index':
-        this.acceptor.saveCommitIndex(input.slot);
+        if (input.slot > this.core.commitIndexInLastVote) this.acceptor.saveCommitIndex(input.slot);
         return;
       case 'history':
         this.core.firstSlot = input.firstSlot;
