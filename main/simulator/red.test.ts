@@ -42,7 +42,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'treats the first page of a promise as the whole',
-    firstSeed: 6,
+    firstSeed: 16,
     rules: { promiseCounts: (promise, commitIndex) => promise.commitIndex <= commitIndex },
     caughtBy: DISAGREEMENT,
   },
@@ -80,10 +80,10 @@ const RED_VARIANTS: readonly RedVariant[] = [
     rules: { promiseCounts: (promise) => promise.complete },
     caughtBy: DISAGREEMENT,
   },
-  { name: 'applies a stale value below the commit index (S6)', rules: { commitCounts: () => true }, caughtBy: DISAGREEMENT },
+  { name: 'applies a stale value below the commit index (S6)', firstSeed: 6, rules: { commitCounts: () => true }, caughtBy: DISAGREEMENT },
   {
     name: 'proposes beyond the window (S4)',
-    firstSeed: 10,
+    firstSeed: 14,
     rules: { withinWindow: () => true },
     caughtBy: /window:|is proposed before|not yet in force/,
   },
@@ -111,13 +111,13 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'lets two changes of the members overlap',
-    firstSeed: 26,
+    firstSeed: 36,
     rules: { mayChange: () => true },
     caughtBy: /one change at a time/,
   },
   {
     name: 'lets new members decide at once',
-    firstSeed: 10,
+    firstSeed: 13,
     rules: { electorate: (configurations) => configurations.newest?.members ?? null },
     caughtBy: /quorum:|one value per slot|would change its value|another value/,
   },
@@ -134,7 +134,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'counts the votes of learners (S7)',
-    firstSeed: 10,
+    firstSeed: 17,
     rules: { quorum: (members, voters) => 2 * voters.size > members.length },
     caughtBy: new RegExp(`${DISAGREEMENT.source}|is proposed`),
   },
@@ -158,7 +158,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'continues from a snapshot that is not durable (S16)',
-    firstSeed: 125,
+    firstSeed: 170,
     rules: { mayInstall: () => true },
     caughtBy: new RegExp(`${DISAGREEMENT.source}|durable first|is not held|promise never falls|called chosen`),
   },
@@ -200,7 +200,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'admits two people with one ticket',
-    firstSeed: 48,
+    firstSeed: 66,
     variant: { corrupt: (tickets) => Object.assign(tickets.admissions, { find: () => null }) },
     faults: { otherRequestChance: 1 },
     caughtBy: USED_TWICE,
@@ -254,6 +254,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'returns tickets twice',
+    firstSeed: 6,
     variant: { corrupt: (tickets) => Object.assign(tickets.sales, { giveBack: () => {} }) },
     caughtBy:
       /refused as (already_void|cancelled)|expected [^:]*:true,"target":"\w+","sale":null|is returned but|more tickets .* came back|one answer|but it is not a live sale/,
@@ -265,7 +266,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   { name: 'answers before the sale is durable', rules: { mayRespond: () => true }, caughtBy: /ledger first/ },
   {
     name: 'deletes its ledger once the settle is answered',
-    firstSeed: 45,
+    firstSeed: 57,
     variant: {
       restoredLedger: (records, { reserves }) => {
         const lastSettledIndex = records.findLastIndex((record) => record.t === 'closed' && reserves.get(record.reserve) === undefined);
@@ -322,6 +323,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'lends recalled numbers again at once',
+    firstSeed: 4,
     variant: {
       corrupt: ({ reserves, inventory }) => {
         const { end } = reserves;
@@ -346,13 +348,14 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets its print claims on restart',
-    firstSeed: 11,
+    firstSeed: 47,
     variant: { restoredLedger: (records) => records.filter(({ t }) => t !== 'command') },
     faults: { otherRequestChance: 1, crashRate: 1 },
     caughtBy: /two originals/,
   },
   {
     name: 'prints the sales of other kiosks offline',
+    firstSeed: 8,
     rules: { mayPrintOffline: () => true },
     caughtBy: /two originals|printed stays sold/,
   },
@@ -375,14 +378,14 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets who was admitted before the report',
-    firstSeed: 67,
+    firstSeed: 85,
     variant: { corrupt: ({ admissions }) => Object.assign(admissions, { move: () => {} }) },
     faults: { otherRequestChance: 1 },
     caughtBy: USED_TWICE,
   },
   {
     name: 'gives one number to two machines',
-    firstSeed: 7,
+    firstSeed: 15,
     variant: { corrupt: ({ roster }) => Object.assign(roster, { get: () => undefined }) },
     caughtBy: /enrol should be refused/,
   },
@@ -399,7 +402,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets a theft',
-    firstSeed: 117,
+    firstSeed: 238,
     variant: { corrupt: ({ roster }) => Object.assign(roster, { isStolen: () => false }) },
     caughtBy: /stolen: |should be refused as not_allowed/,
   },
