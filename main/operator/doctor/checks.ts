@@ -44,7 +44,7 @@ export function checkRuntime(version: string): Check {
 export async function checkKeys(siteFolder: string, kiosk: number, keyring: Keyring): Promise<Check> {
   const trust = keyring.trust(kiosk);
   if (trust === 'stolen' || trust === 'lost')
-    return badCheck('keys', `they were entered as ${trust}, so no kiosk links with this one`, 'let it leave the site, and join again');
+    return badCheck('keys', `they were marked as ${trust}, so no kiosk links with this one`, 'let it leave the site, and join again');
   const file = path.join(keysFolder(siteFolder, kiosk), KEYS_FILE);
   if (process.platform !== 'win32' && ((await stat(file)).mode & GROUP_AND_OTHERS_MODE) !== 0)
     return badCheck('keys', `${file} can be read by others on this machine`, `chmod 600 ${file}`);
