@@ -9,6 +9,8 @@ import { log } from './setup/report.mjs';
 const SHIPPED_LICENCES = ['MIT', 'ISC', 'BSD-2-Clause', 'BSD-3-Clause', 'Apache-2.0', '0BSD', 'BlueOak-1.0.0', 'Python-2.0', 'OFL-1.1'];
 /** Licences that are allowed for development tools, which don't ship. */
 const TOOL_LICENCES = [...SHIPPED_LICENCES, 'MPL-2.0', 'CC-BY-4.0', 'WTFPL'];
+/** Shipped packages whose licence has been reviewed. MPL-2.0 asks nothing of this app as long as the package's files are unchanged. */
+const REVIEWED_PACKAGES = ['ical.js'];
 /** Licences of packages without a valid licence field, taken by hand from their LICENSE files. @type {Record<string, string>} */
 const LICENCE_OVERRIDES = { '@seald-io/binary-search-tree': 'MIT', 'xmlhttprequest-ssl': 'MIT' };
 const AUDIT_TIMEOUT_MS = 30_000;
@@ -49,7 +51,7 @@ export function findProblems(manifest, lock, findLicence) {
     if (entry.hasInstallScript && manifest.allowScripts?.[name] !== false)
       problems.push(`${folder} runs a script when it is installed: look at it, and say in allowScripts that it must not`);
     const licence = entry.license ?? findLicence(folder) ?? LICENCE_OVERRIDES[name];
-    const allowed = entry.dev || entry.devOptional ? TOOL_LICENCES : SHIPPED_LICENCES;
+    const allowed = entry.dev || entry.devOptional || REVIEWED_PACKAGES.includes(name) ? TOOL_LICENCES : SHIPPED_LICENCES;
     if (!isLicenceAllowed(licence, allowed))
       problems.push(`${folder} has the licence ${licence ?? 'that it does not name'}: it is not on the list of scripts/dependencies.mjs`);
   }
