@@ -24,13 +24,15 @@ export const PAGE_BYTES = 256 * 1024;
 export const PROTOCOL_VERSION = 2;
 
 /** The newest command version that this program supports. The version that kiosks may actually use is recorded in the log. */
-export const COMMANDS_VERSION = 4;
+export const COMMANDS_VERSION = 5;
 /** The command version that introduced reserves. */
 export const RESERVES_VERSION = 2;
 /** The command version that introduced offline printing, admission and shift opening, and renewing a reserve without a gap. */
 export const OFFLINE_VERSION = 3;
 /** The command version that introduced `enrol` and `stolen`. */
 export const KEYS_VERSION = 4;
+/** The command version that introduced replaced tickets, manual admissions, ID checks per category, and events from a calendar. */
+export const COUNTER_VERSION = 5;
 
 /** The maximum number of tickets of an event, and the highest price of a ticket in cents. */
 export const MAX_CAPACITY = 1_000_000;
