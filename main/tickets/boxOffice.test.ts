@@ -6,6 +6,7 @@ import type { ClerkAction } from '../../shared/commands/clerk';
 import type { EventAction } from '../../shared/commands/event';
 import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftAction } from '../../shared/commands/shift';
+import { COUNTER_VERSION } from '../../shared/constants';
 import type { Day } from '../../shared/domain/day';
 import type { Gate } from '../../shared/domain/eventTimes';
 import type { Payment } from '../../shared/domain/payment';
@@ -381,7 +382,7 @@ describe('the gate', () => {
     expect(scan('in')).toMatchObject({ ok: false, reason: 'already_used' });
   });
 
-  it('says what to check, and how many are inside', () => {
+  it('says how many are inside and, before version 5, checks IDs for every category but the first', () => {
     const tickets = openOffice();
     sell(tickets, '1 match + 2 match/child');
     const scan = (number: number) => admit('2.1', 'match', number);
@@ -391,6 +392,24 @@ describe('the gate', () => {
     // Once the full-price category is retired, the next one counts as the full price.
     applyOne(tickets, change({ kind: 'change', event: 'match', categories: [{ id: 'child', name: 'Child', price: 500 }] }));
     expect(applyOne(restore(tickets), scan(3))).toMatchObject({ check: null, inside: 3 });
+  });
+
+  it('keeps the ID checks of existing events at the update to version 5, and then follows only the setting', () => {
+    const tickets = openOffice();
+    applyOne(tickets, change({ kind: 'change', event: 'match', capacity: 20 }));
+    sell(tickets, '1 match + 1 match/child');
+    tickets.apply(4, { kind: 'version', version: COUNTER_VERSION });
+    const checks = (sale: string, id: string) => [1, 2].map((number) => applyOne(restore(tickets), admit(sale, id, number)));
+    expect(checks('3.1', 'match')).toMatchObject([{ check: null }, { check: 'Child' }]);
+    applyOne(tickets, change({ kind: 'change', event: 'match', idChecks: ['adult'] }));
+    expect(checks('3.1', 'match')).toMatchObject([{ check: 'Adult' }, { check: null }]);
+    // The tickets of a retired category are still checked.
+    applyOne(tickets, change({ kind: 'change', event: 'match', categories: [{ id: 'child', name: 'Child', price: 500 }] }));
+    expect(checks('3.1', 'match')).toMatchObject([{ check: 'Adult' }, { check: null }]);
+
+    applyOne(tickets, change({ kind: 'create', event: event('cup', 5) }));
+    sell(tickets, '1 cup + 1 cup/child');
+    expect(checks('8.1', 'cup')).toMatchObject([{ check: null }, { check: null }]);
   });
 });
 

@@ -250,10 +250,21 @@ export class Pool {
     const retained = this.spec.categories.map((category): Category => {
       const replacement = byId.get(category.id);
       byId.delete(category.id);
-      const { id, name, price } = category;
-      return replacement ?? { id, name, price, retired: true };
+      const { quota: _, ...rest } = category;
+      return replacement ?? { ...rest, retired: true };
     });
     this.currentSpec = { ...this.currentSpec, categories: [...retained, ...byId.values()] };
+  }
+
+  /** Reports whether the gate checked IDs for this category before version 5, when it did so for all but the first one on sale. */
+  hadIdCheck(categoryIndex: number): boolean {
+    return categoryIndex > this.spec.categories.findIndex(({ retired }) => !retired);
+  }
+
+  /** Turns the rule of `hadIdCheck` into settings, so that an update to version 5 does not change what the gate asks for. */
+  keepIdChecks(): void {
+    const categories = this.spec.categories.map((category, index) => (this.hadIdCheck(index) ? { ...category, checkId: true } : category));
+    this.currentSpec = { ...this.currentSpec, categories };
   }
 
   /**

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { type Command, commandSchema } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
+import { COUNTER_VERSION } from '../../shared/constants';
 import { LOCALITY } from '../../shared/testing/locality';
 import { commandsIn, type Value, valueSchema } from '../log/values';
 import { NO_OP } from '../paxos';
@@ -38,6 +39,7 @@ const OUTCOMES = {
 function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly Command[], now: number): Command {
   const pick = <const T extends unknown[]>(...values: T): T[number] => random.pick(values);
   const sometimes = <T>(chance: number, value: T) => (random.chance(chance) ? value : undefined);
+  const ifUpdated = <T>(value: T) => (tickets.commandsVersion >= COUNTER_VERSION ? value : undefined);
   const pickEvent = () => pick('match', 'match', 'match', 'gala', 'gala', 'solo', 'opera');
   const pickTime = () => new Date(now + 30_000 * random.int(0, 12)).toISOString();
 
@@ -76,7 +78,7 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     { capacity: random.int(1, 12) },
     { capacity: 40 },
     { prices: [{ category, price: pick(0, 703) }] },
-    { quotas: [{ category, quota: pick(null, 1, 4) }] },
+    { quotas: [{ category, quota: pick(null, 1, 4) }], idChecks: ifUpdated(category === 'adult' ? [category] : []) },
     { salesEnd: pick(null, pickTime()) },
     { reentry: random.chance(0.5) },
   );
@@ -145,7 +147,10 @@ function throughJson(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value));
 }
 
-/** Generates a random log and applies it. About half of the sites use Swiss francs, for which cash amounts are rounded. */
+/**
+ * Generates a random log and applies it. About half of the sites use Swiss francs, for which cash amounts are rounded. Every other site is
+ * updated to version 5 on the way.
+ */
 function drawLog(seed: number) {
   const random = new Random(seed);
   const rosterRandom = new Random(seed + SEEDS.length);
@@ -159,7 +164,8 @@ function drawLog(seed: number) {
     const count = random.int(0, 4);
     for (let drawn = 0; drawn < count; drawn += 1) commands.push(drawCommand(random, tickets, commands, at));
     const rosterCommands = rosterRandom.chance(0.2) ? [drawRosterCommand(rosterRandom)] : [];
-    value = count === 0 ? NO_OP : { kind: 'batch', at, commands: [...commands.slice(-count), ...rosterCommands] };
+    const idleValue: Value = seed % 2 === 0 && slot > 10 ? { kind: 'version', version: COUNTER_VERSION } : NO_OP;
+    value = count === 0 ? idleValue : { kind: 'batch', at, commands: [...commands.slice(-count), ...rosterCommands] };
   }
   return { seed, tickets, entries };
 }

@@ -3,7 +3,7 @@ import type { KioskId, Slot } from '../../shared/ballot';
 import { type Command, findLoggedDefinition } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
-import { OFFLINE_VERSION, PERMISSIONS } from '../../shared/constants';
+import { COUNTER_VERSION, OFFLINE_VERSION, PERMISSIONS } from '../../shared/constants';
 import type { EventState } from '../../shared/domain/events';
 import type { RequestId } from '../../shared/domain/ids';
 import type { Locality } from '../../shared/domain/site';
@@ -372,6 +372,8 @@ export class Tickets implements State {
         }
         return [];
       case 'version':
+        if (this.version < COUNTER_VERSION && value.version >= COUNTER_VERSION)
+          for (const pool of this.inventory.pools) pool.keepIdChecks();
         this.version = Math.max(this.version, value.version);
         return [];
       case 'configuration':

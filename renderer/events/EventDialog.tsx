@@ -130,6 +130,15 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
                 value={category.quota}
                 onChange={(changeEvent) => setCategory(category.key, { quota: changeEvent.target.value })}
               />
+              <label className="check">
+                <input
+                  type="checkbox"
+                  aria-label={messages.events.categoryCheckId(index + 1)}
+                  checked={category.checkId === true}
+                  onChange={({ target }) => setCategory(category.key, { checkId: target.checked })}
+                />
+                {messages.events.checkId}
+              </label>
               <IconButton
                 icon={X}
                 kind="quiet"

@@ -153,7 +153,12 @@ function eventText(action: EventAction, terms: SiteContext): string {
   const dateText = (time: string | null) => (time === null ? null : formatFullDate(time, terms.timeZone));
   const priceText = (name: string, price: number) => `${name} ${price === 0 ? messages.sell.free : formatMoney(price, terms.currency)}`;
   const categoriesText = (categories: readonly CategorySpec[] = []) =>
-    categories.map(({ name, price, quota }) => priceText(name, price) + (quota === undefined ? '' : ` (${texts.quota(quota)})`)).join(', ');
+    categories
+      .map(({ name, price, quota, checkId }) => {
+        const rules = joinParts(quota !== undefined && texts.quota(quota), checkId === true && texts.checkId);
+        return priceText(name, price) + (rules === '' ? '' : ` (${rules})`);
+      })
+      .join(', ');
   switch (action.kind) {
     case 'open':
       return texts.eventOpened(event);
@@ -166,7 +171,7 @@ function eventText(action: EventAction, terms: SiteContext): string {
       return texts.eventCreated(event, joinParts(texts.tickets(capacity), categoriesText(categories), keep > 0 && texts.keep(keep)));
     }
     case 'change': {
-      const { name, starts, ends, salesEnd, capacity, reentry, keep, categories, prices = [], quotas = [] } = action;
+      const { name, starts, ends, salesEnd, capacity, reentry, keep, categories, prices = [], quotas = [], idChecks } = action;
       const details = joinParts(
         name !== undefined && texts.name(name),
         starts !== undefined && texts.starts(dateText(starts)),
@@ -178,6 +183,7 @@ function eventText(action: EventAction, terms: SiteContext): string {
         categoriesText(categories),
         prices.map(({ category, price }) => priceText(category, price)).join(', '),
         quotas.map(({ category, quota }) => `${category} ${texts.quota(quota)}`).join(', '),
+        idChecks !== undefined && texts.idChecks(idChecks),
       );
       return texts.eventChanged(event, details);
     }

@@ -70,6 +70,13 @@ describe('the form of an event', () => {
     });
   });
 
+  it('sets the ID check of a category, and sends nothing if it is unchanged', () => {
+    const categories = [{ ...form.categories[0]!, checkId: true }];
+    expect(submitChange({ categories })).toMatchObject({ action: { categories: [{ id: 'adult', checkId: true }] } });
+    const checked = { ...event, categories: [{ ...event.categories[0]!, checkId: true }] };
+    expect(toEventAction(toEventForm(checked, SITE, false), checked, [], SITE)).toEqual({ ok: true, action: null });
+  });
+
   it('keeps the ids of categories, and gives new ones a new id', () => {
     const categories = [
       form.categories[1]!,

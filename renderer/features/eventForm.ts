@@ -31,6 +31,8 @@ export interface CategoryForm {
   readonly price: string;
   /** Empty if the category has no quota. */
   readonly quota: string;
+  /** Whether the gate checks the guest's ID. */
+  readonly checkId?: boolean;
 }
 
 export type FormError =
@@ -63,12 +65,13 @@ export function toEventForm(event: EventState | null, { timeZone, currency }: Fo
     capacity: String(event.capacity),
     reentry: event.reentry === true,
     keep: event.keep ? String(event.keep) : '',
-    categories: event.categories.map(({ id, name, price, quota }, key) => ({
+    categories: event.categories.map(({ id, name, price, quota, checkId = false }, key) => ({
       id,
       key,
       name,
       price: priceText(price, currency, decimalComma),
       quota: quota === undefined ? '' : String(quota),
+      checkId,
     })),
   };
 }
@@ -119,6 +122,7 @@ export function toEventAction(
       name: categoryName,
       price,
       ...(quota === '' ? {} : { quota: Number(quota) }),
+      ...(category.checkId ? { checkId: true } : {}),
     });
   }
   const changedTimes = TIME_FIELDS.filter(
@@ -139,7 +143,9 @@ export function toEventAction(
   }
   const hasSameCategories =
     JSON.stringify(categories) ===
-    JSON.stringify(event.categories.map(({ id, name, price, quota }) => ({ id, name, price, ...(quota === undefined ? {} : { quota }) })));
+    JSON.stringify(
+      event.categories.map(({ id, name, price, quota, checkId }) => ({ id, name, price, quota, checkId: checkId || undefined })),
+    );
   const changes = {
     ...(name === event.name ? {} : { name }),
     ...times,

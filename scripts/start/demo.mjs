@@ -92,7 +92,8 @@ export async function renewSeason(siteFile) {
   if (response === null || response.state.events.some(({ ended }) => !ended)) return false;
   for (const { id, name, starts, capacity, categories } of createSeason(Date.now())) {
     const prices = categories.map((category) => `${category.id}=${(category.price / 100).toFixed(2)}`).join(',');
-    const options = ['--capacity', String(capacity), '--price', prices, '--starts', starts, '--name', name];
+    const idChecks = categories.flatMap((category) => (category.checkId ? category.id : [])).join(',') || 'none';
+    const options = ['--capacity', String(capacity), '--price', prices, '--check-id', idChecks, '--starts', starts, '--name', name];
     await sendCommand(siteFile, 'event', 'create', id, ...options);
   }
   return true;

@@ -76,6 +76,25 @@ describe('a correct line', () => {
       },
     ],
     [
+      'event create cup --capacity 9 --price student=5,adult=12 --check-id student',
+      {
+        op: 'event',
+        action: {
+          kind: 'create',
+          event: {
+            id: 'cup',
+            name: 'Cup',
+            capacity: 9,
+            categories: [
+              { id: 'student', name: 'Student', price: 500, checkId: true },
+              { id: 'adult', name: 'Adult', price: 1_200 },
+            ],
+          },
+        },
+      },
+    ],
+    ['event change cup --check-id none', { op: 'event', action: { kind: 'change', event: 'cup', idChecks: [] } }],
+    [
       'event change cup --quota child=none',
       { op: 'event', action: { kind: 'change', event: 'cup', quotas: [{ category: 'child', quota: null }] } },
     ],
@@ -286,7 +305,7 @@ describe('a wrong line is refused, and the message says what would be right', ()
     ['event create gala --capacity 9 --price 12', '--price is CATEGORY=MONEY, for example adult=12.50,child=5, not "12"'],
     [
       'event change gala',
-      'say what is to be changed: --capacity, --price, --quota, --starts, --ends, --sales-end, --reentry, --keep or --name',
+      'say what is to be changed: --capacity, --price, --quota, --check-id, --starts, --ends, --sales-end, --reentry, --keep or --name',
     ],
     ['event change gala --starts tomorrow', '--starts is a time with its offset, for example 2026-11-28T19:00:00-08:00, not "tomorrow"'],
     ['clerk add', 'say which clerk: clerk add <id>'],

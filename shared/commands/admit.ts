@@ -45,7 +45,7 @@ export interface AdmitResult extends AppliedResult<'admit'> {
   readonly sale: string;
   readonly event: string;
   readonly number: number;
-  /** The ticket's category (such as Student) if gate staff should check the holder's eligibility, or null for a full-price ticket. */
+  /** The ticket's category (such as Student) if gate staff should check the holder's ID, and otherwise null. */
   readonly check: string | null;
   /** How many people are inside now. */
   readonly inside: number;

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { MAX_CAPACITY, MAX_RESERVE_PER_EVENT, RESERVES_VERSION } from '../constants';
+import { COUNTER_VERSION, MAX_CAPACITY, MAX_RESERVE_PER_EVENT, RESERVES_VERSION } from '../constants';
 import { formatPlainAmount } from '../domain/money';
-import { categorySchema, eventSchema, nameIdSchema } from '../domain/site';
+import { type CategorySpec, categorySchema, eventSchema, nameIdSchema } from '../domain/site';
 import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
 import { defineLogView } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
@@ -56,6 +56,8 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
       .min(1)
       .max(20)
       .optional(),
+    /** The categories for which the gate checks IDs. It stops doing so for all other categories on sale. */
+    idChecks: z.array(nameIdSchema).max(20).optional(),
   }),
 ]);
 
@@ -76,18 +78,23 @@ export const event = {
   notDone: 'changed',
   request: requestSchema,
   command: commandSchema,
-  since: ({ action }: EventCommand) => ('keep' in (action.kind === 'create' ? action.event : action) ? RESERVES_VERSION : 1),
+  since: ({ action }: EventCommand) => {
+    const details = action.kind === 'create' ? action.event : action;
+    if ('idChecks' in details || ('categories' in details && details.categories?.some((category) => 'checkId' in category)))
+      return COUNTER_VERSION;
+    return 'keep' in details ? RESERVES_VERSION : 1;
+  },
   help: [
     {
       usage:
-        'event create <id> --capacity N [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--starts TIME] [--ends TIME] [--sales-end TIME] [--reentry yes|no] [--keep N] [--name TEXT]',
+        'event create <id> --capacity N [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--check-id CATEGORY,...] [--starts TIME] [--ends TIME] [--sales-end TIME] [--reentry yes|no] [--keep N] [--name TEXT]',
       description: 'a new event; TEXT takes the rest of the line',
     },
     { usage: 'event open|close <id>', description: 'sell it, or stop selling it' },
     { usage: 'event cancel <id>', description: 'it does not take place: its tickets let nobody in; see refunds' },
     {
       usage:
-        'event change <id> [--capacity N] [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--starts TIME|none] [--ends TIME|none] [--sales-end TIME|none] [--reentry yes|no] [--keep N] [--name TEXT]',
+        'event change <id> [--capacity N] [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--check-id CATEGORY,...|none] [--starts TIME|none] [--ends TIME|none] [--sales-end TIME|none] [--reentry yes|no] [--keep N] [--name TEXT]',
       description: 'never below what is sold; --keep: tickets that each kiosk can sell while the network is down',
     },
   ],
@@ -98,7 +105,7 @@ export const event = {
     const { before, text } = hasDetails ? splitFreeText(words, 'name', NAME_LENGTH_MAX) : { before: words, text: undefined };
     const { positional, options } = splitOptions(before, [
       ...REQUEST_OPTIONS,
-      ...(hasDetails ? ['capacity', 'price', 'quota', 'reentry', 'keep', ...TIME_OPTIONS.keys()] : []),
+      ...(hasDetails ? ['capacity', 'price', 'quota', 'check-id', 'reentry', 'keep', ...TIME_OPTIONS.keys()] : []),
     ]);
     const id = parseNameId(requireOneArgument(positional, `say which event: event ${kind} <id>`), 'event');
     const action = hasDetails ? parseEventDetails(kind, id, text, options, currency) : { kind, event: id };
@@ -132,6 +139,7 @@ function parseEventDetails(
   const capacityText = options.get('capacity');
   const pricesText = options.get('price');
   const quotas = parseQuotas(options.get('quota'));
+  const idChecks = parseIdChecks(options.get('check-id'));
   const parseTimes = <T>(parse: (text: string, option: string) => T) =>
     Object.fromEntries(
       [...TIME_OPTIONS].flatMap(([option, field]) => {
@@ -149,11 +157,22 @@ function parseEventDetails(
   if (kind === 'create') {
     if (capacity === undefined) throw new ParseError('say how many tickets there are: --capacity N');
     const prices = pricesText === undefined ? [{ category: 'adult', price: 0 }] : parsePrices(pricesText, currency);
-    const unpricedQuota = quotas.find(({ category }) => !prices.some((entry) => entry.category === category));
-    if (unpricedQuota !== undefined) throw new ParseError(`--quota names the category ${unpricedQuota.category}, but --price does not`);
+    for (const [option, ids = []] of [
+      ['--quota', quotas.map(({ category }) => category)],
+      ['--check-id', idChecks],
+    ] as const) {
+      const unpriced = ids.find((category) => !prices.some((entry) => entry.category === category));
+      if (unpriced !== undefined) throw new ParseError(`${option} names the category ${unpriced}, but --price does not`);
+    }
     const categories = prices.map((entry) => {
       const quota = quotas.find(({ category }) => category === entry.category)?.quota ?? null;
-      return { id: entry.category, name: idToDisplayName(entry.category), price: entry.price, ...(quota === null ? {} : { quota }) };
+      return {
+        id: entry.category,
+        name: idToDisplayName(entry.category),
+        price: entry.price,
+        ...(quota === null ? {} : { quota }),
+        ...(idChecks?.includes(entry.category) ? { checkId: true } : {}),
+      };
     });
     const spec = { id, name: name ?? idToDisplayName(id), capacity, categories };
     return { kind, event: { ...spec, ...settings, ...parseTimes(parseEventTime) } };
@@ -163,10 +182,11 @@ function parseEventDetails(
     capacity === undefined &&
     pricesText === undefined &&
     quotas.length === 0 &&
+    idChecks === undefined &&
     Object.keys({ ...timeChanges, ...settings }).length === 0
   )
     throw new ParseError(
-      'say what is to be changed: --capacity, --price, --quota, --starts, --ends, --sales-end, --reentry, --keep or --name',
+      'say what is to be changed: --capacity, --price, --quota, --check-id, --starts, --ends, --sales-end, --reentry, --keep or --name',
     );
   return {
     kind,
@@ -175,6 +195,7 @@ function parseEventDetails(
     ...(capacity === undefined ? {} : { capacity }),
     ...(pricesText === undefined ? {} : { prices: parsePrices(pricesText, currency) }),
     ...(quotas.length === 0 ? {} : { quotas }),
+    ...(idChecks === undefined ? {} : { idChecks }),
     ...timeChanges,
     ...settings,
   };
@@ -207,6 +228,10 @@ function parseQuotas(text: string | undefined): { category: string; quota: numbe
   });
 }
 
+function parseIdChecks(text: string | undefined): string[] | undefined {
+  return text === 'none' ? [] : text?.split(',').map((category) => parseNameId(category, 'category'));
+}
+
 function parseEventTime(text: string, option: string): string {
   const parsed = eventSchema.shape.starts.safeParse(text);
   if (!parsed.success || parsed.data === undefined)
@@ -234,6 +259,7 @@ function eventDetailsText(action: EventAction, currency: string): string {
       currency,
     ),
     (action.quotas ?? []).map(({ category, quota }) => `${category} ${quotaText(quota)}`).join(', '),
+    action.idChecks === undefined ? '' : `check ID for ${action.idChecks.join(' and ') || 'nobody'}`,
   ];
   return `: ${parts.filter((part) => part !== '').join(', ')}`;
 }
@@ -242,11 +268,11 @@ function quotaText(quota: number | null): string {
   return quota === null ? 'without a quota' : `at most ${quota}`;
 }
 
-function priceListText(
-  categories: readonly { readonly id: string; readonly price: number; readonly quota?: number | undefined }[],
-  currency: string,
-): string {
+function priceListText(categories: readonly Omit<CategorySpec, 'name'>[], currency: string): string {
   return categories
-    .map(({ id, price, quota }) => `${id} ${formatPlainAmount(price, currency)}${quota === undefined ? '' : ` (${quotaText(quota)})`}`)
+    .map(
+      ({ id, price, quota, checkId }) =>
+        `${id} ${formatPlainAmount(price, currency)}${quota === undefined ? '' : ` (${quotaText(quota)})`}${checkId ? ' (check ID)' : ''}`,
+    )
     .join(', ');
 }

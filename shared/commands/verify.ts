@@ -14,7 +14,7 @@ export interface VerifyResponse {
   readonly sale: string;
   readonly event: string;
   readonly number: number;
-  /** The ticket's category if gate staff should check the holder's eligibility, or null for a full-price ticket. */
+  /** The ticket's category if gate staff should check the holder's ID, and otherwise null. */
   readonly check: string | null;
   /** `signature` means that the sale is not in this kiosk's log yet, so only the signature was checked. */
   readonly checked: 'signature' | 'log';

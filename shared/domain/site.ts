@@ -15,6 +15,8 @@ export const categorySchema = z.strictObject({
   price: z.int().min(0).max(MAX_PRICE_CENTS),
   /** The maximum number of tickets in this category. Without a quota, only the event's capacity limits sales. */
   quota: z.int().min(1).max(MAX_CAPACITY).optional(),
+  /** Whether the gate asks its staff to check the guest's ID, as for a student's ticket. The default is false. */
+  checkId: z.boolean().optional(),
 });
 export type CategorySpec = z.infer<typeof categorySchema>;
 

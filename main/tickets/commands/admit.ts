@@ -1,5 +1,5 @@
 import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
-import { MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/constants';
+import { COUNTER_VERSION, MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/constants';
 import { isOnDay } from '../../../shared/domain/eventTimes';
 import type { Note } from '../../../shared/domain/reserves';
 import { messageFields } from '../../../shared/i18n/messages';
@@ -146,7 +146,14 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   const key = { sale: sale.row, ticketIndex };
   const reversalRefusal =
     sale.status !== 'live' ? refuseNotLive('admit', sale) : sale.returned[ticketIndex] ? refuseRefunded('admit', sale) : null;
-  return { ok: true, pool: item.pool, key, reversalRefusal, details: { check: categoryToCheck(item) }, last: state.admissions.find(key) };
+  return {
+    ok: true,
+    pool: item.pool,
+    key,
+    reversalRefusal,
+    details: { check: categoryToCheck(state, item) },
+    last: state.admissions.find(key),
+  };
 }
 
 /**
@@ -210,11 +217,8 @@ function findDuplicateAdmission({ reserves, sales, admissions }: State, event: s
   return null;
 }
 
-/**
- * Returns the name of the ticket's category if the gate should check eligibility (for example, Student). Returns null for the first
- * category, which is the full price.
- */
-function categoryToCheck({ pool, categoryIndex }: SaleItem): string | null {
-  const fullPriceIndex = pool.spec.categories.findIndex(({ retired }) => !retired);
-  return categoryIndex > fullPriceIndex ? pool.spec.categories[categoryIndex]!.name : null;
+/** Returns the name of a category, such as Student, if the gate checks IDs for it, and otherwise null. */
+function categoryToCheck({ commandsVersion }: State, { pool, categoryIndex }: Pick<SaleItem, 'pool' | 'categoryIndex'>): string | null {
+  const { name, checkId } = pool.spec.categories[categoryIndex]!;
+  return (commandsVersion < COUNTER_VERSION ? pool.hadIdCheck(categoryIndex) : checkId) ? name : null;
 }

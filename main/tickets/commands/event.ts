@@ -76,7 +76,7 @@ function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity
 
 /** Applies all changes to an event and returns null, or changes nothing and returns the refusal. */
 function change(pool: Pool, action: EventChange, now: number): CommandResult | null {
-  const { name, starts, ends, salesEnd, capacity, categories, prices, quotas } = action;
+  const { name, starts, ends, salesEnd, capacity, categories, prices, quotas, idChecks } = action;
   const duplicate = findDuplicateId(categories ?? []);
   if (duplicate !== null) return createRefusal('event', 'not_allowed', messageFields('category_twice', duplicate));
   const times = Object.entries({ starts, ends, salesEnd }).filter(([, time]) => time !== undefined);
@@ -97,12 +97,18 @@ function change(pool: Pool, action: EventChange, now: number): CommandResult | n
     const { quota: _, ...rest } = category;
     categoriesById.set(id, quota === null ? rest : { ...rest, quota });
   }
+  if (idChecks !== undefined) {
+    const unknown = idChecks.find((id) => !categoriesById.has(id));
+    if (unknown !== undefined) return createRefusal('event', 'unknown_category', unknownCategoryMessage(pool, unknown));
+    for (const [id, { checkId: _, ...rest }] of categoriesById)
+      categoriesById.set(id, idChecks.includes(id) ? { ...rest, checkId: true } : rest);
+  }
   if (name !== undefined) pool.rename(name);
   if (times.length > 0) pool.setTimes(Object.fromEntries(times), now);
   if (action.reentry !== undefined) pool.setReentry(action.reentry);
   if (action.keep !== undefined) pool.setKeep(action.keep);
   if (capacity !== undefined) pool.resize(capacity);
-  if (categories !== undefined || prices !== undefined || quotas !== undefined) pool.setCategories([...categoriesById.values()]);
+  if ((categories ?? prices ?? quotas ?? idChecks) !== undefined) pool.setCategories([...categoriesById.values()]);
   return null;
 }
 

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Command } from '../../../shared/commands';
 import type { AppliedReason, CommandResult } from '../../../shared/commands/results';
 import type { OfflineSalesReport } from '../../../shared/commands/settle';
-import { OFFLINE_VERSION, UNDO_WINDOW_MS } from '../../../shared/constants';
+import { COUNTER_VERSION, OFFLINE_VERSION, UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { Payment, PaymentDetails } from '../../../shared/domain/payment';
 import type { ReserveSale, TicketNumbers } from '../../../shared/domain/reserves';
 import type { SoldItem } from '../../../shared/domain/sales';
@@ -113,6 +113,7 @@ export class Model {
    * @throws Violation at the first difference
    */
   check(slot: number, value: Value, results: readonly CommandResult[]): void {
+    if (this.version < COUNTER_VERSION) for (const event of this.events.values()) event.checkLaterCategories();
     if (value.kind === 'founding' || value.kind === 'version') this.version = Math.max(this.version, value.version ?? 1);
     if ('members' in value && (value.kind !== 'configuration' || slot >= this.changesFrom)) {
       this.members = new Map(value.members.map(({ kiosk, incarnation }) => [kiosk, incarnation]));
@@ -456,7 +457,8 @@ export class Model {
       else this.admissions.delete(key);
     }
     const inside = [...this.admissions.values()].filter((other) => other.event === event && other.inside).length;
-    return this.succeed({ action, sale: id, event, number, inside, unreported: isUnreported || undefined });
+    const check = ticket !== undefined && this.category(ticket).checkId ? this.category(ticket).name : null;
+    return this.succeed({ action, sale: id, event, number, check, inside, unreported: isUnreported || undefined });
   }
 
   private manageEvent({ action, without }: CommandOf<'event'>): ExpectedResult {

@@ -3,10 +3,12 @@ import type { AppliedReason } from '../../../shared/commands/results';
 import type { EventSpec } from '../../../shared/domain/site';
 
 interface ModelCategory {
+  readonly name: string;
   /** The price of one ticket, in cents. */
   price: number;
   quota: number;
   sold: number;
+  checkId: boolean;
 }
 
 /** One event in the reference model (`model.ts`). Each of its ticket numbers is sold, lent or free. */
@@ -34,7 +36,9 @@ export class ModelEvent {
     this.capacity = capacity;
     this.reentry = reentry;
     this.salesEnd = salesEnd === undefined ? Infinity : Date.parse(salesEnd);
-    this.categories = new Map(categories.map(({ id, price, quota = Infinity }) => [id, { price, quota, sold: 0 }]));
+    this.categories = new Map(
+      categories.map(({ id, name, price, quota = Infinity, checkId = false }) => [id, { name, price, quota, sold: 0, checkId }]),
+    );
   }
 
   /** The number of tickets that can be sold without recalling a reserve, to a customer who has `ownHold` tickets on hold. */
@@ -70,6 +74,11 @@ export class ModelEvent {
     if (this.status === 'open' && now >= this.salesEnd) this.status = 'ended';
   }
 
+  /** Checks IDs for every category but the first, as gates did before version 5. */
+  checkLaterCategories(): void {
+    for (const category of [...this.categories.values()].slice(1)) category.checkId = true;
+  }
+
   /** Applies a manager's action. Returns the reason if it is refused, and otherwise null. */
   manage(action: Exclude<EventAction, { kind: 'create' }>, now: number): AppliedReason | null {
     if (action.kind === 'change') return this.change(action, now);
@@ -98,8 +107,10 @@ export class ModelEvent {
   }
 
   private change(action: Extract<EventAction, { kind: 'change' }>, now: number): AppliedReason | null {
-    const { capacity = this.capacity, reentry = this.reentry, prices = [], quotas = [], salesEnd } = action;
+    const { capacity = this.capacity, reentry = this.reentry, prices = [], quotas = [], idChecks, salesEnd } = action;
     if ([...prices, ...quotas].some(({ category }) => !this.categories.has(category))) return 'unknown_category';
+    if (idChecks?.some((id) => !this.categories.has(id))) return 'unknown_category';
+    for (const [id, category] of this.categories) category.checkId = idChecks?.includes(id) ?? category.checkId;
     this.resize(capacity);
     this.reentry = reentry;
     for (const { category, price } of prices) this.categories.get(category)!.price = price;

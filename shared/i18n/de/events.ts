@@ -44,6 +44,8 @@ export const events: Catalogue['events'] = {
   categoryName: (n) => `Name der Kategorie ${n}`,
   categoryPrice: (n) => `Preis der Kategorie ${n}`,
   categoryQuota: (n) => `Kontingent der Kategorie ${n}`,
+  categoryCheckId: (n) => `Ausweis prüfen bei Kategorie ${n}`,
+  checkId: 'Ausweis prüfen',
   quotaHint: 'Kein Limit',
   categoryHint: 'Erwachsene, Kinder …',
   removeCategory: (n) => `Kategorie ${n} entfernen`,

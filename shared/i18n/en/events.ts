@@ -43,6 +43,8 @@ export const events = {
   categoryName: (n: number) => `Name of category ${n}`,
   categoryPrice: (n: number) => `Price of category ${n}`,
   categoryQuota: (n: number) => `Quota of category ${n}`,
+  categoryCheckId: (n: number) => `Check ID for category ${n}`,
+  checkId: 'Check ID',
   quotaHint: 'No quota',
   categoryHint: 'Adult, Child …',
   removeCategory: (n: number) => `Remove category ${n}`,
