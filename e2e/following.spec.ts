@@ -153,7 +153,7 @@ test('screens and routes follow the permissions of whoever is signed in', async 
 
   await soloSite.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', permissions: ['admit'] } });
   await expect(page.getByRole('navigation').getByRole('button')).toHaveText(['Gate']);
-  await expect(call(page, 'printChoice', { printer: null, paper: 'a4' })).rejects.toThrow('permission');
+  await expect(call(page, 'printChoice', { printer: null, paper: 'sheet' })).rejects.toThrow('permission');
   for (const active of [false, true]) {
     await soloSite.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', active } });
     expect((await call(page, 'view')).session.state).toBe('signed_out');

@@ -265,14 +265,14 @@ test('printed tickets are readable, and their code is signed by the site', async
   const expected = [1, 2, 3].map((number) => ({ ...saleFields, number }));
   const codes = await scanCodes(path.join(folder, ticketFile));
   expect(await Promise.all([...codes].map((code) => verifyCode(code, soloSite.siteFile)))).toEqual(expect.arrayContaining(expected));
-  // An A4 sheet has the same codes, and says that these are copies.
-  await dialog.getByLabel('Paper').selectOption({ label: 'A4' });
+  // A sheet has the same codes, and says that these are copies.
+  await dialog.getByLabel('Paper').selectOption('sheet');
   await dialog.getByRole('button', { name: 'Print copies' }).click();
   await expect.poll(async () => (await readdir(folder)).filter((name) => name.endsWith('.pdf')).length).toBe(2);
   const sheet = (await readdir(folder)).find((name) => name.endsWith('.pdf') && name !== ticketFile)!;
   expect(await readText(path.join(folder, sheet))).toContain('COPY 1');
   expect(await readPreview()).toContain('COPY 1');
-  await dialog.getByLabel('Paper').selectOption({ label: 'Tickets' });
+  await dialog.getByLabel('Paper').selectOption('roll80');
   const receipts: string[] = [];
   for (const button of ['Receipt', 'Receipt, copy 1', 'Receipt, copy 2']) {
     await dialog.getByRole('button', { name: button, exact: true }).click();

@@ -36,7 +36,7 @@ describe('a real CUPS', () => {
   async function submit(): Promise<string> {
     jobCount += 1;
     const name = `test-${jobCount}`;
-    expect(await spooler.submit({ name, printer: 'front', paper: 'ticket', document: PDF })).toEqual({ kind: 'taken' });
+    expect(await spooler.submit({ name, printer: 'front', size: { widthMm: 72, heightMm: 90 }, document: PDF })).toEqual({ kind: 'taken' });
     return name;
   }
 
@@ -52,7 +52,7 @@ describe('a real CUPS', () => {
   });
 
   it('refuses a job for an unknown printer, with a reason', async () => {
-    expect(await spooler.submit({ name: 'x', printer: 'gone', paper: 'a4', document: PDF })).toEqual({
+    expect(await spooler.submit({ name: 'x', printer: 'gone', size: { widthMm: 210, heightMm: 297 }, document: PDF })).toEqual({
       kind: 'refused',
       // Expect a message from CUPS, which contains spaces, rather than the bare status code that is used as a fallback.
       detail: expect.stringContaining(' '),
@@ -71,7 +71,9 @@ describe('a real CUPS', () => {
     await cups.kill();
     expect(await spooler.printers()).toBeNull();
     expect(await spooler.find('front', ['test-1'])).toBeNull();
-    expect(await spooler.submit({ name: 'late', printer: 'front', paper: 'ticket', document: PDF })).toMatchObject({ kind: 'refused' });
+    expect(await spooler.submit({ name: 'late', printer: 'front', size: { widthMm: 72, heightMm: 90 }, document: PDF })).toMatchObject({
+      kind: 'refused',
+    });
     await cups.run();
     await vi.waitFor(async () => expect(await findPrinter('front')).toBeDefined(), WAIT);
     expect(await spooler.find('front', ['late'])).toEqual(new Map());

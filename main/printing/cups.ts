@@ -1,12 +1,13 @@
 import type { Group } from '@sealsystems/ipp';
-import type { Paper, PrinterState, PrinterView } from '../../shared/api/printing';
+import type { PrinterState, PrinterView } from '../../shared/api/printing';
+import { type PageSize, SHEET_SIZES, SHEETS, type Sheet } from '../../shared/domain/paper';
 import { localized } from '../../shared/i18n/messages';
 import { isSuccessful, NoResponseError, sendRequest, toGroups } from './ipp';
 import type { SpooledState, Spooler, Submission, SubmitResult } from './spooler';
 
 /** The maximum number of jobs to search when looking for a job by name. CUPS keeps 500 jobs by default. */
 const JOBS_MAX = 500;
-const MEDIA: Readonly<Record<Paper, string>> = { ticket: 'custom_ticket_80x127mm', a4: 'iso_a4_210x297mm' };
+const SHEET_MEDIA: Readonly<Record<Sheet, string>> = { a4: 'iso_a4_210x297mm', letter: 'na_letter_8.5x11in' };
 
 const JOB_ATTRIBUTES = ['job-id', 'job-name', 'job-state', 'job-state-reasons', 'job-printer-state-message'];
 const PRINTER_ATTRIBUTES = [
@@ -43,13 +44,13 @@ export class CupsSpooler implements Spooler {
     return toGroups(response['printer-attributes-tag']).flatMap((group) => parsePrinter(group, defaultName));
   }
 
-  async submit({ name, printer, paper, document }: Submission): Promise<SubmitResult> {
+  async submit({ name, printer, size, document }: Submission): Promise<SubmitResult> {
     try {
       const response = await sendRequest(
         'Print-Job',
         printerPath(printer),
         { 'job-name': name, 'document-format': 'application/pdf' },
-        { job: { media: MEDIA[paper], copies: 1 }, data: document },
+        { job: { media: formatMedia(size), copies: 1 }, data: document },
       );
       if (isSuccessful(response)) return { kind: 'taken' };
       const message = response['operation-attributes-tag']?.['status-message'];
@@ -95,6 +96,12 @@ export class CupsSpooler implements Spooler {
 function nullIfSilent(error: unknown): null {
   if (!(error instanceof NoResponseError)) throw error;
   return null;
+}
+
+/** Returns the name of a page size in IPP (PWG 5101.1). */
+function formatMedia({ widthMm, heightMm }: PageSize): string {
+  const sheet = SHEETS.find((name) => SHEET_SIZES[name].widthMm === widthMm);
+  return sheet === undefined ? `custom_roll_${widthMm}x${heightMm}mm` : SHEET_MEDIA[sheet];
 }
 
 function printerPath(printer: string): string {

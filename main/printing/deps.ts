@@ -1,11 +1,11 @@
-import type { Paper } from '../../shared/api/printing';
 import type { Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { ConfirmRequest } from '../../shared/commands/confirm';
 import type { PrintRequest } from '../../shared/commands/print';
+import type { Paper } from '../../shared/domain/paper';
 import type { TicketRef } from './jobs';
 import type { PrintJob, SavedQueue } from './records';
-import type { Spooler } from './spooler';
+import type { Printout, Spooler } from './spooler';
 
 export interface QueueDeps {
   readonly kiosk: number;
@@ -21,7 +21,7 @@ export interface QueueDeps {
   readonly owns: (sale: string) => boolean;
   readonly execute: (request: PrintRequest | ConfirmRequest) => Promise<Response>;
   /** Renders a job in the printer's format, which is PDF for CUPS and for the PDF folder. Rejects with a message for the clerk. */
-  readonly render: (job: PrintJob, sale: SaleView) => Promise<Uint8Array>;
+  readonly render: (job: PrintJob, sale: SaleView) => Promise<Printout>;
   readonly log: (line: string) => void;
   /** The delay before printers and saved jobs are first polled, which lets the kiosk finish starting. */
   readonly firstPollMs?: number;

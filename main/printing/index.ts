@@ -1,7 +1,7 @@
 export { CupsSpooler } from './cups';
-export { type DocumentPrinter, type PageDeps, type PageSize, printOnPaper, renderJob, renderTicketPreviews } from './pages';
+export { type DocumentPrinter, type PageDeps, printOnPaper, renderJob, renderTicketPreviews } from './pages';
 export { PrintQueue } from './queue';
 export type { SavedQueue } from './records';
-export { drawRecoverySheet, drawTestPage, printPage } from './singlePages';
-export type { SpooledState, Spooler, Submission, SubmitResult as Submitted } from './spooler';
+export { drawRecoverySheet, drawTestPage, type PageTarget, printPage } from './singlePages';
+export type { Printout, SpooledState, Spooler, Submission, SubmitResult as Submitted } from './spooler';
 export type { TicketSite } from './ticket';

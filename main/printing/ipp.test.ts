@@ -70,7 +70,7 @@ const LARGE_CHUNK = 'X'.repeat(1_000_000);
 
 describe.each(['says nothing', 'answers too slowly'])('a spooler that %s runs into the timeout', (fault) => {
   const spooler = new CupsSpooler();
-  const page = { name: 'job', printer: 'front', paper: 'ticket', document: Buffer.from('%PDF') } as const;
+  const page = { name: 'job', printer: 'front', size: { widthMm: 72, heightMm: 90 }, document: Buffer.from('%PDF') } as const;
 
   it.each([
     ['for its printers', 5_000, null, () => spooler.printers()],

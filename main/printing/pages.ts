@@ -1,19 +1,18 @@
 import type { TicketDocument } from '../../shared/api/ipc';
-import type { Paper } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
+import { chooseSheet, type PageSize, type Paper, ROLL_WIDTHS_MM, SHEET_SIZES, type Sheet } from '../../shared/domain/paper';
 import type { Language } from '../../shared/i18n/languages';
 import { receiptSvgs } from './receipt';
 import type { PrintJob } from './records';
+import type { Printout } from './spooler';
 import { line } from './svg';
 import { TICKET_HEIGHT_MM, TICKET_WIDTH_MM, type TicketSite, ticketSvg } from './ticket';
 
-/** Turns SVG pages of one size into a printable document, such as a PDF. The implementations are in `main/window/print`. */
+/**
+ * Turns SVG pages into a printable document, such as a PDF. Each SVG has the width and height in `size`. On a roll, each page is one piece
+ * of paper, and both lengths are whole millimetres. The implementations are in `main/window/print`.
+ */
 export type DocumentPrinter = (pages: readonly string[], size: PageSize) => Promise<Uint8Array>;
-
-export interface PageSize {
-  readonly widthMm: number;
-  readonly heightMm: number;
-}
 
 /** Returns the signed code of a ticket. */
 export type TicketEncoder = (ticket: { readonly event: string; readonly number: number; readonly sale: string }) => string;
@@ -24,10 +23,6 @@ export interface PageDeps {
   readonly language: Language;
 }
 
-const SIZES: Readonly<Record<Paper, PageSize>> = {
-  ticket: { widthMm: TICKET_WIDTH_MM, heightMm: TICKET_HEIGHT_MM },
-  a4: { widthMm: 210, heightMm: 297 },
-};
 const TICKETS_PER_ROW = 2;
 const TICKETS_PER_SHEET = 4;
 const CUT_MARK_MM = 6;
@@ -58,17 +53,21 @@ export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwn
 }
 
 /** Renders a job as a document. Its errors have a message for the clerk. */
-export function renderJob(job: PrintJob, sale: SaleView, deps: PageDeps, printDocument: DocumentPrinter): Promise<Uint8Array> {
+export function renderJob(job: PrintJob, sale: SaleView, deps: PageDeps, printDocument: DocumentPrinter): Promise<Printout> {
   const svgs =
     job.kind === 'receipt'
       ? receiptSvgs(sale, deps.site, deps.language, requireCopyNumber(job))
       : job.tickets.map((ticket) => drawTicket(ticket, sale, deps));
-  return printOnPaper(svgs, job.paper, printDocument);
+  return printOnPaper(svgs, job.paper, chooseSheet(deps.site), printDocument);
 }
 
-/** Makes a printable document from ticket-sized SVGs. Ticket paper holds one of them per page, and A4 holds four. */
-export function printOnPaper(svgs: readonly string[], paper: Paper, printDocument: DocumentPrinter): Promise<Uint8Array> {
-  return printDocument(paper === 'a4' ? layOutSheets(svgs) : svgs, SIZES[paper]);
+/** Makes a printable document from ticket-sized SVGs. A roll holds one of them per page, and a sheet holds four. */
+export async function printOnPaper(svgs: readonly string[], paper: Paper, sheet: Sheet, printDocument: DocumentPrinter): Promise<Printout> {
+  if (paper === 'sheet') return { document: await printDocument(layOutSheets(svgs, sheet), SHEET_SIZES[sheet]), size: SHEET_SIZES[sheet] };
+  const widthMm = ROLL_WIDTHS_MM[paper];
+  const size = { widthMm, heightMm: Math.ceil((widthMm * TICKET_HEIGHT_MM) / TICKET_WIDTH_MM) };
+  const pages = svgs.map((svg) => svg.replace(/ width="\d+mm" height="\d+mm"/, ` width="${widthMm}mm" height="${size.heightMm}mm"`));
+  return { document: await printDocument(pages, size), size };
 }
 
 function requireCopyNumber({ sale, copy }: PrintJob): number {
@@ -82,8 +81,8 @@ function drawTicket({ event, number, copy }: PrintJob['tickets'][number], sale: 
   return ticketSvg({ ...deps, sale, item, number, copy, code: deps.encodeTicket({ event, number, sale: sale.sale }) });
 }
 
-export function layOutSheets(svgs: readonly string[]): readonly string[] {
-  const { widthMm, heightMm } = SIZES.a4;
+export function layOutSheets(svgs: readonly string[], sheet: Sheet): readonly string[] {
+  const { widthMm, heightMm } = SHEET_SIZES[sheet];
   const left = (widthMm - TICKETS_PER_ROW * TICKET_WIDTH_MM) / 2;
   const top = (heightMm - (TICKETS_PER_SHEET / TICKETS_PER_ROW) * TICKET_HEIGHT_MM) / 2;
   const cutMarks: string[] = [];

@@ -46,7 +46,7 @@ export class Printers {
   }
 
   defaultChoice(): PrintChoice {
-    return { printer: this.systemPrinters.find(({ isDefault }) => isDefault)?.name ?? null, paper: 'ticket' };
+    return { printer: this.systemPrinters.find(({ isDefault }) => isDefault)?.name ?? null, paper: 'roll80' };
   }
 
   /** Returns all printers to choose from. A printer that has disappeared is still listed if it is selected or has jobs. */

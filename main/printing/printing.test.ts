@@ -159,17 +159,17 @@ describe('a page', () => {
     return output!;
   };
 
-  it('has one ticket of 80 x 127 mm, marked as original or copy by its claim', async () => {
+  it('has one ticket in the printable width, marked as original or copy by its claim', async () => {
     const { pages, widthMm, heightMm } = await render(job);
-    expect([pages.length, widthMm, heightMm]).toEqual([3, 80, 127]);
+    expect([pages.length, widthMm, heightMm]).toEqual([3, 72, 115]);
     expect(pages.map((svg) => extractText(svg).find((word) => /^(ADMIT|COPY)/.test(word)))).toEqual(['ADMIT ONE', 'COPY 1', 'COPY 2']);
   });
 
-  it('holds four tickets on A4', async () => {
-    const { pages, widthMm, heightMm } = await render({ ...job, paper: 'a4' });
-    expect([pages.length, widthMm, heightMm]).toEqual([1, 210, 297]);
+  it('holds four tickets on the sheet of the site', async () => {
+    const { pages, widthMm, heightMm } = await render({ ...job, paper: 'sheet' });
+    expect([pages.length, widthMm, heightMm]).toEqual([1, 215.9, 279.4]);
     expect(pages[0]!.match(/<svg x=/g)).toHaveLength(3);
-    expect(layOutSheets(Array(9).fill('<svg width="80mm" height="127mm"></svg>'))).toHaveLength(3);
+    expect(layOutSheets(Array(9).fill('<svg width="80mm" height="127mm"></svg>'), 'a4')).toHaveLength(3);
   });
 
   it('is marked by its claim for a receipt too, and never made without one', async () => {

@@ -142,7 +142,7 @@ it.each([false, true])('an order costs the same work, however many jobs are wait
       owns: () => false,
       log: expect.unreachable,
     } as never);
-    const add = (id: string) => queue.add({ sale: { ...sale, sale: id }, clerk: 'ann', printer: 'front', paper: 'ticket' });
+    const add = (id: string) => queue.add({ sale: { ...sale, sale: id }, clerk: 'ann', printer: 'front', paper: 'roll80' });
     await Promise.all(jobs.map((_, index) => add(`${index}.3`)));
     await vi.waitFor(() => expect(printers.mock.calls.length).toBeGreaterThan(2), WAIT);
     await queue.stop();
@@ -165,6 +165,8 @@ afterEach(async () => {
   await queue?.stop();
 });
 
+const toPrintout = (document: Uint8Array) => ({ document, size: { widthMm: 72, heightMm: 90 } });
+
 async function openQueue(deps: Pick<QueueDeps, 'spooler' | 'render'> & Partial<QueueDeps>): Promise<void> {
   queue = new PrintQueue({
     kiosk: 1,
@@ -182,7 +184,7 @@ async function openQueue(deps: Pick<QueueDeps, 'spooler' | 'render'> & Partial<Q
 
 function add(printer: string | null = 'front', numbers?: readonly number[]) {
   const tickets = numbers?.map((number) => ({ event: 'match', number }));
-  return queue.add({ sale: log.sale, clerk: 'ann', tickets, printer, paper: 'ticket' });
+  return queue.add({ sale: log.sale, clerk: 'ann', tickets, printer, paper: 'roll80' });
 }
 
 const jobs = () => queue.view().jobs;
@@ -196,7 +198,7 @@ describe('the print queue of a kiosk that is cut off', () => {
   /** The kiosk goes offline during the first request with this `op`. */
   let disconnectOnOp: string | null;
   let canRender: boolean;
-  const add = ({ sale }: FakeLog) => queue.add({ sale, clerk: 'ann', printer: null, paper: 'ticket' });
+  const add = ({ sale }: FakeLog) => queue.add({ sale, clerk: 'ann', printer: null, paper: 'roll80' });
   const waitUntilPrinted = (fakeLog: FakeLog) =>
     vi.waitFor(() => expect(fakeLog.item).toMatchObject({ printed: [1], confirmed: [true] }), WAIT);
   beforeEach(async () => {
@@ -213,7 +215,7 @@ describe('the print queue of a kiosk that is cut off', () => {
         if (offline && logFor(request.sale) === log) log.refusals.push(request.op === 'print' ? 'timeout' : 'no_majority');
         return logFor(request.sale).execute(request);
       },
-      render: async (_, sale) => (canRender || sale.unreported ? makePdf('ticket') : Promise.reject(new Error('no page'))),
+      render: async (_, sale) => (canRender || sale.unreported ? toPrintout(makePdf('ticket')) : Promise.reject(new Error('no page'))),
     });
   });
 
@@ -274,7 +276,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     },
     cancel: async () => undefined,
   };
-  const open = () => openQueue({ spooler, render: async (job) => new TextEncoder().encode(describeTickets(job)) });
+  const open = () => openQueue({ spooler, render: async (job) => toPrintout(new TextEncoder().encode(describeTickets(job))) });
   beforeEach(async () => {
     log = new FakeLog(2);
     sentDocuments.length = 0;
@@ -359,11 +361,11 @@ describe('the print queue on a system that reports nothing about its jobs', () =
   it.each(['tickets', 'receipt'] as const)('tapping twice on %s that did not come out prints one original', async (kind) => {
     submitResult = { kind: 'refused', detail: 'no' };
     const content = kind === 'receipt' ? { receipt: true } : { tickets: [{ event: 'match', number: 1 }] };
-    const [id = ''] = await queue.add({ sale: log.sale, clerk: 'ann', ...content, printer: 'front', paper: 'ticket' });
+    const [id = ''] = await queue.add({ sale: log.sale, clerk: 'ann', ...content, printer: 'front', paper: 'roll80' });
     await waitForStates('failed');
     submitResult = { kind: 'taken' };
     sentDocuments.length = 0;
-    await queue.setChoice({ printer: 'front', paper: 'ticket' });
+    await queue.setChoice({ printer: 'front', paper: 'roll80' });
     await Promise.all([queue.decide(id, 'copy'), queue.decide(id, 'copy')]);
     await waitForStates('unknown');
     expect(sentDocuments).toHaveLength(1);
@@ -371,14 +373,14 @@ describe('the print queue on a system that reports nothing about its jobs', () =
   });
 
   it('two simultaneous answers, about a job or the printer, are both saved', async () => {
-    await Promise.all([queue.setChoice({ printer: 'front', paper: 'a4' }), queue.setChoice({ printer: 'front', paper: 'ticket' })]);
+    await Promise.all([queue.setChoice({ printer: 'front', paper: 'sheet' }), queue.setChoice({ printer: 'front', paper: 'roll80' })]);
     await add();
     await waitForStates('unknown', 'unknown');
     const [{ id }] = jobs() as [PrintJobView];
     await Promise.all([queue.decide(id, 'printed'), queue.decide(id, 'printed')]);
     await queue.stop();
     await open();
-    expect(queue.view().choice.paper).toBe('ticket');
+    expect(queue.view().choice.paper).toBe('roll80');
   });
 
   it('a job removed while it is being claimed stays removed, also after a restart', async () => {
@@ -450,7 +452,8 @@ describe('the print queue with a real CUPS', () => {
     for (const page of await cups.printedPages()) await rm(page);
   });
 
-  const open = (render = async (job: PrintJobView) => makePdf(describeTickets(job))) => openQueue({ spooler: new CupsSpooler(), render });
+  const open = (render = async (job: PrintJobView) => toPrintout(makePdf(describeTickets(job)))) =>
+    openQueue({ spooler: new CupsSpooler(), render });
   /** Opens the queue while the printers are in this mode, and orders the first ticket. */
   const orderFirstTicket = async (mode: PrinterMode, printer = 'front') => {
     await cups.setMode(mode);
@@ -532,7 +535,7 @@ describe('the print queue with a real CUPS', () => {
     await add('front', [2]);
     await waitForStates('failed', 'failed');
     await cups.setMode('ok');
-    await queue.setChoice({ printer: 'front', paper: 'ticket' });
+    await queue.setChoice({ printer: 'front', paper: 'roll80' });
     await queue.decide(failedJob!.id, 'copy');
     await vi.waitFor(async () => expect(await printedTexts()).toEqual(['ticket 1 copy 1']), WAIT);
     // The clerk sees that the other page came out before it was cancelled.
@@ -582,7 +585,7 @@ describe('the print queue with a real CUPS', () => {
     expect(job).toMatchObject({ reason: 'vanished' });
     await expect(queue.decide(job!.id, 'drop')).rejects.toThrow(/unknown whether these tickets were printed/);
     expect(await printedTexts()).toEqual([]);
-    await queue.setChoice({ printer: 'front', paper: 'ticket' });
+    await queue.setChoice({ printer: 'front', paper: 'roll80' });
     await queue.decide(job!.id, 'copy');
     await waitForStates('done');
     expect(await printedTexts()).toEqual(['ticket 1 copy 1']);
@@ -609,7 +612,7 @@ describe('the print queue with a real CUPS', () => {
     await open();
     await waitForStates('failed');
     expect(jobs()[0]).toMatchObject({ reason: 'restarted' });
-    await queue.setChoice({ printer: 'front', paper: 'ticket' });
+    await queue.setChoice({ printer: 'front', paper: 'roll80' });
     await queue.decide(jobs()[0]!.id, 'copy');
     await waitForStates('done');
     expect(await printedTexts()).toEqual(['ticket 1 copy 0']);
@@ -628,8 +631,8 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('a receipt is claimed too: the first is the original and later ones are copies, at every kiosk', async () => {
-    await open(async (job) => makePdf(`${job.kind} copy ${job.copy}`));
-    const printReceipt = () => queue.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'front', paper: 'ticket' });
+    await open(async (job) => toPrintout(makePdf(`${job.kind} copy ${job.copy}`)));
+    const printReceipt = () => queue.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'front', paper: 'roll80' });
     await printReceipt();
     await expect(printReceipt()).rejects.toThrow(/receipt of sale 7.1 is already being printed/);
     await waitForStates('done');
@@ -641,10 +644,10 @@ describe('the print queue with a real CUPS', () => {
     expect(log.item.printed).toEqual([0, 0, 0]);
     await vi.waitFor(async () => expect(await loadSavedJobs()).toEqual([]), WAIT);
     await cups.setMode('fail');
-    await queue.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'back', paper: 'ticket' });
+    await queue.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'back', paper: 'roll80' });
     await waitForStates('done', 'done', 'failed');
     await cups.setMode('ok');
-    await queue.setChoice({ printer: 'front', paper: 'ticket' });
+    await queue.setChoice({ printer: 'front', paper: 'roll80' });
     await queue.decide(jobs().at(-1)!.id, 'copy');
     await waitForStates('done', 'done', 'done');
     expect(await printedTexts()).toContain('receipt copy 3');

@@ -4,11 +4,11 @@ import {
   isInProgress,
   JOBS_LISTED_MAX,
   needsClerk,
-  type Paper,
   type PrintChoice,
   type PrintDecision,
   type PrintQueueView,
 } from '../../shared/api/printing';
+import type { Paper } from '../../shared/domain/paper';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { Claims } from './claims';
 import { Confirmations, RETRY_MS } from './confirmations';
@@ -17,11 +17,12 @@ import { pdfExists, writePdf } from './folder';
 import { includesTicket, isObsolete, isVoid, Jobs, type TicketRef } from './jobs';
 import { Printers } from './printers';
 import type { PrintJob } from './records';
+import type { Printout } from './spooler';
 
 const BUSY_POLL_MS = 250;
 const IDLE_POLL_MS = 5_000;
-/** The number of tickets per job: each job is one ticket or one A4 sheet. A job for the PDF folder holds the whole order instead. */
-const TICKETS_PER_JOB: Readonly<Record<Paper, number>> = { ticket: 1, a4: 4 };
+/** The number of tickets per job: each job is one ticket or one sheet. A job for the PDF folder holds the whole order instead. */
+const TICKETS_PER_JOB: Readonly<Record<Paper, number>> = { roll80: 1, roll58: 1, sheet: 4 };
 const DONE_JOBS_LISTED = 20;
 /** The view lists all jobs of the most recent orders, because a clerk may be watching them. This is the number of such orders. */
 const RECENT_ORDERS_LISTED = 10;
@@ -323,16 +324,16 @@ export class PrintQueue {
         continue;
       }
       const job = tickets.length === claimedJob.tickets.length ? claimedJob : await this.jobs.update(claimedJob, { tickets });
-      let document: Uint8Array;
+      let printout: Printout;
       try {
-        document = await this.deps.render(job, sale);
+        printout = await this.deps.render(job, sale);
       } catch (error) {
         await this.jobs.update(job, { state: 'failed', reason: 'not_rendered', detail: describeError(error) });
         continue;
       }
       const submittedJob = await this.jobs.update(job, { state: 'submitted' });
       if (submittedJob.printer === null) {
-        const result = await writePdf(this.deps.ticketFolder, submittedJob, document);
+        const result = await writePdf(this.deps.ticketFolder, submittedJob, printout.document);
         if (!result.ok) await this.jobs.update(submittedJob, { state: 'failed', reason: 'not_written', detail: result.detail });
         else {
           await this.jobs.update(submittedJob, { state: 'done', file: result.file });
@@ -340,8 +341,8 @@ export class PrintQueue {
         }
         continue;
       }
-      const { id: name, printer, paper } = submittedJob;
-      const response = await this.deps.spooler.submit({ name, printer: printer!, paper, document });
+      const { id: name, printer } = submittedJob;
+      const response = await this.deps.spooler.submit({ name, printer: printer!, ...printout });
       if (response.kind === 'refused')
         await this.jobs.update(submittedJob, { state: 'failed', reason: 'not_taken', detail: response.detail });
     }

@@ -1,7 +1,8 @@
 import path from 'node:path';
 import { z } from 'zod';
-import { PAPERS, type PrintChoice, type PrintJobView } from '../../shared/api/printing';
+import type { PrintChoice, PrintJobView } from '../../shared/api/printing';
 import { saleIdSchema } from '../../shared/domain/ids';
+import { paperSchema } from '../../shared/domain/paper';
 import { nameIdSchema } from '../../shared/domain/site';
 import { appError, MESSAGE_CODES } from '../../shared/i18n/messages';
 import { Collection } from '../storage/collection';
@@ -23,7 +24,7 @@ const jobSchema = z.object({
   tickets: z.array(z.object({ event: nameIdSchema, number: z.int().min(1), copy: z.int().min(0).nullable() })),
   copy: z.int().min(0).nullable().default(null),
   printer: z.string().nullable(),
-  paper: z.enum(PAPERS),
+  paper: paperSchema,
   state: z.enum(['queued', 'rendering', 'submitted', 'printing', 'done', 'failed', 'unknown']),
   reason: z
     .enum([
@@ -43,7 +44,7 @@ const jobSchema = z.object({
   file: z.string().nullable(),
   at: z.number(),
 });
-const choiceSchema = z.object({ printer: z.string().nullable(), paper: z.enum(PAPERS) });
+const choiceSchema = z.object({ printer: z.string().nullable(), paper: paperSchema });
 
 export type PrintJob = PrintJobView;
 

@@ -1,5 +1,5 @@
-import type { PrintChoice } from '../../shared/api/printing';
 import type { RecoverySheet } from '../../shared/api/recoverySheet';
+import type { Paper, Sheet } from '../../shared/domain/paper';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import { appError } from '../../shared/i18n/messages';
@@ -47,6 +47,12 @@ export function drawTestPage(language: Language): string {
   ]);
 }
 
+export interface PageTarget {
+  readonly printer: string;
+  readonly paper: Paper;
+  readonly sheet: Sheet;
+}
+
 /**
  * Sends one page straight to a printer, without the print queue, which would keep the page on disk.
  * @param document renders the page in the spooler's format
@@ -54,11 +60,11 @@ export function drawTestPage(language: Language): string {
  */
 export async function printPage(
   page: string,
-  { printer, paper }: PrintChoice & { readonly printer: string },
+  { printer, paper, sheet }: PageTarget,
   { spooler, document }: { readonly spooler: Spooler; readonly document: DocumentPrinter },
 ): Promise<void> {
   const name = `quorum-kiosk-page-${process.pid}-${Date.now()}`;
-  const result = await spooler.submit({ name, printer, paper, document: await printOnPaper([page], paper, document) });
+  const result = await spooler.submit({ name, printer, ...(await printOnPaper([page], paper, sheet, document)) });
   if (result.kind !== 'taken') throw appError('page_not_taken', printer, result.kind === 'refused' ? result.detail : '');
 }
 

@@ -1,4 +1,5 @@
-import type { Paper, PrinterView } from '../../shared/api/printing';
+import type { PrinterView } from '../../shared/api/printing';
+import type { PageSize } from '../../shared/domain/paper';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 
 export type SpooledState =
@@ -12,13 +13,18 @@ export type SubmitResult =
   /** It is unknown whether the spooler accepted the job. */
   | { readonly kind: 'unclear' };
 
-export interface Submission {
+/** A document that is ready for a printer. */
+export interface Printout {
+  /** The document in the spooler's own format, which is PDF for CUPS. */
+  readonly document: Uint8Array;
+  /** The size of its pages. On a roll, that is the printable width, and the length that the content needs. */
+  readonly size: PageSize;
+}
+
+export interface Submission extends Printout {
   /** Our print queue's id for the job. It serves as the job's name, because spoolers reuse their job numbers. */
   readonly name: string;
   readonly printer: string;
-  readonly paper: Paper;
-  /** The document in the spooler's own format, which is PDF for CUPS. */
-  readonly document: Uint8Array;
 }
 
 /** Sends pages to printers: CUPS, or the system's own printing where there is no CUPS. */

@@ -122,7 +122,7 @@ describe.each(Object.entries(KIOSK_CASES))('%s', (name, routeCase) => {
   });
 });
 
-const order = (overrides: object) => ({ sale: '2.1', printer: null, paper: 'ticket', ...overrides });
+const order = (overrides: object) => ({ sale: '2.1', printer: null, paper: 'roll80', ...overrides });
 
 it.each([
   ['print', order({ receipt: true }), 'sell reprint'],

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { type Access, hasAccess, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
 import { EMPTY_TILL } from '../../shared/api/defaults';
 import type { IpcReply, Route, RouteTable, WindowMode } from '../../shared/api/ipc';
-import { PAPERS, PRINT_DECISIONS, type PrintChoice } from '../../shared/api/printing';
+import { PRINT_DECISIONS } from '../../shared/api/printing';
 import { exportSchema, reportQuerySchema, searchQuerySchema } from '../../shared/api/reports';
 import { isMutating, type PageRequest, requestSchema } from '../../shared/api/requests';
 import type { Actor, KioskView } from '../../shared/api/service';
@@ -13,11 +13,12 @@ import { kioskIdSchema, slotSchema } from '../../shared/ballot';
 import { backupTargetSchema } from '../../shared/commands/backups';
 import { ticketsSchema } from '../../shared/commands/fields';
 import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
+import { chooseSheet, PAPERS, type Sheet } from '../../shared/domain/paper';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { isOnlyMember } from '../../shared/readiness/members';
 import type { RunningKiosk } from '../kiosk';
-import { drawRecoverySheet, type PageDeps, type PrintQueue, renderTicketPreviews } from '../printing';
+import { drawRecoverySheet, type PageDeps, type PageTarget, type PrintQueue, renderTicketPreviews } from '../printing';
 import { includesTicket, type TicketRef } from '../printing/jobs';
 import { writeExport, writeWithUniqueName } from '../reports/exportFiles';
 import { runConsoleLine } from './consoleLine';
@@ -27,7 +28,7 @@ import type { SettingsFile } from './settings';
 
 /** What the routes need from Electron. */
 export interface Desktop {
-  printWindowToPdf(): Promise<Uint8Array>;
+  printWindowToPdf(sheet: Sheet): Promise<Uint8Array>;
   /** Starts the hidden print page in advance, to speed up the next print. */
   warmPrintPage(): void;
   /** Opens a file in its default application. Resolves with an error message, or '' on success. */
@@ -67,7 +68,7 @@ export interface RouteDeps {
   readonly machine: Machine;
   readonly pages: () => PageDeps;
   /** Prints a page that must not be kept in the print queue. */
-  readonly printPage: (page: string, choice: PrintChoice & { readonly printer: string }) => Promise<void>;
+  readonly printPage: (page: string, target: PageTarget) => Promise<void>;
   readonly mode: WindowMode;
 }
 
@@ -247,7 +248,7 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
     exportPdf: route(['sell', 'reports'], nameIdSchema, async (name) => {
       lastExport = {
         clerk: currentClerkId(),
-        file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf()),
+        file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf(chooseSheet(pages().site))),
       };
       return lastExport.file;
     }),
@@ -313,7 +314,7 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
     printRecoverySheet: managerRoute(['clerks'], approvedSchema, () => {
       const { printer, paper } = queue.view().choice;
       if (printer === null) throw appError('sheet_needs_printer');
-      return printPage(drawRecoverySheet(kiosk.recoverySheet, pages().language), { printer, paper });
+      return printPage(drawRecoverySheet(kiosk.recoverySheet, pages().language), { printer, paper, sheet: chooseSheet(pages().site) });
     }),
 
     /** In the demo, simulates unplugging this kiosk's network cable, or plugging it back in. */

@@ -1,6 +1,7 @@
 import type { Worker } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import type { WindowMode } from '../../shared/api/ipc';
+import type { Sheet } from '../../shared/domain/paper';
 import { matchLanguage } from '../../shared/i18n/languages';
 import { appError } from '../../shared/i18n/messages';
 import { findJoinedKiosk, type KioskArguments, parseKioskArguments, withUsage } from '../cli/kioskArguments';
@@ -172,7 +173,7 @@ function createDesktop({ window }: KioskWindow) {
   return {
     openPath,
     printToPdf: createPdfPrinter(printPage),
-    printWindowToPdf: () => printWindowToPdf(window),
+    printWindowToPdf: (sheet: Sheet) => printWindowToPdf(window, sheet),
     warmPrintPage: () => printPage.warmUp(),
     printers: spooler.printers.bind(spooler),
     submit: spooler.submit.bind(spooler),

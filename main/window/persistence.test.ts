@@ -31,7 +31,7 @@ const DATA_KINDS: Record<string, { write(): Promise<void>; read(): Promise<unkno
     read: async () => (await openRecords().load()).jobs,
   },
   'choice of printer': {
-    write: () => openRecords().saveChoice({ printer: 'written', paper: 'a4' }),
+    write: () => openRecords().saveChoice({ printer: 'written', paper: 'sheet' }),
     read: async () => (await openRecords().load()).choice,
   },
   settings: {
@@ -75,11 +75,11 @@ it("a tool that reads a running kiosk's ledger leaves the file alone", async () 
 });
 
 it('the JSON files of an older version are imported once', async () => {
-  const choice = { printer: 'front', paper: 'a4' };
+  const choice = { printer: 'front', paper: 'sheet' };
   const files = {
-    'qk-1-a-1.job.json': makeJob(1),
+    'qk-1-a-1.job.json': { ...makeJob(1), paper: 'ticket' },
     'qk-1-a-2.job.json': makeJob(2),
-    'choice.json': choice,
+    'choice.json': { ...choice, paper: 'a4' },
     'window.json': { language: 'de' },
   };
   for (const [name, value] of Object.entries(files)) await writeFile(tempPath(name), JSON.stringify(value));

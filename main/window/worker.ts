@@ -182,11 +182,11 @@ function serve(
     desktop: {
       openPath: main.openPath,
       warmPrintPage: main.warmPrintPage,
-      printWindowToPdf: () => main.printWindowToPdf().catch(throwPdfFailed),
+      printWindowToPdf: (sheet) => main.printWindowToPdf(sheet).catch(throwPdfFailed),
     },
     machine: { isInstalled: installed !== null, restart: main.restart, leaveSite: main.leaveSite },
     pages: () => createPageDeps(printingDeps),
-    printPage: (page, choice) => printPage(page, choice, system),
+    printPage: (page, target) => printPage(page, target, system),
     mode,
   });
   router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);

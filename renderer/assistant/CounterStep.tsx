@@ -1,11 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { MachineChoices, SiteTemplate } from '../../shared/api/assistant';
-import { PAPERS, type PrinterView } from '../../shared/api/printing';
+import type { PrinterView } from '../../shared/api/printing';
+import { chooseSheet, type Sheet } from '../../shared/domain/paper';
 import { routeQuery, useCall } from '../api/queries';
+import { listPaperOptions } from '../features/paperOptions';
 import { messages, useLanguage } from '../messages';
 import { Button, ToggleButton } from '../ui/Button';
-import { Checkbox, SegmentedControl, toOptions } from '../ui/fields';
+import { Checkbox, SegmentedControl } from '../ui/fields';
 import { Step, type StepProps } from './Step';
 
 const POLL_MS = 2_000;
@@ -14,29 +16,32 @@ const SETTINGS = ['printsAtOnce', 'kioskMode', 'startAtLogin'] as const;
 interface Counter {
   readonly choices: MachineChoices;
   readonly printers: readonly PrinterView[];
+  readonly sheet: Sheet;
   readonly update: (change: Partial<MachineChoices>) => void;
 }
 
 /**
  * Holds the settings that the user chooses for this machine during set-up. Until a printer is chosen, the system's default printer is used.
  * The printers are polled, because one may be plugged in later.
+ * @param site where the site is, if that is known yet. Otherwise it is taken to be in this machine's time zone
  */
-export function useCounter(template: SiteTemplate | null): Counter {
+export function useCounter(template: SiteTemplate | null, site: { readonly timeZone: string } | null = template): Counter {
   const language = useLanguage();
   const printers = useQuery({ ...routeQuery('setupPrinters'), refetchInterval: POLL_MS }).data ?? [];
   const [changes, setChanges] = useState<Partial<MachineChoices>>({});
   const { kioskMode = true, printsAtOnce = true, startAtLogin = true } = template?.counter ?? {};
   const printer = printers.find(({ isDefault }) => isDefault)?.name ?? null;
   return {
-    choices: { kioskMode, printsAtOnce, startAtLogin, language, printer, paper: 'ticket', ...changes },
+    choices: { kioskMode, printsAtOnce, startAtLogin, language, printer, paper: 'roll80', ...changes },
     printers,
+    sheet: chooseSheet(site ?? new Intl.DateTimeFormat().resolvedOptions()),
     update: (change) => setChanges({ ...changes, ...change }),
   };
 }
 
 /** Asks for the printer and the counter settings. */
 export function CounterStep({ counter, error, ...step }: Omit<StepProps, 'title' | 'children'> & { counter: Counter }) {
-  const { choices, printers, update } = counter;
+  const { choices, printers, sheet, update } = counter;
   const testPrint = useCall('testPrint');
   const texts = messages.assistant;
   const options = [...printers.filter(({ name }) => name !== null), { name: null, label: messages.print.folder }];
@@ -61,10 +66,10 @@ export function CounterStep({ counter, error, ...step }: Omit<StepProps, 'title'
             <SegmentedControl
               label={messages.print.paper}
               value={choices.paper}
-              options={toOptions(PAPERS, messages.print.papers)}
+              options={listPaperOptions(sheet)}
               onChange={(paper) => update({ paper })}
             />
-            <Button disabled={testPrint.isPending} onClick={() => testPrint.mutate(choices)}>
+            <Button disabled={testPrint.isPending} onClick={() => testPrint.mutate({ ...choices, sheet })}>
               {testPrint.isPending ? texts.printing : texts.testPrint}
             </Button>
           </div>

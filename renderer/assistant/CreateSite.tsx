@@ -32,7 +32,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
   const [event, setEvent] = useState({ name: '', starts: '', capacity: '100', price: '' });
   const [eventError, setEventError] = useState<FormError | null>(null);
   const [events, setEvents] = useState<EventSpec[]>([]);
-  const counter = useCounter(template);
+  const counter = useCounter(template, locality);
   const create = useCall('createSite');
   const texts = messages.assistant;
   const { place, currency, timeZone } = locality;

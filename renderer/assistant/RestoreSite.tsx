@@ -22,7 +22,7 @@ export function RestoreSite({ template, onBack, onDone }: FlowProps) {
   const [index, setIndex] = useState(0);
   const [summary, setSummary] = useState<BackupSummary | null>(null);
   const [soldUpTo, setSoldUpTo] = useState<SoldUpTo>([]);
-  const counter = useCounter(template);
+  const counter = useCounter(template, summary);
   const restore = useCall('restoreSite');
   const texts = messages.assistant;
   const step = {

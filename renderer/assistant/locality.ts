@@ -1,3 +1,4 @@
+import { listCountryZones } from '../../shared/domain/paper';
 import { makeSlug } from '../features/slug';
 import type { Option } from '../ui/fields';
 
@@ -27,12 +28,6 @@ export function guessCurrency(timeZone: string, language: string): string {
   if (ofZone !== undefined || timeZone.startsWith('Europe/')) return ofZone ?? 'EUR';
   const { region = 'US' } = new Intl.Locale(language).maximize();
   return CURRENCIES.find((code) => code.startsWith(region)) ?? 'EUR';
-}
-
-function listCountryZones(region: string): readonly string[] {
-  // Older runtimes have a `timeZones` property instead of the `getTimeZones` method.
-  const locale: Intl.Locale & { getTimeZones?: () => string[] | undefined; timeZones?: string[] } = new Intl.Locale('und', { region });
-  return locale.getTimeZones?.() ?? locale.timeZones ?? [];
 }
 
 /** Lists the currencies, with the chosen one first. */

@@ -4,7 +4,7 @@ import { mayHavePrinted, printProgress, printStage } from './printStage';
 
 function job(state: PrintJobView['state'], reason: PrintJobView['reason'] = null): PrintJobView {
   const base = { id: 'qk-1-a', kind: 'tickets', sale: '7.1', clerk: 'ann', tickets: [], copy: null } as const;
-  return { ...base, printer: 'front', paper: 'ticket', state, reason, detail: null, file: null, at: 0 };
+  return { ...base, printer: 'front', paper: 'roll80', state, reason, detail: null, file: null, at: 0 };
 }
 
 describe('the common state of print jobs', () => {

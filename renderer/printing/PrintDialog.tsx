@@ -5,7 +5,6 @@ import type { TicketDocument } from '../../shared/api/ipc';
 import {
   isInProgress,
   needsClerk,
-  PAPERS,
   type PrintChoice,
   type PrinterView,
   type PrintJobView,
@@ -13,6 +12,7 @@ import {
 } from '../../shared/api/printing';
 import { call } from '../api/call';
 import { useRoute } from '../api/queries';
+import { usePaperOptions } from '../features/paperOptions';
 import { mayHavePrinted, type PrintStage, printStage } from '../features/printStage';
 import { OpenButton } from '../features/Toast';
 import { messages } from '../messages';
@@ -20,7 +20,7 @@ import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
 import { type DisplayError, ErrorText, KioskIdContext, toDisplayError } from '../ui/errors';
-import { SelectField, toOptions } from '../ui/fields';
+import { SelectField } from '../ui/fields';
 import { ScrollRegion, StatusLine } from '../ui/layout';
 import { findJobError, findPrinterName, printerName } from './PrintJobRow';
 
@@ -44,6 +44,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   /** The printer and paper selected in this dialog. If there is no selection, or its printer is gone, the kiosk's default is used. */
   const [choice, setChoice] = useState<PrintChoice | null>(null);
   const { printer, paper } = choice !== null && queue.printers.some(({ name }) => name === choice.printer) ? choice : queue.choice;
+  const paperOptions = usePaperOptions();
   const [jobIds, setJobIds] = useState<readonly string[]>([]);
   /** The previews as they were when Print was tapped. Fresh ones would already show the next copy number. */
   const [frozenSvgs, setFrozenSvgs] = useState<ReadonlyMap<string, string>>(new Map());
@@ -134,7 +135,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
         <SelectField
           label={messages.print.paper}
           value={paper}
-          options={toOptions(PAPERS, messages.print.papers)}
+          options={paperOptions}
           onChange={(next) => setChoice({ printer, paper: next })}
         />
         {!needsConfirmation && (

@@ -1,14 +1,15 @@
 import { FileText, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { RemoteSale } from '../../shared/api/ipc';
-import { isInProgress, JOBS_LISTED_MAX, needsClerk, PAPERS, type PrintQueueView } from '../../shared/api/printing';
+import { isInProgress, JOBS_LISTED_MAX, needsClerk, type PrintQueueView } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
 import { useCall } from '../api/queries';
+import { usePaperOptions } from '../features/paperOptions';
 import { UnprintedRow } from '../features/UnprintedRow';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
-import { SegmentedControl, toOptions } from '../ui/fields';
+import { SegmentedControl } from '../ui/fields';
 import { PrintJobRow, printerName } from './PrintJobRow';
 
 interface PrintingScreenProps {
@@ -72,6 +73,7 @@ function Section({ title, children }: { title: string; children: ReactNode }) {
 }
 
 function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
+  const paperOptions = usePaperOptions();
   const savePrinter = useCall('printChoice');
   return (
     <section className="stack" aria-label={messages.print.printers}>
@@ -112,7 +114,7 @@ function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
       <SegmentedControl
         label={messages.print.paper}
         value={choice.paper}
-        options={toOptions(PAPERS, messages.print.papers)}
+        options={paperOptions}
         onChange={(paper) => savePrinter.mutate({ printer: choice.printer, paper })}
       />
     </section>

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { clerkIdSchema, clerkNameSchema, pinSchema } from '../domain/clerks';
+import { PAPERS } from '../domain/paper';
 import { eventSchema, localitySchema, siteIdSchema } from '../domain/site';
-import { PAPERS } from './printing';
 import type { RecoverySheet } from './recoverySheet';
 import { settingsSchema } from './settings';
 

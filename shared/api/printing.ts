@@ -1,3 +1,4 @@
+import type { Paper } from '../domain/paper';
 import type { LocalizedMessage } from '../i18n/messages';
 
 /**
@@ -33,10 +34,6 @@ export type PrintReason =
 export const PRINTER_STATES = ['ready', 'untold', 'out_of_paper', 'stopped', 'unreachable', 'none'] as const;
 export type PrinterState = (typeof PRINTER_STATES)[number];
 
-/** The paper formats. `ticket` is 80 x 127 mm, with one print job per ticket. `a4` fits four tickets on a page. */
-export const PAPERS = ['ticket', 'a4'] as const;
-export type Paper = (typeof PAPERS)[number];
-
 export interface PrinterView {
   /** The system's name for the printer, or null for the built-in "PDF to a folder" option, which is always available. */
   readonly name: string | null;
@@ -68,7 +65,7 @@ export interface PrintJobView {
   readonly sale: string;
   /** The clerk on whose behalf the tickets are claimed for printing. */
   readonly clerk: string;
-  /** The tickets of one A4 page or PDF file, or a single ticket on ticket paper. It is empty for a receipt. */
+  /** The tickets of one sheet or PDF file, or a single ticket on a roll. It is empty for a receipt. */
   readonly tickets: readonly PrintedTicket[];
   /** The copy number of a receipt: 0 is the original, and n is marked "COPY n". */
   readonly copy: number | null;

@@ -9,7 +9,7 @@ export const makeJob = (number: number): PrintJob => ({
   tickets: [{ event: 'match', number, copy: null }],
   copy: null,
   printer: 'front',
-  paper: 'ticket',
+  paper: 'roll80',
   state: 'queued',
   reason: null,
   detail: null,

@@ -50,11 +50,11 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   tickets: { roles: PRINT_ROLES, validArgument: '2.1' },
   print: {
     roles: PRINT_ROLES,
-    validArgument: { sale: '2.1', tickets: [{ event: 'match', number: 1 }], receipt: false, printer: null, paper: 'ticket' },
+    validArgument: { sale: '2.1', tickets: [{ event: 'match', number: 1 }], receipt: false, printer: null, paper: 'roll80' },
     optional: ['tickets', 'receipt'],
   },
   printDecision: { roles: PRINT_ROLES, validArgument: { id: 'own', decision: 'copy' } },
-  printChoice: { roles: PRINT_ROLES, validArgument: { printer: 'front', paper: 'a4' } },
+  printChoice: { roles: PRINT_ROLES, validArgument: { printer: 'front', paper: 'sheet' } },
   printQueue: { roles: PRINT_ROLES, validArgument: undefined },
   openSales: { roles: PRINT_ROLES, validArgument: undefined },
   openSaleDetails: { roles: PRINT_ROLES, validArgument: undefined },
@@ -67,12 +67,12 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   startKiosk: { roles: 'kiosks', validArgument: 4 },
 };
 
-const choices = { kioskMode: true, printsAtOnce: true, startAtLogin: true, language: 'en', printer: null, paper: 'ticket' } as const;
+const choices = { kioskMode: true, printsAtOnce: true, startAtLogin: true, language: 'en', printer: null, paper: 'roll80' } as const;
 
 export const ASSISTANT_CASES: { readonly [N in keyof AssistantRoutes]: RouteCase<RouteArgument<AssistantRoutes[N]>> } = {
   setupState: { validArgument: undefined },
   setupPrinters: { validArgument: undefined },
-  testPrint: { validArgument: choices },
+  testPrint: { validArgument: { ...choices, sheet: 'a4' } },
   createSite: {
     validArgument: {
       site: {

@@ -1,4 +1,4 @@
-import type { PageSize } from '../../printing';
+import type { PageSize } from '../../../shared/domain/paper';
 
 /** Joins SVG pages into HTML, and adds the CSS that prints each of them on its own sheet of the given size. */
 export function pagesHtml(pages: readonly string[], { widthMm, heightMm }: PageSize): string {

@@ -1,4 +1,5 @@
 import type { BrowserWindow, WebContents } from 'electron';
+import type { Sheet } from '../../../shared/domain/paper';
 import { appError } from '../../../shared/i18n/messages';
 import { log } from '../../kiosk/failStop';
 import type { DocumentPrinter } from '../../printing';
@@ -12,6 +13,7 @@ const TIMEOUT_PER_PAGE_MS = 200;
 /** The second attempt to print gets this many times the timeout of the first, in case the machine is merely slow. */
 const RETRY_FACTOR = 4;
 const WINDOW_PDF_TIMEOUT_MS = 15_000;
+const SHEET_NAMES = { a4: 'A4', letter: 'Letter' } as const;
 
 /**
  * Returns a function that prints to PDF in a hidden page, one job at a time. If the page crashes or hangs, the function retries once in a
@@ -37,14 +39,18 @@ export function createPdfPrinter(page: HiddenPage = new HiddenPage()): DocumentP
 }
 
 /**
- * Makes an A4 PDF of what a window shows. The page's print style decides what is printed.
+ * Makes a PDF of what a window shows. The page's print style decides what is printed.
  * @throws AppError if that fails or times out
  */
-export async function printWindowToPdf(window: BrowserWindow): Promise<Uint8Array> {
+export async function printWindowToPdf(window: BrowserWindow, sheet: Sheet): Promise<Uint8Array> {
   // Make the background white for the print, because the window's own colour would fill the PDF's margins.
   const colour = window.getBackgroundColor();
   window.setBackgroundColor('#ffffff');
-  return withTimeout(window.webContents.printToPDF({ pageSize: 'A4', printBackground: true }), WINDOW_PDF_TIMEOUT_MS, 'the page')
+  return withTimeout(
+    window.webContents.printToPDF({ pageSize: SHEET_NAMES[sheet], printBackground: true }),
+    WINDOW_PDF_TIMEOUT_MS,
+    'the page',
+  )
     .catch(throwPdfFailed)
     .finally(() => window.setBackgroundColor(colour));
 }

@@ -16,7 +16,7 @@ it('jobs that wait for a printer cost the kiosk no views, and follow it offline'
   try {
     view.mockClear();
     const tickets = Array.from({ length: 50 }, (_, index) => ({ event: 'match', number: index + 1 }));
-    await queue.add({ sale: { sale: '2.1' } as never, clerk: 'ann', tickets, printer: 'missing', paper: 'ticket' });
+    await queue.add({ sale: { sale: '2.1' } as never, clerk: 'ann', tickets, printer: 'missing', paper: 'roll80' });
     // Wait for the queue's second round of polling. Each round begins by listing the printers.
     await expect.poll(() => printers.mock.calls.length).toBeGreaterThan(1);
     expect(view).not.toHaveBeenCalled();

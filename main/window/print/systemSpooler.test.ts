@@ -65,7 +65,12 @@ afterEach(() => {
 });
 
 const html = pagesHtml(['<svg>one</svg>', '<svg>two</svg>'], { widthMm: 80, heightMm: 127 });
-const job = { name: 'qk-1-a', printer: 'Thermal_80', paper: 'ticket', document: new TextEncoder().encode(html) } as const;
+const job = {
+  name: 'qk-1-a',
+  printer: 'Thermal_80',
+  size: { widthMm: 80, heightMm: 127 },
+  document: new TextEncoder().encode(html),
+} as const;
 
 async function submit(submission: Parameters<SystemSpooler['submit']>[0] = job) {
   const response = spooler.submit(submission);
@@ -89,8 +94,8 @@ describe('printers of a system without CUPS', () => {
         copies: 1,
       },
     ]);
-    await submit({ ...job, paper: 'a4' });
-    expect(page.printCalls[1]!.pageSize).toEqual({ width: 210_000, height: 297_000 });
+    await submit({ ...job, size: { widthMm: 215.9, heightMm: 279.4 } });
+    expect(page.printCalls[1]!.pageSize).toEqual({ width: 215_900, height: 279_400 });
   });
 
   it('count as refusing a page only if Electron found an error before it sent anything', async () => {

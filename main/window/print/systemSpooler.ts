@@ -1,5 +1,6 @@
 import type { PrinterInfo, WebContents, WebContentsPrintOptions } from 'electron';
-import type { Paper, PrinterView } from '../../../shared/api/printing';
+import type { PrinterView } from '../../../shared/api/printing';
+import type { PageSize } from '../../../shared/domain/paper';
 import { AppError, localized } from '../../../shared/i18n/messages';
 import { runCommand } from '../../childProcess';
 import type { SpooledState, Spooler, Submission, Submitted } from '../../printing';
@@ -17,11 +18,6 @@ const DEFAULT_PRINTER_TTL_MS = 60_000;
 const LIST_TIMEOUT_MS = 10_000;
 /** A print needs a timeout, because a driver may open a dialog behind this window and wait forever. */
 const PRINT_TIMEOUT_MS = 60_000;
-/** The paper sizes in micrometres, the unit of Electron's `pageSize` option. */
-const SIZES: Readonly<Record<Paper, NonNullable<Exclude<WebContentsPrintOptions['pageSize'], string>>>> = {
-  ticket: { width: 80_000, height: 127_000 },
-  a4: { width: 210_000, height: 297_000 },
-};
 /** Electron's messages for errors that it finds before it sends anything to the system. */
 const PREFLIGHT_ERRORS: ReadonlySet<string> = new Set([
   'Invalid printer settings',
@@ -56,12 +52,12 @@ export class SystemSpooler implements Spooler {
     return this.pendingList;
   }
 
-  async submit({ name, printer, paper, document }: Submission): Promise<Submitted> {
+  async submit({ name, printer, size, document }: Submission): Promise<Submitted> {
     let wasSent = false;
     const result = this.printPage.use(async (contents) => {
       await contents.loadURL(documentUrl(new TextDecoder().decode(document), name));
       return new Promise<Submitted>((resolve) => {
-        contents.print(optionsFor(printer, paper), (success, failureReason) => {
+        contents.print(optionsFor(printer, size), (success, failureReason) => {
           if (success) resolve({ kind: 'taken' });
           else resolve(PREFLIGHT_ERRORS.has(failureReason) ? { kind: 'refused', detail: failureReason } : { kind: 'unclear' });
         });
@@ -104,11 +100,12 @@ export class SystemSpooler implements Spooler {
   }
 }
 
-function optionsFor(printer: string, paper: Paper): WebContentsPrintOptions {
+function optionsFor(printer: string, { widthMm, heightMm }: PageSize): WebContentsPrintOptions {
   return {
     silent: true,
     deviceName: printer,
-    pageSize: SIZES[paper],
+    // Electron takes the size in micrometres.
+    pageSize: { width: Math.round(widthMm * 1000), height: Math.round(heightMm * 1000) },
     margins: { marginType: 'none' },
     printBackground: true,
     landscape: false,

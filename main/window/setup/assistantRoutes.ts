@@ -3,6 +3,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { type AssistantState, type MachineChoices, machineChoicesSchema, newSiteSchema } from '../../../shared/api/assistant';
 import { MAX_CAPACITY } from '../../../shared/constants';
+import { chooseSheet, SHEETS, type Sheet } from '../../../shared/domain/paper';
 import { listPins, nameIdSchema } from '../../../shared/domain/site';
 import { AppError, appError } from '../../../shared/i18n/messages';
 import { findBackups, findBackupsIn } from '../../operator/findBackups';
@@ -44,7 +45,8 @@ const noArgument = z.void();
 export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFolder, onFinish, log }: AssistantDeps) {
   let inspected: InspectedBackup | null = null;
   let isSettingUp = false;
-  let finished: (NonNullable<AssistantState['finished']> & { readonly installation: Installation }) | null = null;
+  let finished: (NonNullable<AssistantState['finished']> & { readonly installation: Installation; readonly sheetSize: Sheet }) | null =
+    null;
 
   const requireFinished = () => {
     if (finished === null) throw appError('setup_out_of_order');
@@ -65,7 +67,7 @@ export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFold
       await new PrintQueueStore(printFolder(dataFolder(site.site, kiosk)), log)
         .saveChoice({ printer, paper })
         .catch((error: Error) => log(`the printer could not be saved: ${error.message}`));
-      return { installation, sheet, choices: machineChoices };
+      return { installation, sheet, sheetSize: chooseSheet(site), choices: machineChoices };
     } catch (error) {
       isSettingUp = false;
       throw error;
@@ -83,8 +85,8 @@ export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFold
       }),
     ),
     setupPrinters: route('anyone', noArgument, async () => (await system.spooler.printers()) ?? []),
-    testPrint: route('anyone', choices, async ({ printer, paper, language }) => {
-      if (printer !== null) await printPage(drawTestPage(language), { printer, paper }, system);
+    testPrint: route('anyone', choices.extend({ sheet: z.enum(SHEETS) }), async ({ printer, paper, sheet, language }) => {
+      if (printer !== null) await printPage(drawTestPage(language), { printer, paper, sheet }, system);
     }),
 
     createSite: route('anyone', z.strictObject({ site: newSiteSchema, choices }), async ({ site, choices }) => {
@@ -135,13 +137,14 @@ export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFold
     ),
 
     printFirstSheet: route('anyone', noArgument, async () => {
-      const { printer, paper, language } = requireFinished().choices;
-      if (printer !== null) await printPage(drawRecoverySheet(requireFinished().sheet, language), { printer, paper }, system);
+      const { sheet, sheetSize, choices } = requireFinished();
+      const { printer, paper, language } = choices;
+      if (printer !== null) await printPage(drawRecoverySheet(sheet, language), { printer, paper, sheet: sheetSize }, system);
     }),
     /** Saves the recovery sheet as a PDF, and returns its path. */
     saveFirstSheet: route('anyone', noArgument, async () => {
-      const { sheet, installation, choices } = requireFinished();
-      const document = await printOnPaper([drawRecoverySheet(sheet, choices.language)], 'a4', pdf);
+      const { sheet, sheetSize, installation, choices } = requireFinished();
+      const { document } = await printOnPaper([drawRecoverySheet(sheet, choices.language)], 'sheet', sheetSize, pdf);
       return writeWithUniqueName(documentsFolder(), `recovery-sheet-${installation.site}.pdf`, document);
     }),
     startSelling: route('anyone', noArgument, () => onFinish(requireFinished().installation)),

@@ -13,7 +13,7 @@ export const print: Catalogue['print'] = {
   previews: 'Ticketvorschau',
   printer: 'Drucker',
   paper: 'Papier',
-  papers: { ticket: 'Tickets', a4: 'A4' },
+  papers: { roll80: '80-mm-Rolle', roll58: '58-mm-Rolle', a4: 'A4', letter: 'US Letter' },
   folder: 'Als PDF speichern',
   printNumber: (n) => `${n} drucken`,
   receipt: 'Beleg',

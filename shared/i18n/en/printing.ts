@@ -11,7 +11,7 @@ export const print = {
   previews: 'Ticket preview',
   printer: 'Printer',
   paper: 'Paper',
-  papers: { ticket: 'Tickets', a4: 'A4' },
+  papers: { roll80: '80 mm roll', roll58: '58 mm roll', a4: 'A4', letter: 'US Letter' },
   folder: 'PDF to a folder',
   printNumber: (n: number) => `Print ${n}`,
   receipt: 'Receipt',

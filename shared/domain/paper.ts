@@ -1,0 +1,45 @@
+import { z } from 'zod';
+
+/** The paper in a printer: a roll of 80 or 58 mm, which gets one print job per ticket, or the site's `Sheet`, which holds four tickets. */
+export const PAPERS = ['roll80', 'roll58', 'sheet'] as const;
+export type Paper = (typeof PAPERS)[number];
+export type Roll = Exclude<Paper, 'sheet'>;
+
+/** Parses a paper. It also accepts the names that earlier versions saved. */
+export const paperSchema = z.preprocess((name) => (name === 'ticket' ? 'roll80' : name === 'a4' ? 'sheet' : name), z.enum(PAPERS));
+
+/** The resolution of receipt printers, which is usually given as 203 dpi. */
+export const DOTS_PER_MM = 8;
+/** The printable width of each roll. A page on a roll is exactly this wide, so it fits whether a driver centres it or aligns it left. */
+export const ROLL_WIDTHS_MM: Readonly<Record<Roll, number>> = { roll80: 72, roll58: 48 };
+
+export interface PageSize {
+  readonly widthMm: number;
+  readonly heightMm: number;
+}
+
+export const SHEETS = ['a4', 'letter'] as const;
+export type Sheet = (typeof SHEETS)[number];
+export const SHEET_SIZES: Readonly<Record<Sheet, PageSize>> = {
+  a4: { widthMm: 210, heightMm: 297 },
+  letter: { widthMm: 215.9, heightMm: 279.4 },
+};
+
+/** The countries that use US Letter, according to Unicode's CLDR. */
+const LETTER_COUNTRIES = ['BZ', 'CA', 'CL', 'CO', 'CR', 'GT', 'MX', 'NI', 'PA', 'PH', 'PR', 'SV', 'US', 'VE'];
+
+/** Returns the sheet that is usual at a site. Its time zone tells the country. If the zone names no place, as UTC does, the currency does. */
+export function chooseSheet({ timeZone, currency = '' }: { readonly timeZone: string; readonly currency?: string | undefined }): Sheet {
+  // This replaces an alias, such as US/Pacific, with the name that `listCountryZones` uses.
+  const zone = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
+  const isPlace = zone.includes('/') && !zone.startsWith('Etc/');
+  const isSiteIn = (country: string) => (isPlace ? listCountryZones(country).includes(zone) : currency.startsWith(country));
+  return LETTER_COUNTRIES.some(isSiteIn) ? 'letter' : 'a4';
+}
+
+/** Returns the time zones of a country, which is given by its two-letter code. */
+export function listCountryZones(region: string): readonly string[] {
+  // Older runtimes have a `timeZones` property instead of the `getTimeZones` method.
+  const locale: Intl.Locale & { getTimeZones?: () => string[] | undefined; timeZones?: string[] } = new Intl.Locale('und', { region });
+  return locale.getTimeZones?.() ?? locale.timeZones ?? [];
+}
