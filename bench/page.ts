@@ -64,6 +64,13 @@ export class Page {
       await this.send('Input.dispatchMouseEvent', { type, ...point, button: 'left', clickCount: 1 });
   }
 
+  /** Opens a screen by its tab or through the Manage menu. */
+  async goToScreen(screen: string): Promise<void> {
+    const selector = `[data-screen=${screen.toLowerCase()}]`;
+    if (await this.evaluate((query) => document.querySelector(query) === null, selector)) await this.tap('.tab-menu');
+    await this.tap(selector);
+  }
+
   async sell(pauseMs: number): Promise<void> {
     await this.tap('.key', '2');
     await sleep(pauseMs);

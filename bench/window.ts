@@ -143,7 +143,7 @@ export async function frames(folder: string, { seconds }: Options): Promise<Row[
   };
   const rows: Row[] = [];
   for (const screen of ['Sell', 'Sales', 'Reports', 'Kiosks', 'Log']) {
-    await page.tap('nav button', screen);
+    await page.goToScreen(screen);
     const droppedWhenIdle = await countDropped();
     const [droppedWhenBusy] = await Promise.all([countDropped(), sellAtRate(site, OTHER_KIOSK, SALES_PER_SECOND, seconds + 2)]);
     const what = `${screen}: dropped at ${SALES_PER_SECOND} sales per second`;
@@ -158,7 +158,7 @@ export async function scroll(folder: string, { count, seconds }: Options): Promi
   const site = await Site.create(folder, 1);
   await writeSeason(site.files, KIOSK, count);
   const page = await Page.open(site, KIOSK);
-  await page.tap('nav button', 'Log');
+  await page.goToScreen('Log');
   await page.waitFor('.log-row');
   await page.send('Performance.enable', { timeDomain: 'threadTicks' });
   const readBusyMs = async () => {

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './harness/cluster';
 import { saveSettings } from './helpers/api';
-import { HUMAN_PACE, openSoloKiosk, resize, resultPanel } from './helpers/clerk';
+import { goToScreen, HUMAN_PACE, openSoloKiosk, resize, resultPanel } from './helpers/clerk';
 import { expectCleanLayout } from './helpers/looks';
 
 /** Tests the layout in its worst case: many events, long names and large amounts on the smallest screen. */
@@ -60,7 +60,6 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
   await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 0, printsAtOnce: false });
   await page.reload();
   await resize(app, page, 1024, 600);
-  const openTab = (name: 'Programm' | 'Kasse') => page.getByRole('navigation').getByRole('button', { name, exact: true }).click();
   const checkLayout = async (name: string) => {
     await page.screenshot({ path: info.outputPath(`${name}.png`) });
     expect.soft(await findOverflows(page), name).toEqual([]);
@@ -98,7 +97,7 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
   await expect(page.getByRole('button', { name: 'Passend' })).toHaveAttribute('aria-pressed', 'true');
   await expect(page.locator('.till-change')).toHaveCount(0);
 
-  await openTab('Programm');
+  await goToScreen(page, 'Events');
   await checkLayout('events');
   await page.getByRole('button', { name: 'UCSB v UCLA ändern' }).click();
   await expect(page.getByRole('textbox', { name: 'Preis der Kategorie 1' })).toHaveValue('12,500');

@@ -102,7 +102,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await expectClosed();
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'void');
 
-  await keys.activate('Events');
+  await keys.goToScreen('Events');
   await keys.activate('New event');
   await keys.expectFocus('Name');
   await keys.type('Gala');
@@ -117,7 +117,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.activate('Open Gala');
   await expect(page.getByTestId('event-gala')).toHaveAttribute('data-open', 'true');
 
-  await keys.activate('Clerks');
+  await keys.goToScreen('Clerks');
   await keys.activate('New clerk');
   await keys.expectFocus('Name');
   await keys.type('Tom');
@@ -140,18 +140,18 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.press('ArrowRight');
   await expect(page.getByRole('radio', { name: 'Verify only' })).toBeChecked();
 
-  await keys.activate('Kiosks');
+  await keys.goToScreen('Kiosks');
   await keys.activate('More for kiosk 1');
   await keys.expectFocusTrap('Kiosk 1');
   await dismiss();
   await keys.expectFocus('More for kiosk 1');
 
-  await keys.activate('Reports');
+  await keys.goToScreen('Reports');
   await keys.tabTo('Today');
   await keys.press('ArrowRight', 'ArrowLeft');
   await keys.activate('CSV');
   await expect(page.getByTestId('toast')).toContainText('rows saved as');
-  await keys.activate('Log');
+  await keys.goToScreen('Log');
   await keys.fill('Go to slot', '1');
   await keys.press('Enter');
   await expect(page.locator('.log-row').last()).toContainText('Site opened by kiosks 1');
@@ -159,7 +159,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.press('Home');
   // Wait until the list has reached the top: its smooth scrolling would otherwise carry the next focused row out of sight.
   await expect(page.getByRole('button', { name: 'Newest' })).toBeDisabled();
-  await keys.activate('Console');
+  await keys.goToScreen('Console');
   await keys.expectFocus('Command');
   await keys.type('status');
   await keys.press('Enter');

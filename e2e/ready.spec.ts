@@ -4,7 +4,7 @@ import { FakeClock, findClockLibrary } from './harness/clock';
 import { expect, test } from './harness/cluster';
 import { Namespace } from './harness/namespace';
 import { saveSettings } from './helpers/api';
-import { createManager, press, resize } from './helpers/clerk';
+import { createManager, goToScreen, press, resize } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 
 test('"Ready for tonight?" shows the faults of every kiosk with their remedies, and which kiosk can be switched off', async ({
@@ -56,7 +56,8 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
 
     await saveSettings(page, { language: 'de', theme: 'dark' });
     await page.reload();
-    await press(page, 'Kioske', 'Bereit für heute Abend?');
+    await goToScreen(page, 'Kiosks');
+    await press(page, 'Bereit für heute Abend?');
     await expect(site).toContainText('Noch nicht bereit');
     await resize(app, page, 1024, 720);
     await page.screenshot({ path: test.info().outputPath('unreachable.png') });

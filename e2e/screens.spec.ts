@@ -55,7 +55,7 @@ async function fillWithSales(page: Page, shouldPrint: boolean): Promise<void> {
 
 async function* visitScreens(page: Page): AsyncGenerator<string> {
   for (const screen of SCREENS) {
-    await page.locator('.tab').nth(SCREENS.indexOf(screen)).click();
+    await goToScreen(page, screen);
     if (screen === 'Sell') {
       await page.locator('.key').first().click();
       await page.locator('.choice').nth(1).click();
@@ -66,6 +66,8 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
     yield screen.toLowerCase();
     if (screen === 'Sell') await page.keyboard.press('Escape');
   }
+  await page.locator('.tab-menu').click();
+  yield 'manage';
 }
 
 test('axe finds nothing on any screen of an office, in three themes', async ({ soloSite }) => {

@@ -4,8 +4,16 @@ import { type Cluster, expect } from '../harness/cluster';
 export type ScreenName =
   'Sell' | 'Holds' | 'Sales' | 'Printing' | 'Gate' | 'Shift' | 'Reports' | 'Events' | 'Clerks' | 'Kiosks' | 'Log' | 'Console';
 
-export async function goToScreen(page: Page, screen: ScreenName): Promise<void> {
-  await page.getByRole('navigation').getByRole('button', { name: screen, exact: true }).click();
+/**
+ * Opens a screen in any language, by its tab or through the Manage menu.
+ * @param activate how to press a button; by default, with the mouse
+ */
+export async function goToScreen(page: Page, screen: ScreenName, activate = (target: Locator) => target.click()): Promise<void> {
+  const target = page.locator(`[data-screen=${screen.toLowerCase()}]`);
+  const menuTab = page.locator('.tab-menu');
+  await target.or(menuTab).first().waitFor();
+  if (!(await target.isVisible())) await activate(menuTab);
+  await activate(target);
 }
 
 /** Returns the button with exactly this name. If several match, it returns the last one, which is in the topmost dialog. */

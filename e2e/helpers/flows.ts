@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '../harness/cluster';
+import { goToScreen } from './clerk';
 import { expectCleanLayout } from './looks';
 import { tap, tapButtons, typeByTouch } from './touch';
 
@@ -46,10 +47,6 @@ export async function confirmSheetKept(page: Page): Promise<void> {
   await tapButtons(dialog, 'Continue');
 }
 
-async function showKiosks(page: Page): Promise<void> {
-  await tapButtons(page.getByRole('navigation'), 'Kiosks');
-}
-
 export async function tick(page: Page, label: string | RegExp): Promise<void> {
   await tap(flowDialog(page).locator('label', { hasText: label }));
 }
@@ -65,7 +62,7 @@ export async function openFlow(
   name: 'Replace' | 'Retire' | 'Stolen' | 'Change address' | 'Rejoin' | 'Leave the site',
   pin: Pin,
 ): Promise<Locator> {
-  await showKiosks(page);
+  await goToScreen(page, 'Kiosks', tap);
   await tapButtons(page, `More for kiosk ${kiosk}`);
   await tapInFlow(page, new RegExp(`^${name}`));
   await enterManagerPin(page, pin);
@@ -98,7 +95,7 @@ export async function addKiosk(page: Page, pin: Pin, join: (invitation: Invitati
 
 /** Opens the "Add kiosk" dialog and returns its invitation. The dialog stays open. */
 export async function invite(page: Page, pin: Pin): Promise<Invitation> {
-  await showKiosks(page);
+  await goToScreen(page, 'Kiosks', tap);
   await tapButtons(page, 'Add kiosk');
   await enterManagerPin(page, pin);
   return readInvitation(page);

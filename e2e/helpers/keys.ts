@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect } from '../harness/cluster';
-import { HUMAN_PACE } from './clerk';
+import { goToScreen, HUMAN_PACE, type ScreenName } from './clerk';
 
 /** The maximum number of Tab presses. An element that has not had the focus by then counts as unreachable. */
 const STOPS_MAX = 120;
@@ -53,6 +53,12 @@ export class KeyboardUser {
   async activate(name: string | RegExp): Promise<void> {
     await this.tabTo(name);
     await this.page.keyboard.press('Enter');
+  }
+
+  goToScreen(screen: ScreenName): Promise<void> {
+    return goToScreen(this.page, screen, async (target) =>
+      this.activate((await target.getAttribute('aria-label')) ?? (await target.textContent())!),
+    );
   }
 
   /** Checks that an element has the focus, without pressing a key. */

@@ -5,7 +5,7 @@ import { BACKUP_EXTENSION, BACKUPS_FOLDER } from '../../main/operator/backupFile
 import type { TestCupsServer } from '../../main/printing/testing/cups';
 import { expect } from '../harness/cluster';
 import { scan } from '../helpers/boxOffice';
-import { button, resultPanel, type ScreenName } from '../helpers/clerk';
+import { button, goToScreen, resultPanel } from '../helpers/clerk';
 import { createSite, type FlowOptions, joinSite, restoreSite } from '../helpers/firstScreen';
 import { addKiosk, confirmSheetKept, enterManagerPin, finishFlow, openFlow, tapInFlow } from '../helpers/flows';
 import { scanFirstCode } from '../helpers/paper';
@@ -24,15 +24,11 @@ function withPictures(page: Page, names: Readonly<Record<string, string>>): Flow
   return { onStep: async (heading) => (heading in names ? takePicture(page, names[heading]!) : undefined) };
 }
 
-function showScreen(page: Page, screen: ScreenName): Promise<void> {
-  return tapButtons(page.getByRole('navigation'), screen);
-}
-
 /** Signs the manager in at a kiosk that has just started, and opens a shift. */
 async function openCounter(page: Page): Promise<void> {
   await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
   await tapButtons(page, MANAGER.name, ...MANAGER.pin, 'Sign in');
-  await showScreen(page, 'Shift');
+  await goToScreen(page, 'Shift', tap);
   await tapButtons(page, 'Open a shift', 'Open');
   await expect(page.getByTestId('shift-report')).toContainText('X report');
 }
@@ -44,7 +40,7 @@ async function readLeader(page: Page): Promise<number | null> {
 }
 
 async function expectAdmitted(page: Page, code: string): Promise<void> {
-  await showScreen(page, 'Gate');
+  await goToScreen(page, 'Gate', tap);
   await expect(await scan(page, code)).toHaveAttribute('data-tone', 'good');
 }
 
@@ -57,7 +53,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
   async function sellTicket(id: number, number: number): Promise<string> {
     const page = await kiosk(id);
     const printedCount = (await printer.printedPages()).length;
-    await showScreen(page, 'Sell');
+    await goToScreen(page, 'Sell', tap);
     await tapButtons(page, '1');
     await tap(page.locator('.sell-button'));
     await expect(resultPanel(page).locator('.result-tickets')).toHaveText(`Ticket ${number}`);
@@ -107,7 +103,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
 
   const listBackups = async () => (await readdir(path.join(venue.stick, BACKUPS_FOLDER))).filter((name) => name.endsWith(BACKUP_EXTENSION));
   const expectReady = async (count: number) => {
-    await showScreen(office, 'Kiosks');
+    await goToScreen(office, 'Kiosks', tap);
     await tapButtons(office, 'Ready for tonight?');
     await expect(office.getByTestId('ready-site')).toContainText(new RegExp(`everything is ready.*Kiosks running: ${count} of ${count}`));
     await expect(office.locator('.ready-kiosk')).toHaveCount(count);
@@ -115,7 +111,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
 
   await test.step('a stick is chosen for the backups, and five kiosks are ready', async () => {
     await venue.plugStickInto(1);
-    await showScreen(office, 'Kiosks');
+    await goToScreen(office, 'Kiosks', tap);
     await tapButtons(office, 'Backups', 'Choose a place');
     await enterManagerPin(office, MANAGER.pin);
     await confirmSheetKept(office);
@@ -147,7 +143,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
   await test.step('a closed shift is backed up, and four kiosks are ready', async () => {
     const backupCount = (await listBackups()).length;
     const page = await kiosk(2);
-    await showScreen(page, 'Shift');
+    await goToScreen(page, 'Shift', tap);
     await tapButtons(page, 'Count and close');
     await tap(page.getByRole('spinbutton', { name: 'Other amount' }));
     await tapButtons(page, ...'2400', 'Close the shift');

@@ -3,6 +3,8 @@ import {
   Bookmark,
   CalendarDays,
   ChartColumn,
+  ChevronDown,
+  LayoutGrid,
   Network,
   Printer,
   ReceiptText,
@@ -12,10 +14,10 @@ import {
   Ticket,
   Users,
 } from 'lucide-react';
-import { type ReactNode, useRef } from 'react';
+import { type ReactNode, useState } from 'react';
 import { messages } from '../messages';
-import { useEffect } from '../ui/effects';
-import type { Screen } from './screens';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { groupScreens, type Screen } from './screens';
 
 const ICONS: Readonly<Record<Screen, ReactNode>> = {
   sell: <Ticket aria-hidden="true" />,
@@ -40,34 +42,68 @@ interface RailProps {
   readonly children: ReactNode;
 }
 
+/** The navigation: a tab for each of a clerk's screens, and one that opens a menu of the manager's. That tab names its current screen. */
 export function NavRail({ kiosk, screens, screen, onScreen, children }: RailProps) {
-  const tabs = useRef<HTMLElement>(null);
-  // In a short window the list scrolls, so keep the current tab visible.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the screen changes
-  useEffect(() => {
-    tabs.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-  }, [screen]);
+  const [menuOpen, setMenuOpen] = useState(false);
+  const { nav } = messages;
+  const { tabs, menu } = groupScreens(screens);
+  const currentInMenu = menu.find((name) => name === screen);
+  const buttonProps = (name: Screen) =>
+    ({
+      'data-screen': name,
+      'aria-current': name === screen && 'page',
+      onClick: () => {
+        setMenuOpen(false);
+        onScreen(name);
+      },
+    }) as const;
   return (
     <div className="rail flex-column">
       {/* The kiosk's number, styled like a player's shirt number. */}
       <span className="rail-number numeric" aria-hidden="true">
         {kiosk}
       </span>
-      <nav ref={tabs} className="tabs flex-column scroll" aria-label={messages.nav.label}>
-        {screens.map((name) => (
-          <button
-            key={name}
-            type="button"
-            className="tab flex-column"
-            aria-current={name === screen ? 'page' : undefined}
-            onClick={() => onScreen(name)}
-          >
+      <nav className="tabs flex-column" aria-label={nav.label}>
+        {tabs.map((name) => (
+          <button key={name} type="button" className="tab flex-column" {...buttonProps(name)}>
             {ICONS[name]}
-            <span>{messages.nav[name]}</span>
+            <span>{nav[name]}</span>
           </button>
         ))}
+        {menu.length > 0 && (
+          <button
+            type="button"
+            className="tab tab-menu flex-column"
+            aria-label={currentInMenu && `${nav.manage}: ${nav[currentInMenu]}`}
+            aria-current={currentInMenu && 'page'}
+            aria-haspopup="dialog"
+            onClick={() => setMenuOpen(true)}
+          >
+            <span className="flex-row">
+              {currentInMenu ? ICONS[currentInMenu] : <LayoutGrid aria-hidden="true" />}
+              <ChevronDown aria-hidden="true" className="tab-chevron" />
+            </span>
+            <span>{nav[currentInMenu ?? 'manage']}</span>
+          </button>
+        )}
       </nav>
       {children}
+      {menuOpen && (
+        <Dialog title={nav.manage} className="manage" finished onClose={() => setMenuOpen(false)}>
+          <div className="menu">
+            {menu.map((name) => (
+              <button key={name} type="button" className="menu-item flex-row" {...buttonProps(name)}>
+                {ICONS[name]}
+                <span className="row-text">
+                  <strong>{nav[name]}</strong>
+                  <span>{nav.hints[name]}</span>
+                </span>
+              </button>
+            ))}
+          </div>
+          <DialogActions close={messages.common.close} />
+        </Dialog>
+      )}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { PERMISSIONS } from '../../shared/constants';
-import { SCREENS, screensFor } from './screens';
+import { groupScreens, SCREENS, screensFor } from './screens';
 
 const clerk = { id: 'ann', name: 'Ann', active: true };
 
@@ -16,5 +16,14 @@ describe('screens', () => {
     expect(screensFor({ state: 'signed_in', clerk: { ...clerk, permissions: ['admit'] } })).toEqual(['gate']);
     expect(screensFor({ state: 'signed_in', clerk: { ...clerk, permissions: [...PERMISSIONS] } })).toEqual(SCREENS);
     expect(screensFor({ state: 'locked', clerk: { ...clerk, permissions: PERMISSIONS } })).toEqual([]);
+  });
+
+  it('have a tab each if they fit, and otherwise those of a manager share a menu', () => {
+    expect(groupScreens(SCREENS)).toEqual({
+      tabs: ['sell', 'holds', 'sales', 'printing', 'gate', 'shift'],
+      menu: ['reports', 'events', 'clerks', 'kiosks', 'log', 'console'],
+    });
+    expect(groupScreens(SCREENS.slice(0, 8)).menu).toEqual(['reports', 'events']);
+    expect(groupScreens(SCREENS.slice(0, 7))).toEqual({ tabs: SCREENS.slice(0, 7), menu: [] });
   });
 });

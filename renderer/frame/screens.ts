@@ -18,10 +18,22 @@ const ACCESS = {
 } as const satisfies Record<string, Access>;
 
 export type Screen = keyof typeof ACCESS;
-/** A screen, or the "Ready for tonight?" page. That page has no tab of its own, and is shown under the Kiosks tab. */
+/** A screen, or the "Ready for tonight?" page. The navigation treats that page as a part of the Kiosks screen. */
 export type Page = Screen | 'ready';
 export const SCREENS = Object.keys(ACCESS) as readonly Screen[];
 
 export function screensFor(session: Pick<SessionView, 'state' | 'clerk'>): readonly Screen[] {
   return SCREENS.filter((screen) => hasAccess(session, ACCESS[screen]));
+}
+
+/** The screens that run the site, as opposed to those that serve customers. */
+const MANAGER_SCREENS = ['reports', 'events', 'clerks', 'kiosks', 'log', 'console'] as const satisfies readonly Screen[];
+export type ManagerScreen = (typeof MANAGER_SCREENS)[number];
+/** The number of tabs that fit into one row or one column of the smallest window. */
+const TABS_MAX = 7;
+
+/** Splits screens into those with a tab and those in the Manage menu. The menu is empty if every screen can have a tab. */
+export function groupScreens(screens: readonly Screen[]): { tabs: readonly Screen[]; menu: readonly ManagerScreen[] } {
+  const menu = screens.length > TABS_MAX ? MANAGER_SCREENS.filter((screen) => screens.includes(screen)) : [];
+  return { tabs: screens.filter((screen) => !menu.some((other) => other === screen)), menu };
 }

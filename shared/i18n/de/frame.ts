@@ -39,6 +39,15 @@ export const nav: Catalogue['nav'] = {
   log: 'Protokoll',
   console: 'Konsole',
   label: 'Seiten',
+  manage: 'Verwalten',
+  hints: {
+    reports: 'Umsatz und Exporte',
+    events: 'Termine und Preise',
+    clerks: 'PINs und Rechte',
+    kiosks: 'Mitglieder, Sicherungen',
+    log: 'Alle Einträge',
+    console: 'Befehle eingeben',
+  },
 };
 
 export const majority: Catalogue['majority'] = {

@@ -38,6 +38,15 @@ export const nav = {
   log: 'Log',
   console: 'Console',
   label: 'Screens',
+  manage: 'Manage',
+  hints: {
+    reports: 'Revenue and exports',
+    events: 'Dates, prices, capacity',
+    clerks: 'PINs and permissions',
+    kiosks: 'Members and backups',
+    log: 'Every entry, in order',
+    console: 'Type a command',
+  },
 };
 
 export const majority = {
