@@ -125,7 +125,8 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   expect(cancelResponse).toMatchObject({ said: { code: 'not_open' } });
   await soloSite.ask(1, { op: 'print', sale, tickets: [{ event: 'match', number: 1 }] });
   expect((await call(page, 'tickets', sale)).map(({ code }) => code === 'PREVIEW')).toEqual([true, false, false]);
-  expect(await call(page, 'shifts', { before: null, limit: 9 })).toMatchObject([{ clerk: 'ann' }]);
+  await expect(call(page, 'shifts', { before: null, limit: 9 })).rejects.toThrow();
+  await expect(page.getByTestId('shift-report')).not.toContainText('Cash sales');
   // A sale that completes while the drawer is being counted is included in the Z report.
   await page.getByRole('button', { name: 'Count and close' }).click();
   await execute(page, { op: 'buy', items: [{ n: 3 }] });

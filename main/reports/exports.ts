@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { CsvFile, ExportQuery, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { SaleView } from '../../shared/api/service';
-import type { ShiftView } from '../../shared/domain/shifts';
+import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import type { Locality } from '../../shared/domain/site';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Catalogue } from '../../shared/i18n/catalogue';
@@ -27,6 +27,8 @@ const SHIFT_COLUMNS = [
   ...(['cashGivenUp', 'cardGivenUp', 'cashReported', 'cardReported'] as const),
 ] as const;
 
+const MOVEMENT_COLUMNS = ['shift', 'z', 'kiosk', 'time', 'amount', 'reason', 'clerk', 'allowedBy'] as const;
+
 const SALES_PER_PAGE = 200;
 /** The maximum number of shifts in one file, which is enough for several seasons. */
 const SHIFTS_MAX = 100_000;
@@ -37,6 +39,7 @@ export interface ExportDeps {
   readonly search: (query: SearchQuery) => Promise<SearchPage>;
   readonly report: (query: ReportQuery) => Promise<SalesReport>;
   readonly shifts: (before: number | null, limit: number) => readonly ShiftView[];
+  readonly shiftReport: (shift: ShiftView) => Promise<ShiftReport>;
 }
 
 /** Builds a CSV export with the column names and number format of a language. Times are in the site's time zone. */
@@ -53,6 +56,11 @@ async function buildTable(query: ExportQuery, texts: CsvTexts, deps: ExportDeps)
       return createTable(REPORT_COLUMNS, texts, deps).add(reportRows(await deps.report(query.query), texts));
     case 'shifts':
       return createTable(SHIFT_COLUMNS, texts, deps).add(deps.shifts(null, SHIFTS_MAX).map(shiftRow));
+    case 'pay-ins-and-outs': {
+      const table = createTable(MOVEMENT_COLUMNS, texts, deps);
+      for (const shift of deps.shifts(null, SHIFTS_MAX)) table.add(movementRows(await deps.shiftReport(shift), texts));
+      return table;
+    }
   }
 }
 
@@ -161,4 +169,16 @@ function shiftRow({ shift, kiosk, clerk, openedAt, float, totals, expected, clos
     closed === null ? '' : { cents: closed.reportedSince?.cash.cents ?? 0 },
     closed === null ? '' : { cents: closed.reportedSince?.card.cents ?? 0 },
   ];
+}
+
+/** Returns a row for each pay-in and pay-out; the latter are negative. If some are not known here, one more row has their balance. */
+function movementRows({ shift, closed, kiosk, totals, movements, hasAllMovements }: ShiftReport, texts: CsvTexts): CsvCell[][] {
+  const start = [shift, closed?.z ?? '', kiosk];
+  let balance = totals.cashIn - totals.cashOut;
+  const rows = movements.map(({ at, kind, cents, reason, clerk, approver }): CsvCell[] => {
+    const signedCents = kind === 'in' ? cents : -cents;
+    balance -= signedCents;
+    return [...start, { at }, { cents: signedCents }, reason, { id: clerk }, { id: approver ?? '' }];
+  });
+  return hasAllMovements ? rows : [...rows, [...start, '', { cents: balance }, texts.notListed, '', '']];
 }

@@ -101,6 +101,7 @@ function exportDeps(tickets: Tickets): Parameters<typeof exportCsv>[2] {
     search: (query) => searchSales(query, searchDeps(tickets)),
     report: (query) => salesTotals.report(query),
     shifts: (before, limit) => tickets.shifts.list(before, limit),
+    shiftReport: async (shift) => ({ ...shift, movements: [], hasAllMovements: false }),
   };
 }
 

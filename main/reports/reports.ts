@@ -1,10 +1,11 @@
 import type { LoggedCommand } from '../../shared/api/log';
 import type { CsvFile, ExportQuery, MembershipChange, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { Slot } from '../../shared/ballot';
-import type { ShiftView } from '../../shared/domain/shifts';
+import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import type { Locality } from '../../shared/domain/site';
 import type { Language } from '../../shared/i18n/languages';
 import type { History } from '../history/history';
+import { CashMovements } from './cashMovements';
 import { exportCsv } from './exports';
 import type { SalesTotals } from './salesTotals';
 import { type SearchDeps, searchSales } from './search';
@@ -24,7 +25,11 @@ export class Reports {
   /** The commands that changed the membership, by slot. They are kept because reading the archive is slow. */
   private readonly changeCommands = new Map<Slot, LoggedCommand | undefined>();
 
-  constructor(private readonly deps: ReportsDeps) {}
+  private readonly cashMovements: CashMovements;
+
+  constructor(private readonly deps: ReportsDeps) {
+    this.cashMovements = new CashMovements(deps.history);
+  }
 
   async search(query: SearchQuery): Promise<SearchPage> {
     return searchSales(query, this.deps);
@@ -41,12 +46,18 @@ export class Reports {
       search: (subquery) => this.search(subquery),
       report: (subquery) => this.deps.salesTotals.report(subquery),
       shifts: (before, limit) => this.deps.tickets().shifts.list(before, limit),
+      shiftReport: (shift) => this.shiftReport(shift),
     });
   }
 
   /** Returns the shifts, open or closed, whose number is less than `before`, newest first. */
   shifts(before: number | null, limit: number): readonly ShiftView[] {
     return this.deps.tickets().shifts.list(before, limit);
+  }
+
+  /** Returns the X or Z report of a shift, with each pay-in and pay-out. */
+  shiftReport(shift: ShiftView): Promise<ShiftReport> {
+    return this.cashMovements.toReport(shift, this.deps.tickets().applied);
   }
 
   /** Returns the membership changes, newest first. The clerk, kiosk and time are null where the archive lacks the entry. */

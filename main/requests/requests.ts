@@ -13,6 +13,7 @@ import { BUY_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { HoldRequest } from '../../shared/commands/hold';
 import type { PrintRequest } from '../../shared/commands/print';
 import type { ShiftRequest } from '../../shared/commands/shift';
+import { SHIFTS_LISTED, type ShiftsRequest } from '../../shared/commands/shifts';
 import type { VoidRequest } from '../../shared/commands/void';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { nextTimeOfDay } from '../../shared/domain/day';
@@ -168,6 +169,8 @@ export class Requests implements KioskService {
         return handleShow(request, deps);
       case 'refunds':
         return handleRefunds(request, deps.engine.tickets);
+      case 'shifts':
+        return this.listShifts(request);
       case 'status':
         return handleStatus(request, deps);
       case 'backups':
@@ -343,6 +346,14 @@ export class Requests implements KioskService {
     const { pin, ...rest } = action;
     const pinField = pin === undefined ? {} : { pin: await hashPin(pin) };
     return this.submitter.submit({ op: 'clerk', ...base, action: { ...rest, ...pinField } }, timeoutMs);
+  }
+
+  private async listShifts({ shift }: ShiftsRequest): Promise<Response> {
+    const { engine, kiosk } = this.deps;
+    if (shift !== undefined && engine.tickets.shifts.view(shift) === null)
+      return { ok: false, op: 'shifts', reason: 'no_shift', ...messageFields('unknown_shift', shift) };
+    const views = shift === undefined ? kiosk.reports.shifts(null, SHIFTS_LISTED) : kiosk.reports.shifts(shift + 1, 1);
+    return { ok: true, op: 'shifts', shifts: await Promise.all(views.map((view) => kiosk.reports.shiftReport(view))) };
   }
 
   /** Changes a shift. If the request names none, it uses the clerk's open shift at this kiosk. */

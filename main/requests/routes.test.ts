@@ -37,7 +37,7 @@ const ROLES: Readonly<Record<string, Session>> = {
 };
 
 function routesFor(session: Session, mode: WindowMode = 'plain'): RouteTable {
-  const view = () => ({ session: { ...session, shift: { expected: 4_242 } }, events: [{ holds: [{ n: 4, for: 'Smith' }] }], pending: [] });
+  const view = () => ({ session: { ...session, shift: { shift: 4_242 } }, events: [{ holds: [{ n: 4, for: 'Smith' }] }], pending: [] });
   const deps = {
     kiosk: {
       service: { view, sale: (id: string) => ({ items: ITEMS, receipts: id === '2.1' ? 0 : 1 }) },
@@ -48,8 +48,9 @@ function routesFor(session: Session, mode: WindowMode = 'plain'): RouteTable {
         },
       },
       actions: {
-        view: (isVisible: (...action: string[]) => boolean) =>
-          ['ann void', 'bob buy', 'bob void'].filter((action) => isVisible(...action.split(' '))),
+        view: (isVisible: (...action: string[]) => boolean) => ({
+          actions: ['ann void', 'bob buy', 'bob void'].filter((name) => isVisible(...name.split(' '))).map((name) => ({ name })),
+        }),
       },
     },
     queue: { view: () => ({ jobs: JOBS }), find: (id: string) => JOBS.find((job) => job.id === id) },
@@ -157,7 +158,7 @@ it('only the rows of the table are routes', async () => {
     expect(await routerFor(signedIn())(name, undefined)).toMatchObject({ error: { code: 'misunderstood' } });
 });
 
-it('the view has customers’ names only for clerks who sell, and the drawer only for its clerk', async () => {
+it('the view has customers’ names only for clerks who sell, and the shift only for its clerk', async () => {
   for (const [role, session] of Object.entries(ROLES)) {
     const view = JSON.stringify(await routerFor(session)('view', undefined));
     expect([view.includes('Smith'), view.includes('4242')], role).toEqual([role === 'sell', session.state === 'signed_in']);
@@ -165,9 +166,10 @@ it('the view has customers’ names only for clerks who sell, and the drawer onl
 });
 
 it('clerks see their own actions, sellers also open sales, and managers all', async () => {
-  expect(await routerFor(signedIn('sell'))('actions', undefined)).toMatchObject({ value: ['ann void', 'bob buy'] });
-  expect(await routerFor(signedIn('admit'))('actions', undefined)).toMatchObject({ value: ['ann void'] });
-  expect(await routerFor(signedIn('clerks'))('actions', undefined)).toMatchObject({ value: ['ann void', 'bob buy', 'bob void'] });
+  const listing = (...names: string[]) => ({ value: { actions: names.map((name) => ({ name })) } });
+  expect(await routerFor(signedIn('sell'))('actions', undefined)).toMatchObject(listing('ann void', 'bob buy'));
+  expect(await routerFor(signedIn('admit'))('actions', undefined)).toMatchObject(listing('ann void'));
+  expect(await routerFor(signedIn('clerks'))('actions', undefined)).toMatchObject(listing('ann void', 'bob buy', 'bob void'));
 });
 
 it('the next clerk takes over the cart, but not the last sale', async () => {

@@ -4,9 +4,10 @@ import { EMPTY_TILL } from '../../shared/api/defaults';
 import type { IpcReply, Route, RouteTable, WindowMode } from '../../shared/api/ipc';
 import { PRINT_DECISIONS } from '../../shared/api/printing';
 import { exportSchema, reportQuerySchema, searchQuerySchema } from '../../shared/api/reports';
-import { isMutating, type PageRequest, requestSchema } from '../../shared/api/requests';
-import type { Actor, KioskView } from '../../shared/api/service';
-import { signInSchema } from '../../shared/api/session';
+import { isMutating, type PageRequest, type Request, requestSchema } from '../../shared/api/requests';
+import type { ProgressResponse, Response } from '../../shared/api/responses';
+import type { KioskView } from '../../shared/api/service';
+import { type Approval, signInSchema } from '../../shared/api/session';
 import { type Settings, settingsSchema } from '../../shared/api/settings';
 import { type Till, tillSchema } from '../../shared/api/till';
 import { kioskIdSchema, slotSchema } from '../../shared/ballot';
@@ -14,6 +15,7 @@ import { backupTargetSchema } from '../../shared/commands/backups';
 import { ticketsSchema } from '../../shared/commands/fields';
 import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
 import { chooseSheet, PAPERS, type Sheet } from '../../shared/domain/paper';
+import { toBlindReport } from '../../shared/domain/shifts';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { isOnlyMember } from '../../shared/readiness/members';
@@ -74,8 +76,6 @@ export interface RouteDeps {
 
 /** The route table of a kiosk's window. The page takes its types from it. */
 export type KioskRoutes = ReturnType<typeof createStartupRoutes> & ReturnType<typeof createRunningRoutes>;
-
-const CLERK_ACTOR: Actor = { kind: 'clerk', approval: null };
 
 const noArgument = z.void();
 /** The argument of a route that needs a manager's PIN. It is null where none is needed (see `ClerkSession.requireManager`). */
@@ -144,6 +144,31 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
   /** Clerks see their own actions, and managers see all. Sellers also see other clerks' sales, as the customer may still be waiting. */
   const isVisible = (owner: string, op: string) =>
     owner === currentClerkId() || hasAccess(session.view(), op === 'buy' ? ['sell', 'clerks'] : ['clerks']);
+  /** A clerk without the `reports` permission counts blindly, and learns the expected cash only once the count is in the log. */
+  const isBlind = () => !hasAccess(session.view(), ['reports']);
+  const hideExpectedCash = (response: Response): Response => {
+    if (!response.ok || response.op !== 'shift' || response.closed !== undefined || !isBlind()) return response;
+    const { expected: _, ...rest } = response;
+    return rest;
+  };
+  const execute = async (request: Request, approval: Approval | null, onProgress?: (progress: ProgressResponse) => void) =>
+    hideExpectedCash(await service.handle(request, { kind: 'clerk', approval }, onProgress));
+  const listActions = () => {
+    const view = actions.view(isVisible);
+    return {
+      ...view,
+      actions: view.actions.map((action) => ({ ...action, response: action.response && hideExpectedCash(action.response) })),
+    };
+  };
+  /** Returns a shift's X or Z report, or null if the clerk may not see it. The number 0 means the clerk's shift that was opened offline. */
+  const findShiftReport = async (number: number) => {
+    const [shift = null] = number === 0 ? [session.findShift(currentClerkId())] : reports.shifts(number + 1, 1);
+    if (shift === null || (number !== 0 && shift.shift !== number)) return null;
+    const report = await reports.shiftReport(shift);
+    if (!isBlind()) return report;
+    if (report.clerk !== session.clerk?.id) return null;
+    return report.closed === null ? toBlindReport(report) : report;
+  };
   const findSale = (id: string) => {
     const sale = service.sale(id);
     if (sale === null) throw appError('not_committed', id);
@@ -187,22 +212,22 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
     lock: route('anyone', noArgument, () => session.lock()),
 
     /** Executes a request. Any clerk may call this route, because the session checks each command's own permission (shared/commands). */
-    execute: route('clerk', pageRequestSchema, (request) => service.handle(request, CLERK_ACTOR)),
+    execute: route('clerk', pageRequestSchema, (request) => execute(request, null)),
     /** Like `execute`, with a manager's PIN. Only `stop` is also accepted at a locked or signed-out screen. */
     approve: route(
       ({ request }) => (request.op === 'stop' ? 'anyone' : 'clerk'),
       z.strictObject({ request: pageRequestSchema, approval: signInSchema }),
-      ({ request, approval }) => service.handle(request, { kind: 'clerk', approval }),
+      ({ request, approval }) => execute(request, approval),
     ),
     /** Runs a line of the console. The session checks each command, as it does for `execute` and `approve`. */
     console: route(['kiosks'], approvedSchema.extend({ line: z.string().max(2_000) }), ({ line, approval }) =>
-      runConsoleLine((request, onProgress) => service.handle(request, { kind: 'clerk', approval }, onProgress), line, service.currency),
+      runConsoleLine((request, onProgress) => execute(request, approval, onProgress), line, service.currency),
     ),
-    actions: route('clerk', noArgument, () => actions.view(isVisible)),
+    actions: route('clerk', noArgument, listActions),
     /** Records that the clerk has seen the outcome of an action, and returns the remaining actions. */
     acknowledge: route('clerk', requestIdSchema, (id) => {
       actions.acknowledge(id, isVisible);
-      return actions.view(isVisible);
+      return listActions();
     }),
 
     /** Returns whether a majority confirms that this kiosk is up to date and, if not, how old its data is. */
@@ -230,13 +255,11 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
     search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),
     refunds: route(SALES_ACCESS, noArgument, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),
     report: route(['reports'], reportQuerySchema, (query) => reports.report(query)),
-    /** Returns the shifts numbered below `before`, newest first. Clerks without the `reports` permission get only their own. */
-    shifts: route(
-      ['sell', 'reports'],
-      z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }),
-      ({ before, limit }) =>
-        reports.shifts(before, limit).filter((shift) => shift.clerk === currentClerkId() || hasAccess(session.view(), ['reports'])),
+    /** Returns the shifts numbered below `before`, newest first. */
+    shifts: route(['reports'], z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }), ({ before, limit }) =>
+      reports.shifts(before, limit),
     ),
+    shiftReport: route(['sell', 'reports'], z.int().min(0).max(0xffff_ffff), findShiftReport),
 
     exportCsv: route(['reports'], exportSchema, async (query) => {
       const clerkId = currentClerkId();
@@ -328,7 +351,7 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
   } satisfies RouteTable;
 }
 
-/** Leaves out what the current session may not see: customers' names, the cash in the drawer, and pending requests. */
+/** Leaves out what the current session may not see: customers' names, the open shift, and pending requests. */
 function redact(view: KioskView): KioskView {
   const { session, events, pending } = view;
   return {

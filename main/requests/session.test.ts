@@ -473,7 +473,8 @@ describe('a demo', () => {
     expect(await session.trySignInDemoClerk()).toBe(false);
     fake.offline = false;
     expect(await session.trySignInDemoClerk()).toBe(true);
-    expect(session.view()).toMatchObject({ state: 'signed_in', clerk: { id: 'demo' }, shift: { shift: 1, float: 10_000 }, demo: true });
+    expect(session.view()).toMatchObject({ state: 'signed_in', clerk: { id: 'demo' }, shift: { shift: 1 }, demo: true });
+    expect(session.findShift('demo')).toMatchObject({ float: 10_000 });
     expect(await run(buyRequest)).toMatchObject({ ok: true });
     expect(await run({ op: 'add_kiosk', kiosk: 4 })).toMatchObject({ ok: true });
     session.signOut();
@@ -529,6 +530,7 @@ it('every command is checked for every role, and refused when signed out or lock
     ['admit', 'clerks', { manager: true }],
     ['event', 'events'],
     ['clerk', 'clerks', { action: { kind: 'change', target: 'role', permissions: ['void'] } }],
+    ['shifts', 'reports'],
     ['shift', 'sell', { action: { kind: 'out' } }],
     ['shift', 'clerks', { action: { kind: 'out', shift: 99 } }],
     ['verify', anyClerk],

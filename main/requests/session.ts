@@ -10,7 +10,7 @@ import { findDefinition } from '../../shared/commands';
 import type { RequiredPermission } from '../../shared/commands/definition';
 import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../shared/constants';
 import { type Clerk, type ClerkView, OPERATOR } from '../../shared/domain/clerks';
-import type { ShiftView } from '../../shared/domain/shifts';
+import { type ShiftView, toShiftHeader } from '../../shared/domain/shifts';
 import { AppError, appError, type MessageFields, messageFields } from '../../shared/i18n/messages';
 import type { Engine } from '../engine';
 import type { Driver } from '../kiosk/driver';
@@ -18,6 +18,8 @@ import type { ViewFeed } from '../status/viewFeed';
 import { PinThrottle, verifyPin } from './pins';
 
 const DEMO_RETRY_MS = 250;
+/** After this many pay-outs of more than a drawer holds, further ones in that shift need the `reports` permission. */
+const OVERDRAFTS_MAX = 2;
 
 export interface ClerkSessionDeps {
   readonly kiosk: KioskId;
@@ -59,6 +61,8 @@ export class ClerkSession {
   /** True once a confirmed read has shown that the site has no clerks. Any that are added later arrive through the log. */
   private noClerksConfirmed = false;
   private isCheckingClerks = false;
+  /** For each shift, how often its clerk has tried to pay out more than the drawer holds. */
+  private readonly overdrafts = new Map<number, number>();
 
   constructor(private readonly deps: ClerkSessionDeps) {
     this.throttle = new PinThrottle(() => deps.driver.now());
@@ -73,7 +77,8 @@ export class ClerkSession {
     // Deactivating a clerk or changing the PIN ends the session for good.
     if (clerk === null) this.signedIn = null;
     if (signedIn === null || clerk === null) return { state: 'signed_out', clerk: null, shift: null, clerks, demo };
-    return { state: signedIn.locked ? 'locked' : 'signed_in', clerk, shift: this.findShift(clerk.id), clerks, demo };
+    const shift = this.findShift(clerk.id);
+    return { state: signedIn.locked ? 'locked' : 'signed_in', clerk, shift: shift && toShiftHeader(shift), clerks, demo };
   }
 
   /** Signs a clerk in. This also unlocks a locked screen, even if another clerk locked it. */
@@ -109,7 +114,7 @@ export class ClerkSession {
     if (clerk === null) return refusal(request, 'signed_out', messageFields('signed_out'));
     if (state === 'locked') return refusal(request, 'signed_out', messageFields('locked'));
     const clerkRequest = withClerk(request, clerk.id);
-    const permission = this.findRequiredPermission(request, clerk.id);
+    const permission = this.isProbingDrawer(request, clerk) ? 'reports' : this.findRequiredPermission(request, clerk.id);
     if (permission === 'operator')
       return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
     if (needsFreshPin(request, permission, this.clerks) && !this.deps.demo) {
@@ -149,6 +154,19 @@ export class ClerkSession {
     // A site that is created in the window has its manager in the first slot, so every kiosk with a log asks for a PIN there.
     const hasLog = this.deps.engine.tickets.applied > 0;
     return NEEDS_MAJORITY.has(request.op) || (hasLog && restoresMajority(request));
+  }
+
+  /**
+   * Reports whether a request is a pay-out from the clerk's own drawer after too many that exceeded it, and counts those. Each refusal
+   * tells something about the expected cash, so a clerk who must count blindly could otherwise find it by trying ever smaller amounts.
+   */
+  private isProbingDrawer(request: Request, { id, permissions }: ClerkView): boolean {
+    if (request.op !== 'shift' || request.action.kind !== 'out' || permissions.includes('reports')) return false;
+    const drawer = this.findShift(id);
+    if (drawer === null || (request.action.shift ?? drawer.shift) !== drawer.shift) return false;
+    const count = this.overdrafts.get(drawer.shift) ?? 0;
+    if (request.action.cents > drawer.expected) this.overdrafts.set(drawer.shift, count + 1);
+    return count >= OVERDRAFTS_MAX;
   }
 
   private findRequiredPermission(request: Request, id: string): RequiredPermission {
@@ -206,7 +224,8 @@ export class ClerkSession {
     return this.deps.engine.tickets.clerks.all();
   }
 
-  private findShift(clerk: string): ShiftView | null {
+  /** Returns a clerk's open shift at this kiosk with all its figures, or null. */
+  findShift(clerk: string): ShiftView | null {
     return this.deps.engine.findOpenShift(clerk);
   }
 

@@ -6,12 +6,12 @@ import { Button } from '../ui/Button';
 import { toDisplayError } from '../ui/errors';
 import { toast } from './Toast';
 
-export function CsvButton({ query }: { query: ExportQuery }) {
+export function CsvButton({ query, label = messages.exports.csv }: { query: ExportQuery; label?: string }) {
   const save = async () => {
     const { file, rows } = await call('exportCsv', query);
     toast(messages.exports.savedRows(file, rows), file);
   };
-  return <ExportButton icon={FileSpreadsheet} label={messages.exports.csv} save={save} />;
+  return <ExportButton icon={FileSpreadsheet} label={label} save={save} />;
 }
 
 export function PdfButton({ name }: { name: string }) {

@@ -1,6 +1,6 @@
 import { type FormEvent, type KeyboardEvent, useRef, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import type { ShiftView } from '../../shared/domain/shifts';
+import type { BlindShiftReport, ShiftView } from '../../shared/domain/shifts';
 import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline, mightBeOffline } from '../features/offline';
 import { useAction } from '../features/useAction';
@@ -17,18 +17,17 @@ import { countedCents, denominations } from './cash';
 import { shiftOpenedText } from './ShiftReport';
 
 interface CountDialogProps {
-  readonly shift: ShiftView;
+  readonly shift: ShiftView | BlindShiftReport;
   readonly isOtherClerk: boolean;
   readonly view: KioskView;
-  readonly onDone: () => void;
   readonly onClose: () => void;
 }
 
 /**
  * Lets the clerk count the drawer by notes and coins, and then closes the shift. The expected amount is hidden, and the clerk is asked to
- * count again if the counted amount differs.
+ * count again if the counted amount differs. A clerk who may not see the expected amount is always asked, as the question would betray it.
  */
-export function CountDialog({ shift, isOtherClerk, view, onDone, onClose }: CountDialogProps) {
+export function CountDialog({ shift, isOtherClerk, view, onClose }: CountDialogProps) {
   const { currency } = view.site;
   const faceValues = denominations(currency);
   const [counts, setCounts] = useState<readonly number[] | null>(null);
@@ -39,7 +38,7 @@ export function CountDialog({ shift, isOtherClerk, view, onDone, onClose }: Coun
   const isDisabled = busy || alreadyClosed || counts === null;
   const closeShift = async () => {
     const response = await run({ op: 'shift', action: { kind: 'close', counted: totalCents, shift: shift.shift } });
-    if (response?.ok) onDone();
+    if (response?.ok) onClose();
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -49,7 +48,8 @@ export function CountDialog({ shift, isOtherClerk, view, onDone, onClose }: Coun
     else setMismatch(true);
   };
   const texts = messages.shift.count;
-  const mismatchText = mightBeOffline(view, shift.kiosk) ? messages.reserve.countUncertain(shift.kiosk) : texts.differs;
+  const differsText = mightBeOffline(view, shift.kiosk) ? messages.reserve.countUncertain(shift.kiosk) : texts.differs;
+  const mismatchText = shift.expected === null ? texts.confirm : differsText;
   if (isOffline(view) && counts === null) return <OfflineDialog title={texts.title} onClose={onClose} />;
   return (
     <Dialog title={isOtherClerk ? messages.shift.closeFor(shift.shift) : texts.title} onClose={onClose}>

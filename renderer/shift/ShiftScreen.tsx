@@ -3,10 +3,10 @@ import { ArrowDownToLine, ArrowUpFromLine, FileText, LockKeyhole } from 'lucide-
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
-import type { ShiftView } from '../../shared/domain/shifts';
 import { routeQuery } from '../api/queries';
 import { DrawerDialog, type DrawerOperation } from '../features/DrawerDialog';
-import { PdfButton } from '../features/ExportButton';
+import { CsvButton, PdfButton } from '../features/ExportButton';
+import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
@@ -20,36 +20,39 @@ const SHIFTS_MAX = 50;
 export function ShiftScreen({ view }: { view: KioskView }) {
   const { session, site } = view;
   const [drawerStep, setDrawerStep] = useState<DrawerOperation | null>(null);
-  /** The shift whose drawer is being counted: the clerk's own, or one that another clerk has left open. */
-  const [shiftToCount, setShiftToCount] = useState<ShiftView | null>(null);
-  /** The number of the shift that was just closed on this screen, so that its closing (Z) report can be shown. */
-  const [closedShiftNumber, setClosedShiftNumber] = useState<number | null>(null);
+  const [isCounting, setCounting] = useState(false);
+  /** The shift that was chosen from the list or has just been closed here. If it is null, the clerk's open shift is shown. */
+  const [selectedShiftNumber, setSelectedShiftNumber] = useState<number | null>(null);
   // When the clerk's next shift is opened, on this screen or elsewhere, switch to the new shift.
   const [latestShiftNumber, setLatestShiftNumber] = useState(session.shift?.shift);
-  if (session.shift !== null && session.shift.shift !== latestShiftNumber) {
+  if (session.shift !== null && session.shift.shift !== latestShiftNumber && !isCounting) {
     setLatestShiftNumber(session.shift.shift);
-    setClosedShiftNumber(null);
+    setSelectedShiftNumber(null);
   }
-  const zReport = useShift(closedShiftNumber);
-  const liveShift = useShift(shiftToCount?.shift ?? null);
+  const shownNumber = selectedShiftNumber ?? session.shift?.shift ?? null;
+  const { data: report = null, error: reportError } = useQuery({
+    ...routeQuery('shiftReport', shownNumber ?? 0),
+    enabled: shownNumber !== null,
+  });
+  const startCount = (shift: number) => {
+    // Keep to this shift, so that its Z report is shown once it is closed.
+    setSelectedShiftNumber(shift);
+    setCounting(true);
+  };
   const mayListShifts = hasAccess(session, ['reports']);
   const { data: shifts = null, error } = useQuery({
     ...routeQuery('shifts', { before: null, limit: SHIFTS_MAX }),
     enabled: mayListShifts,
   });
-  const [selectedShiftNumber, setSelectedShiftNumber] = useState<number | null>(null);
 
-  const findShift = (number: number) => shifts?.find(({ shift }) => shift === number) ?? null;
   const kioskName = (id: number) => messages.flows.named(id, view.kiosks.find((kiosk) => kiosk.id === id)?.name ?? `Kiosk ${id}`);
-  const ownShift = closedShiftNumber === null ? session.shift : zReport;
-  const report = selectedShiftNumber === null ? ownShift : findShift(selectedShiftNumber);
   /** An open shift of another clerk or kiosk, if one is shown. The header then has the button for that shift, not for the clerk's own. */
-  const otherShift = report?.closed === null && report.shift !== session.shift?.shift ? report : null;
+  const otherShift = report?.closed === null && shownNumber !== session.shift?.shift ? report : null;
   return (
     <div className="page shift">
       <PageHeader title={messages.shift.title}>
         {otherShift !== null && (
-          <Button icon={LockKeyhole} disabled={!session.clerk?.permissions.includes('clerks')} onClick={() => setShiftToCount(otherShift)}>
+          <Button icon={LockKeyhole} disabled={!session.clerk?.permissions.includes('clerks')} onClick={() => startCount(otherShift.shift)}>
             {messages.shift.closeFor(otherShift.shift)}
           </Button>
         )}
@@ -66,18 +69,17 @@ export function ShiftScreen({ view }: { view: KioskView }) {
             <Button icon={ArrowUpFromLine} onClick={() => setDrawerStep('out')}>
               {messages.shift.out}
             </Button>
-            <Button kind="primary" icon={LockKeyhole} onClick={() => setShiftToCount(session.shift)}>
+            <Button kind="primary" icon={LockKeyhole} onClick={() => startCount(session.shift!.shift)}>
               {messages.shift.close}
             </Button>
           </>
         )}
       </PageHeader>
-      <ErrorLine error={error} />
+      <ErrorLine error={error ?? reportError} />
       <div className="shift-columns">
         <div className="card shift-shown stack-wide scroll printable">
-          {shiftToCount !== null ? null : report === null ? (
-            <EmptyState title={messages.shift.none} hint={messages.shift.noneHint} />
-          ) : (
+          {shownNumber === null && <EmptyState title={messages.shift.none} hint={messages.shift.noneHint} />}
+          {report !== null && !isCounting && (
             <>
               <ShiftReport shift={report} view={view} />
               <PdfButton name={report.closed === null ? `x-report-shift-${report.shift}` : `z-report-${report.closed.z}`} />
@@ -95,15 +97,16 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                   <button
                     type="button"
                     className="row-button flex-row"
-                    aria-pressed={shift.shift === report?.shift}
+                    aria-pressed={shift.shift === shownNumber}
                     onClick={() => setSelectedShiftNumber(shift.shift)}
                   >
                     <FileText aria-hidden="true" />
                     <span className="row-text">
                       <strong>{shift.closed === null ? messages.shift.x(shift.shift) : messages.shift.z(shift.closed.z)}</strong>
                       <span>
-                        {kioskName(shift.kiosk)} · {formatTimestamp(shift.closed?.at ?? shift.openedAt, site.timeZone)}
+                        {findName(session.clerks, shift.clerk)} · {kioskName(shift.kiosk)}
                       </span>
+                      <span>{formatTimestamp(shift.closed?.at ?? shift.openedAt, site.timeZone)}</span>
                     </span>
                     {shift.closed !== null && (
                       <span className="row-amount flex-column numeric">
@@ -117,6 +120,10 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                 </li>
               ))}
             </ul>
+            <div className="cluster">
+              <CsvButton query={{ what: 'shifts' }} label={`${messages.shift.shifts} (CSV)`} />
+              <CsvButton query={{ what: 'pay-ins-and-outs' }} label={`${messages.shift.movements} (CSV)`} />
+            </div>
           </ScrollRegion>
         )}
       </div>
@@ -127,30 +134,13 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           onDone={() => {
             setDrawerStep(null);
             setSelectedShiftNumber(null);
-            setClosedShiftNumber(null);
           }}
           onClose={() => setDrawerStep(null)}
         />
       )}
-      {shiftToCount !== null && (
-        <CountDialog
-          // Pass the latest state of the shift, because sales may continue while the drawer is being counted.
-          shift={shiftToCount.shift === session.shift?.shift ? session.shift : (liveShift ?? shiftToCount)}
-          isOtherClerk={shiftToCount.shift !== session.shift?.shift}
-          view={view}
-          onDone={() => {
-            setShiftToCount(null);
-            setSelectedShiftNumber(null);
-            setClosedShiftNumber(shiftToCount.shift);
-          }}
-          onClose={() => setShiftToCount(null)}
-        />
+      {isCounting && report !== null && (
+        <CountDialog shift={report} isOtherClerk={otherShift !== null} view={view} onClose={() => setCounting(false)} />
       )}
     </div>
   );
-}
-
-/** Reads a shift, and keeps it up to date. Returns null if `number` is null, and while loading. */
-function useShift(number: number | null): ShiftView | null {
-  return useQuery({ ...routeQuery('shifts', { before: (number ?? 0) + 1, limit: 1 }), enabled: number !== null }).data?.[0] ?? null;
 }

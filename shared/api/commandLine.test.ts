@@ -398,6 +398,7 @@ describe('help', () => {
       'event',
       'clerk',
       'shift',
+      'shifts',
       'show',
       'status',
       'invite',

@@ -88,6 +88,7 @@ export const exportSchema = z.discriminatedUnion('what', [
   z.strictObject({ what: z.literal('sales'), query: searchQuerySchema.omit({ before: true, until: true, limit: true }) }),
   z.strictObject({ what: z.literal('report'), query: reportQuerySchema }),
   z.strictObject({ what: z.literal('shifts') }),
+  z.strictObject({ what: z.literal('pay-ins-and-outs') }),
 ]);
 export type ExportQuery = z.infer<typeof exportSchema>;
 

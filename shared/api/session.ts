@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type ClerkView, clerkIdSchema } from '../domain/clerks';
-import type { ShiftView } from '../domain/shifts';
+import type { ShiftHeader } from '../domain/shifts';
 import type { LocalizedMessage } from '../i18n/messages';
 
 /** Who is signed in at a kiosk's window, and what the sign-in screen needs. */
@@ -14,7 +14,7 @@ export interface SessionView {
   /** The clerk who is signed in. It stays set while the screen is locked. */
   readonly clerk: ClerkView | null;
   /** The clerk's open shift at this kiosk, or null. A clerk can't sell without an open shift. */
-  readonly shift: ShiftView | null;
+  readonly shift: ShiftHeader | null;
   /** All clerks of the site, including former ones. */
   readonly clerks: readonly ClerkView[];
   /** True on a demo site, where each window starts with a signed-in clerk and an open shift. */

@@ -21,6 +21,7 @@ import { refunds } from './refunds';
 import { reprint } from './reprint';
 import { settle } from './settle';
 import { shift } from './shift';
+import { shifts } from './shifts';
 import { show } from './show';
 import { status } from './status';
 import { stolen } from './stolen';
@@ -43,6 +44,7 @@ export const COMMANDS = [
   event,
   clerk,
   shift,
+  shifts,
   show,
   status,
   invite,

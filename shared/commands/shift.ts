@@ -49,7 +49,8 @@ export interface ShiftResult extends AppliedResult<'shift'> {
   /** The cash count, if the shift was closed. */
   readonly closed?: DrawerCount;
 }
-export type ShiftResponse = ResponseTo<ShiftResult>;
+/** While the shift is open, `expected` is left out for a clerk who lacks the `reports` permission. */
+export type ShiftResponse = Omit<ResponseTo<ShiftResult>, 'expected'> & { readonly expected?: number };
 
 export const shift = {
   op: 'shift',
@@ -88,8 +89,10 @@ export const shift = {
         throw new ParseError(`say what to do with the drawer: shift open|close|in|out <money>${unexpectedWordText(kind)}`);
     }
   },
-  formatResponse: ({ shift: number, expected, closed, requestId }: ShiftResponse, currency) =>
-    `shift ${number || 'opened offline'}: ${closed === undefined ? `${formatPlainAmount(expected, currency)} in the drawer` : drawerCountText(closed, currency)} (${requestId})`,
+  formatResponse({ shift: number, expected, closed, requestId }: ShiftResponse, currency) {
+    const openText = expected === undefined ? 'done' : `${formatPlainAmount(expected, currency)} in the drawer`;
+    return `shift ${number || 'opened offline'}: ${closed === undefined ? openText : drawerCountText(closed, currency)} (${requestId})`;
+  },
   view: defineLogView({
     command: ({ op, action }: ShiftCommand) => ({ action: { op, action } }),
     result: ({ shift, closed }: ShiftResult) => ({ shift, ...(closed && { closed }) }),

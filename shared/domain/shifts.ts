@@ -52,6 +52,45 @@ export interface ShiftView {
   } | null;
 }
 
+/** What identifies a shift, without any of its figures. */
+export type ShiftHeader = Pick<ShiftView, 'shift' | 'kiosk' | 'clerk' | 'openedAt'>;
+
+/** Cash that was paid into a drawer or out of it. */
+export interface CashMovement {
+  readonly kind: 'in' | 'out';
+  /** The amount, which is positive for both kinds. */
+  readonly cents: number;
+  readonly reason: string;
+  /** The time, in ms since 1970. */
+  readonly at: number;
+  readonly clerk: string;
+  /** The manager whose PIN allowed it, or null if none was needed. */
+  readonly approver: string | null;
+}
+
+/** An X or Z report: a shift with its pay-ins and pay-outs, oldest first. */
+export interface ShiftReport extends ShiftView {
+  readonly movements: readonly CashMovement[];
+  /** False while this kiosk lacks a part of the history that has some of the movements. The totals always include them all. */
+  readonly hasAllMovements: boolean;
+}
+
+/** An open shift as a clerk without the `reports` permission sees it. It has nothing from which the expected cash would follow. */
+export interface BlindShiftReport extends ShiftHeader, Pick<ShiftReport, 'float' | 'movements' | 'hasAllMovements'> {
+  readonly totals: null;
+  readonly expected: null;
+  readonly closed: null;
+}
+
+export function toShiftHeader({ shift, kiosk, clerk, openedAt }: ShiftHeader): ShiftHeader {
+  return { shift, kiosk, clerk, openedAt };
+}
+
+export function toBlindReport(report: ShiftReport): BlindShiftReport {
+  const { float, movements, hasAllMovements } = report;
+  return { ...toShiftHeader(report), float, movements, hasAllMovements, totals: null, expected: null, closed: null };
+}
+
 /** The result of closing a shift, in cents. */
 export interface DrawerCount {
   /** The number of the Z report. These numbers are consecutive across the whole site. */

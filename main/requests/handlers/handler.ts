@@ -7,6 +7,7 @@ import type { History } from '../../history/history';
 import type { Driver } from '../../kiosk/driver';
 import type { Links } from '../../mesh/links';
 import type { AutomaticBackups } from '../../operator/automaticBackups';
+import type { Reports } from '../../reports/reports';
 import type { SiteFiles } from '../../site/siteFiles';
 import type { ViewFeed } from '../../status/viewFeed';
 
@@ -18,7 +19,7 @@ export interface HandlerDeps {
   readonly driver: Driver;
   readonly links: Links;
   readonly feed: ViewFeed;
-  readonly kiosk: { readonly backups: AutomaticBackups; stop(): Promise<void> };
+  readonly kiosk: { readonly backups: AutomaticBackups; readonly reports: Reports; stop(): Promise<void> };
   readonly log: (line: string) => void;
 }
 

@@ -1,0 +1,45 @@
+import type { LogEntryView } from '../../shared/api/log';
+import type { Slot } from '../../shared/ballot';
+import type { CashMovement, ShiftReport, ShiftView } from '../../shared/domain/shifts';
+import type { History } from '../history/history';
+
+const SLOTS_PER_READ = 1_000;
+
+/**
+ * Finds the pay-ins and pay-outs of shifts. The replicated state has only their sums, so they are read from the history, which has them for
+ * shifts of every version. Reading stops as soon as they add up to those sums, and continues from there when the sums have grown.
+ */
+export class CashMovements {
+  /** For each shift, the movements in the slots below `next`. */
+  private readonly found = new Map<number, { readonly next: Slot; readonly movements: readonly CashMovement[] }>();
+
+  constructor(private readonly history: Pick<History, 'range'>) {}
+
+  /** Adds a shift's movements to it. `applied` is the slot as of which `view` was taken. */
+  async toReport(view: ShiftView, applied: Slot): Promise<ShiftReport> {
+    const { shift, totals } = view;
+    const lastSlot = view.closed?.slot ?? applied;
+    let { next, movements } = this.found.get(shift) ?? { next: view.openedSlot, movements: [] };
+    const hasAll = () => movements.reduce((sum, { cents }) => sum + cents, 0) >= totals.cashIn + totals.cashOut;
+    for (let hasGap = false; !hasAll() && next <= lastSlot; ) {
+      const to = Math.min(lastSlot, next + SLOTS_PER_READ - 1);
+      const entries = await this.history.range(next, to);
+      // A kiosk that has installed a snapshot gets the older entries later, so slots that were missing must be read again.
+      hasGap ||= entries.length <= to - next;
+      movements = [...movements, ...entries.flatMap((entry) => findMovements(entry, shift))];
+      next = to + 1;
+      if (!hasGap) this.found.set(shift, { next, movements });
+    }
+    return { ...view, movements, hasAllMovements: hasAll() };
+  }
+}
+
+function findMovements({ commands }: LogEntryView, shift: number): CashMovement[] {
+  return commands.flatMap((command) => {
+    if (command.op !== 'shift' || !command.result.ok || command.result.duplicate) return [];
+    const { action } = command.action;
+    if (!('reason' in action) || action.shift !== shift) return [];
+    const { at, clerk, approver = null } = command;
+    return [{ kind: action.kind, cents: action.cents, reason: action.reason, at, clerk, approver }];
+  });
+}

@@ -1,0 +1,154 @@
+import { describe, expect, it, vi } from 'vitest';
+import type { LogEntryView } from '../../shared/api/log';
+import type { Request } from '../../shared/api/requests';
+import type { Approval } from '../../shared/api/session';
+import type { ShiftCommand } from '../../shared/commands/shift';
+import { shifts } from '../../shared/commands/shifts';
+import type { Permission } from '../../shared/constants';
+import { logEntryView } from '../history/logEntryView';
+import type { AppliedEntry } from '../log/appliedEntry';
+import { Reports, type ReportsDeps } from '../reports/reports';
+import { Tickets } from '../tickets';
+import { batch, bootstrap, event } from '../tickets/fixtures';
+import { resultToResponse } from './outbox';
+import { hashPin } from './pins';
+import { createRunningRoutes, type RouteDeps } from './routes';
+import { ClerkSession } from './session';
+
+const MIA: Approval = { clerk: 'mia', pin: '1111' };
+const payOut = (cents: number, reason = 'safe') => ({ op: 'shift', action: { kind: 'out', shift: 1, cents, reason } }) as const;
+
+/** A kiosk at which Ann, who may not see reports, has opened shift 1 with 100.00 and has sold for 36.00 in cash. Mia may see reports. */
+async function createKiosk() {
+  const state = { tickets: new Tickets(), firstSlot: 1 };
+  const entries: LogEntryView[] = [];
+  state.tickets.apply(1, bootstrap(event('match', 100)));
+  const apply = (fields: object) => {
+    const slot = state.tickets.applied + 1;
+    const command = { requestId: `r${slot}`, kiosk: 1, clerk: 'ann', issued: 0, at: slot * 1_000, ...fields } as ShiftCommand;
+    const value = batch(command);
+    const results = state.tickets.apply(slot, value);
+    entries.push(logEntryView({ slot, ballot: { round: 1, kiosk: 1 }, value, results } as unknown as AppliedEntry));
+    return resultToResponse(command.op, command.requestId, results[0]!);
+  };
+  const pin = await hashPin(MIA.pin);
+  const staff: Record<string, Permission[]> = { mia: ['sell', 'reports', 'clerks'], ann: ['sell', 'kiosks'], bob: ['sell'] };
+  for (const [target, permissions] of Object.entries(staff))
+    apply({ op: 'clerk', action: { kind: 'add', target, name: target, permissions, pin } });
+  apply({ op: 'shift', action: { kind: 'open', float: 10_000 } });
+  apply({ op: 'buy', items: [{ event: 'match', category: 'adult', n: 3 }], payment: { kind: 'cash' }, shift: 1 });
+
+  const range = vi.fn(async (from: number, to: number) =>
+    entries.filter(({ slot }) => slot >= Math.max(from, state.firstSlot) && slot <= to),
+  );
+  const locality = () => ({ currency: 'USD', timeZone: 'UTC' });
+  const reports = new Reports({ tickets: () => state.tickets, history: { range }, site: 'ucsb', locality } as unknown as ReportsDeps);
+  const handle = async (request: Request, { approval }: { approval: Approval | null }) => {
+    const permit = await session.authorize(request, approval);
+    if ('ok' in permit) return permit;
+    return apply({
+      ...permit.request,
+      ...(request.op === 'shift' && { action: { shift: 1, ...request.action } }),
+      approver: permit.approver,
+    });
+  };
+  const session: ClerkSession = new ClerkSession({
+    kiosk: 1,
+    demo: false,
+    engine: { tickets: state.tickets, findOpenShift: (clerk) => state.tickets.shifts.findOpen(1, clerk) },
+    requests: { handle: vi.fn(), openCommand: () => null },
+    driver: { confirm: async () => true, now: () => 0 },
+    feed: { changedUrgently: () => {} },
+  });
+  const actions = { view: () => ({ actions: [{ response: apply(payOut(100)) }] }), acknowledge() {} };
+  const routes = createRunningRoutes({
+    kiosk: { service: { handle, currency: 'USD' }, session, reports, actions },
+  } as unknown as RouteDeps);
+  await session.signIn('ann', MIA.pin);
+  const execute = (request: object) => routes.execute.handle(request as never);
+  return { state, apply, range, reports, session, routes, execute, report: () => reports.shiftReport(state.tickets.shifts.view(1)!) };
+}
+
+describe('a shift’s report', () => {
+  it('lists each pay-in and pay-out once, in the client and the export too, also after a snapshot', async () => {
+    const { state, apply, reports, report } = await createKiosk();
+    apply({ ...payOut(5_000), requestId: 'once', approver: 'mia' });
+    await report();
+    apply({ ...payOut(5_000), requestId: 'once' });
+    apply(payOut(900_000));
+    apply({ op: 'shift', clerk: 'bob', action: { kind: 'open', float: 0 } });
+    apply({ op: 'shift', clerk: 'bob', action: { kind: 'in', shift: 2, cents: 700, reason: 'coins' } });
+    apply({ op: 'shift', clerk: 'mia', action: { kind: 'in', shift: 1, cents: 2_000, reason: 'bank' } });
+    apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 10_600 } });
+    state.tickets = new Tickets(state.tickets.snapshot());
+    expect(shifts.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, 'USD').split('\n')).toEqual([
+      'shift 1, ann at kiosk 1, Z report 1: 106.00 expected, 106.00 counted, difference 0.00',
+      '  100.00 at the start, 36.00 sold in cash, 0.00 refunded in cash, 20.00 paid in, 50.00 paid out',
+      '  1970-01-01T00:00:07Z paid out 50.00 by ann, approved by mia: "safe"',
+      '  1970-01-01T00:00:12Z paid in 20.00 by mia: "bank"',
+    ]);
+    expect((await reports.exportCsv({ what: 'pay-ins-and-outs' }, 'en')).text.split('\r\n').slice(1, -1)).toEqual([
+      '2,,1,1970-01-01 00:00:11,7.00,coins,bob,',
+      '1,1,1,1970-01-01 00:00:07,-50.00,safe,ann,mia',
+      '1,1,1,1970-01-01 00:00:12,20.00,bank,mia,',
+    ]);
+  });
+
+  it('says when the history lacks some of them, and is complete once it has arrived', async () => {
+    const { state, apply, reports, report } = await createKiosk();
+    apply(payOut(100, 'first'));
+    apply(payOut(200, 'second'));
+    state.firstSlot = state.tickets.applied;
+    expect(await report()).toMatchObject({ movements: [{ reason: 'second' }], hasAllMovements: false });
+    expect((await reports.exportCsv({ what: 'pay-ins-and-outs' }, 'en')).text).toContain(',-1.00,not yet known at this kiosk,');
+    state.firstSlot = 1;
+    expect(await report()).toMatchObject({ movements: [{ reason: 'first' }, { reason: 'second' }], hasAllMovements: true });
+  });
+
+  it('reads the history only after a pay-in or pay-out, and no slot twice', async () => {
+    const { apply, range, report } = await createKiosk();
+    for (const command of [payOut(90_000), payOut(100), payOut(90_000), payOut(100)]) {
+      apply(command);
+      await report();
+    }
+    expect(range.mock.calls.join(' ')).toBe('5,8 9,10');
+  });
+});
+
+describe('a clerk without the permission for reports', () => {
+  it('gets neither the expected cash nor the sales from any route, until the count is in the log', async () => {
+    const { session, routes, execute } = await createKiosk();
+    const replies = [
+      session.view(),
+      await execute(payOut(100)),
+      await routes.approve.handle({ request: payOut(100) as never, approval: MIA }),
+      await routes.console.handle({ line: 'shift out 1 --reason safe', approval: null }),
+      await routes.console.handle({ line: 'shifts', approval: null }),
+      routes.actions.handle(),
+      routes.acknowledge.handle('r1'),
+      await routes.shiftReport.handle(0),
+      await routes.shiftReport.handle(1),
+    ];
+    for (const reply of replies) expect(JSON.stringify(reply)).not.toMatch(/13\d\.?00|3600|"sold"/);
+    expect(replies.at(-1)).toMatchObject({ float: 10_000, expected: null, movements: { length: 5 } });
+    expect(await execute({ op: 'shift', action: { kind: 'close', counted: 0 } })).toMatchObject({ closed: { expected: 13_100 } });
+    expect(await routes.shiftReport.handle(1)).toMatchObject({ expected: 13_100 });
+  });
+
+  it('sees no report of a colleague, whereas a manager sees all of it', async () => {
+    const { session, routes } = await createKiosk();
+    await session.signIn('bob', MIA.pin);
+    expect(await routes.shiftReport.handle(1)).toBeNull();
+    await session.signIn('mia', MIA.pin);
+    expect(await routes.shiftReport.handle(1)).toMatchObject({ expected: 13_600 });
+    expect(await routes.shiftReport.handle(2)).toBeNull();
+  });
+
+  it('can’t find the expected cash by trying pay-outs', async () => {
+    const { routes, execute, report } = await createKiosk();
+    for (const cents of [50_000, 20_000]) expect(await execute(payOut(cents))).toMatchObject({ said: { code: 'drawer_short' } });
+    for (const cents of [13_601, 13_600]) expect(await execute(payOut(cents))).toMatchObject({ reason: 'not_permitted', needs: 'reports' });
+    await routes.approve.handle({ request: payOut(2_000) as never, approval: MIA });
+    expect((await report()).movements).toMatchObject([{ cents: 2_000, clerk: 'ann', approver: 'mia' }]);
+  });
+});

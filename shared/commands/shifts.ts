@@ -1,0 +1,49 @@
+import { z } from 'zod';
+import { shiftNumberSchema } from '../domain/ids';
+import { formatPlainAmount } from '../domain/money';
+import type { ShiftReport } from '../domain/shifts';
+import type { Definition } from './definition';
+import { parseInteger, requireOneArgument, splitOptions } from './parsing';
+
+/** How many of the latest shifts are listed if the request names none. */
+export const SHIFTS_LISTED = 10;
+
+const requestSchema = z.strictObject({ op: z.literal('shifts'), shift: shiftNumberSchema.optional() });
+
+export type ShiftsRequest = z.infer<typeof requestSchema>;
+
+export interface ShiftsResponse {
+  readonly ok: true;
+  readonly op: 'shifts';
+  /** The reports, newest first. */
+  readonly shifts: readonly ShiftReport[];
+}
+
+export const shifts = {
+  op: 'shifts',
+  permission: 'reports',
+  request: requestSchema,
+  help: [{ usage: 'shifts [N]', description: `the X or Z report of shift N, or of the latest ${SHIFTS_LISTED}` }],
+  parse(words): ShiftsRequest {
+    const { positional } = splitOptions(words, []);
+    if (positional.length === 0) return { op: 'shifts' };
+    return { op: 'shifts', shift: parseInteger(requireOneArgument(positional, 'shifts takes one number'), 'the shift', 1, 0xffff_ffff) };
+  },
+  formatResponse: (response: ShiftsResponse, currency: string) =>
+    response.shifts.flatMap((report) => formatReport(report, currency)).join('\n') || 'no shifts yet',
+} as const satisfies Definition;
+
+function formatReport(report: ShiftReport, currency: string): string[] {
+  const { shift, kiosk, clerk, float, totals, expected, closed, movements, hasAllMovements } = report;
+  const amount = (cents: number) => formatPlainAmount(cents, currency);
+  const count = closed === null ? '' : `, ${amount(closed.counted)} counted, difference ${amount(closed.difference)}`;
+  return [
+    `shift ${shift}, ${clerk} at kiosk ${kiosk}, ${closed === null ? 'open' : `Z report ${closed.z}`}: ${amount(expected)} expected${count}`,
+    `  ${amount(float)} at the start, ${amount(totals.sold.cash.cents + totals.rounding)} sold in cash, ${amount(totals.back.cash.cents)} refunded in cash, ${amount(totals.cashIn)} paid in, ${amount(totals.cashOut)} paid out`,
+    ...movements.map(
+      ({ at, kind, cents, reason, clerk: payer, approver }) =>
+        `  ${new Date(at).toISOString().slice(0, 19)}Z paid ${kind} ${amount(cents)} by ${payer}${approver === null ? '' : `, approved by ${approver}`}: ${JSON.stringify(reason)}`,
+    ),
+    ...(hasAllMovements ? [] : ['  some pay-ins or pay-outs are not listed: this kiosk is still fetching that part of the log']),
+  ];
+}
