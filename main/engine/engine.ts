@@ -3,6 +3,7 @@ import type { Ballot, KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
 import { OFFLINE_VERSION } from '../../shared/constants';
+import type { TicketCode } from '../../shared/domain/codes';
 import type { FencesByKind } from '../../shared/domain/fences';
 import type { RequestId } from '../../shared/domain/ids';
 import type { ShiftView } from '../../shared/domain/shifts';
@@ -159,9 +160,9 @@ export class Engine {
     return toShiftView(newShift(0, this.application.applied, opening, opening.action.float));
   }
 
-  /** Returns the secret that is embedded in a sale's ticket codes, or null if neither the ledger nor the log has the sale. */
-  saleSecret(id: string): number | null {
-    return this.escrow.ledger.unreportedSale(id)?.secret ?? this.application.saleSecret(id);
+  /** Returns the secret in a ticket's valid code, or null if neither the ledger nor the log has the sale. */
+  ticketSecret(ticket: Omit<TicketCode, 'secret'>): number | null {
+    return this.escrow.ledger.unreportedSale(ticket.sale)?.secret ?? this.application.ticketSecrets(ticket).at(-1) ?? null;
   }
 
   /**

@@ -3,7 +3,7 @@ import { kioskIdSchema } from '../../shared/ballot';
 import { newcomerFields } from '../../shared/commands/enrol';
 import { clerkRecordSchema } from '../../shared/domain/clerks';
 import { holdSchema } from '../../shared/domain/events';
-import { clerkSchema } from '../../shared/domain/ids';
+import { clerkSchema, saleSecretSchema } from '../../shared/domain/ids';
 import { centsSchema } from '../../shared/domain/payment';
 import { reservesSchema } from '../../shared/domain/reserves';
 import { categorySchema, eventSchema, localitySchema } from '../../shared/domain/site';
@@ -73,6 +73,19 @@ const rosterSchema = z.strictObject({
 });
 export type RosterState = z.infer<typeof rosterSchema>;
 
+/** Ticket `ticketIndex` of the sale in `row` was given a new `secret`. `ReplacementView` describes the other fields. */
+const replacementSchema = z.strictObject({
+  row: rowSchema,
+  ticketIndex: rowSchema,
+  secret: saleSecretSchema,
+  copy: z.int().min(1),
+  slot: z.int().min(1),
+  at: z.int().min(0),
+  kiosk: kioskIdSchema,
+  clerk: clerkSchema,
+});
+export type Replacement = Readonly<z.infer<typeof replacementSchema>>;
+
 /** The head of a snapshot, which holds all state except the row tables. */
 export const snapshotHeadSchema = z.strictObject({
   format: z.int(),
@@ -103,6 +116,8 @@ export const snapshotHeadSchema = z.strictObject({
   reportedSince: z.array(z.tuple([z.int().min(1), byPaymentSchema])).optional(),
   /** Absent until a kiosk is enrolled or stolen. */
   roster: rosterSchema.optional(),
+  /** Absent until a ticket is replaced. */
+  replacements: z.array(replacementSchema).readonly().optional(),
   /** The number of the oldest row in each table. */
   firstRows: z.record(z.enum(SNAPSHOT_PART_KINDS).exclude(['head']), rowSchema),
 });

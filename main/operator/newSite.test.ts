@@ -157,7 +157,7 @@ describe('a backup that version 0.1.0 has written', () => {
     const site = unwrap(await loadSite(siteFileIn(folder)));
     const tickets = new Tickets(await new SnapshotFolder(path.join(folder, `kiosk-${kiosk}`)).load());
     const check = readCodeAtGate(oldBackup.ticket, { site, keyring: new Keyring(site.uid, listPins(site)) }, tickets);
-    expect(check).toMatchObject({ ok: true, event: 'match', number: 2, secret: tickets.saleSecret('2.1') });
+    expect(check).toMatchObject({ ok: true, event: 'match', number: 2, secret: tickets.sales.find('2.1')!.secret });
   }
 
   it('is restored on a new machine, where its printed tickets stay valid', async () => {

@@ -2,7 +2,7 @@ import type { PrintReason } from '../../shared/api/printing';
 import type { Refusal } from '../../shared/api/responses';
 import { needsNetwork, type QueueDeps } from './deps';
 import type { Jobs } from './jobs';
-import { findTicketStatus } from './jobs';
+import { findTicketStatus, hasOldCode } from './jobs';
 import type { PrintJob } from './records';
 
 /** How long a printed ticket waits for the rest of its sale to print, so that they can all be confirmed in one request. */
@@ -85,7 +85,9 @@ export class Confirmations {
   private async confirm(saleId: string, jobs: readonly PrintJob[]): Promise<boolean> {
     const sale = this.deps.sale(saleId);
     if (sale === null) return false;
-    const tickets = jobs.flatMap((job) => job.tickets).filter((ticket) => findTicketStatus(sale, ticket)?.confirmed === false);
+    const tickets = jobs
+      .flatMap((job) => job.tickets)
+      .filter((ticket) => findTicketStatus(sale, ticket)?.confirmed === false && !hasOldCode(sale, ticket));
     if (tickets.length === 0) return true;
     const response = await this.deps.execute({
       op: 'confirm',

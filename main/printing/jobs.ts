@@ -1,5 +1,6 @@
 import { isInProgress, needsClerk, type PrintState } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
+import { findReplacements } from '../../shared/domain/sales';
 import { SerialQueue } from '../serialQueue';
 import type { PrintJob, PrintQueueStore } from './records';
 
@@ -173,12 +174,17 @@ export function findTicketStatus(sale: SaleView, { event, number }: TicketRef): 
   return null;
 }
 
-export function isVoid(sale: SaleView, ticket: TicketRef): boolean {
-  return findTicketStatus(sale, ticket)?.void !== false;
+/** Reports whether a job's ticket is worthless: it was refunded, or it was claimed before the ticket was given a new code. */
+export function isVoid(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
+  return findTicketStatus(sale, ticket)?.void !== false || hasOldCode(sale, ticket);
 }
 
-/** Reports whether a failed job no longer needs this ticket: it was refunded, or a later claim has printed it. */
+export function hasOldCode(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
+  return ticket.copy !== null && findReplacements(sale, ticket).some(({ copy }) => ticket.copy! < copy);
+}
+
+/** Reports whether a failed job no longer needs this ticket: it is void, or a later claim has printed it. */
 export function isObsolete(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
   const status = findTicketStatus(sale, ticket);
-  return status === null || status.void || (status.confirmed && status.claims > (ticket.copy ?? -1) + 1);
+  return status === null || isVoid(sale, ticket) || (status.confirmed && status.claims > (ticket.copy ?? -1) + 1);
 }

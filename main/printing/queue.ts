@@ -14,7 +14,7 @@ import { Claims } from './claims';
 import { Confirmations, RETRY_MS } from './confirmations';
 import { needsNetwork, type PrintOrder, type QueueDeps } from './deps';
 import { pdfExists, writePdf } from './folder';
-import { includesTicket, isObsolete, isVoid, Jobs, type TicketRef } from './jobs';
+import { hasOldCode, includesTicket, isObsolete, isVoid, Jobs, type TicketRef } from './jobs';
 import { Printers } from './printers';
 import type { PrintJob } from './records';
 import type { Printout } from './spooler';
@@ -115,7 +115,11 @@ export class PrintQueue {
     const uniqueTickets = requestedTickets.filter((ticket, index) => !includesTicket(requestedTickets.slice(0, index), ticket));
     const unfinishedJobs = this.jobs.unfinishedForSale(sale.sale);
     if (receipt && unfinishedJobs.some(({ kind }) => kind === 'receipt')) throw appError('receipt_under_way', sale.sale);
-    if (unfinishedJobs.some(({ tickets: queued }) => queued.some((ticket) => includesTicket(uniqueTickets, ticket))))
+    if (
+      unfinishedJobs.some(({ tickets: queued }) =>
+        queued.some((ticket) => includesTicket(uniqueTickets, ticket) && !hasOldCode(sale, ticket)),
+      )
+    )
       throw appError('print_under_way', sale.sale);
     const ticketsPerJob = printer === null ? Math.max(1, uniqueTickets.length) : TICKETS_PER_JOB[paper];
     const batches: (readonly TicketRef[])[] = [];
@@ -317,7 +321,7 @@ export class PrintQueue {
     for (const claimedJob of jobs) {
       const sale = this.deps.sale(claimedJob.sale);
       if (sale === null) continue;
-      // Some tickets may have been refunded while the claim was in flight.
+      // Some tickets may have been refunded or replaced while the claim was in flight.
       const tickets = claimedJob.tickets.filter((ticket) => !isVoid(sale, ticket));
       if (claimedJob.kind === 'tickets' && tickets.length === 0) {
         await this.remove(claimedJob);

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import type { SearchPage, SearchQuery } from '../../shared/api/reports';
+import type { ScannedTicket, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { SaleView } from '../../shared/api/service';
 import type { CodeCheck } from '../../shared/domain/codes';
 import { saleIdSchema } from '../../shared/domain/ids';
@@ -39,8 +39,12 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
   const eventIndex = event === undefined ? undefined : tickets.eventIndex(event);
   if (event !== undefined && eventIndex === undefined) return toPage([], null);
   if (text !== '' && !TICKET_NUMBER_PATTERN.test(text)) {
-    const sale = findByText(text, tickets, readCode);
-    return toPage(sale !== null && matchesFilters(sale, query) ? [sale] : [], null);
+    const scanned = findScannedTicket(readCode(text), tickets);
+    const sale = saleIdSchema.safeParse(text).success
+      ? tickets.sale(text)
+      : (tickets.findSaleByRequest(text) ?? (scanned && tickets.sale(scanned.sale)));
+    const page = toPage(sale !== null && matchesFilters(sale, query) ? [sale] : [], null);
+    return scanned === null || page.sales.length === 0 ? page : { ...page, scanned };
   }
   const matcher = new SaleMatcher({ ...filters, event: eventIndex, ...(text === '' ? {} : { ticket: Number(text) }) });
   // The cached gaps (ranges of rows without a match) must be discarded after a refund or a corrected payment, so these counters are part of
@@ -63,12 +67,12 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
   return toPage(matches, next || null);
 }
 
-function findByText(text: string, tickets: Tickets, readCode: (text: string) => CodeCheck): SaleView | null {
-  if (saleIdSchema.safeParse(text).success) return tickets.sale(text);
-  const requestSale = tickets.findSaleByRequest(text);
-  if (requestSale !== null) return requestSale;
-  const code = readCode(text);
-  return code.ok && code.secret === tickets.saleSecret(code.sale) ? tickets.sale(code.sale) : null;
+/** Returns the ticket of a code, old or current. Returns null if the log has the sale, but the ticket has never had the code's secret. */
+function findScannedTicket(code: CodeCheck, tickets: Tickets): ScannedTicket | null {
+  if (!code.ok) return null;
+  const secrets = tickets.ticketSecrets(code);
+  const generation = secrets.length === 0 ? 0 : secrets.lastIndexOf(code.secret);
+  return generation === -1 ? null : { sale: code.sale, event: code.event, number: code.number, generation };
 }
 
 /** Reports whether a search text matches an offline sale. Such a sale is not in the log yet, so the indexes of `Tickets` lack it. */

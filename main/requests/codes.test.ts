@@ -58,6 +58,12 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
     expect(scan(sign(LOGGED, 3))).toBe('admitted');
   });
 
+  it('refuses an unknown secret, unless it can be a replacement that the gate has not heard of', () => {
+    const code = { ...LOGGED, secret: 8 };
+    expect(openGate().scan(sign(code, 3))).toBe(mode === 'offline' ? 'admitted' : 'ticket_forged');
+    expect(openGate().scan(OLD_TICKET.sign(code))).toBe('ticket_forged');
+  });
+
   it('refuses a sale that a thief has invented, although it lies beyond the log', () => {
     expect(openGate().scan(sign(LATER, 3))).toBe(mode === 'offline' ? 'admitted' : 'unknown_sale');
     expect(openGate([3]).scan(sign(LATER, 3))).toBe('ticket_of_thief');

@@ -2,9 +2,10 @@ import type { KioskId } from '../../shared/ballot';
 import type { CodeCheck, TicketCode } from '../../shared/domain/codes';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
+import type { Engine } from '../engine';
 import { type CodeVerification, signTicketCode, verifyCode } from '../signing/code';
 import type { SiteFiles } from '../site/siteFiles';
-import { reserveOfSale, type Tickets } from '../tickets';
+import { hasUnknownSecret, reserveOfSale, type Tickets } from '../tickets';
 
 type Verifier = Pick<SiteFiles, 'keyring'> & { readonly site: Pick<SiteFiles['site'], 'oldTicketKeys' | 'oldTicketsBefore'> };
 
@@ -24,8 +25,8 @@ export function readCode(text: string, verifier: Verifier): CodeCheck {
 }
 
 /**
- * Checks a code for a gate. If the sale is in the log, any signer will do, because the log also checks the sale's secret. Otherwise the
- * signature is the only proof, so it must be that of a kiosk that can have made the sale.
+ * Checks a code for a gate. If the log has the code's secret, any signer will do. Otherwise the signature is the only proof, so it must be
+ * that of a kiosk that can have made the sale or replaced the ticket.
  */
 export function readCodeAtGate(text: string, { keyring, site }: Verifier, tickets: Tickets): CodeCheck {
   const result = verifyForLog(text, { keyring, site });
@@ -41,7 +42,8 @@ export function readCodeAtGate(text: string, { keyring, site }: Verifier, ticket
     if (keyring.trust(signer) === 'stolen') return refuse(localized('ticket_of_thief', signer));
     const holder = tickets.reserves.get(reserveOfSale(ticket.sale))?.kiosk ?? signer;
     if (holder !== signer) return refuse(localized('not_reported_by', holder, signer));
-  }
+  } else if ((signer === null || keyring.trust(signer) === 'stolen') && hasUnknownSecret(tickets, ticket))
+    return refuse(localized('ticket_forged', ticket.sale));
   return { ok: true, ...ticket };
 }
 
@@ -50,9 +52,9 @@ export function writeCode(
   ticket: Omit<TicketCode, 'secret'>,
   kiosk: KioskId,
   files: SiteFiles,
-  sales: Pick<Tickets, 'saleSecret'>,
+  engine: Pick<Engine, 'ticketSecret'>,
 ): string {
-  const secret = sales.saleSecret(ticket.sale);
+  const secret = engine.ticketSecret(ticket);
   invariant(secret !== null, `there is no sale ${ticket.sale} to print a ticket of`);
   return signTicketCode({ ...ticket, secret }, { uid: files.site.uid, kiosk, key: files.keys.signing });
 }

@@ -5,7 +5,7 @@ import type { KioskView, SaleRef } from '../../shared/api/service';
 import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
 import type { RunningKiosk } from '../kiosk';
 import type { PrintQueue } from '../printing';
-import { includesTicket } from '../printing/jobs';
+import { hasOldCode, includesTicket } from '../printing/jobs';
 
 const REFRESH_MS = 100;
 /** A running kiosk prints its own sales, so other kiosks offer to print them only after this delay. */
@@ -66,7 +66,9 @@ export class OpenSales {
     if (sale?.status !== 'live') return false;
     const jobs = this.queue.ofSale(id).filter(({ kind }) => kind === 'tickets');
     if (jobs.some(needsClerk)) return true;
-    const queuedTickets = jobs.filter((job) => isInProgress(job) || job.state === 'done').flatMap(({ tickets }) => tickets);
+    const queuedTickets = jobs
+      .filter((job) => isInProgress(job) || job.state === 'done')
+      .flatMap(({ tickets }) => tickets.filter((ticket) => !hasOldCode(sale, ticket)));
     return sale.items.some(
       ({ event, cancelled, tickets, confirmed, states }) =>
         !cancelled &&

@@ -1,8 +1,8 @@
-import { randomInt } from 'node:crypto';
+import { randomBytes, randomInt } from 'node:crypto';
 import path from 'node:path';
 import { HELP_TEXT } from '../../shared/api/commandLine';
 import { isMutating, type Request } from '../../shared/api/requests';
-import type { ProgressResponse, Response } from '../../shared/api/responses';
+import type { ProgressResponse, Refusal, Response } from '../../shared/api/responses';
 import type { Actor, KioskService, KioskView, LogPageView, SaleView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
@@ -12,6 +12,7 @@ import type { ClerkRequest } from '../../shared/commands/clerk';
 import { BUY_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { HoldRequest } from '../../shared/commands/hold';
 import type { PrintRequest } from '../../shared/commands/print';
+import type { ReplaceCommand, ReplaceRequest } from '../../shared/commands/replace';
 import type { ShiftRequest } from '../../shared/commands/shift';
 import { SHIFTS_LISTED, type ShiftsRequest } from '../../shared/commands/shifts';
 import type { VoidRequest } from '../../shared/commands/void';
@@ -43,6 +44,8 @@ const EXIT_DELAY_MS = 20;
 
 /** The exclusive upper bound of a sale's secret, a random 32-bit number that goes into the code of each of its tickets. */
 const SECRET_LIMIT = 2 ** 32;
+/** The size of the random seed from which the new secrets of replaced tickets are derived. */
+const SEED_BYTES = 16;
 
 type CommandBase = ReturnType<Submitter['baseFields']>;
 
@@ -138,6 +141,8 @@ export class Requests implements KioskService {
         return this.print(request, submitter.baseFields(request, approver));
       case 'void':
         return this.voidSale(request, submitter.baseFields(request, approver));
+      case 'replace':
+        return this.replace(request, submitter.baseFields(request, approver));
       case 'hold':
         return this.hold(request, submitter.baseFields(request, approver));
       case 'clerk':
@@ -206,6 +211,8 @@ export class Requests implements KioskService {
         return this.resubmitBuy(command, restored);
       case 'admit':
         return submitAdmit(command, this.submitter, this.deps);
+      case 'replace':
+        return this.submitReplace(command);
       case 'stolen':
         return handleStolen(command, this.submitter, this.deps);
       case 'change':
@@ -301,22 +308,42 @@ export class Requests implements KioskService {
     return this.submitter.submit(command, timeoutMs);
   }
 
-  /**
-   * Voids a sale or some of its tickets. The refund is booked to the clerk's open shift. For a ticket that is given by its number only, the
-   * event is looked up in the sale.
-   */
-  private async voidSale({ id: _, timeoutMs, tickets, ...fields }: VoidRequest, base: CommandBase): Promise<Response> {
-    const refuse = refusalFactory('void', base.requestId);
-    const items = this.deps.engine.sale(fields.sale)?.items ?? [];
+  /** Voids a sale or some of its tickets. The refund is booked to the clerk's open shift. */
+  private async voidSale(request: VoidRequest, base: CommandBase): Promise<Response> {
+    const { id: _, timeoutMs, tickets: __, ...fields } = request;
+    const tickets = this.resolveTickets(request, base);
+    if ('ok' in tickets) return tickets;
+    return this.submitter.submit({ ...fields, ...base, ...this.submitter.shiftField(base.clerk), ...tickets }, timeoutMs);
+  }
+
+  private async replace(request: ReplaceRequest, base: CommandBase): Promise<Response> {
+    const tickets = this.resolveTickets(request, base);
+    if ('ok' in tickets) return tickets;
+    const seed = randomBytes(SEED_BYTES).toString('hex');
+    return this.submitReplace({ op: 'replace', sale: request.sale, ...base, ...tickets, seed }, request.timeoutMs);
+  }
+
+  private async submitReplace(command: ReplaceCommand, timeoutMs?: number): Promise<Response> {
+    const response = await this.submitter.submit(command, timeoutMs);
+    return response.ok && response.op === 'replace' ? this.reprinter.printReplacements(response) : response;
+  }
+
+  /** Returns a command's `tickets` field, or a refusal. For a ticket that is given by its number only, the event is looked up in the sale. */
+  private resolveTickets(
+    { op, sale, tickets }: VoidRequest | ReplaceRequest,
+    base: CommandBase,
+  ): Pick<ReplaceCommand, 'tickets'> | Refusal {
+    if (tickets === undefined) return {};
+    const refuse = refusalFactory(op, base.requestId);
+    const items = this.deps.engine.sale(sale)?.items ?? [];
     const resolvedTickets: { event: string; number: number }[] = [];
-    for (const { event, number } of tickets ?? []) {
+    for (const { event, number } of tickets) {
       const events = event === undefined ? items.filter((item) => item.tickets.includes(number)).map((item) => item.event) : [event];
-      if (events.length === 0) return refuse('unknown_sale', messageFields('not_all_of_sale', fields.sale));
-      if (events.length > 1) return refuse('bad_request', messageFields('which_ticket', number, fields.sale));
+      if (events.length === 0) return refuse('unknown_sale', messageFields('not_all_of_sale', sale));
+      if (events.length > 1) return refuse('bad_request', messageFields('which_ticket', number, sale));
       resolvedTickets.push({ event: events[0]!, number });
     }
-    const command = { ...fields, ...base, ...this.submitter.shiftField(base.clerk), ...(tickets && { tickets: resolvedTickets }) };
-    return this.submitter.submit(command, timeoutMs);
+    return { tickets: resolvedTickets };
   }
 
   /** Makes or releases a hold. For a new hold, it fills in the default event, and expands an `until` such as 18:30 to a full date. */

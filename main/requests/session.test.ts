@@ -526,6 +526,7 @@ it('every command is checked for every role, and refused when signed out or lock
     ['print', ''],
     ['confirm', ''],
     ['reprint', 'reprint'],
+    ['replace', 'reprint'],
     ['admit', 'admit'],
     ['admit', 'clerks', { manager: true }],
     ['event', 'events'],

@@ -16,19 +16,21 @@ export class UnprintedSales {
   private readonly rows = new Map<KioskId, number[]>();
   private indexedState: Tickets | null = null;
   private nextRow = 0;
+  private nextReplacement = 0;
 
   constructor(private readonly engine: Pick<Engine, 'tickets'> & { readonly escrow: Pick<Engine['escrow'], 'ledger'> }) {}
 
   /** Returns the newest unprinted sales of each kiosk, newest first. It reads only these, and the sales made since the last call. */
   list(): readonly SaleRef[] {
     this.catchUp();
-    return [...this.rows.values()]
-      .flatMap((rows) => this.findNewest(rows))
+    const sales = new Map([...this.rows.values()].flatMap((rows) => this.findNewest(rows)).map((sale) => [sale.row, sale]));
+    // The kiosk that has replaced a ticket is the one that should print it.
+    return [...sales.values()]
       .sort((a, b) => b.row - a.row)
-      .map((sale) => ({ sale: saleId(sale), requestId: sale.requestId, kiosk: sale.kiosk }));
+      .map((sale) => ({ sale: saleId(sale), requestId: sale.requestId, kiosk: (sale.replacements.at(-1) ?? sale).kiosk }));
   }
 
-  /** Returns the newest unprinted sales among `rows`, and drops the rows it skips, since those never need printing again. */
+  /** Returns the newest unprinted sales among `rows`, and drops the rows it skips, since only a replacement makes them need printing again. */
   private findNewest(rows: number[]) {
     const sales = [];
     while (rows.length > 0 && sales.length < UNPRINTED_LISTED_MAX) {
@@ -46,13 +48,19 @@ export class UnprintedSales {
     if (tickets !== this.indexedState) {
       this.indexedState = tickets;
       this.rows.clear();
+      this.nextReplacement = 0;
       this.nextRow = Math.max(sales.first, sales.count - LOOK_BACK_SALES);
     }
     for (; this.nextRow < sales.count; this.nextRow += 1) {
       const kiosk = sales.kioskIfUnprinted(this.nextRow);
-      if (kiosk === null) continue;
-      if (!this.rows.has(kiosk)) this.rows.set(kiosk, []);
-      this.rows.get(kiosk)!.push(this.nextRow);
+      if (kiosk !== null) this.add(kiosk, this.nextRow);
     }
+    for (const { kiosk, row } of sales.replacements.slice(this.nextReplacement)) this.add(kiosk, row);
+    this.nextReplacement = sales.replacements.length;
+  }
+
+  private add(kiosk: KioskId, row: number): void {
+    if (!this.rows.has(kiosk)) this.rows.set(kiosk, []);
+    if (this.rows.get(kiosk)!.at(-1) !== row) this.rows.get(kiosk)!.push(row);
   }
 }

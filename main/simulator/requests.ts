@@ -1,3 +1,4 @@
+import { deriveSecret } from '../tickets/commands/replace';
 import { PIN } from '../tickets/fixtures';
 import { EPOCH_MS } from './kiosk';
 import type { Random } from './random';
@@ -37,7 +38,12 @@ export function randomRequest(site: Site, random: Random, ids: readonly number[]
     const { event } = result.items[0]!;
     const numbers = result.items.flatMap(({ tickets }) => tickets);
     const someNumbers = numbers.slice(0, random.int(1, 2));
-    switch (random.int(0, 6)) {
+    const choice = random.int(0, 6);
+    switch (choice) {
+      case 5: {
+        const seed = String(requests.length).padStart(32, '0');
+        return site.submit(kiosk, { op: 'replace', sale, tickets: someNumbers.map((number) => ({ event, number })), seed });
+      }
       case 6:
         return site.submit(kiosk, { op: 'payment', sale, payment: { kind: random.pick(['cash', 'card'] as const) } });
       case 0:
@@ -55,6 +61,7 @@ export function randomRequest(site: Site, random: Random, ids: readonly number[]
           event,
           number: numbers[0]!,
           gate: random.chance(0.9) ? event : 'other',
+          ...(choice === 2 && findNewSecret(requests, sale, event, numbers[0]!)),
         });
       case 3:
         return site.submit(kiosk, {
@@ -71,6 +78,12 @@ export function randomRequest(site: Site, random: Random, ids: readonly number[]
   // Simulate a clerk whose request times out and who then cancels it.
   site.withdraw(command.kiosk, earlierRequest);
   return site.cancel(kiosk, command.requestId);
+}
+
+/** Returns the `secret` field for a scan of a replaced ticket's new code, or nothing if the ticket was not replaced. */
+function findNewSecret(requests: readonly ClientRequest[], sale: string, event: string, number: number): { secret?: number } {
+  const { command } = requests.findLast(({ result }) => result?.ok && result.op === 'replace' && result.sale === sale) ?? {};
+  return command?.op === 'replace' ? { secret: deriveSecret(command.seed, event, number) } : {};
 }
 
 function randomHoldAction(random: Random, now: number, requests: readonly ClientRequest[]): CommandContents {

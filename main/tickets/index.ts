@@ -1,3 +1,4 @@
+export { hasUnknownSecret } from './commands/admit';
 export type { RecallingCommand } from './commands/recall';
 export { cancelTarget } from './commands/reversal';
 export { checkTheft } from './commands/roster';

@@ -370,7 +370,7 @@ export class Ledger {
   }
 }
 
-const NO_ROW = { row: -1, index: 0, claimsAt: 0 };
+const NO_ROW = { row: -1, index: 0, claimsAt: 0, replacements: [] };
 
 /**
  * Returns the subject of a command: a key for the drawer, ticket or sale printout that it affects. Only earlier commands with the same

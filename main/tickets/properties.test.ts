@@ -22,11 +22,12 @@ const OUTCOMES = {
   hold: 'ok sold_out not_enough closed unknown_event unknown_hold hold_past hold_after_sales',
   cancel: 'ok not_cancellable printed already_void refunded_in_part refund_short',
   void: 'ok unknown_sale not_all_of_sale already_void sale_cancelled ticket_refunded used_refund shift_closed refund_short',
+  replace: 'ok unknown_sale not_all_of_sale already_void ticket_refunded event_cancelled used_replace',
   payment: 'ok unknown_sale already_void ticket_refunded shift_closed drawer_short',
   print: 'ok unknown_sale already_void sale_cancelled ticket_refunded',
   confirm: 'ok unknown_sale not_claimed',
   admit: `ok unknown_sale not_of_sale already_void ticket_refunded event_cancelled wrong_event used_before no_reentry not_inside undo_late
-    undo_other`,
+    undo_other ticket_replaced`,
   event: 'ok event_exists unknown_event unknown_category event_cancelled below_sold',
   clerk: 'ok first_is_manager clerk_exists unknown_clerk last_manager',
   shift: 'ok shift_elsewhere shift_closed drawer_short',
@@ -72,7 +73,9 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
   const manager = sometimes(0.3, true);
   const ticket = pickTicket();
   const gate = random.chance(0.8) ? ticket.event : pick('solo', { from: 0, to: 1 });
-  const admit = { op: 'admit', action: pick('in', 'in', 'out', 'undo'), sale, ...ticket, gate, manager };
+  // Sales have no secret here, so the first code of a ticket has none either.
+  const secret = random.pick([undefined, ...tickets.ticketSecrets({ sale, ...ticket }).slice(1)]);
+  const admit = { op: 'admit', action: pick('in', 'in', 'out', 'undo'), sale, ...ticket, secret, gate, manager };
   const category = pick('adult', 'child', 'child', 'vip');
   const eventChange = pick(
     { capacity: random.int(1, 12) },
@@ -96,7 +99,10 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
   );
   const toRequestId = (index: number) => `r${index}`;
   const nearbyId = toRequestId(Math.max(0, earlierCommands.length + random.int(-4, 2)));
+  // A sale whose cash has left its drawer is rare, so it is cancelled more often than others.
+  const uncovered = recentSales.filter((other) => other.shift !== null && !tickets.shifts.hasCash(other.shift, other.total));
   const contents = pick(
+    ...uncovered.map(({ requestId }) => ({ op: 'cancel', target: requestId })),
     ...[buy, buy, buy, buy, admit, admit, admit],
     {
       op: 'hold',
@@ -106,6 +112,7 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     },
     { op: 'cancel', target: pick(nearbyId, target?.requestId ?? nearbyId) },
     { op: 'void', sale, tickets: sometimes(0.6, someTickets), shift: sometimes(0.4, shift), manager },
+    { op: 'replace', sale, tickets: sometimes(0.6, someTickets), seed: String(earlierCommands.length).padStart(32, '0') },
     { op: 'payment', sale, payment: { kind: pick('cash', 'card') } },
     { op: 'print', sale, ...pages },
     { op: 'confirm', sale, ...pages, missing: sometimes(0.7, Array(pages.tickets.length || 1).fill(pick(0, 0, 1))) },
@@ -179,6 +186,7 @@ function readState(tickets: Tickets) {
     tickets.deadline,
     tickets.memberships,
     tickets.roster.state(),
+    tickets.sales.replacements,
     tickets.clerks.all(),
     tickets.shifts.list(null, 99),
   ];

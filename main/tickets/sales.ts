@@ -10,6 +10,7 @@ import type { SoldItem } from '../../shared/domain/sales';
 import type { CategorySpec } from '../../shared/domain/site';
 import { computePaymentDetails } from '../../shared/domain/takings';
 import { invariant } from '../../shared/invariant';
+import type { Replacement } from '../log/snapshot';
 import { expandRange, type Pool, toRanges } from './pool';
 import { RequestIndex } from './requestIndex';
 import type { Reversal } from './reversals';
@@ -86,6 +87,8 @@ export interface Sale extends NewSale {
   readonly confirmed: readonly boolean[];
   /** Whether each ticket was refunded or cancelled, in the same order. */
   readonly returned: readonly boolean[];
+  /** The replacements of its tickets, oldest first. */
+  readonly replacements: readonly Replacement[];
   /** Offset of the claims in the row. */
   readonly claimsAt: number;
 }
@@ -96,6 +99,9 @@ export class Sales {
   /** The rows of offline sales, by sale id and by request id. An offline sale shadows an online one with the same request id. */
   private readonly offlineById = new Map<string, number>();
   private readonly offlineByRequest = new Map<RequestId, number>();
+  /** The replacements of all tickets, oldest first. They are rare, so they are not stored in the rows. */
+  readonly replacements: Replacement[] = [];
+  private readonly replacementsByRow = new Map<number, readonly Replacement[]>();
   private readonly writer = new RowWriter();
   /** How many payments have been corrected since this kiosk started. Reports recompute their totals when it changes. */
   corrections = 0;
@@ -104,7 +110,9 @@ export class Sales {
     private readonly pools: readonly Pool[],
     private readonly currency: () => string,
     private readonly rows: Rows,
+    replacements: readonly Replacement[] = [],
   ) {
+    for (const replacement of replacements) this.addReplacement(replacement);
     for (let row = rows.first; row < rows.count; row += 1) {
       const { view, at } = rows.read(row);
       this.index.addBytes(view, at + ROW_OFFSETS.id + 1, view.getUint8(at + ROW_OFFSETS.id), row);
@@ -187,6 +195,21 @@ export class Sales {
     for (const ticketIndex of ticketIndexes) this.mark(sale, ticketIndex, RETURNED);
     if (validTicketIndexes(sale).length === ticketIndexes.length)
       this.rows.setByte(sale.row, ROW_OFFSETS.status, packStatus(status, sale.receipts));
+  }
+
+  /**
+   * Gives a ticket a new secret, and marks it as not printed. Its original counts as claimed, because the sale's owner may have printed it
+   * offline, and because a new code must never be on an unmarked original.
+   */
+  replace({ row, claims, claimsAt }: Sale, replacement: Omit<Replacement, 'row' | 'copy'>): void {
+    const copy = Math.max(1, claims[replacement.ticketIndex]!);
+    this.rows.setByte(row, claimsAt + replacement.ticketIndex, copy);
+    this.addReplacement({ row, copy, ...replacement });
+  }
+
+  private addReplacement(replacement: Replacement): void {
+    this.replacements.push(replacement);
+    this.replacementsByRow.set(replacement.row, [...(this.replacementsByRow.get(replacement.row) ?? []), replacement]);
   }
 
   /** Replaces the recorded payment of a sale. */
@@ -350,6 +373,7 @@ export class Sales {
       claims,
       confirmed,
       returned,
+      replacements: this.replacementsByRow.get(row) ?? [],
       claimsAt,
       items,
     };
@@ -481,8 +505,24 @@ export function saleView(sale: Sale, reversals: readonly Reversal[], isUsed: (ti
       const part = selectTickets(sale, ticketIndexes);
       return { at, slot, kiosk, clerk, approver, reason, total: totalPrice(part), items: soldItems(part) };
     }),
+    ...(sale.replacements.length > 0 && {
+      replacements: sale.replacements.map(({ ticketIndex, copy, slot, at, kiosk, clerk }) => {
+        const { event, tickets } = soldItems(selectTickets(sale, [ticketIndex]))[0]!;
+        return { event, number: tickets[0]!, copy, slot, at, kiosk, clerk };
+      }),
+    }),
     items,
   };
+}
+
+/** Returns the replacements of the ticket at this index in the sale, oldest first. */
+export function listReplacements({ replacements }: Sale, ticketIndex: number): readonly Replacement[] {
+  return replacements.filter((replacement) => replacement.ticketIndex === ticketIndex);
+}
+
+/** Returns every secret that a ticket has had, oldest first. Only the last one is valid. */
+export function listSecrets(sale: Sale, ticketIndex: number): readonly number[] {
+  return [sale, ...listReplacements(sale, ticketIndex)].map(({ secret }) => secret);
 }
 
 /** Returns the zero-based index of a ticket in its sale, or -1 if the sale does not include it. */

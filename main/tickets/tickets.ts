@@ -4,6 +4,7 @@ import { type Command, findLoggedDefinition } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
 import { COUNTER_VERSION, OFFLINE_VERSION, PERMISSIONS } from '../../shared/constants';
+import type { TicketCode } from '../../shared/domain/codes';
 import type { EventState } from '../../shared/domain/events';
 import type { RequestId } from '../../shared/domain/ids';
 import type { Locality } from '../../shared/domain/site';
@@ -23,6 +24,7 @@ import type { CommandHandler, State } from './commands/handler';
 import { hold } from './commands/hold';
 import { payment } from './commands/payment';
 import { confirm, print } from './commands/print';
+import { replace } from './commands/replace';
 import { importSale, lend, settle, writeOff } from './commands/reserve';
 import { cancel, isUsed, removeFromShift, voidSale } from './commands/reversal';
 import { enrol, stolen } from './commands/roster';
@@ -35,7 +37,7 @@ import { ResultTable, type StoredResult } from './resultTable';
 import { Reversals } from './reversals';
 import { Roster } from './roster';
 import { Rows } from './rows';
-import { type Sale, Sales, saleResult, saleView, sameItems, soldItems } from './sales';
+import { findTicketIndex, listSecrets, type Sale, Sales, saleResult, saleView, sameItems, soldItems } from './sales';
 import { Shifts } from './shifts';
 
 /** For how many slots the result of a command is kept. Sales and membership changes are kept permanently. */
@@ -58,6 +60,7 @@ const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command
   lend,
   payment,
   print,
+  replace,
   settle,
   shift: { fingerprint: ({ action }) => [action], apply: ({ shifts }, command, slot) => shifts.apply(slot, command) },
   stolen,
@@ -135,7 +138,7 @@ export class Tickets implements State {
     this.shifts = new Shifts(head.openShifts, head.lastShift, restoreRows('shifts'), new Map(head.reportedSince));
     this.reserves = new Reserves(this.inventory, head.reserves);
     this.roster = new Roster(head.roster);
-    this.sales = new Sales(this.inventory.pools, () => this.siteLocality!.currency, restoreRows('sales'));
+    this.sales = new Sales(this.inventory.pools, () => this.siteLocality!.currency, restoreRows('sales'), head.replacements);
     this.reversals = new Reversals(restoreRows('undone'));
     for (const row of this.reversals.salesCancelledAfterClose()) removeFromShift(this, this.sales.at(row));
     this.admissions = new Admissions(restoreRows('admissions'));
@@ -173,6 +176,7 @@ export class Tickets implements State {
       ...(reserves === null ? {} : { reserves }),
       ...(reportedSince.length === 0 ? {} : { reportedSince }),
       ...(roster === null ? {} : { roster }),
+      ...(this.sales.replacements.length === 0 ? {} : { replacements: this.sales.replacements }),
       firstRows: { ...EMPTY_HEAD.firstRows, sales: this.sales.first, lasting: permanent.first, refusals: recent.first },
     };
     return { slot: this.slot, hash: this.hash, parts: [...packHead(head), ...tableParts] };
@@ -282,8 +286,10 @@ export class Tickets implements State {
     return sale === null ? null : this.view(sale);
   }
 
-  saleSecret(id: string): number | null {
-    return this.sales.find(id)?.secret ?? null;
+  /** Returns every secret that a ticket has had, oldest first. Only the last one is valid. The list is empty if the sale is unknown. */
+  ticketSecrets({ sale: id, event, number }: Omit<TicketCode, 'secret'>): readonly number[] {
+    const sale = this.sales.find(id);
+    return sale === null ? [] : listSecrets(sale, findTicketIndex(sale, event, number));
   }
 
   view(sale: Sale): SaleView {

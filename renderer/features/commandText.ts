@@ -50,6 +50,10 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
       (reason === undefined ? '' : ` (${reason})`),
     done: ({ tickets }) => messages.commands.refunded(numbersText(tickets)),
   },
+  replace: {
+    request: ({ sale }) => messages.commands.replace(sale),
+    done: ({ tickets }) => messages.commands.replaced(numbersText(tickets)),
+  },
   payment: {
     request: ({ sale }) => messages.commands.correctPayment(sale),
     done: ({ payment }) => messages.payment.kinds[payment.kind],

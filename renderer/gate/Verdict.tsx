@@ -56,6 +56,8 @@ export function verdictTitle(response: Response): string {
       return messages.gate.wrongEvent;
     case 'already_void':
       return messages.gate.void;
+    case 'replaced':
+      return messages.gate.replaced;
     case 'cancelled':
       return messages.gate.cancelled;
     case 'bad_code':
@@ -106,11 +108,11 @@ export function ResponseVerdict({ response, view, hasEvents }: ResponseVerdictPr
       />
     );
   const error = refusalError(response);
-  const earlierScan = response.first ?? response.undone;
+  const earlierScan = response.first ?? response.undone ?? response.replaced;
   if (earlierScan === undefined) return <Verdict tone={tone} title={title} text={<ErrorText error={error} />} />;
   const { at, kiosk, clerk } = earlierScan;
   const clerkName = findName(view.session.clerks, clerk);
-  const describe = response.first === undefined ? messages.gate.undone : messages.gate.first;
+  const describe = response.first ? messages.gate.first : response.undone ? messages.gate.undone : messages.gate.replacedText;
   const format = () => describe(formatTimestamp(at, view.site.timeZone), kiosk, clerkName);
   return <Verdict tone={tone} title={title} text={<ErrorText error={{ ...error, format }} />} />;
 }

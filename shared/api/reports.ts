@@ -25,8 +25,19 @@ export const searchQuerySchema = z.strictObject({
 });
 export type SearchQuery = z.infer<typeof searchQuerySchema>;
 
+/** The ticket that a code belongs to. */
+export interface ScannedTicket {
+  readonly sale: string;
+  readonly event: string;
+  readonly number: number;
+  /** How often the ticket had been replaced when this code was made. If it has been replaced more often by now, the code is old. */
+  readonly generation: number;
+}
+
 export interface SearchPage {
   readonly sales: readonly SaleView[];
+  /** Set if the text is the code of a ticket in `sales`. */
+  readonly scanned?: ScannedTicket;
   /** Where the next page begins; null if there is none. */
   readonly next: number | null;
 }

@@ -4,7 +4,7 @@ import type { AppliedReason } from '../commands/results';
 import type { ShowSummary } from '../commands/show';
 import type { Permission } from '../constants';
 import type { RequestId } from '../domain/ids';
-import type { Admission, ReversalStamp } from '../domain/sales';
+import type { Admission, Stamp } from '../domain/sales';
 import type { LocalizedMessage } from '../i18n/messages';
 import type { LogEntryView } from './log';
 
@@ -50,7 +50,9 @@ export interface Refusal {
   /** For `wrong_event`: the event on the ticket. */
   readonly event?: string;
   /** For a scanned ticket that is `already_void` or `cancelled`: when and where it was refunded or cancelled. */
-  readonly undone?: ReversalStamp;
+  readonly undone?: Stamp;
+  /** For `replaced`: when, where and by whom the scanned code was replaced. */
+  readonly replaced?: Stamp;
   /** Set if the kiosk decided offline, from its ledger rather than the log. */
   readonly offline?: true;
 }

@@ -5,7 +5,7 @@ import type { Role } from '../commands/status';
 import type { EventState } from '../domain/events';
 import type { PaymentDetails } from '../domain/payment';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
-import type { SoldItem } from '../domain/sales';
+import type { ReplacementView, SoldItem } from '../domain/sales';
 import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
 import type { KioskReport } from './kioskReport';
 import type { LogEntryView } from './log';
@@ -151,6 +151,8 @@ export interface SaleView {
     readonly total: number;
     readonly items: readonly SoldItem[];
   }[];
+  /** The replacements of its tickets, oldest first. It is absent if there are none. */
+  readonly replacements?: readonly ReplacementView[];
   readonly items: readonly {
     readonly event: string;
     readonly eventName: string;

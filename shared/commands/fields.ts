@@ -34,6 +34,11 @@ export const commandFields = {
 
 const anyTicketsSchema = z.array(z.strictObject({ event: nameIdSchema, number: z.int().min(1) })).max(MAX_TICKETS_PER_BUY);
 export const ticketsSchema = anyTicketsSchema.min(1);
+/** Tickets of one sale, as a request names them. The event may be omitted if only one ticket of the sale has that number. */
+export const requestedTicketsSchema = z
+  .array(z.strictObject({ event: nameIdSchema.optional(), number: z.int().min(1) }))
+  .min(1)
+  .max(MAX_TICKETS_PER_BUY);
 
 /** Fields that say what to print: either a list of tickets or the receipt. */
 export const printTargetFields = { tickets: anyTicketsSchema, receipt: z.literal(true).optional() };

@@ -18,6 +18,7 @@ import { payment } from './payment';
 import { print } from './print';
 import { recover } from './recover';
 import { refunds } from './refunds';
+import { replace } from './replace';
 import { reprint } from './reprint';
 import { settle } from './settle';
 import { shift } from './shift';
@@ -39,6 +40,7 @@ export const COMMANDS = [
   print,
   confirm,
   reprint,
+  replace,
   admit,
   verify,
   event,

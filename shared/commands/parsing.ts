@@ -187,3 +187,16 @@ export function parseEventUpTo(word: string): { event: string; upTo: number } {
   const [event = '', upTo = ''] = word.split(/=(.*)/s);
   return { event: parseNameId(event, 'event'), upTo: parseInteger(upTo, `${event}=N`, 0, MAX_CAPACITY) };
 }
+
+/** Parses `--ticket 3,gala/4` into the `tickets` field of a request. Returns no field if the option is absent. */
+export function parseTicketOption(options: ReadonlyMap<string, string>): { tickets?: { event?: string; number: number }[] } {
+  const text = options.get('ticket');
+  return text === undefined ? {} : { tickets: text.split(',').map(parseTicket) };
+}
+
+function parseTicket(text: string): { event?: string; number: number } {
+  const [digits = '', event, ...extra] = text.split('/').reverse();
+  if (extra.length > 0) throw new ParseError(`--ticket is a number or event/number, not ${quote(text)}`);
+  const number = parseInteger(digits, '--ticket', 1, MAX_CAPACITY);
+  return event === undefined ? { number } : { event: parseNameId(event, 'event'), number };
+}

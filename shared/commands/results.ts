@@ -1,4 +1,4 @@
-import type { Admission } from '../domain/sales';
+import type { Admission, Stamp } from '../domain/sales';
 import type { LocalizedMessage } from '../i18n/messages';
 import type { Command, KnownLoggedDefinition } from './index';
 
@@ -36,6 +36,8 @@ export type AppliedReason =
   /** The ticket is for an event that this gate is not admitting now. The ticket stays valid. */
   | 'wrong_event'
   | 'bad_code'
+  /** The ticket has been given a new code, and this is an old one. */
+  | 'replaced'
   | 'unknown_clerk';
 
 /** The result of applying a command. It depends only on the log, so it is the same at every kiosk. */
@@ -54,6 +56,8 @@ export type CommandResult =
       readonly reserves?: readonly string[];
       /** For `already_used`: the earlier admission. */
       readonly first?: Admission;
+      /** For `replaced`: when, where and by whom the scanned code was replaced. */
+      readonly replaced?: Stamp;
       /** For `wrong_event`: the event on the ticket. */
       readonly event?: string;
       readonly duplicate?: true;

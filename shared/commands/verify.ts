@@ -16,7 +16,7 @@ export interface VerifyResponse {
   readonly number: number;
   /** The ticket's category if gate staff should check the holder's ID, and otherwise null. */
   readonly check: string | null;
-  /** `signature` means that the sale is not in this kiosk's log yet, so only the signature was checked. */
+  /** `signature` means that this kiosk's log does not have the sale or the replacement yet, so only the signature was checked. */
   readonly checked: 'signature' | 'log';
   /** Set if the ticket was sold offline and its sale is not in the log yet. */
   readonly unreported?: true;

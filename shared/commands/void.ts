@@ -1,26 +1,16 @@
 import { z } from 'zod';
-import { MAX_CAPACITY, MAX_TICKETS_PER_BUY, REASON_LENGTH_MAX } from '../constants';
+import { REASON_LENGTH_MAX } from '../constants';
 import { saleIdSchema, shiftNumberSchema } from '../domain/ids';
 import { formatPlainAmount } from '../domain/money';
 import { centsSchema } from '../domain/payment';
 import type { SoldItem } from '../domain/sales';
 import { withTickets } from '../domain/sales';
-import { nameIdSchema } from '../domain/site';
 import type { Takings } from '../domain/takings';
 import { formatTickets } from '../i18n/ticketText';
 import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
 import { defineLogView } from './definition';
-import { commandFields, requestFields, ticketsSchema } from './fields';
-import {
-  ParseError,
-  parseInteger,
-  parseNameId,
-  parseRequestOptions,
-  parseSaleId,
-  REQUEST_OPTIONS,
-  splitFreeText,
-  splitOptions,
-} from './parsing';
+import { commandFields, requestedTicketsSchema, requestFields, ticketsSchema } from './fields';
+import { ParseError, parseRequestOptions, parseSaleId, parseTicketOption, REQUEST_OPTIONS, splitFreeText, splitOptions } from './parsing';
 import { quote } from './typedText';
 
 const fields = {
@@ -37,12 +27,8 @@ const fields = {
 const requestSchema = z.strictObject({
   ...fields,
   ...requestFields,
-  /** The tickets to refund; by default, all valid ones. The event may be omitted if only one ticket of the sale has that number. */
-  tickets: z
-    .array(z.strictObject({ event: nameIdSchema.optional(), number: z.int().min(1) }))
-    .min(1)
-    .max(MAX_TICKETS_PER_BUY)
-    .optional(),
+  /** The tickets to refund; by default, all valid ones. */
+  tickets: requestedTicketsSchema.optional(),
 });
 const commandSchema = z.strictObject({
   ...fields,
@@ -90,11 +76,10 @@ export const voidSale = {
     const [sale, ...extra] = positional;
     if (sale === undefined) throw new ParseError('say which sale: void <sale>, for example void 12.1');
     if (extra.length > 0) throw new ParseError(`void takes one sale; what is ${quote(extra.join(' '))}?`);
-    const tickets = options.get('ticket');
     return {
       op: 'void',
       sale: parseSaleId(sale),
-      ...(tickets === undefined ? {} : { tickets: tickets.split(',').map(parseTicket) }),
+      ...parseTicketOption(options),
       ...(before.includes('--manager') ? { manager: true } : {}),
       ...(reason === undefined ? {} : { reason }),
       ...parseRequestOptions(options),
@@ -113,13 +98,6 @@ export const voidSale = {
     resultText: ({ tickets }) => `ok, ${formatTickets(tickets)} refunded`,
   }),
 } as const satisfies LoggedDefinition;
-
-function parseTicket(text: string): { event?: string; number: number } {
-  const [digits = '', event, ...extra] = text.split('/').reverse();
-  if (extra.length > 0) throw new ParseError(`--ticket is a number or event/number, not ${quote(text)}`);
-  const number = parseInteger(digits, '--ticket', 1, MAX_CAPACITY);
-  return event === undefined ? { number } : { event: parseNameId(event, 'event'), number };
-}
 
 function refundText({ cash, card }: Takings, currency: string): string {
   const parts = [cash > 0 ? formatPlainAmount(cash, currency) : '', card > 0 ? `${formatPlainAmount(card, currency)} by card` : ''];

@@ -9,7 +9,7 @@ export interface TicketCode {
   readonly event: string;
   readonly number: number;
   readonly sale: string;
-  /** The code is valid only if this equals the secret of the sale. */
+  /** The code is valid only if this equals the secret of the sale or, if the ticket was replaced, that of its last replacement. */
   readonly secret: number;
 }
 

@@ -17,8 +17,24 @@ export interface Admission {
   readonly slot: Slot;
 }
 
-/** When, where and by whom a sale was refunded or cancelled. */
-export type ReversalStamp = Admission;
+/** When, where and by whom a ticket was refunded, cancelled or replaced. */
+export type Stamp = Admission;
+
+/** A ticket was given a new code. */
+export interface ReplacementView extends Stamp {
+  readonly event: string;
+  readonly number: number;
+  /** The copy number of the first print with the new code, which is marked REPLACEMENT. Prints with lower numbers have an old code. */
+  readonly copy: number;
+}
+
+/** Returns the replacements of one ticket of a sale, oldest first. */
+export function findReplacements(
+  { replacements = [] }: { readonly replacements?: readonly ReplacementView[] },
+  { event, number }: { readonly event: string; readonly number: number },
+): readonly ReplacementView[] {
+  return replacements.filter((other) => other.event === event && other.number === number);
+}
 
 /** Returns the items, and all of their ticket numbers as one list. */
 export function withTickets(items: readonly SoldItem[]) {

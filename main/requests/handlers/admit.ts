@@ -7,7 +7,7 @@ import { dayRange } from '../../../shared/domain/day';
 import type { Gate } from '../../../shared/domain/eventTimes';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { currentLocality } from '../../status/status';
-import { reserveOfSale } from '../../tickets';
+import { hasUnknownSecret, reserveOfSale } from '../../tickets';
 import { readCodeAtGate } from '../codes';
 import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
@@ -45,19 +45,23 @@ export function handleVerify(request: VerifyRequest, deps: HandlerDeps): VerifyR
   // doesn't know the sale, the ticket is forged.
   if (!isKnown && Number(sale.split('.')[0]) <= tickets.applied)
     return { ok: false, op: 'verify', reason: 'unknown_sale', ...messageFields('never_made', sale) };
+  // An unknown secret may be that of a replacement, but only if this kiosk can have missed one.
+  const isUnconfirmed = tickets.sale(sale) !== null && hasUnknownSecret(tickets, ticket);
+  if (isUnconfirmed && deps.feed.view.connection === 'selling')
+    return { ok: false, op: 'verify', reason: 'bad_code', ...messageFields('ticket_forged', sale) };
   const at = deps.engine.siteTime;
   const verdict = deps.engine.escrow.ledger.checkScan({ ...ticket, action: 'in', clerk: OPERATOR, at, gate: resolveGate(request, deps) });
   if (!verdict.ok && (isKnown || verdict.reason !== 'unknown_sale')) return { ...addRefusalDetails(verdict, ticket, deps), op: 'verify' };
   const details =
     verdict.ok && isKnown ? { check: verdict.check, ...(verdict.unreported && { unreported: true as const }) } : { check: null };
-  return { ok: true, op: 'verify', sale, event, number, ...details, checked: isKnown ? 'log' : 'signature' };
+  return { ok: true, op: 'verify', sale, event, number, ...details, checked: isKnown && !isUnconfirmed ? 'log' : 'signature' };
 }
 
 function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: HandlerDeps): Gate {
   return gate ?? dayRange(deps.engine.siteTime, currentLocality(deps).timeZone, 0);
 }
 
-/** Adds details to a refusal: when and where the ticket was used or refunded, or when its event starts. */
+/** Adds details to a refusal: when and where the ticket was used, refunded or replaced, or when its event starts. */
 function addRefusalDetails(refusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, deps: HandlerDeps): Refusal {
   const { tickets } = deps.engine;
   const { timeZone } = currentLocality(deps);
@@ -66,6 +70,11 @@ function addRefusalDetails(refusal: Refusal, { sale, event, number }: Omit<Ticke
     case 'already_used': {
       const { kiosk, at } = refusal.first!;
       const message = `ticket ${number} of ${event} was used before, at kiosk ${kiosk} on ${formatTime(at)}; let nobody else in with it`;
+      return { ...refusal, message };
+    }
+    case 'replaced': {
+      const { kiosk, at } = refusal.replaced!;
+      const message = `ticket ${number} of ${event} was replaced, at kiosk ${kiosk} on ${formatTime(at)}; let nobody in with this old code`;
       return { ...refusal, message };
     }
     case 'wrong_event': {

@@ -1,7 +1,9 @@
 import type { Response } from '../../../shared/api/responses';
 import type { SaleView } from '../../../shared/api/service';
+import type { ReplaceResponse } from '../../../shared/commands/replace';
 import type { ReprintRequest, ReprintResponse } from '../../../shared/commands/reprint';
 import { describeError, messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import { findTicketStatus } from '../../printing/jobs';
 import { type HandlerDeps, refusalFactory } from './handler';
 
 const CACHED_RESPONSES_MAX = 1_000;
@@ -9,7 +11,7 @@ const CACHED_RESPONSES_MAX = 1_000;
 /** Adds tickets to the window's print queue. Rejects with an AppError if the queue refuses them. */
 export type EnqueueReprint = (sale: SaleView, tickets: readonly { readonly event: string; readonly number: number }[]) => Promise<unknown>;
 
-/** Handles `reprint` requests by adding the tickets to the window's print queue. The queue claims them in the log, which counts copies. */
+/** Adds reprinted and replaced tickets to the window's print queue. The queue claims them in the log, which counts copies. */
 export class Reprinter {
   /** Adds tickets to the print queue. It is null if the kiosk runs without a window. */
   enqueue: EnqueueReprint | null = null;
@@ -17,6 +19,26 @@ export class Reprinter {
   private readonly responses = new Map<string, ReprintResponse>();
 
   constructor(private readonly deps: HandlerDeps) {}
+
+  /**
+   * Queues the tickets that a `replace` command has given new codes. It skips those that have been claimed since, so that a repeated
+   * request prints nothing twice.
+   */
+  async printReplacements(response: ReplaceResponse): Promise<ReplaceResponse> {
+    const sale = this.deps.engine.sale(response.sale)!;
+    const tickets = (sale.replacements ?? []).filter((replacement) => {
+      const status = findTicketStatus(sale, replacement)!;
+      return replacement.slot === response.slot && !status.void && status.claims === replacement.copy;
+    });
+    const references = tickets.map(({ event, number }) => ({ event, number }));
+    try {
+      if (references.length > 0) await this.enqueue?.(sale, references);
+      if (references.length === 0 || this.enqueue !== null) return response;
+    } catch (error) {
+      this.deps.log(`the new tickets of sale ${sale.sale} were not queued: ${(error as Error).message}`);
+    }
+    return { ...response, notQueued: true };
+  }
 
   async reprint(request: ReprintRequest, requestId: string): Promise<Response> {
     const refuse = refusalFactory('reprint', requestId);

@@ -8,7 +8,7 @@ import type { Pool } from '../pool';
 import { createRefusal, type Refused, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
 import { numbersIn, parseSaleSlot, reserveOfSale } from '../reserves';
 import type { SaleItem } from '../sales';
-import { findTicketIndex } from '../sales';
+import { findTicketIndex, listReplacements, listSecrets } from '../sales';
 import type { CommandHandler, State } from './handler';
 
 export type Scan = Pick<AdmitCommand, 'action' | 'sale' | 'event' | 'number' | 'secret' | 'gate' | 'at' | 'clerk' | 'manager'>;
@@ -63,20 +63,30 @@ export const admit: CommandHandler<AdmitCommand> = {
 
 /**
  * Decides a scan for an offline gate, without changing the state. A ticket that was sold after the last applied slot is unknown here, so it
- * is admitted if its code has a valid signature.
+ * is admitted if its code has a valid signature. So is a code with an unknown secret, because the ticket may have been replaced since.
  * @param earlierScans the scans of this ticket that the applied log does not have, oldest first
  */
 export function checkAtGate(state: State, scan: Scan, earlierScans: readonly AdmitCommand[]): AdmitResult | Refused {
   const { action, sale, event, number } = scan;
   const isNewer = parseSaleSlot(sale) > state.applied && state.inventory.get(event) !== undefined;
-  const lookup = isNewer ? unreportedTicket(state, event, number) : findTicket(state, scan);
-  const ticket = checkScan<KnownAdmission>(
-    state,
-    lookup.ok ? { ...lookup, last: earlierScans.reduce(afterScan, lookup.last) } : lookup,
-    scan,
-  );
+  const secrets = state.ticketSecrets(scan);
+  const isUnknownCode = hasUnknownSecret(state, scan);
+  const lookup = isNewer
+    ? unreportedTicket(state, event, number)
+    : findTicket(state, isUnknownCode ? { ...scan, secret: secrets.at(-1) } : scan);
+  // Whoever got in with an older code must not keep the holder of a newer one out. The report of the older scan raises an alarm.
+  const isOlderScan = ({ secret }: AdmitCommand) =>
+    secret !== undefined && secret !== scan.secret && (isUnknownCode || secrets.slice(0, -1).includes(secret));
+  const scans = earlierScans.filter((other) => !isOlderScan(other));
+  const ticket = checkScan<KnownAdmission>(state, lookup.ok ? { ...lookup, last: scans.reduce(afterScan, lookup.last) } : lookup, scan);
   if (!ticket.ok) return ticket;
   return { ok: true, op: 'admit', action, sale, event, number, ...ticket.details, inside: ticket.pool.inside, slot: state.applied };
+}
+
+/** Reports whether a code has a secret that the applied log does not know. The code is then either newer than that log, or forged. */
+export function hasUnknownSecret(state: State, { sale, event, number, secret }: Omit<Scan, 'action' | 'gate' | 'at' | 'clerk'>): boolean {
+  if (secret === undefined || state.sales.reported({ sale, secret }) !== null) return false;
+  return !state.ticketSecrets({ sale, event, number }).includes(secret);
 }
 
 /**
@@ -133,16 +143,22 @@ function withdrawAlarm({ reserves: { alarms } }: State, { sale, event, number, k
   return index !== -1;
 }
 
-/** Looks up a scanned ticket, and refuses it if it was never sold. */
+/** Looks up a scanned ticket, and refuses it if it was never sold or its code was replaced. */
 function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   const { sale: id, event, number, secret = 0 } = scan;
   const sale = state.sales.reported({ sale: id, secret }) ?? state.sales.find(id);
   if (sale === null) return findUnreportedTicket(state, scan);
+  const ticketIndex = findTicketIndex(sale, event, number);
+  const generation = listSecrets(sale, ticketIndex).lastIndexOf(secret);
   // Refuse a code with the wrong secret as forged, even though its signature is valid.
-  if (sale.secret !== secret) return createRefusal('admit', 'bad_code', messageFields('ticket_forged', id));
+  if (generation === -1) return createRefusal('admit', 'bad_code', messageFields('ticket_forged', id));
+  const replacement = listReplacements(sale, ticketIndex)[generation];
+  if (replacement !== undefined) {
+    const { slot, at, kiosk, clerk } = replacement;
+    return { ...createRefusal('admit', 'replaced', messageFields('ticket_replaced', number, id)), replaced: { slot, at, kiosk, clerk } };
+  }
   const item = sale.items.find(({ pool, tickets }) => pool.spec.id === event && tickets.includes(number));
   if (item === undefined) return createRefusal('admit', 'unknown_sale', messageFields('not_of_sale', id, number, event));
-  const ticketIndex = findTicketIndex(sale, event, number);
   const key = { sale: sale.row, ticketIndex };
   const reversalRefusal =
     sale.status !== 'live' ? refuseNotLive('admit', sale) : sale.returned[ticketIndex] ? refuseRefunded('admit', sale) : null;

@@ -1,5 +1,6 @@
 import type { KioskId, Slot } from '../../../shared/ballot';
 import type { CommandResult } from '../../../shared/commands/results';
+import type { TicketCode } from '../../../shared/domain/codes';
 import type { RequestId } from '../../../shared/domain/ids';
 import type { Locality } from '../../../shared/domain/site';
 import type { Member } from '../../log/values';
@@ -33,6 +34,8 @@ export interface State {
   readonly roster: Roster;
   /** The members of the newest configuration. */
   readonly members: readonly Member[];
+  /** Returns every secret that a ticket has had, oldest first. The list is empty if the sale is unknown. */
+  ticketSecrets(ticket: Omit<TicketCode, 'secret'>): readonly number[];
   /** Whether any incarnation of this kiosk is or was a member. */
   wasEverMember(kiosk: KioskId): boolean;
   /** Whether this incarnation is in the newest configuration. */

@@ -4,7 +4,7 @@ import type { CommandResult } from '../../../shared/commands/results';
 import { messageFields } from '../../../shared/i18n/messages';
 import { createRefusal, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
 import type { PrintTable } from '../sales';
-import { findTicketIndex } from '../sales';
+import { findTicketIndex, listReplacements } from '../sales';
 import type { CommandHandler, State } from './handler';
 
 /** The part of the state that printing uses. The ledger supplies its own implementation for printing offline. */
@@ -40,7 +40,7 @@ export const print = {
 export const confirm = {
   fingerprint: ({ sale, receipt, tickets, missing = null }) => [sale, receipt === true ? 'receipt' : tickets, missing],
 
-  apply({ sales }: Pick<PrintState, 'sales'>, { sale: id, receipt, tickets, missing }, slot): CommandResult {
+  apply({ sales }: Pick<PrintState, 'sales'>, { sale: id, receipt, tickets, missing, issued }, slot): CommandResult {
     const sale = sales.find(id);
     const ticketIndexes = sale === null ? [-1] : tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
     if (sale === null || ticketIndexes.includes(-1)) return refuseUnknownSale('confirm', id);
@@ -49,6 +49,10 @@ export const confirm = {
     if (ticketIndexes.some((ticketIndex) => sale.claims[ticketIndex] === 0))
       return createRefusal('confirm', 'not_allowed', messageFields('not_claimed', id));
     for (const [index, ticketIndex] of ticketIndexes.entries()) {
+      // A page with an old code says nothing about the replacement.
+      const replacement = listReplacements(sale, ticketIndex).at(-1);
+      if (replacement !== undefined && (missing === undefined ? issued < replacement.slot : (missing[index] ?? 0) < replacement.copy))
+        continue;
       if (missing === undefined) sales.confirm(sale, ticketIndex);
       else if (sale.claims[ticketIndex] === (missing[index] ?? -1) + 1) sales.unclaim(sale, ticketIndex);
     }

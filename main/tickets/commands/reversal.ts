@@ -1,13 +1,14 @@
 import type { Slot } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import type { CancelCommand } from '../../../shared/commands/cancel';
+import type { ReplaceCommand } from '../../../shared/commands/replace';
 import type { CommandResult } from '../../../shared/commands/results';
 import type { VoidCommand } from '../../../shared/commands/void';
 import { UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { RequestId } from '../../../shared/domain/ids';
 import { computeRefund, computeTakings } from '../../../shared/domain/takings';
 import { messageFields } from '../../../shared/i18n/messages';
-import { createRefusal, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
+import { createRefusal, type Refused, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
 import { reserveOfSale } from '../reserves';
 import { countTickets, findTicketIndex, type Sale, saleId, selectTickets, soldItems, totalPrice, validTicketIndexes } from '../sales';
 import { refuseShiftNotOpen } from '../shifts';
@@ -72,19 +73,14 @@ export const voidSale: CommandHandler<VoidCommand> = {
   fingerprint: ({ sale, tickets = [] }) => [sale, tickets],
 
   apply(state, command, slot) {
-    const { sales, shifts, locality } = state;
-    const sale = sales.find(command.sale);
-    const reserve = sale === null ? state.reserves.get(reserveOfSale(command.sale)) : undefined;
-    if (reserve !== undefined) return createRefusal('void', 'unknown_sale', messageFields('sale_unreported', command.sale, reserve.kiosk));
-    if (sale === null) return refuseUnknownSale('void', command.sale);
-    if (sale.status !== 'live') return refuseNotLive('void', sale);
+    const { shifts, locality } = state;
+    const sale = findLiveSale(state, command);
+    if ('ok' in sale) return sale;
     const { clerk, kiosk, at } = command;
     if (command.undo === true && (sale.clerk !== clerk || sale.kiosk !== kiosk || at - sale.at > UNDO_WINDOW_MS))
       return createRefusal('void', 'too_late', messageFields('void_late'));
-    const requestedIndexes = command.tickets?.map(({ event, number }) => findTicketIndex(sale, event, number));
-    const ticketIndexes = requestedIndexes === undefined ? validTicketIndexes(sale) : [...new Set(requestedIndexes)];
-    if (ticketIndexes.includes(-1)) return createRefusal('void', 'unknown_sale', messageFields('not_all_of_sale', command.sale));
-    if (ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex])) return refuseRefunded('void', sale);
+    const ticketIndexes = findValidTickets(sale, command);
+    if ('ok' in ticketIndexes) return ticketIndexes;
     const usedIndexes = ticketIndexes.filter((ticketIndex) => isUsed(state, sale, ticketIndex));
     if (usedIndexes.length > 0 && command.manager !== true)
       return createRefusal('void', 'already_used', messageFields('used_refund', command.sale));
@@ -112,6 +108,24 @@ export const voidSale: CommandHandler<VoidCommand> = {
     };
   },
 };
+
+/** Returns the sale that a command names, or a refusal if it is not in the log or has no tickets left. */
+export function findLiveSale({ sales, reserves }: State, { op, sale: id }: VoidCommand | ReplaceCommand): Sale | Refused {
+  const sale = sales.find(id);
+  if (sale !== null) return sale.status === 'live' ? sale : refuseNotLive(op, sale);
+  const reserve = reserves.get(reserveOfSale(id));
+  return reserve === undefined
+    ? refuseUnknownSale(op, id)
+    : createRefusal(op, 'unknown_sale', messageFields('sale_unreported', id, reserve.kiosk));
+}
+
+/** Returns the indexes of the tickets that a command names, by default all valid ones, or a refusal if one is unknown or refunded. */
+export function findValidTickets(sale: Sale, { op, sale: id, tickets }: VoidCommand | ReplaceCommand): readonly number[] | Refused {
+  if (tickets === undefined) return validTicketIndexes(sale);
+  const ticketIndexes = [...new Set(tickets.map(({ event, number }) => findTicketIndex(sale, event, number)))];
+  if (ticketIndexes.includes(-1)) return createRefusal(op, 'unknown_sale', messageFields('not_all_of_sale', id));
+  return ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex]) ? refuseRefunded(op, sale) : ticketIndexes;
+}
 
 /** Whether somebody was admitted with the ticket at this index in the sale. */
 export function isUsed({ admissions }: State, { row }: Sale, ticketIndex: number): boolean {

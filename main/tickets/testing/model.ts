@@ -11,6 +11,7 @@ import { canonicalJson } from '../../hash';
 import { commandsIn, type Value } from '../../log/values';
 import { ALPHA, MEMBERS_MAX } from '../../paxos';
 import { assertRule } from '../../simulator/violation';
+import { deriveSecret } from '../commands/replace';
 import { ModelEvent } from './modelEvent';
 
 type CommandOf<Op extends Command['op']> = Extract<Command, { op: Op }>;
@@ -40,6 +41,8 @@ interface Ticket {
   readonly item: number;
   claims: number;
   returned: boolean;
+  /** The ticket's last replacement: its new secret, and how many claims were for older codes. */
+  replaced?: { readonly secret: number; readonly claims: number };
 }
 
 export interface ModelSale {
@@ -70,7 +73,7 @@ interface Request {
  * The property tests, the simulator and the nemesis all compare the product with it.
  *
  * Reserve sizes are a policy choice, so the model does not predict which numbers are lent and freed. It reads them from the result, and
- * checks that no number is ever more than one of free, lent and sold. It does not model the expiry of old requests, ticket secrets, the
+ * checks that no number is ever more than one of free, lent and sold. It does not model the expiry of old requests, forged codes, the
  * dates of events or the limits on table sizes.
  */
 export class Model {
@@ -193,6 +196,8 @@ export class Model {
         return this.cancel(command);
       case 'void':
         return this.refund(command);
+      case 'replace':
+        return this.replace(command);
       case 'payment':
         return this.correctPayment(command);
       case 'print':
@@ -370,6 +375,26 @@ export class Model {
     return this.succeed({ sale: id, items: toItems(tickets), used: toItems(usedTickets), total, refund: { cash } });
   }
 
+  private replace({ sale: id, tickets: requestedTickets, seed }: CommandOf<'replace'>): ExpectedResult {
+    const sale = this.sales.get(id);
+    if (sale?.status !== 'live') return refuseNotLive(sale);
+    const tickets =
+      requestedTickets?.flatMap((ticket) => findTicket(sale, ticket) ?? []) ?? sale.tickets.filter(({ returned }) => !returned);
+    if (tickets.length < (requestedTickets?.length ?? 0)) return refuse('unknown_sale');
+    if (tickets.some(({ returned }) => returned)) return refuse('already_void');
+    for (const ticket of tickets) {
+      const { status, reentry } = this.event(ticket);
+      const last = this.admissions.get(`${id} ${ticket.event} ${ticket.number}`);
+      if (status === 'cancelled') return refuse('cancelled');
+      if (last !== undefined && (last.inside || !reentry)) return refuse('already_used');
+    }
+    for (const ticket of tickets) {
+      ticket.claims ||= 1;
+      ticket.replaced = { secret: deriveSecret(seed, ticket.event, ticket.number), claims: ticket.claims };
+    }
+    return this.succeed({ sale: id, items: toItems(sale.tickets.filter((ticket) => tickets.includes(ticket))) });
+  }
+
   /** Invalidates tickets and frees their numbers. The number of a used ticket is not sold again. */
   private takeBack(sale: ModelSale, tickets: readonly Ticket[]): void {
     for (const ticket of tickets) {
@@ -408,8 +433,9 @@ export class Model {
       return this.succeed({ sale: sale.id, copies: pages.map((page) => page.claims++) });
     }
     if (tickets.some(({ claims }) => claims === 0)) return refuse('not_allowed');
-    // If the newest copy of a page never came out of the printer, its claim is released.
-    for (const [index, page] of pages.entries()) if (command.missing?.[index] === page.claims - 1) page.claims -= 1;
+    // If the newest copy of a page never came out of the printer, its claim is released, unless that page had an old code.
+    for (const [index, page] of pages.entries())
+      if (command.missing?.[index] === page.claims - 1 && page.claims > (tickets[index]?.replaced?.claims ?? 0)) page.claims -= 1;
     return this.succeed({ sale: sale.id });
   }
 
@@ -439,6 +465,7 @@ export class Model {
     // A ticket that was sold offline is valid before its sale is reported.
     const isUnreported = sale === undefined && this.events.get(event)?.lent.has(number) === true;
     if (ticket === undefined && !isUnreported) return refuse('unknown_sale');
+    if (ticket?.replaced !== undefined && ticket.replaced.secret !== command.secret) return refuse('replaced');
     const { status, reentry } = this.event(command);
     const key = `${id} ${event} ${number}`;
     const last = this.admissions.get(key);
@@ -655,7 +682,7 @@ export function fingerprint(command: Command): string {
   if (command.op === 'stolen') return canonicalJson(command.kiosks);
   const fields: Readonly<Record<string, unknown>> = command;
   const keys = ['op', 'action', 'target', 'sale', 'tickets', 'receipt', 'missing', 'payment', 'event', 'number', 'reserve', 'soldUpTo'];
-  return canonicalJson(keys.map((key) => fields[key] ?? null));
+  return canonicalJson([...keys, 'secret'].map((key) => fields[key] ?? null));
 }
 
 export function listTickets(items: readonly TicketNumbers[]): { event: string; number: number }[] {

@@ -152,7 +152,7 @@ export const errors: Catalogue['errors'] = {
   note_admitted_twice: (number, event, sale, first, firstAt, second, secondAt) =>
     `Ticket ${number} für ${event} (Verkauf ${sale}) wurde zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${formatTime(firstAt)} und an Kiosk ${second} um ${formatTime(secondAt)}`,
   note_admitted_invalid: (number, event, sale, kiosk, at) =>
-    `Ticket ${number} für ${event} (Verkauf ${sale}) ist erstattet oder ungültig, aber Kiosk ${kiosk} hat es um ${formatTime(at)} eingelassen, während er getrennt war`,
+    `Ticket ${number} für ${event} (Verkauf ${sale}) ist erstattet, ersetzt oder ungültig, aber Kiosk ${kiosk} hat es um ${formatTime(at)} eingelassen, während er getrennt war`,
   note_event_lost: (sale, event) =>
     `Verkauf ${sale} gehört zu ${event}, das bei einer Wiederherstellung verloren ging; legen Sie die Veranstaltung neu an und importieren Sie dann das Vorratsbuch`,
 
@@ -282,6 +282,9 @@ export const errors: Catalogue['errors'] = {
     `Kiosk ${kiosk}, der dieses Ticket signiert hat, wurde gestohlen, daher beweist die Signatur nichts; scannen Sie es an einem Kiosk`,
   ticket_forged: (sale) => `dieses Ticket ist gefälscht: es gehört nicht zu Verkauf ${sale}; kein Einlass, bitte die Leitung informieren`,
   not_of_sale: (sale, number, event) => `der Verkauf ${sale} hat kein Ticket ${number} für ${event}; kein Einlass`,
+  ticket_replaced: (number, sale) => `Ticket ${number} von Verkauf ${sale} wurde ersetzt, und dieser Code gilt nicht mehr; kein Einlass`,
+  used_replace: (number, kiosk) =>
+    `Ticket ${number} wurde schon an Kiosk ${kiosk} entwertet, daher nützt ein neuer Code nichts; nichts wurde ersetzt`,
   ticket_undone: (sale) => `dieses Ticket von Verkauf ${sale} ist erstattet und gilt nicht mehr; kein Einlass`,
   never_made: (sale) => `den Verkauf ${sale} hat es nie gegeben, obwohl der Code signiert ist: kein Einlass, bitte die Leitung informieren`,
   unknown_here: (sale) => `den Verkauf ${sale} gibt es hier nicht; nach der Ticketnummer suchen`,

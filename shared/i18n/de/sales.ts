@@ -88,7 +88,7 @@ export const gate: Catalogue['gate'] = {
   notInside: 'Nicht eingelassen',
   good: 'Ticket gültig',
   signatureOnly: 'Ticket echt',
-  signatureText: 'Nur die Signatur wurde geprüft. Der Verkauf ist hier noch nicht bekannt.',
+  signatureText: 'Nur die Signatur wurde geprüft. Dieser Code ist hier noch nicht bekannt.',
   used: 'Bereits entwertet',
   wrongEvent: 'Falsche Veranstaltung',
   void: 'Ticket erstattet',
@@ -102,5 +102,7 @@ export const gate: Catalogue['gate'] = {
   first: (at, kiosk, clerk) => `Eingelassen ${at} an Kiosk ${kiosk} von ${clerk}. Kein weiterer Einlass.`,
   chooseEvent: 'Heute ist keine Veranstaltung. Für den Einlass diese unter „Einlass für“ wählen und erneut scannen.',
   notUsedUp: 'Hier kein Einlass. Das Ticket wurde nicht entwertet.',
+  replaced: 'Ticket ersetzt',
+  replacedText: (at, kiosk, clerk) => `Ersetzt am ${at} an Kiosk ${kiosk} von ${clerk}. Nur das neue Ticket gilt. Kein Einlass.`,
   undone: (at, kiosk, clerk) => `Erstattet am ${at} an Kiosk ${kiosk} von ${clerk}. Kein Einlass.`,
 };

@@ -169,7 +169,7 @@ export const errors = {
   note_admitted_twice: (number: number, event: string, sale: string, first: number, firstAt: Time, second: number, secondAt: Time) =>
     `ticket ${number} of ${event} (sale ${sale}) was admitted twice while a gate was offline: at kiosk ${first} at ${formatTime(firstAt)}, and at kiosk ${second} at ${formatTime(secondAt)}`,
   note_admitted_invalid: (number: number, event: string, sale: string, kiosk: number, at: Time) =>
-    `ticket ${number} of ${event} (sale ${sale}) is refunded or not valid, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline`,
+    `ticket ${number} of ${event} (sale ${sale}) is refunded, replaced or not valid, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline`,
   note_event_lost: (sale: string, event: string) =>
     `sale ${sale} is for ${event}, which a recovery has lost; create the event again, then import the ledger`,
 
@@ -284,6 +284,10 @@ export const errors = {
     `kiosk ${kiosk}, which signed this ticket, was stolen, so the signature proves nothing; scan it at a kiosk`,
   ticket_forged: (sale: string) => `this ticket is forged: it does not belong to sale ${sale}; don't admit anybody, and tell the manager`,
   not_of_sale: (sale: string, number: number, event: string) => `sale ${sale} has no ticket ${number} of ${event}; don't admit anybody`,
+  ticket_replaced: (number: number, sale: string) =>
+    `ticket ${number} of sale ${sale} was replaced, so this code is no longer valid; don't admit anybody`,
+  used_replace: (number: number, kiosk: number) =>
+    `ticket ${number} was already used, at kiosk ${kiosk}, so a new code would admit nobody; nothing was replaced`,
   ticket_undone: (sale: string) => `this ticket of sale ${sale} was refunded, so it is no longer valid; don't admit anybody`,
   never_made: (sale: string) => `sale ${sale} does not exist, although the code is signed: don't admit anybody, and tell the manager`,
   unknown_here: (sale: string) => `there is no sale ${sale} here; look it up by a ticket's number`,

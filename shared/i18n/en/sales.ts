@@ -87,7 +87,7 @@ export const gate = {
   notInside: 'Not checked in',
   good: 'Valid ticket',
   signatureOnly: 'Genuine ticket',
-  signatureText: 'Only its signature was checked: this kiosk has no record of the sale yet.',
+  signatureText: 'Only its signature was checked: this kiosk has no record of this code yet.',
   used: 'Already used',
   wrongEvent: 'Wrong event',
   void: 'Refunded ticket',
@@ -101,5 +101,8 @@ export const gate = {
   first: (at: string, kiosk: number, clerk: string) => `Checked in ${at} at kiosk ${kiosk} by ${clerk}. Do not admit.`,
   chooseEvent: 'There is no event today. To admit this ticket, choose its event under “Entry for” and scan it again.',
   notUsedUp: 'Do not admit here. This scan did not use up the ticket.',
+  replaced: 'Replaced ticket',
+  replacedText: (at: string, kiosk: number, clerk: string) =>
+    `Replaced ${at} at kiosk ${kiosk} by ${clerk}. Only the new ticket is valid. Do not admit.`,
   undone: (at: string, kiosk: number, clerk: string) => `Refunded ${at} at kiosk ${kiosk} by ${clerk}. Do not admit.`,
 };

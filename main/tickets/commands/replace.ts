@@ -1,0 +1,39 @@
+import type { ReplaceCommand } from '../../../shared/commands/replace';
+import { messageFields } from '../../../shared/i18n/messages';
+import { hashText } from '../../hash';
+import { createRefusal } from '../refusals';
+import { selectTickets, soldItems } from '../sales';
+import type { CommandHandler } from './handler';
+import { findLiveSale, findValidTickets } from './reversal';
+
+/**
+ * Gives tickets new secrets, and so new codes. A ticket keeps its number and its admissions. One that could not admit anybody with a new
+ * code either is refused.
+ */
+export const replace: CommandHandler<ReplaceCommand> = {
+  fingerprint: ({ sale, tickets = [] }) => [sale, tickets],
+
+  apply(state, command, slot) {
+    const { seed, at, kiosk, clerk } = command;
+    const sale = findLiveSale(state, command);
+    if ('ok' in sale) return sale;
+    const ticketIndexes = findValidTickets(sale, command);
+    if ('ok' in ticketIndexes) return ticketIndexes;
+    const allTickets = sale.items.flatMap(({ pool, tickets }) => tickets.map((number) => ({ pool, number })));
+    const tickets = ticketIndexes.map((ticketIndex) => ({ ticketIndex, ...allTickets[ticketIndex]! }));
+    for (const { ticketIndex, pool, number } of tickets) {
+      if (pool.cancelled) return createRefusal('replace', 'cancelled', messageFields('event_cancelled', pool.spec.name));
+      const last = state.admissions.find({ sale: sale.row, ticketIndex });
+      if (last !== null && (last.presence === 'in' || pool.spec.reentry !== true))
+        return createRefusal('replace', 'already_used', messageFields('used_replace', number, last.admission.kiosk));
+    }
+    for (const { ticketIndex, pool, number } of tickets)
+      state.sales.replace(sale, { ticketIndex, secret: deriveSecret(seed, pool.spec.id, number), slot, at, kiosk, clerk });
+    return { ok: true, op: 'replace', sale: command.sale, items: soldItems(selectTickets(sale, ticketIndexes)), slot };
+  },
+};
+
+/** Returns a ticket's new secret, from 1 to 2^32 - 1. It reveals nothing about the other secrets from the same seed. */
+export function deriveSecret(seed: string, event: string, number: number): number {
+  return Number.parseInt(hashText(`${seed} ${event} ${number}`).slice(0, 8), 16) || 1;
+}

@@ -1,0 +1,62 @@
+import { z } from 'zod';
+import { COUNTER_VERSION } from '../constants';
+import { saleIdSchema } from '../domain/ids';
+import { type SoldItem, withTickets } from '../domain/sales';
+import { formatTickets } from '../i18n/ticketText';
+import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
+import { defineLogView } from './definition';
+import { commandFields, requestedTicketsSchema, requestFields, ticketsSchema } from './fields';
+import { parseRequestOptions, parseSaleId, parseTicketOption, REQUEST_OPTIONS, requireOneArgument, splitOptions } from './parsing';
+
+const fields = { op: z.literal('replace'), sale: saleIdSchema };
+const requestSchema = z.strictObject({ ...fields, ...requestFields, tickets: requestedTicketsSchema.optional() });
+const commandSchema = z.strictObject({
+  ...fields,
+  ...commandFields,
+  /** The default is all tickets of the sale that have not been refunded. */
+  tickets: ticketsSchema.optional(),
+  /** 16 random bytes in hexadecimal, from which each ticket's new secret is derived. */
+  seed: z.string().regex(/^[0-9a-f]{32}$/),
+});
+
+export type ReplaceRequest = z.infer<typeof requestSchema>;
+export type ReplaceCommand = z.infer<typeof commandSchema>;
+export interface ReplaceResult extends AppliedResult<'replace'> {
+  readonly sale: string;
+  readonly items: readonly SoldItem[];
+}
+export interface ReplaceResponse extends ResponseTo<ReplaceResult> {
+  readonly tickets: readonly number[];
+  /** Set if this kiosk could not queue the new tickets for printing, for example because it has no window. */
+  readonly notQueued?: true;
+}
+
+/** Gives lost or stolen tickets new codes, and prints them. From then on, gates refuse the old codes. */
+export const replace = {
+  op: 'replace',
+  // A clerk who may reprint can already make a working copy, and the safer way must not be the harder one.
+  permission: 'reprint',
+  notDone: 'changed',
+  request: requestSchema,
+  command: commandSchema,
+  since: () => COUNTER_VERSION,
+  help: [
+    {
+      usage: 'replace <sale> [--ticket [EVENT/]N,...] [--id ID] [--timeout MS]',
+      description: 'print lost tickets with new codes; gates refuse the old ones',
+    },
+  ],
+  parse(words): ReplaceRequest {
+    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'ticket']);
+    const sale = parseSaleId(requireOneArgument(positional, 'say which sale: replace <sale>, for example replace 12.1 --ticket 7'));
+    return { op: 'replace', sale, ...parseTicketOption(options), ...parseRequestOptions(options) };
+  },
+  formatResponse: ({ sale, tickets, notQueued, requestId }: ReplaceResponse) =>
+    `sale ${sale}: replaced ${formatTickets(tickets)}; ${notQueued ? 'not printed here, so use Print in a window' : 'passed to the print queue'} (${requestId})`,
+  view: defineLogView({
+    command: ({ sale, tickets }: ReplaceCommand) => ({ sale, ...(tickets && { n: tickets.length }) }),
+    result: ({ sale, items }: ReplaceResult) => ({ sale, ...withTickets(items) }),
+    commandText: ({ n, sale }) => `replace ${n === undefined ? '' : `${n} of `}${sale}`,
+    resultText: ({ tickets }) => `ok, ${formatTickets(tickets)} replaced`,
+  }),
+} as const satisfies LoggedDefinition;
