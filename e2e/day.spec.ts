@@ -371,13 +371,16 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     const pages = await readPrintedTickets(files);
     const describePage = (sale: string, event: string, number: number, copy: number) => `${sale} ${event}/${number} copy ${copy}`;
     const sales = auditLog((await readWholeLog(cluster, 1)).log);
+    const eventNames = new Map([MATCH, CONCERT, CUP].map(({ id, name }) => [id, name]));
     const expectedPages = [...sales.values()].flatMap(({ sale, tickets }) =>
       tickets.flatMap(({ event, number }) =>
-        (sale === reprintedSale ? [0, 1] : [0]).map((copy) => describePage(sale, event, number, copy)),
+        (sale === reprintedSale ? [0, 1] : [0]).map((copy) => describePage(sale, eventNames.get(event)!, number, copy)),
       ),
     );
-    expect(pages.map(({ sale, event, number, copy }) => describePage(sale, event, number, copy)).sort()).toEqual(expectedPages.sort());
-    for (const { sale, kiosk, clerk } of pages) expect(sales.get(sale)).toMatchObject({ kiosk, clerk });
+    expect(pages.map(({ sale, eventName, number, copy }) => describePage(sale, eventName, number, copy)).sort()).toEqual(
+      expectedPages.sort(),
+    );
+    for (const { sale, kiosk, clerk } of pages) expect([sales.get(sale)!.kiosk, clerk]).toEqual([kiosk, CLERKS[kiosk as KioskId].name]);
   });
 });
 

@@ -19,7 +19,7 @@ import { call } from './helpers/api';
 import { createManager, goToScreen, openShift, resultPanel, sell, sellAndDismiss, signIn } from './helpers/clerk';
 import { createSite, joinSite, restoreSite } from './helpers/firstScreen';
 import { auditScreen } from './helpers/looks';
-import { readPrintedTickets, scanFirstCode } from './helpers/paper';
+import { readFlowingText, readPrintedTickets, scanFirstCode } from './helpers/paper';
 import { keyboard, tap, tapButtons, typeByTouch } from './helpers/touch';
 import { execFileAsync } from './packages/release';
 
@@ -170,7 +170,7 @@ test('a site is created by touch and sells, and its backup is restored by touch 
     },
   });
   const [pdf] = (await readdir(machine.home, { recursive: true })).filter((name) => name.endsWith('recovery-sheet-hall.pdf'));
-  const sheetText = await execOutput('pdftotext', '-raw', path.join(machine.home, pdf!), '-');
+  const sheetText = await readFlowingText(path.join(machine.home, pdf!));
   for (const text of ['Hall', sheet.fingerprint, sheet.backupCode, 'choose Restore']) expect(sheetText).toContain(text);
   const kioskPage = await waitForKiosk(app);
   expect((await call(kioskPage, 'view')).site).toMatchObject({ id: 'hall', currency: 'AUD', timeZone: 'Europe/Zurich' });
@@ -270,13 +270,13 @@ test('the test page and the sheet are printed completely, and the kiosk then use
       },
     });
     const [file, sheetFile] = await cups.printedPages();
-    expect(await execOutput('pdftotext', '-raw', sheetFile!, '-')).toContain(sheet.backupCode);
-    const pageText = await execOutput('pdftotext', '-raw', file!, '-');
+    expect(await readFlowingText(sheetFile!)).toContain(sheet.backupCode);
+    const pageText = await readFlowingText(file!);
     for (const word of ['TEST', 'If the frame is whole']) expect(pageText).toContain(word);
     expect(await scanFirstCode(file!, info.outputPath('scan'))).toBe('quorum-kiosk test');
-    const [, width, height] = /^Page size:\s+([\d.]+) x ([\d.]+) pts/m.exec(await execOutput('pdfinfo', file!))!;
-    // 80 x 127 mm in points, give or take the printing system's rounding.
-    expect([Math.abs(Number(width) - 226.8) < 1, Math.abs(Number(height) - 360) < 1]).toEqual([true, true]);
+    const [, width] = /^Page size:\s+([\d.]+) x/m.exec(await execOutput('pdfinfo', file!))!;
+    // 72 mm in points, give or take the printing system's rounding.
+    expect(Math.abs(Number(width) - 204.1)).toBeLessThan(1);
     // The ticket goes to the selected printer, without a dialog.
     await sellAsManager(await waitForKiosk(app), 1);
     await expect.poll(() => cups.printedPages()).toHaveLength(3);

@@ -29,8 +29,8 @@ test('golden path: four clicks from an event to printed tickets, visible at ever
   const pdf = await readFile(path.join(cluster.dataFolder(1), 'tickets', files[0]!), 'latin1');
   expect(pdf.startsWith('%PDF-')).toBe(true);
   expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(2);
-  // 80 x 127 mm in points.
-  expect(pdf).toMatch(/\/MediaBox \[0 0 22[67][\d.]* 360[\d.]*\]|\/MediaBox \[0 0 22[67][\d.]* 359[\d.]*\]/);
+  // The page is as wide as a printer's 72 mm, which are 204 points.
+  expect(pdf).toMatch(/\/MediaBox \[0 0 20[34][\d.]* /);
   await page.keyboard.press('Enter');
   await expect(dialog).toBeHidden();
   // The last sale stays visible, and pressing Enter a second time does not sell again.
@@ -256,7 +256,7 @@ test('printed tickets are readable, and their code is signed by the site', async
   await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
   const [ticketFile = ''] = await readdir(folder);
   const ticketText = await readText(path.join(folder, ticketFile));
-  for (const part of ['ADMIT ONE', 'Adult', '$12.00', 'operator']) expect(ticketText).toContain(part);
+  for (const part of ['ADMIT ONE', 'Adult', '$12.00', 'Kiosk 1']) expect(ticketText).toContain(part);
   // The dialog still shows what was printed, not the next copy.
   const readPreview = async () => decodeURIComponent((await dialog.getByAltText('Ticket 1', { exact: true }).getAttribute('src')) ?? '');
   await expect(dialog.getByText('Printed', { exact: true })).toHaveCount(3);

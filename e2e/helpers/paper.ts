@@ -11,10 +11,11 @@ const DPI = 203;
 
 export interface PrintedTicket {
   readonly file: string;
-  readonly event: string;
+  readonly eventName: string;
   readonly number: number;
   readonly sale: string;
   readonly kiosk: number;
+  /** The clerk's name, or '' for the operator. */
   readonly clerk: string;
   /** 0 for the original, n for COPY n. */
   readonly copy: number;
@@ -34,18 +35,18 @@ export async function readPrintedTickets(files: readonly string[]): Promise<read
   return pages;
 }
 
-/** Parses the text of one ticket. On its stub, each value is on the line below its label. */
+/** Parses the text of one ticket. The event's name is between the head and the date, and each number is below its label. */
 function readPage(file: string, text: string): PrintedTicket {
-  const readField = (name: string) => new RegExp(`^${name}\\n(.+)$`, 'm').exec(text)?.[1] ?? '';
-  const [, event = '', number = '', copy = '0'] = /^(\S+) · (\d+)(?: · COPY (\d+))?$/m.exec(text) ?? [];
-  if (event === '') throw new Error(`no ticket is printed in ${file}:\n${text}`);
+  const [, copy = '0', eventName = ''] = /ADMIT ONE\n(?:COPY (\d+)\n)?(.+?)\n(?:Any day|\w{3}, \w{3} \d)/s.exec(text) ?? [];
+  const [, number, sale, kiosk, clerk = ''] = /^TICKET NO\.\n(\d+)\nSALE\s(\S+)\nKiosk (\d+)(?: · (.+))?$/m.exec(text) ?? [];
+  if (eventName === '' || sale === undefined) throw new Error(`no ticket is printed in ${file}:\n${text}`);
   return {
     file,
-    event,
+    eventName: eventName.replaceAll('\n', ' '),
     number: Number(number),
-    sale: readField('SALE'),
-    kiosk: Number(readField('KIOSK')),
-    clerk: readField('CLERK'),
+    sale,
+    kiosk: Number(kiosk),
+    clerk,
     copy: Number(copy),
   };
 }
@@ -67,6 +68,11 @@ export function whyNoPdfTools(): string | null {
 
 export function readText(pdf: string): Promise<string> {
   return execOutput('pdftotext', '-layout', pdf, '-');
+}
+
+/** Returns a PDF's text as one line. A code that is broken after a dash is joined again. */
+export async function readFlowingText(pdf: string): Promise<string> {
+  return (await execOutput('pdftotext', '-raw', pdf, '-')).replaceAll('-\n', '-').replaceAll('\n', ' ');
 }
 
 /** The main colours on a PDF's first page, sorted. */

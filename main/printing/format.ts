@@ -1,8 +1,30 @@
+import { OPERATOR } from '../../shared/domain/clerks';
 import { centsPerUnit, currencyFormatOptions } from '../../shared/domain/money';
+import type { Locality } from '../../shared/domain/site';
+import { CATALOGUES } from '../../shared/i18n';
 import type { Catalogue } from '../../shared/i18n/catalogue';
 import { getDateFormat, getNumberFormat } from '../../shared/i18n/formatters';
+import type { Language } from '../../shared/i18n/languages';
 
 export type PrintTexts = Catalogue['paper'];
+
+/** What every layout needs to know besides its subject. */
+export interface PrintContext {
+  readonly site: Locality & { readonly id: string };
+  /** All clerks of the site, including former ones. */
+  readonly clerks: readonly { readonly id: string; readonly name: string }[];
+  readonly language: Language;
+}
+
+export function findClerkName(id: string, { clerks }: PrintContext): string {
+  return clerks.find((clerk) => clerk.id === id)?.name ?? id;
+}
+
+/** Names a kiosk and its clerk. The operator is left out, because that is no person whom a guest could ask for. */
+export function formatSeller({ kiosk, clerk }: { readonly kiosk: number; readonly clerk: string }, context: PrintContext): string {
+  const kioskName = `${CATALOGUES[context.language].paper.kiosk} ${kiosk}`;
+  return clerk === OPERATOR ? kioskName : `${kioskName} · ${findClerkName(clerk, context)}`;
+}
 
 /** Like `formatAmount`, but a price of zero is shown as "Free". */
 export function formatPrice(cents: number, currency: string, texts: PrintTexts): string {
@@ -19,4 +41,8 @@ export function formatDate(at: string | number, timeZone: string, { locale }: Pr
 
 export function formatTime(at: string | number, timeZone: string, { locale }: PrintTexts): string {
   return getDateFormat(locale, { timeZone, hour: 'numeric', minute: '2-digit' }).format(new Date(at));
+}
+
+export function formatDateAndTime(at: string | number, timeZone: string, texts: PrintTexts): string {
+  return `${formatDate(at, timeZone, texts)}, ${formatTime(at, timeZone, texts)}`;
 }

@@ -3,5 +3,5 @@ export { type DocumentPrinter, type PageDeps, printOnPaper, renderJob, renderTic
 export { PrintQueue } from './queue';
 export type { SavedQueue } from './records';
 export { drawRecoverySheet, drawTestPage, type PageTarget, printPage } from './singlePages';
+export type { Slip } from './slip';
 export type { Printout, SpooledState, Spooler, Submission, SubmitResult as Submitted } from './spooler';
-export type { TicketSite } from './ticket';

@@ -1,12 +1,15 @@
 import type { TicketDocument } from '../../shared/api/ipc';
 import type { SaleView } from '../../shared/api/service';
-import { chooseSheet, type PageSize, type Paper, ROLL_WIDTHS_MM, SHEET_SIZES, type Sheet } from '../../shared/domain/paper';
+import { chooseSheet, DOTS_PER_MM, type PageSize, type Paper, ROLL_WIDTHS_MM, SHEET_SIZES, type Sheet } from '../../shared/domain/paper';
+import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
-import { receiptSvgs } from './receipt';
+import type { PrintContext } from './format';
+import { layOutReceipt } from './receipt';
 import type { PrintJob } from './records';
+import { divideSlip, drawSlip, measureSlip, type Slip, WIDTH } from './slip';
 import type { Printout } from './spooler';
-import { line } from './svg';
-import { TICKET_HEIGHT_MM, TICKET_WIDTH_MM, type TicketSite, ticketSvg } from './ticket';
+import { box, INK } from './svg';
+import { layOutTicket } from './ticket';
 
 /**
  * Turns SVG pages into a printable document, such as a PDF. Each SVG has the width and height in `size`. On a roll, each page is one piece
@@ -17,15 +20,22 @@ export type DocumentPrinter = (pages: readonly string[], size: PageSize) => Prom
 /** Returns the signed code of a ticket. */
 export type TicketEncoder = (ticket: { readonly event: string; readonly number: number; readonly sale: string }) => string;
 
-export interface PageDeps {
-  readonly site: TicketSite;
+export interface PageDeps extends PrintContext {
   readonly encodeTicket: TicketEncoder;
+}
+
+export interface PageFormat {
+  readonly paper: Paper;
+  /** The size of the paper, if that is a sheet. */
+  readonly sheet: Sheet;
   readonly language: Language;
 }
 
-const TICKETS_PER_ROW = 2;
-const TICKETS_PER_SHEET = 4;
-const CUT_MARK_MM = 6;
+const COLUMNS = 2;
+/** The space at the top and bottom of a sheet. Half an inch is enough for inkjet printers, which need the most. */
+const SHEET_MARGIN_MM = 12.7;
+/** The space between a slip and the line along which it is cut out of a sheet. */
+const PADDING_MM = 4;
 
 /**
  * Returns previews of a sale's remaining tickets, each marked as an original or a copy as its next print would be.
@@ -46,7 +56,7 @@ export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwn
         copy,
         lacksOriginal,
         onPaper: item.confirmed[ticketIndex] ?? false,
-        svg: ticketSvg({ ...deps, sale, item, number, code, copy }),
+        svg: drawSlip(layOutTicket({ sale, item, number, code, copy }, deps)),
       };
     }),
   );
@@ -54,19 +64,16 @@ export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwn
 
 /** Renders a job as a document. Its errors have a message for the clerk. */
 export function renderJob(job: PrintJob, sale: SaleView, deps: PageDeps, printDocument: DocumentPrinter): Promise<Printout> {
-  const svgs =
+  const slips =
     job.kind === 'receipt'
-      ? receiptSvgs(sale, deps.site, deps.language, requireCopyNumber(job))
-      : job.tickets.map((ticket) => drawTicket(ticket, sale, deps));
-  return printOnPaper(svgs, job.paper, chooseSheet(deps.site), printDocument);
+      ? [layOutReceipt(sale, requireCopyNumber(job), deps)]
+      : job.tickets.map((ticket) => layOutClaimedTicket(ticket, sale, deps));
+  return printOnPaper(slips, { paper: job.paper, sheet: chooseSheet(deps.site), language: deps.language }, printDocument);
 }
 
-/** Makes a printable document from ticket-sized SVGs. A roll holds one of them per page, and a sheet holds four. */
-export async function printOnPaper(svgs: readonly string[], paper: Paper, sheet: Sheet, printDocument: DocumentPrinter): Promise<Printout> {
-  if (paper === 'sheet') return { document: await printDocument(layOutSheets(svgs, sheet), SHEET_SIZES[sheet]), size: SHEET_SIZES[sheet] };
-  const widthMm = ROLL_WIDTHS_MM[paper];
-  const size = { widthMm, heightMm: Math.ceil((widthMm * TICKET_HEIGHT_MM) / TICKET_WIDTH_MM) };
-  const pages = svgs.map((svg) => svg.replace(/ width="\d+mm" height="\d+mm"/, ` width="${widthMm}mm" height="${size.heightMm}mm"`));
+/** Makes a printable document. On a roll, each slip is one page. A sheet holds four tickets, or a long slip in two columns. */
+export async function printOnPaper(slips: readonly Slip[], format: PageFormat, printDocument: DocumentPrinter): Promise<Printout> {
+  const { pages, size } = format.paper === 'sheet' ? drawSheets(slips, format) : drawRoll(slips, ROLL_WIDTHS_MM[format.paper]);
   return { document: await printDocument(pages, size), size };
 }
 
@@ -75,35 +82,39 @@ function requireCopyNumber({ sale, copy }: PrintJob): number {
   return copy;
 }
 
-function drawTicket({ event, number, copy }: PrintJob['tickets'][number], sale: SaleView, deps: PageDeps): string {
+function layOutClaimedTicket({ event, number, copy }: PrintJob['tickets'][number], sale: SaleView, deps: PageDeps): Slip {
   const item = sale.items.find((candidate) => candidate.event === event && candidate.tickets.includes(number));
   if (item === undefined || copy === null) throw new Error(`ticket ${number} of ${event} was not claimed from sale ${sale.sale}`);
-  return ticketSvg({ ...deps, sale, item, number, copy, code: deps.encodeTicket({ event, number, sale: sale.sale }) });
+  return layOutTicket({ sale, item, number, copy, code: deps.encodeTicket({ event, number, sale: sale.sale }) }, deps);
 }
 
-export function layOutSheets(svgs: readonly string[], sheet: Sheet): readonly string[] {
-  const { widthMm, heightMm } = SHEET_SIZES[sheet];
-  const left = (widthMm - TICKETS_PER_ROW * TICKET_WIDTH_MM) / 2;
-  const top = (heightMm - (TICKETS_PER_SHEET / TICKETS_PER_ROW) * TICKET_HEIGHT_MM) / 2;
-  const cutMarks: string[] = [];
-  for (let column = 0; column <= TICKETS_PER_ROW; column += 1) {
-    const x = left + column * TICKET_WIDTH_MM;
-    for (const y of [top - CUT_MARK_MM, heightMm - top]) cutMarks.push(line(x, y, x, y + CUT_MARK_MM, 'stroke="#000" stroke-width="0.2"'));
-  }
-  for (let row = 0; row <= TICKETS_PER_SHEET / TICKETS_PER_ROW; row += 1) {
-    const y = top + row * TICKET_HEIGHT_MM;
-    for (const x of [left - CUT_MARK_MM, widthMm - left]) cutMarks.push(line(x, y, x + CUT_MARK_MM, y, 'stroke="#000" stroke-width="0.2"'));
-  }
+function drawRoll(slips: readonly Slip[], widthMm: number) {
+  const length = Math.max(...slips.map(measureSlip));
+  const heightMm = (length * widthMm) / WIDTH;
+  return { pages: slips.map((slip) => drawSlip(slip, `width="${widthMm}mm" height="${heightMm}mm"`, length)), size: { widthMm, heightMm } };
+}
+
+/** Draws slips in cells that can be cut out. A ticket that is too long for its cell is scaled down. Lengths are in millimetres. */
+function drawSheets(slips: readonly Slip[], { sheet, language }: PageFormat) {
+  const size = SHEET_SIZES[sheet];
+  const rows = slips.length > 1 ? 2 : 1;
+  const maxHeight = (size.heightMm - 2 * SHEET_MARGIN_MM) / rows - 2 * PADDING_MM;
+  const pieces = rows > 1 ? slips : divideSlip(slips[0]!, maxHeight * DOTS_PER_MM, CATALOGUES[language].paper.page);
+  const length = Math.max(...pieces.map(measureSlip));
+  const [width, height] = [WIDTH / DOTS_PER_MM, Math.min(maxHeight, length / DOTS_PER_MM)];
+  const [cellWidth, cellHeight] = [width + 2 * PADDING_MM, height + 2 * PADDING_MM];
+  const drawCell = (piece: Slip, index: number) => {
+    const x = (size.widthMm - COLUMNS * cellWidth) / 2 + (index % COLUMNS) * cellWidth;
+    const y = SHEET_MARGIN_MM + Math.floor(index / COLUMNS) * cellHeight;
+    const outline = box(x, y, cellWidth, cellHeight, `fill="none" stroke="${INK}" stroke-width="0.2"`);
+    return outline + drawSlip(piece, `x="${x + PADDING_MM}" y="${y + PADDING_MM}" width="${width}" height="${height}"`, length);
+  };
   const pages: string[] = [];
-  for (let start = 0; start < svgs.length; start += TICKETS_PER_SHEET) {
-    const positionedSvgs = svgs.slice(start, start + TICKETS_PER_SHEET).map((svg, index) => {
-      const x = left + (index % TICKETS_PER_ROW) * TICKET_WIDTH_MM;
-      const y = top + Math.floor(index / TICKETS_PER_ROW) * TICKET_HEIGHT_MM;
-      return `<svg x="${x}" y="${y}" width="${TICKET_WIDTH_MM}" height="${TICKET_HEIGHT_MM}">${svg.replace(/ width="\d+mm" height="\d+mm"/, '')}</svg>`;
-    });
+  for (let start = 0; start < pieces.length; start += rows * COLUMNS) {
+    const cells = pieces.slice(start, start + rows * COLUMNS).map(drawCell);
     pages.push(
-      `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${widthMm} ${heightMm}" width="${widthMm}mm" height="${heightMm}mm">${cutMarks.join('')}${positionedSvgs.join('')}</svg>`,
+      `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size.widthMm} ${size.heightMm}" width="${size.widthMm}mm" height="${size.heightMm}mm">${cells.join('')}</svg>`,
     );
   }
-  return pages;
+  return { pages, size };
 }

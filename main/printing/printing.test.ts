@@ -1,19 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import type { SaleView } from '../../shared/api/service';
+import { type PageSize, SHEET_SIZES, SHEETS } from '../../shared/domain/paper';
 import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { formatAmount } from './format';
-import { type PageDeps, renderTicketPreviews } from './index';
-import { layOutSheets, renderJob } from './pages';
-import { receiptSvgs } from './receipt';
+import { drawRecoverySheet, drawTestPage, type PageDeps, printOnPaper, renderTicketPreviews } from './index';
+import { type DocumentPrinter, type PageFormat, renderJob } from './pages';
+import { layOutReceipt } from './receipt';
 import type { PrintJob } from './records';
-import { measureText } from './svg';
+import { drawSlip, type Slip } from './slip';
 import { makeItem, makeSale, makeJob as queuedJob } from './testing/job';
-import { ticketSvg } from './ticket';
+import { extractText, findFaults, readSlip } from './testing/slip';
+import { layOutTicket, type TicketContent } from './ticket';
 
 const DEPS: PageDeps = {
-  site: { uid: 'uid00000', id: 'arena', place: 'Harder Stadium', currency: 'USD', timeZone: 'America/Los_Angeles' },
+  site: { id: 'arena', place: 'Harder Stadium', currency: 'USD', timeZone: 'America/Los_Angeles' },
   encodeTicket: ({ event, number, sale }) => `QK2${event}${number}${sale}`,
+  clerks: [{ id: 'ann', name: 'Ann López' }],
   language: 'en',
 };
 const SALE: SaleView = {
@@ -32,12 +35,25 @@ const SALE: SaleView = {
   ],
 };
 
-/** Returns the visible text of an SVG. The various kinds of space that Intl produces are replaced with plain spaces. */
-function extractText(svg: string): string[] {
-  return [...svg.matchAll(/<text [^>]*>([^<]*)</g)].map(([, content]) =>
-    content!.replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code))).replace(/\s/g, ' '),
-  );
+const ITEM = SALE.items[0]!;
+/** A code of the usual length. The longest event id adds 100 characters. */
+const CODE = 'QK3'.padEnd(135, 'A7');
+
+const makeTicket = (content: Partial<TicketContent> = {}, deps = DEPS) =>
+  layOutTicket({ sale: SALE, item: ITEM, number: 4, code: CODE, copy: 0, ...content }, deps);
+
+/** Returns the pages that `print` hands to a printer, and their size. */
+async function capture(print: (printer: DocumentPrinter) => Promise<{ readonly size: PageSize }>) {
+  let pages: readonly string[] = [];
+  const { size } = await print(async (printed) => {
+    pages = printed;
+    return new Uint8Array();
+  });
+  return { pages, ...size };
 }
+
+const printSlips = (slips: readonly Slip[], format: Partial<PageFormat>) =>
+  capture((printer) => printOnPaper(slips, { paper: 'sheet', sheet: 'letter', language: 'en', ...format }, printer));
 
 const NAMES = [
   'X',
@@ -46,28 +62,6 @@ const NAMES = [
   'Universitätssportzentrum Schwäbisch Gmünd-Nord, Halle 3',
   '東京大学 対 京都大学 サッカー定期戦 第百回記念大会',
 ];
-
-/** Finds the texts that run into the paper's margins or overlap another text on their line. Rotated text is skipped. */
-function findOverlaps(svg: string): string[] {
-  const unrotatedSvg = svg.replace(/<g transform="rotate.*?<\/g>/g, '');
-  const texts = [
-    ...unrotatedSvg.matchAll(
-      /<text x="([\d.]+)" y="([\d.]+)"[^>]*font-size="([\d.]+)"[^>]*letter-spacing="(\d+)" text-anchor="(\w+)"[^>]*>([^<]*)</g,
-    ),
-  ].map(([, x, y, size, spacing, anchor, content]) => {
-    const text = content!.replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)));
-    const width = measureText(text) * Number(size) + Number(spacing) * text.length;
-    const from = Number(x) - (anchor === 'end' ? width : anchor === 'middle' ? width / 2 : 0);
-    return { text, y: Number(y), from, to: from + width };
-  });
-  return texts.flatMap(({ text, y, from, to }, index) => [
-    ...(from < 49 || to > 751 ? [`${text} leaves the paper`] : []),
-    ...texts
-      .slice(index + 1)
-      .filter((other) => Math.abs(other.y - y) < 10 && other.from < to && from < other.to)
-      .map((other) => `${text} touches ${other.text}`),
-  ]);
-}
 
 describe('a ticket', () => {
   const [first, second, third] = renderTicketPreviews(SALE, DEPS).map((document) => ({ ...document, words: extractText(document.svg) }));
@@ -82,7 +76,17 @@ describe('a ticket', () => {
 
   it('has event, date, place, category, price, number, sale, kiosk and clerk, in the time zone and money of the site', () => {
     const text = first!.words.join(' ');
-    for (const part of ['Sat, Nov 28, 2026', '7:00 PM', 'HARDER STADIUM', 'Adult', '$12.00', '4', '7.1', '2', 'ann', 'ADMIT ONE'])
+    for (const part of [
+      'Sat, Nov 28, 2026',
+      '7:00 PM',
+      'Harder Stadium',
+      'Adult',
+      '$12.00',
+      'TICKET NO. 4',
+      'SALE 7.1',
+      'Kiosk 2 · Ann López',
+      'ADMIT ONE',
+    ])
       expect(text).toContain(part);
     expect(text).toContain('UCSB <Gauchos> &');
     expect(first!.svg).not.toContain('<Gauchos>');
@@ -93,7 +97,32 @@ describe('a ticket', () => {
   it('is marked as a copy or as void', () => {
     expect(second!.words).toContain('COPY 2');
     const [voidTicket] = renderTicketPreviews({ ...SALE, status: 'void' }, DEPS);
-    expect(extractText(voidTicket!.svg).filter((word) => word === 'VOID')).toHaveLength(2);
+    expect(extractText(voidTicket!.svg)).toContain('VOID');
+    expect(extractText(voidTicket!.svg)).not.toContain('ADMIT ONE');
+  });
+
+  it('admits nobody to a cancelled event', () => {
+    const text = readSlip(makeTicket({ item: { ...ITEM, cancelled: true }, copy: 1 }));
+    expect(text).toContain('CANCELLED');
+    expect(text).not.toContain('ADMIT');
+  });
+
+  it.each([
+    ['roll80', 72, 6],
+    ['roll58', 48, 4],
+  ] as const)('is as wide as the head of a %s printer, and its code covers whole dots', async (paper, width, moduleDots) => {
+    for (const eventName of NAMES) {
+      const { pages, widthMm, heightMm } = await printSlips([makeTicket({ item: { ...ITEM, eventName }, copy: 1 })], { paper });
+      expect([widthMm, heightMm % 1]).toEqual([width, 0]);
+      const placement = /translate\((\d+) (\d+)\) scale\((\d+)\)/.exec(pages[0]!)!.slice(1);
+      const [x, y, module] = placement.map((length) => (Number(length) * width) / 72);
+      expect([x! % 1, y! % 1, module]).toEqual([0, 0, moduleDots]);
+    }
+  });
+
+  it('is short if its names are', async () => {
+    const ticket = makeTicket({ item: { ...ITEM, eventName: 'UCSB v UCLA' } });
+    expect((await printSlips([ticket], { paper: 'roll80' })).heightMm).toBeLessThanOrEqual(75);
   });
 
   it('is previewed as a copy at a kiosk that does not own the sale', () => {
@@ -107,39 +136,27 @@ describe('a ticket', () => {
 
   it('speaks German', () => {
     const words = extractText(renderTicketPreviews(SALE, { ...DEPS, language: 'de' })[1]!.svg).join(' ');
-    for (const part of ['KOPIE 2', 'Sa., 28. Nov. 2026', '19:00', '12,00 $', 'KATEGORIE']) expect(words).toContain(part);
+    for (const part of ['KOPIE 2', 'Sa., 28. Nov. 2026', '19:00', '12,00 $', 'VERKAUF']) expect(words).toContain(part);
   });
 
   it.each(NAMES)('keeps any name on the paper, without overlaps: %s', (name) => {
     for (const language of LANGUAGES)
       for (const status of ['live', 'void'] as const) {
-        const [item] = SALE.items;
-        const svg = ticketSvg({
-          ...DEPS,
-          language,
-          site: { ...DEPS.site, place: name },
-          sale: { ...SALE, status, sale: '1234567.65535', kiosk: 255, clerk: name.slice(0, 64) },
-          item: { ...item!, eventName: name, categoryName: name.slice(0, 80), price: 10_000_000, event: 'W'.repeat(64) },
-          number: 1_000_000,
-          code: 'QK2',
-          copy: 12,
-        });
-        expect(findOverlaps(svg)).toEqual([]);
-        // The ticket number and the COPY or VOID mark must survive truncation: gate staff rely on them if the QR code is torn.
-        expect(extractText(svg).join(' ')).toMatch(
-          language === 'en' ? /… · 1000000 · (COPY 12|VOID)/ : /… · 1000000 · (KOPIE 12|UNGÜLTIG)/,
-        );
+        const sale = { ...SALE, status, sale: '1234567.65535', kiosk: 255, clerk: name.slice(0, 64) };
+        const item = { ...ITEM, eventName: name, categoryName: name.slice(0, 80), price: 10_000_000 };
+        const deps = { ...DEPS, language, site: { ...DEPS.site, place: name } };
+        const ticket = makeTicket({ sale, item, number: 1_000_000, code: CODE.padEnd(235, 'B'), copy: 12 }, deps);
+        expect(findFaults(ticket)).toEqual([]);
+        // The numbers and the mark must be whole, because the gate relies on them if the QR code is torn.
+        const whole = ['1000000', '1234567.65535', expect.stringMatching(/^(COPY 12|VOID|KOPIE 12|UNGÜLTIG)$/)];
+        expect(extractText(drawSlip(ticket))).toEqual(expect.arrayContaining(whole));
       }
   });
 
   it('has the whole name of an event, even a long one with ordinary words', () => {
     const eventName = 'Landesmeisterschaften der Universitätsmannschaften: Halbfinale Göttingen gegen Schwäbisch Gmünd';
-    const [item] = SALE.items;
-    const svg = ticketSvg({ ...DEPS, sale: SALE, item: { ...item!, eventName }, number: 1, code: 'QK2', copy: 0 });
-    expect(extractText(svg).join(' ')).toContain(eventName);
-    const longItem = { ...item!, eventName: 'W '.repeat(60) + 'W'.repeat(99) };
-    const truncatedSvg = ticketSvg({ ...DEPS, sale: SALE, item: longItem, number: 1, code: 'QK2', copy: 0 });
-    expect(extractText(truncatedSvg).some((word) => /^W.*…$/.test(word))).toBe(true);
+    expect(readSlip(makeTicket({ item: { ...ITEM, eventName } }))).toContain(eventName);
+    expect(readSlip(makeTicket({ item: { ...ITEM, eventName: 'W '.repeat(60) + 'W'.repeat(99) } }))).toContain('W…');
   });
 });
 
@@ -150,26 +167,26 @@ describe('a page', () => {
     tickets: [4, 5, 6].map((number) => ({ event: 'ucla', number, copy: number - 4 })),
     state: 'rendering',
   };
-  const render = async (printJob: PrintJob, deps = DEPS) => {
-    let output: { pages: readonly string[]; widthMm: number; heightMm: number } | null = null;
-    await renderJob(printJob, SALE, deps, async (pages, size) => {
-      output = { pages, ...size };
-      return new Uint8Array();
-    });
-    return output!;
-  };
+  const render = (printJob: PrintJob) => capture((printer) => renderJob(printJob, SALE, DEPS, printer));
 
-  it('has one ticket in the printable width, marked as original or copy by its claim', async () => {
-    const { pages, widthMm, heightMm } = await render(job);
-    expect([pages.length, widthMm, heightMm]).toEqual([3, 72, 115]);
-    expect(pages.map((svg) => extractText(svg).find((word) => /^(ADMIT|COPY)/.test(word)))).toEqual(['ADMIT ONE', 'COPY 1', 'COPY 2']);
+  it('of a roll has one ticket, marked as original or copy by its claim', async () => {
+    const { pages } = await render(job);
+    expect(pages.map((svg) => extractText(svg).find((word) => word.startsWith('COPY')))).toEqual([undefined, 'COPY 1', 'COPY 2']);
   });
 
-  it('holds four tickets on the sheet of the site', async () => {
-    const { pages, widthMm, heightMm } = await render({ ...job, paper: 'sheet' });
-    expect([pages.length, widthMm, heightMm]).toEqual([1, 215.9, 279.4]);
-    expect(pages[0]!.match(/<svg x=/g)).toHaveLength(3);
-    expect(layOutSheets(Array(9).fill('<svg width="80mm" height="127mm"></svg>'), 'a4')).toHaveLength(3);
+  it('is a sheet of the size that is usual at the site', async () => {
+    expect(await render({ ...job, paper: 'sheet' })).toMatchObject(SHEET_SIZES.letter);
+  });
+
+  it.each(SHEETS)('of %s holds four of the longest tickets, half an inch from the edges', async (sheet) => {
+    const item = { ...ITEM, eventName: NAMES[1]!, categoryName: NAMES[2]! };
+    const deps = { ...DEPS, site: { ...DEPS.site, place: NAMES[3]! } };
+    const ticket = makeTicket({ item, code: CODE.padEnd(235, 'B'), copy: 1 }, deps);
+    const { pages, widthMm, heightMm } = await printSlips(Array(9).fill(ticket), { sheet });
+    const cells = pages.map((svg) => [...svg.matchAll(/<svg [^>]* x="(.+?)" y="(.+?)" width="(.+?)" height="(.+?)"/g)]);
+    expect(cells.map(({ length }) => length)).toEqual([4, 4, 1]);
+    for (const [, x = 0, y = 0, width = 0, height = 0] of cells.flat().map((match) => match.map(Number)))
+      expect(Math.min(x, y, widthMm - x - width, heightMm - y - height)).toBeGreaterThanOrEqual(12.7);
   });
 
   it('is marked by its claim for a receipt too, and never made without one', async () => {
@@ -193,17 +210,17 @@ describe('a receipt', () => {
     const tickets = Array.from({ length: 100 }, (_, index) => 2 * index + 1);
     const sale = { ...SALE, sale: '1234567.65535', kiosk: 255, clerk: name.slice(0, 64), items: [{ ...items[0]!, tickets }, ...items] };
     for (const language of LANGUAGES)
-      for (const page of receiptSvgs(sale, { ...DEPS.site, place: name }, language, 12)) expect(findOverlaps(page)).toEqual([]);
+      expect(findFaults(layOutReceipt(sale, 12, { ...DEPS, language, site: { ...DEPS.site, place: name } }))).toEqual([]);
   });
 
   it('has the lines of the sale, the total, the cash given and the change', () => {
-    const [page] = receiptSvgs(SALE, DEPS.site, 'en', 0);
-    const words = extractText(page!).join(' ');
-    expect(words).not.toMatch(/COPY|KOPIE/);
+    const words = readSlip(layOutReceipt(SALE, 0, DEPS));
+    expect(words).not.toMatch(/COPY|VOID|efund/);
     for (const part of [
       'RECEIPT',
       'Sale 7.1',
-      '2 × UCSB',
+      '2 × $12.00 Adult',
+      'Ann López',
       '$24.00',
       'Tickets 4-5',
       'Ticket 6',
@@ -219,18 +236,45 @@ describe('a receipt', () => {
       expect(words).toContain(part);
   });
 
-  it('is marked as void if the sale was undone', () => {
-    expect(extractText(receiptSvgs({ ...SALE, status: 'void' }, DEPS.site, 'de', 0)[0]!)).toContain('UNGÜLTIG');
-    expect(extractText(receiptSvgs(SALE, DEPS.site, 'de', 0)[0]!)).not.toContain('UNGÜLTIG');
+  it.each(['void', 'cancelled'] as const)('of a sale that is %s says that nothing is paid', (status) => {
+    const text = readSlip(layOutReceipt({ ...SALE, status }, 0, DEPS));
+    for (const part of ['VOID', 'Refunded in cash -$24.00', 'Paid after refunds $0.00']) expect(text).toContain(part);
   });
 
-  it('takes several pages for many lines, with the total on the last', () => {
-    const pages = receiptSvgs({ ...SALE, items: Array(13).fill(SALE.items[0]!) }, DEPS.site, 'de', 3);
-    // Each page is marked as a copy, in case one is torn off.
-    expect(pages.map((page) => extractText(page).includes('KOPIE 3'))).toEqual([true, true, true]);
-    expect(pages.map((page) => extractText(page).includes('Summe'))).toEqual([false, false, true]);
-    expect(extractText(pages[1]!)).toContain('Seite 2 von 3');
+  it.each([
+    ['USD', { kind: 'card', given: 2402, rounding: 0 }, 'Card $24.02 Refunded to card -$12.01 Paid after refunds $12.01'],
+    [
+      'JPY',
+      { kind: 'split', given: 2000, rounding: 0 },
+      'Card ¥402 Refunded in cash -¥799 Refunded to card -¥402 Paid after refunds ¥1,201',
+    ],
+    ['CAD', { kind: 'cash', given: 2400, rounding: -2 }, 'Refunded in cash -CA$12.00 Paid after refunds CA$12.00'],
+  ] as const)('shows a partial refund in %s as it was paid out', (currency, payment, expected) => {
+    const items = [{ ...ITEM, price: 1201, states: ['used', 'void'] as const }];
+    const sale = { ...SALE, total: 2402, payment: { ...payment, change: 0 }, items };
+    const text = readSlip(layOutReceipt(sale, 0, { ...DEPS, site: { ...DEPS.site, currency } }));
+    expect(text).toContain('Tickets 4-5 Refunded: no. 5');
+    expect(text).toContain(expected);
   });
+
+  it('says that an event is cancelled', () => {
+    expect(readSlip(layOutReceipt({ ...SALE, items: [{ ...ITEM, cancelled: true }] }, 0, DEPS))).toContain('This event is cancelled.');
+  });
+
+  it('is one piece on a roll. On sheets each piece is marked and numbered, and the last has the total', async () => {
+    const receipt = layOutReceipt({ ...SALE, items: Array(16).fill(ITEM) }, 3, DEPS);
+    expect((await printSlips([receipt], { paper: 'roll58' })).pages).toHaveLength(1);
+    const { pages } = await printSlips([receipt], {});
+    const marks = pages.flatMap(extractText).filter((line) => /^(COPY|Page|Total)/.test(line));
+    expect(marks).toEqual(['COPY 3', 'Page 1 of 3', 'COPY 3', 'Page 2 of 3', 'COPY 3', 'Total', 'Page 3 of 3']);
+  });
+});
+
+it.each(LANGUAGES)('the test page and the recovery sheet fit the paper, with whole codes: %s', (language) => {
+  const codes = { fingerprint: 'WWWW-'.repeat(6).slice(0, -1), backupCode: 'WWWWW-'.repeat(4).slice(0, -1) };
+  const sheet = drawRecoverySheet({ ...codes, site: NAMES[3]!, date: '2026-11-20' }, language);
+  expect([sheet, drawTestPage(language)].flatMap(findFaults)).toEqual([]);
+  for (const code of Object.values(codes)) expect(readSlip(sheet).replaceAll('- ', '-')).toContain(code);
 });
 
 describe('money on paper', () => {

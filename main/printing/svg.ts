@@ -1,6 +1,6 @@
 import { encode } from 'uqr';
 
-/** Pages use only black and white, because thermal printers have no grey. All coordinates are in tenths of a millimetre. */
+/** Pages use only black and white, because thermal printers have no grey. Lengths are in the dots of a `Slip`. */
 export const INK = '#000000';
 export const PAPER = '#ffffff';
 /**
@@ -14,7 +14,11 @@ const GLYPH_WIDTHS = [
 ];
 const FIRST_CODE_POINT = ' '.codePointAt(0)!;
 const FALLBACK_WIDTH = 1.05;
-const LEADING = 1.08;
+export const LEADING = 1.08;
+/** The side of a QR code's module. It is 6 dots on an 80 mm roll and 4 on a 58 mm roll, so no module is blurred or narrower than another. */
+const QR_MODULE = 6;
+/** The white border that scanners need around a QR code, in modules (ISO 18004). */
+const QUIET_ZONE = 4;
 /**
  * The font list is kept short, because Chromium repeats the system lookup of a missing font for every font size. Where Arial is missing,
  * the system substitutes Liberation Sans.
@@ -24,36 +28,32 @@ const FONT = "Arial,'DejaVu Sans',sans-serif";
 export interface TextStyle {
   readonly anchor?: 'start' | 'middle' | 'end';
   readonly weight?: number;
-  readonly spacing?: number;
-  readonly fill?: string;
 }
 
-export function text(
-  x: number,
-  y: number,
-  size: number,
-  content: string,
-  { anchor = 'start', weight = 500, spacing = 0, fill = INK }: TextStyle = {},
-): string {
-  return `<text x="${x}" y="${y}" font-family="${FONT}" font-size="${size}" font-weight="${weight}" letter-spacing="${spacing}" text-anchor="${anchor}" fill="${fill}">${escapeXml(content)}</text>`;
+export function text(x: number, y: number, size: number, content: string, { anchor = 'start', weight = 400 }: TextStyle = {}): string {
+  return `<text x="${x}" y="${y}" font-family="${FONT}" font-size="${size}" font-weight="${weight}" text-anchor="${anchor}" fill="${INK}">${escapeXml(content)}</text>`;
 }
 
 export function box(x: number, y: number, width: number, height: number, attributes: string): string {
   return `<rect x="${x}" y="${y}" width="${width}" height="${height}" ${attributes}/>`;
 }
 
-export function line(x1: number, y1: number, x2: number, y2: number, attributes = `stroke="${INK}" stroke-width="3"`): string {
+export function line(x1: number, y1: number, x2: number, y2: number, attributes: string): string {
   return `<line x1="${x1}" y1="${y1}" x2="${x2}" y2="${y2}" ${attributes}/>`;
 }
 
-/** Draws a QR code as a single path, including its quiet zone. */
-export function drawQrCode(code: string, x: number, y: number, side: number): string {
-  const { data, size } = encode(code, { ecc: 'M', border: 2 });
+/** Encodes a QR code. Returns its side, which includes the quiet zone, and a function that draws it as a single path. */
+export function drawQrCode(code: string): { readonly side: number; readonly draw: (x: number, y: number) => string } {
+  const { data, size } = encode(code, { ecc: 'M', border: QUIET_ZONE });
   // Each run of dark modules in a row is one rectangle.
   const runs = data.flatMap((modules, row) =>
     [...modules.map(Number).join('').matchAll(/1+/g)].map(({ 0: run, index }) => `M${index} ${row}h${run.length}v1H${index}z`),
   );
-  return `<g transform="translate(${x} ${y}) scale(${side / size})">${box(0, 0, size, size, `fill="${PAPER}"`)}<path d="${runs.join('')}" fill="${INK}" shape-rendering="crispEdges"/></g>`;
+  return {
+    side: size * QR_MODULE,
+    draw: (x, y) =>
+      `<path transform="translate(${x} ${y}) scale(${QR_MODULE})" d="${runs.join('')}" fill="${INK}" shape-rendering="crispEdges"/>`,
+  };
 }
 
 /** Returns an upper bound of a text's width, as a multiple of the font size. */
@@ -67,19 +67,6 @@ function letterWidth(letter: string): number {
   return hundredths === undefined ? FALLBACK_WIDTH : hundredths / 100;
 }
 
-/** Fits a text on one line with the largest font between `minSize` and `size`. If none fits, the text is truncated. */
-export function fitText(
-  content: string,
-  width: number,
-  size: number,
-  minSize: number,
-  spacing = 0,
-): { readonly size: number; readonly content: string } {
-  const availableWidth = width - spacing * content.length;
-  const fontSize = Math.min(size, Math.floor(availableWidth / measureText(content)));
-  return fontSize >= minSize ? { size: fontSize, content } : { size: minSize, content: truncate(content, width, minSize, spacing) };
-}
-
 /** Breaks a name into lines that fit a field. A long name gets a smaller font, and a very long one is cut. */
 export function wrapText(
   name: string,
@@ -87,23 +74,22 @@ export function wrapText(
   height: number,
   size: number,
   minSize: number,
-): { readonly size: number; readonly leading: number; readonly lines: readonly string[] } {
-  const words = name.split(/\s+/).filter((word) => word !== '');
+): { readonly size: number; readonly lines: readonly string[] } {
+  const words = name.split(/[ \t\n]+/).filter((word) => word !== '');
   for (let fontSize = size; fontSize > minSize; fontSize -= 2) {
     const lines = breakLines(words, width / fontSize);
     if (words.every((word) => measureText(word) * fontSize <= width) && lines.length * fontSize * LEADING <= height)
-      return { size: fontSize, leading: fontSize * LEADING, lines };
+      return { size: fontSize, lines };
   }
-  const leading = minSize * LEADING;
   const lines = breakLines(words, width / minSize);
-  const maxLines = Math.floor(height / leading);
+  const maxLines = Math.floor(height / (minSize * LEADING));
   const visibleLines = lines.slice(0, maxLines);
   if (lines.length > maxLines) visibleLines[maxLines - 1] = truncate(lines.slice(maxLines - 1).join(' '), width, minSize);
-  return { size: minSize, leading, lines: visibleLines };
+  return { size: minSize, lines: visibleLines };
 }
 
-function truncate(content: string, width: number, size: number, spacing = 0): string {
-  const measure = (candidate: string) => measureText(candidate) * size + spacing * candidate.length;
+function truncate(content: string, width: number, size: number): string {
+  const measure = (candidate: string) => measureText(candidate) * size;
   if (measure(content) <= width) return content;
   const letters = [...content];
   while (letters.length > 0 && measure(`${letters.join('')}…`) > width) letters.pop();

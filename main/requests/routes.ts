@@ -20,7 +20,7 @@ import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { isOnlyMember } from '../../shared/readiness/members';
 import type { RunningKiosk } from '../kiosk';
-import { drawRecoverySheet, type PageDeps, type PageTarget, type PrintQueue, renderTicketPreviews } from '../printing';
+import { drawRecoverySheet, type PageDeps, type PageTarget, type PrintQueue, renderTicketPreviews, type Slip } from '../printing';
 import { includesTicket, type TicketRef } from '../printing/jobs';
 import { writeExport, writeWithUniqueName } from '../reports/exportFiles';
 import { runConsoleLine } from './consoleLine';
@@ -70,7 +70,7 @@ export interface RouteDeps {
   readonly machine: Machine;
   readonly pages: () => PageDeps;
   /** Prints a page that must not be kept in the print queue. */
-  readonly printPage: (page: string, target: PageTarget) => Promise<void>;
+  readonly printPage: (page: Slip, target: PageTarget) => Promise<void>;
   readonly mode: WindowMode;
 }
 
@@ -337,7 +337,8 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
     printRecoverySheet: managerRoute(['clerks'], approvedSchema, () => {
       const { printer, paper } = queue.view().choice;
       if (printer === null) throw appError('sheet_needs_printer');
-      return printPage(drawRecoverySheet(kiosk.recoverySheet, pages().language), { printer, paper, sheet: chooseSheet(pages().site) });
+      const { site, language } = pages();
+      return printPage(drawRecoverySheet(kiosk.recoverySheet, language), { printer, paper, sheet: chooseSheet(site), language });
     }),
 
     /** In the demo, simulates unplugging this kiosk's network cable, or plugging it back in. */

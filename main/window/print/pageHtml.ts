@@ -2,7 +2,7 @@ import type { PageSize } from '../../../shared/domain/paper';
 
 /** Joins SVG pages into HTML, and adds the CSS that prints each of them on its own sheet of the given size. */
 export function pagesHtml(pages: readonly string[], { widthMm, heightMm }: PageSize): string {
-  return `<style>@page{size:${widthMm}mm ${heightMm}mm;margin:0}html,body{margin:0}svg{display:block;width:${widthMm}mm;height:${heightMm}mm;break-after:page}svg:last-child{break-after:auto}</style><body>${pages.join('')}</body>`;
+  return `<style>@page{size:${widthMm}mm ${heightMm}mm;margin:0}html,body{margin:0}body>svg{display:block;width:${widthMm}mm;height:${heightMm}mm;break-after:page}svg:last-child{break-after:auto}</style><body>${pages.join('')}</body>`;
 }
 
 /** Wraps the content in an HTML document. `title` appears in the system's print queue, and is not escaped. */

@@ -27,9 +27,10 @@ export interface PrintingDeps {
 }
 
 export function createPageDeps({ kiosk, language }: Pick<PrintingDeps, 'kiosk' | 'language'>): PageDeps {
-  const { id } = kiosk.service.view().site;
+  const { site, session } = kiosk.service.view();
   return {
-    site: { ...kiosk.site, id },
+    site: { ...kiosk.site, id: site.id },
+    clerks: session.clerks,
     encodeTicket: (ticket) => kiosk.encodeTicket(ticket),
     language: language(),
   };

@@ -86,7 +86,7 @@ export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFold
     ),
     setupPrinters: route('anyone', noArgument, async () => (await system.spooler.printers()) ?? []),
     testPrint: route('anyone', choices.extend({ sheet: z.enum(SHEETS) }), async ({ printer, paper, sheet, language }) => {
-      if (printer !== null) await printPage(drawTestPage(language), { printer, paper, sheet }, system);
+      if (printer !== null) await printPage(drawTestPage(language), { printer, paper, sheet, language }, system);
     }),
 
     createSite: route('anyone', z.strictObject({ site: newSiteSchema, choices }), async ({ site, choices }) => {
@@ -139,12 +139,13 @@ export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFold
     printFirstSheet: route('anyone', noArgument, async () => {
       const { sheet, sheetSize, choices } = requireFinished();
       const { printer, paper, language } = choices;
-      if (printer !== null) await printPage(drawRecoverySheet(sheet, language), { printer, paper, sheet: sheetSize }, system);
+      if (printer !== null) await printPage(drawRecoverySheet(sheet, language), { printer, paper, sheet: sheetSize, language }, system);
     }),
     /** Saves the recovery sheet as a PDF, and returns its path. */
     saveFirstSheet: route('anyone', noArgument, async () => {
       const { sheet, sheetSize, installation, choices } = requireFinished();
-      const { document } = await printOnPaper([drawRecoverySheet(sheet, choices.language)], 'sheet', sheetSize, pdf);
+      const { language } = choices;
+      const { document } = await printOnPaper([drawRecoverySheet(sheet, language)], { paper: 'sheet', sheet: sheetSize, language }, pdf);
       return writeWithUniqueName(documentsFolder(), `recovery-sheet-${installation.site}.pdf`, document);
     }),
     startSelling: route('anyone', noArgument, () => onFinish(requireFinished().installation)),

@@ -135,6 +135,7 @@ export const recoverySheet: Catalogue['recoverySheet'] = {
   askManager: 'Fragen Sie die Leitung nach dem Notfallblatt.',
   kept: 'Wir haben das Blatt mit diesem Sicherungscode gedruckt, gespeichert oder abgeschrieben',
   keep: 'Schließen Sie dieses Blatt ein, getrennt von den Kiosken und den Sicherungen. Ohne das Blatt lässt sich keine Sicherung öffnen.',
+  fades: 'Thermopapier verblasst. Falls dies Thermopapier ist, bewahren Sie auch eine Fotokopie auf.',
   copy: 'Dieser Kiosk hat keinen Drucker. Schreiben Sie das Blatt ab, oder drucken Sie es an einem Kiosk mit Drucker.',
   print: 'Blatt drucken',
   printed: 'Das Blatt wurde an den Drucker gesendet.',

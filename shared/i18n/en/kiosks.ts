@@ -125,6 +125,7 @@ export const recoverySheet = {
   askManager: 'Ask a manager for the recovery sheet.',
   kept: 'We have printed, saved or copied the sheet with this backup code',
   keep: 'Lock this sheet away, apart from the kiosks and the backups. Without it, no backup can be opened.',
+  fades: 'Thermal paper fades. If this is thermal paper, keep a photocopy too.',
   copy: 'This kiosk has no printer. Copy the sheet by hand, or print it at a kiosk that has one.',
   print: 'Print the sheet',
   printed: 'The sheet was sent to the printer.',

@@ -1,0 +1,152 @@
+import { box, escapeXml, INK, LEADING, line, measureText, PAPER, type TextStyle, text, wrapText } from './svg';
+
+/**
+ * Everything that is printed is a slip: a column of blocks that is as long as its content. One layout serves all printers. Lengths are in
+ * dots of an 80 mm receipt printer, which has 8 per millimetre. A 58 mm printer gets the same slip at two thirds of the size.
+ */
+export interface Slip {
+  /** What the slip is, for screen readers. */
+  readonly label: string;
+  /** The blocks at the top. They are repeated if a long slip is divided to fit a sheet. */
+  readonly head: readonly Block[];
+  readonly body: readonly Block[];
+}
+
+export interface Block {
+  readonly height: number;
+  /** Returns the block as SVG elements, with its upper edge at `top`. */
+  readonly draw: (top: number) => string;
+}
+
+export const WIDTH = 576;
+/** Three dots become two on a 58 mm roll. Heights and lines are multiples of this, so that they cover whole dots on both rolls. */
+const GRID = 3;
+/** A length that is a whole number of millimetres on both rolls. */
+const LENGTH_STEP = 24;
+export const MARGIN = 12;
+export const CONTENT_WIDTH = WIDTH - 2 * MARGIN;
+/** The smallest font size. On a 58 mm roll it is 18 dots, about the size of a receipt printer's own small font. */
+export const SMALL = 27;
+const FRAME_WIDTH = 9;
+export const BOLD = { weight: 700 } as const;
+
+interface ParagraphStyle extends TextStyle {
+  readonly size?: number;
+  /** The font shrinks, down to `SMALL`, until the text is no higher than this. What still does not fit is cut off. */
+  readonly maxHeight?: number;
+  /** The left edge and the width of the text's column. */
+  readonly left?: number;
+  readonly width?: number;
+}
+
+/** Returns a text that is broken into as many lines as it needs. */
+export function paragraph(content: string, style: ParagraphStyle = {}): Block {
+  const { size = SMALL, maxHeight = Number.POSITIVE_INFINITY, left = MARGIN, width = CONTENT_WIDTH, anchor } = style;
+  const wrapped = wrapText(content, width, maxHeight, size, SMALL);
+  const x = left + (anchor === 'end' ? width : anchor === 'middle' ? width / 2 : 0);
+  const leading = roundUp(wrapped.size * LEADING, GRID);
+  const baseline = roundUp(wrapped.size * 0.85, GRID);
+  return {
+    height: wrapped.lines.length * leading + 2 * GRID,
+    draw: (top) => wrapped.lines.map((words, index) => text(x, top + baseline + index * leading, wrapped.size, words, style)).join(''),
+  };
+}
+
+/** Returns a label with a value at the right edge. The label wraps in the remaining space. If that is too narrow, the value moves down. */
+export function row(label: string, value: string, style: ParagraphStyle = {}): Block {
+  const longestWord = Math.max(...label.split(' ').map(measureText));
+  const fittingSize = Math.floor(CONTENT_WIDTH / (longestWord + measureText(value) + 1));
+  if (fittingSize < SMALL) return stack([paragraph(label, style), paragraph(value, { ...style, anchor: 'end' })]);
+  const size = Math.min(style.size ?? SMALL, fittingSize);
+  return beside(
+    paragraph(label, { ...style, size, width: CONTENT_WIDTH - (measureText(value) + 0.5) * size }),
+    paragraph(value, { ...style, size, anchor: 'end' }),
+  );
+}
+
+export function gap(height: number): Block {
+  return { height, draw: () => '' };
+}
+
+export function rule(kind: 'thick' | 'thin' | 'dashed'): Block {
+  const thickness = kind === 'thick' ? 2 * GRID : GRID;
+  const attributes = `stroke="${INK}" stroke-width="${thickness}"${kind === 'dashed' ? ' stroke-dasharray="12 6"' : ''}`;
+  return {
+    height: 15 + thickness,
+    draw: (top) => line(MARGIN, top + 3 + thickness / 2, WIDTH - MARGIN, top + 3 + thickness / 2, attributes),
+  };
+}
+
+/** Draws a frame around blocks, `inset` dots from the edges of the printable area. */
+export function frame(blocks: readonly Block[], inset: number): Block {
+  const content = stack([gap(2 * FRAME_WIDTH), ...blocks, gap(FRAME_WIDTH)]);
+  const left = inset + FRAME_WIDTH / 2;
+  const attributes = `fill="none" stroke="${INK}" stroke-width="${FRAME_WIDTH}"`;
+  return {
+    height: content.height + 12,
+    draw: (top) => box(left, top + FRAME_WIDTH / 2, WIDTH - 2 * left, content.height - FRAME_WIDTH, attributes) + content.draw(top),
+  };
+}
+
+/** The style of a text inside a frame. */
+export const FRAMED = { anchor: 'middle', left: 36, width: WIDTH - 72 } as const;
+
+/** Returns a framed word, such as COPY or VOID, that can be read across a counter. */
+export function stamp(word: string): Block {
+  return frame([paragraph(word.toUpperCase(), { ...FRAMED, ...BOLD, size: 66, maxHeight: 72 })], MARGIN);
+}
+
+/** Puts blocks below each other. A stack is never divided between the pieces of a slip. */
+export function stack(blocks: readonly Block[]): Block {
+  return {
+    height: blocks.reduce((sum, { height }) => sum + height, 0),
+    draw: (top) => {
+      let bottom = top;
+      return blocks
+        .map(({ height, draw }) => {
+          bottom += height;
+          return draw(bottom - height);
+        })
+        .join('');
+    },
+  };
+}
+
+/** Draws blocks at the same height. Each must keep to its own column. */
+export function beside(...blocks: readonly Block[]): Block {
+  return { height: Math.max(...blocks.map(({ height }) => height)), draw: (top) => blocks.map(({ draw }) => draw(top)).join('') };
+}
+
+/** Returns the length of paper that a slip needs. It is at least its width, because some drivers turn a page that is wider than long. */
+export function measureSlip({ head, body }: Slip): number {
+  return Math.max(WIDTH, roundUp(MARGIN + stack([...head, ...body]).height, LENGTH_STEP));
+}
+
+/**
+ * Divides a slip into pieces that are no longer than `maxLength`.
+ * @param formatPage returns the line that numbers the pieces, if there are several
+ */
+export function divideSlip(slip: Slip, maxLength: number, formatPage: (page: number, count: number) => string): readonly Slip[] {
+  if (measureSlip(slip) <= maxLength) return [slip];
+  const numberPage = (page: number, count: number) => paragraph(formatPage(page, count), { anchor: 'end' });
+  const bodies: Block[][] = [[]];
+  for (const block of slip.body) {
+    const body = bodies.at(-1)!;
+    if (body.length > 0 && measureSlip({ ...slip, body: [...body, block, numberPage(1, 1)] }) > maxLength) bodies.push([block]);
+    else body.push(block);
+  }
+  return bodies.map((body, index) => ({ ...slip, body: [...body, numberPage(index + 1, bodies.length)] }));
+}
+
+/**
+ * Draws a slip as an `svg` element.
+ * @param placement the attributes that give the element its size and position
+ */
+export function drawSlip(slip: Slip, placement = '', length = measureSlip(slip)): string {
+  const content = box(0, 0, WIDTH, length, `fill="${PAPER}"`) + stack([...slip.head, ...slip.body]).draw(MARGIN);
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${length}" ${placement} role="img" aria-label="${escapeXml(slip.label)}">${content}</svg>`;
+}
+
+function roundUp(length: number, step: number): number {
+  return Math.ceil(length / step) * step;
+}
