@@ -13,7 +13,7 @@ type CsvTexts = Catalogue['csv'];
 
 const SALE_COLUMNS = [
   ...(['sale', 'time', 'kiosk', 'clerk', 'shift', 'status', 'payment', 'event', 'eventName', 'category', 'tickets', 'numbers'] as const),
-  ...(['price', 'amount', 'requestId', 'undoneAt', 'undoneBy', 'allowedBy', 'reason'] as const),
+  ...(['price', 'amount', 'requestId', 'undoneAt', 'undoneBy', 'allowedBy', 'reason', 'manual'] as const),
 ] as const;
 
 const REPORT_COLUMNS = [
@@ -115,6 +115,7 @@ function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
         { id: reversal?.clerk ?? '' },
         { id: reversal?.approver ?? '' },
         reversal?.reason ?? '',
+        { id: formatTicketRanges(tickets.filter((number) => item.manual?.includes(number))) },
       ]);
   });
 }

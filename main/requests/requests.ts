@@ -3,9 +3,10 @@ import path from 'node:path';
 import { HELP_TEXT } from '../../shared/api/commandLine';
 import { isMutating, type Request } from '../../shared/api/requests';
 import type { ProgressResponse, Refusal, Response } from '../../shared/api/responses';
-import type { Actor, KioskService, KioskView, LogPageView, SaleView } from '../../shared/api/service';
+import type { Actor, GateTicket, KioskService, KioskView, LogPageView, SaleView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
+import type { GateQuery } from '../../shared/commands/admit';
 import type { BuyCommand, BuyRequest } from '../../shared/commands/buy';
 import type { CancelRequest } from '../../shared/commands/cancel';
 import type { ClerkRequest } from '../../shared/commands/clerk';
@@ -25,7 +26,7 @@ import type { Inviter } from '../pairing/inviter';
 import { Meter } from '../status/meter';
 import { currentLocality } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
-import { handleAdmit, handleVerify, submitAdmit } from './handlers/admit';
+import { handleAdmit, handleVerify, listGateTickets, submitAdmit } from './handlers/admit';
 import { type HandlerDeps, refusalFactory } from './handlers/handler';
 import { MembershipHandler } from './handlers/membership';
 import { handleRecover } from './handlers/recover';
@@ -127,6 +128,10 @@ export class Requests implements KioskService {
 
   sale(id: string): SaleView | null {
     return this.deps.engine.sale(id);
+  }
+
+  gateTickets(query: GateQuery): Promise<readonly GateTicket[]> {
+    return listGateTickets(query, this.deps);
   }
 
   /** Dispatches an authorized request to its handler. `approver` is the manager who authorized it, if any. */

@@ -1,3 +1,5 @@
+import type { KioskId } from '../../shared/ballot';
+import { COUNTER_VERSION } from '../../shared/constants';
 import { deriveSecret } from '../tickets/commands/replace';
 import { PIN } from '../tickets/fixtures';
 import { EPOCH_MS } from './kiosk';
@@ -61,6 +63,7 @@ export function randomRequest(site: Site, random: Random, ids: readonly number[]
           event,
           number: numbers[0]!,
           gate: random.chance(0.9) ? event : 'other',
+          ...drawManual(site, kiosk, numbers[0]!),
           ...(choice === 2 && findNewSecret(requests, sale, event, numbers[0]!)),
         });
       case 3:
@@ -150,4 +153,9 @@ function findHoldId({ result }: ClientRequest): string | undefined {
 function pickRecent<T>(random: Random, requests: readonly ClientRequest[], find: (request: ClientRequest) => T | undefined): T | undefined {
   const matches = requests.slice(-SHIFT_HOLD_LOOKBACK).flatMap((request) => find(request) ?? []);
   return matches.length === 0 ? undefined : random.pick(matches as T[]);
+}
+
+/** Makes the admission of every third ticket number manual, once the kiosk's log allows that. */
+export function drawManual(site: Site, kiosk: KioskId, number: number): { manual?: true } {
+  return number % 3 === 0 && site.kiosks.get(kiosk)!.tickets.commandsVersion >= COUNTER_VERSION ? { manual: true } : {};
 }

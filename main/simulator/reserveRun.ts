@@ -3,6 +3,7 @@ import { commandsIn } from '../log/values';
 import { Ledger, numbersIn } from '../tickets';
 import { checkIdle } from './idle';
 import type { Random } from './random';
+import { drawManual } from './requests';
 import type { ClientRequest, Site } from './site';
 import { assertRule } from './violation';
 
@@ -85,7 +86,9 @@ export function addOfflineCustomer(site: Site, random: Random, ids: readonly num
       for (const ms of [0, random.int(0, OFFLINE_MS.max)]) if (random.chance(chance)) site.runLater(ms, act);
     };
     maybeSchedule(0.5, () => site.submit(pickKiosk(), { op: 'print', sale, tickets: [{ event, number }] }));
-    maybeSchedule(0.3, () => site.submit(pickKiosk(), { op: 'admit', action: 'in', sale, event, number, gate: event }));
+    maybeSchedule(0.3, () =>
+      site.submit(pickKiosk(), { op: 'admit', action: 'in', sale, event, number, gate: event, ...drawManual(site, id, number) }),
+    );
     maybeSchedule(0.1, () => site.cancel(pickKiosk(), command.requestId));
   });
 }

@@ -51,7 +51,8 @@ export class Admissions {
 
   private write(key: TicketKey, { presence, isReentry, admission, leftAt }: Omit<LastAdmission, 'row'>): void {
     const state = presence === 'in' ? IN : leftAt === undefined ? OUT : OUT_WITH_TIME;
-    const writer = this.writer.begin().u32(key.sale).u8(key.ticketIndex).u8(state).u8(Number(isReentry));
+    const flags = (isReentry ? REENTRY : 0) | (admission.manual ? MANUAL : 0);
+    const writer = this.writer.begin().u32(key.sale).u8(key.ticketIndex).u8(state).u8(flags);
     writer.u53(admission.slot).u53(admission.at).u8(admission.kiosk).text(admission.clerk);
     if (leftAt !== undefined) writer.u53(leftAt);
     const row = writer.addTo(this.rows);
@@ -67,10 +68,10 @@ export class Admissions {
     });
     if (row === null) return null;
     const reader = new RowReader(this.rows.read(row)).skip(KEY_BYTES);
-    const [state, isReentry, slot, at, kiosk] = [reader.u8(), reader.u8(), reader.u53(), reader.u53(), reader.u8()];
-    const admission = { slot, at, kiosk, clerk: reader.text() };
+    const [state, flags, slot, at, kiosk] = [reader.u8(), reader.u8(), reader.u53(), reader.u53(), reader.u8()];
+    const admission = { slot, at, kiosk, clerk: reader.text(), ...(flags & MANUAL ? { manual: true as const } : {}) };
     const checkOut = state === OUT_WITH_TIME ? { leftAt: reader.u53() } : {};
-    return { row, presence: state === IN ? 'in' : 'out', isReentry: isReentry === 1, admission, ...checkOut };
+    return { row, presence: state === IN ? 'in' : 'out', isReentry: (flags & REENTRY) !== 0, admission, ...checkOut };
   }
 
   /** Checks the holder of a ticket out. `leftAt` is in ms since 1970. */
@@ -97,6 +98,9 @@ const IN = 0;
 const OUT = 1;
 const PAST = 2;
 const OUT_WITH_TIME = 3;
+/** The bits of the byte that follows the state. */
+const REENTRY = 1;
+const MANUAL = 2;
 
 /** Encodes a key as a string with one character per byte, which is the form that `RequestIndex` hashes. */
 function formatKey({ sale, ticketIndex }: TicketKey): string {

@@ -10,7 +10,7 @@ import type { PrintMarks, Reserve, ReserveSale } from '../../shared/domain/reser
 import { messageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
-import { checkAtGate, type Scan } from './commands/admit';
+import { categoryToCheck, checkAtGate, type Scan } from './commands/admit';
 import { resolveBuyPayment, resolveOrder } from './commands/buy';
 import { confirm, type PrintState, print } from './commands/print';
 import { createRefusal, type Refused, refuseCancelled, refuseReusedId, refuseUnknownSale } from './refusals';
@@ -251,9 +251,13 @@ export class Ledger {
     return result.ok ? { t: 'command', command, result: { ...result, slot: this.state().applied, offline: true } } : result;
   }
 
-  /** Decides a scan from the applied log and this ledger's unreported scans, without recording the scan. */
-  checkScan(scan: Scan): ReturnType<typeof checkAtGate> {
-    return checkAtGate(this.state(), scan, this.unreportedFor(deriveSubject({ op: 'admit', ...scan })) as AdmitCommand[]);
+  /** Decides a scan from the applied log and the earlier scans of its ticket, by default the unreported ones, without recording it. */
+  checkScan(scan: Scan, earlierScans = this.unreportedFor(deriveSubject({ op: 'admit', ...scan }))): ReturnType<typeof checkAtGate> {
+    const result = checkAtGate(this.state(), scan, earlierScans as AdmitCommand[]);
+    if (!result.ok || !result.unreported) return result;
+    // The log does not know the category of an unreported ticket, but the kiosk that sold it does.
+    const item = this.findSale(scan.sale)?.items.find(({ pool, tickets }) => pool.spec.id === scan.event && tickets.includes(scan.number));
+    return item === undefined ? result : { ...result, check: categoryToCheck(this.state(), item) };
   }
 
   /** Returns the result of a request that the ledger already has, or null if its id is unknown here. */
@@ -275,7 +279,7 @@ export class Ledger {
     const marks = this.findMarks(id);
     if (marks === null) return null;
     const sale = { ...this.findSale(id)!, ...marks };
-    return sale.row === NO_ROW.row ? { ...saleView(sale, [], () => false), unreported: true } : this.state().view(sale);
+    return sale.row === NO_ROW.row ? { ...saleView(sale, [], () => undefined), unreported: true } : this.state().view(sale);
   }
 
   /** Returns the print state of a sale if the sale or its printing is not reported yet, and otherwise null. */
@@ -290,7 +294,7 @@ export class Ledger {
     const state = this.state();
     switch (command.op) {
       case 'admit':
-        return checkAtGate(state, command, earlierCommands as AdmitCommand[]);
+        return this.checkScan(command, earlierCommands);
       case 'shift': {
         const { action, kiosk, clerk } = command;
         invariant(action.kind === 'open', `a drawer's ${action.kind} is executed offline`);

@@ -75,7 +75,8 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
   const gate = random.chance(0.8) ? ticket.event : pick('solo', { from: 0, to: 1 });
   // Sales have no secret here, so the first code of a ticket has none either.
   const secret = random.pick([undefined, ...tickets.ticketSecrets({ sale, ...ticket }).slice(1)]);
-  const admit = { op: 'admit', action: pick('in', 'in', 'out', 'undo'), sale, ...ticket, secret, gate, manager };
+  const manual = ifUpdated(ticket.number % 2 === 0 || undefined);
+  const admit = { op: 'admit', action: pick('in', 'in', 'out', 'undo'), sale, ...ticket, secret, gate, manager, manual };
   const category = pick('adult', 'child', 'child', 'vip');
   const eventChange = pick(
     { capacity: random.int(1, 12) },

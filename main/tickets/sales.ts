@@ -6,7 +6,7 @@ import type { RequestId } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import type { PaymentDetails } from '../../shared/domain/payment';
 import type { PrintMarks, ReserveSale } from '../../shared/domain/reserves';
-import type { SoldItem } from '../../shared/domain/sales';
+import type { Admission, SoldItem } from '../../shared/domain/sales';
 import type { CategorySpec } from '../../shared/domain/site';
 import { computePaymentDetails } from '../../shared/domain/takings';
 import { invariant } from '../../shared/invariant';
@@ -466,7 +466,11 @@ export function sameItems({ items }: Sale, requestedItems: readonly BuyItem[]): 
  * @param isUsed reports whether somebody was admitted with the ticket at this index in the sale
  * @throws InvariantError if the row is a cancelled request and not a sale
  */
-export function saleView(sale: Sale, reversals: readonly Reversal[], isUsed: (ticketIndex: number) => boolean): SaleView {
+export function saleView(
+  sale: Sale,
+  reversals: readonly Reversal[],
+  findAdmission: (ticketIndex: number) => Admission | undefined,
+): SaleView {
   const { requestId, slot, kiosk, clerk, at, status, payment, shift, claims, receipts } = sale;
   invariant(status !== 'never', `request ${requestId} was never sold`);
   let ticketIndex = 0;
@@ -475,6 +479,8 @@ export function saleView(sale: Sale, reversals: readonly Reversal[], isUsed: (ti
     const category = itemCategory(item);
     const first = ticketIndex;
     ticketIndex += tickets.length;
+    const admissions = tickets.map((_, index) => findAdmission(first + index));
+    const manual = tickets.filter((_, index) => admissions[index]?.manual);
     return {
       event: pool.spec.id,
       eventName: pool.spec.name,
@@ -486,7 +492,8 @@ export function saleView(sale: Sale, reversals: readonly Reversal[], isUsed: (ti
       tickets,
       printed: claims.slice(first, ticketIndex),
       confirmed: sale.confirmed.slice(first, ticketIndex),
-      states: tickets.map((_, index): TicketState => (sale.returned[first + index] ? 'void' : isUsed(first + index) ? 'used' : 'good')),
+      states: tickets.map((_, index): TicketState => (sale.returned[first + index] ? 'void' : admissions[index] ? 'used' : 'good')),
+      ...(manual.length > 0 ? { manual } : {}),
     };
   });
   return {

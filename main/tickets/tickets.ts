@@ -26,7 +26,7 @@ import { payment } from './commands/payment';
 import { confirm, print } from './commands/print';
 import { replace } from './commands/replace';
 import { importSale, lend, settle, writeOff } from './commands/reserve';
-import { cancel, isUsed, removeFromShift, voidSale } from './commands/reversal';
+import { cancel, removeFromShift, voidSale } from './commands/reversal';
 import { enrol, stolen } from './commands/roster';
 import { FIRST_HASH, HashChain } from './hashChain';
 import { FIRST_VERSION, packHead, type SnapshotHead, type TableKind, unpackHead } from './head';
@@ -293,7 +293,11 @@ export class Tickets implements State {
   }
 
   view(sale: Sale): SaleView {
-    return saleView(sale, this.reversals.findBySale(sale.row), (ticketIndex) => isUsed(this, sale, ticketIndex));
+    return saleView(
+      sale,
+      this.reversals.findBySale(sale.row),
+      (ticketIndex) => this.admissions.find({ sale: sale.row, ticketIndex })?.admission,
+    );
   }
 
   /** Returns the index of an event among all events, which is how sales refer to it; undefined if the event is unknown. */

@@ -70,8 +70,8 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
     done: doneText,
   },
   admit: {
-    request: ({ change, number, event, sale }, terms) =>
-      messages.commands.scan(messages.commands.scanKinds[change], number, eventName(event, terms), sale),
+    request: ({ change, number, event, sale, manual }, terms) =>
+      messages.commands.scan(messages.gate.marked(messages.commands.scanKinds[change], manual), number, eventName(event, terms), sale),
     done: doneText,
   },
   event: { request: ({ action }, terms) => eventText(action.action, terms), done: doneText },
@@ -187,7 +187,7 @@ function eventText(action: EventAction, terms: SiteContext): string {
         categoriesText(categories),
         prices.map(({ category, price }) => priceText(category, price)).join(', '),
         quotas.map(({ category, quota }) => `${category} ${texts.quota(quota)}`).join(', '),
-        idChecks !== undefined && texts.idChecks(idChecks),
+        idChecks !== undefined && texts.idChecks(idChecks.join(', ')),
       );
       return texts.eventChanged(event, details);
     }

@@ -44,7 +44,7 @@ export function verdictTone(response: Response): Tone {
 
 export function verdictTitle(response: Response): string {
   if (response.ok) {
-    if (response.op === 'admit') return messages.gate.done[response.action];
+    if (response.op === 'admit') return messages.gate.marked(messages.gate.done[response.action], response.manual);
     return response.op === 'verify' && response.checked === 'signature' ? messages.gate.signatureOnly : messages.gate.good;
   }
   switch (response.reason) {
@@ -112,7 +112,11 @@ export function ResponseVerdict({ response, view, hasEvents }: ResponseVerdictPr
   if (earlierScan === undefined) return <Verdict tone={tone} title={title} text={<ErrorText error={error} />} />;
   const { at, kiosk, clerk } = earlierScan;
   const clerkName = findName(view.session.clerks, clerk);
-  const describe = response.first ? messages.gate.first : response.undone ? messages.gate.undone : messages.gate.replacedText;
-  const format = () => describe(formatTimestamp(at, view.site.timeZone), kiosk, clerkName);
+  const describe: typeof messages.gate.first = response.first
+    ? messages.gate.first
+    : response.undone
+      ? messages.gate.undone
+      : messages.gate.replacedText;
+  const format = () => describe(formatTimestamp(at, view.site.timeZone), kiosk, clerkName, response.first?.manual);
   return <Verdict tone={tone} title={title} text={<ErrorText error={{ ...error, format }} />} />;
 }

@@ -140,7 +140,10 @@ function outcomeText({ response, cancelling }: ActionView, currency: string): Re
     case 'void':
       return <strong>{refundedText(response.refund.cash, response.refund.card, currency)}</strong>;
     case 'admit':
-      return messages.gate.done[response.action] + (response.check === null ? '' : ` · ${messages.gate.checkId(response.check)}`);
+      return (
+        messages.gate.marked(messages.gate.done[response.action], response.manual) +
+        (response.check === null ? '' : ` · ${messages.gate.checkId(response.check)}`)
+      );
     case 'shift':
       return response.closed
         ? `${messages.shift.z(response.closed.z)} · ${messages.shift.difference} ${formatMoney(response.closed.difference, currency)}`

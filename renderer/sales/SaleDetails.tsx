@@ -47,6 +47,7 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
                     ? ''
                     : ` · ${messages.result.numbers(formatTicketRanges(numbers))} ${messages.sales.states[state]}`;
                 })}
+                {item.manual && ` · ${messages.result.numbers(formatTicketRanges(item.manual))} ${messages.gate.admittedManually}`}
               </span>
               <strong className="details-amount numeric">{formatMoney(item.price * item.tickets.length, currency)}</strong>
             </li>

@@ -1,6 +1,8 @@
 import type { KioskId, Slot } from '../ballot';
 import type { Command } from '../commands';
+import type { GateQuery } from '../commands/admit';
 import type { BackupState } from '../commands/backups';
+import type { AppliedReason } from '../commands/results';
 import type { Role } from '../commands/status';
 import type { EventState } from '../domain/events';
 import type { PaymentDetails } from '../domain/payment';
@@ -168,7 +170,22 @@ export interface SaleView {
     /** Whether each ticket is known to have been printed. */
     readonly confirmed: readonly boolean[];
     readonly states: readonly TicketState[];
+    /** The numbers of the tickets whose last admission was manual. It is absent if there are none. */
+    readonly manual?: readonly number[];
   }[];
+}
+
+/** A ticket that a gate has found by its number. */
+export interface GateTicket {
+  readonly sale: string;
+  readonly event: string;
+  readonly number: number;
+  /** Set if the ticket was replaced: 0 for the original paper, 1 for its first replacement, and so on. Each is listed separately. */
+  readonly replacement?: number;
+  /** The name of the category. */
+  readonly category: string;
+  /** Why the gate would refuse the ticket, as far as this kiosk knows; null if it would not. */
+  readonly refusal: AppliedReason | null;
 }
 
 export type SaleRef = Pick<SaleView, 'sale' | 'requestId' | 'kiosk'>;
@@ -198,4 +215,6 @@ export interface KioskService {
   log(from: Slot, limit: number): Promise<LogPageView>;
   /** Looks up a sale in the log or in this kiosk's ledger. Returns null if it is in neither. */
   sale(id: string): SaleView | null;
+  /** Returns the tickets that have these printed numbers, with what this gate would say to each. */
+  gateTickets(query: GateQuery): Promise<readonly GateTicket[]>;
 }

@@ -1,11 +1,22 @@
 import { z } from 'zod';
+import { COUNTER_VERSION } from '../constants';
 import type { Gate } from '../domain/eventTimes';
 import { saleIdSchema, saleSecretSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
 import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
 import { defineLogView } from './definition';
 import { codeSchema, commandFields, offlineFields, requestFields } from './fields';
-import { ParseError, parseGateOption, parseRequestOptions, parseTicketCode, REQUEST_OPTIONS, splitOptions } from './parsing';
+import {
+  ParseError,
+  parseGateOption,
+  parseInteger,
+  parseRequestOptions,
+  parseSaleId,
+  parseTicket,
+  parseTicketCode,
+  REQUEST_OPTIONS,
+  splitOptions,
+} from './parsing';
 
 const opSchema = z.literal('admit');
 /** What a scan does: `in` admits the ticket holder, `out` checks them out, and `undo` reverts the ticket's last scan. */
@@ -13,16 +24,31 @@ const actionSchema = z.enum(['in', 'out', 'undo']);
 /** Set if a manager has approved the request, which allows an old scan to be undone. */
 const managerFlagSchema = z.literal(true).optional();
 const gateSchema: z.ZodType<Gate> = z.union([nameIdSchema, z.strictObject({ from: z.int(), to: z.int() })]);
-const requestSchema = z.strictObject({
-  op: opSchema,
-  code: codeSchema,
-  /** The default is `in`. */
-  action: actionSchema.optional(),
-  manager: managerFlagSchema,
-  /** The event that the gate admits visitors to. By default the gate accepts tickets for all of today's events. */
-  gate: nameIdSchema.optional(),
-  ...requestFields,
-});
+/** The numbers that are printed on a ticket, which stand in for a code that can't be scanned. */
+const ticketNumberSchema = z
+  .strictObject({
+    sale: saleIdSchema.optional(),
+    event: nameIdSchema.optional(),
+    number: z.int().min(1).optional(),
+    /** Which replacement the paper is. The default is 0, the original, so that whoever finds a lost ticket gains nothing by tearing it. */
+    replacement: z.int().min(0).optional(),
+  })
+  .refine(({ sale, number }) => (sale ?? number) !== undefined, 'give a sale or a ticket number');
+/** How a request names a ticket. It has exactly one of these fields; see `namesOneTicket`. */
+export const ticketFields = { code: codeSchema.optional(), ticket: ticketNumberSchema.optional() };
+const requestSchema = z
+  .strictObject({
+    op: opSchema,
+    ...ticketFields,
+    /** The default is `in`. */
+    action: actionSchema.optional(),
+    manager: managerFlagSchema,
+    /** The event that the gate admits visitors to. By default the gate accepts tickets for all of today's events. */
+    gate: nameIdSchema.optional(),
+    ...requestFields,
+  })
+  .refine(namesOneTicket, 'give either a code or a ticket');
+export const gateQuerySchema = z.strictObject({ ticket: ticketNumberSchema, action: actionSchema, gate: nameIdSchema.optional() });
 const commandSchema = z.strictObject({
   op: opSchema,
   ...commandFields,
@@ -35,9 +61,13 @@ const commandSchema = z.strictObject({
   /** The secret in the ticket's code. */
   secret: saleSecretSchema.optional(),
   gate: gateSchema,
+  /** Set if the ticket was named by its number. The kiosk has then looked up `secret`, so the flag changes no rule and is only recorded. */
+  manual: z.literal(true).optional(),
 });
 
 export type GateAction = z.infer<typeof actionSchema>;
+export type TicketNumber = z.infer<typeof ticketNumberSchema>;
+export type GateQuery = z.infer<typeof gateQuerySchema>;
 export type AdmitRequest = z.infer<typeof requestSchema>;
 export type AdmitCommand = z.infer<typeof commandSchema>;
 export interface AdmitResult extends AppliedResult<'admit'> {
@@ -51,8 +81,12 @@ export interface AdmitResult extends AppliedResult<'admit'> {
   readonly inside: number;
   /** Set if the ticket was sold offline and its sale is not in the log yet. Its category is then unknown. */
   readonly unreported?: true;
+  /** Set if the ticket was named by its number and not scanned. */
+  readonly manual?: true;
 }
 
+const REPLACEMENT_MAX = 999;
+export const GATE_OPTIONS = ['event', 'ticket', 'sale', 'replacement'];
 const FLAGS = ['--out', '--undo', '--manager'];
 const ACTION_TEXTS: Readonly<Record<GateAction, string>> = { in: 'let in', out: 'let out', undo: 'undone' };
 
@@ -63,10 +97,15 @@ export const admit = {
   notDone: 'let_in',
   request: requestSchema,
   command: commandSchema,
+  since: ({ manual }: AdmitCommand) => (manual ? COUNTER_VERSION : 1),
   help: [
     {
       usage: 'admit <code> [--event ID] [--id ID] [--timeout MS]',
       description: 'let somebody in, once; only for this event, or those of today',
+    },
+    {
+      usage: 'admit [--ticket [EVENT/]N] [--sale SALE] [--replacement N]',
+      description: 'the same without the code, if it is torn; logged as manual',
     },
     { usage: 'admit <code> --out', description: 'let somebody out who may come back' },
     { usage: 'admit <code> --undo [--manager]', description: 'undo a scan; --manager: also after a minute' },
@@ -75,24 +114,53 @@ export const admit = {
     const [isCheckOut, isUndo, isManagerApproved] = FLAGS.map((flag) => words.includes(flag));
     if (isCheckOut && isUndo) throw new ParseError('--out lets somebody out, and --undo undoes a scan; give one of them');
     const rest = words.filter((word) => !FLAGS.includes(word));
-    const { positional, options } = splitOptions(rest, [...REQUEST_OPTIONS, 'event']);
+    const { positional, options } = splitOptions(rest, [...REQUEST_OPTIONS, ...GATE_OPTIONS]);
     return {
       op: 'admit',
-      code: parseTicketCode(positional, 'admit'),
+      ...parseCodeOrNumber(positional, options, 'admit'),
       ...(isCheckOut ? { action: 'out' } : isUndo ? { action: 'undo' } : {}),
       ...(isManagerApproved ? { manager: true } : {}),
       ...parseGateOption(options),
       ...parseRequestOptions(options),
     };
   },
-  formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported, offline }: ResponseTo<AdmitResult>) =>
-    `${ACTION_TEXTS[action]}${action === 'in' ? idCheckText(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`} (${requestId})`,
+  formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported, offline, manual }: ResponseTo<AdmitResult>) =>
+    `${ACTION_TEXTS[action]}${manual ? ' (manual)' : ''}${action === 'in' ? idCheckText(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`} (${requestId})`,
   view: defineLogView({
-    command: ({ sale, event, number, action }: AdmitCommand) => ({ sale, event, number, change: action }),
+    command: ({ sale, event, number, action, manual }: AdmitCommand) => ({
+      sale,
+      event,
+      number,
+      change: action,
+      ...(manual && { manual }),
+    }),
     result: ({ sale, number }: AdmitResult) => ({ sale, tickets: [number] }),
-    commandText: ({ change, number, event, sale }) => `admit ${number} of ${event}, sale ${sale}${change === 'in' ? '' : ` --${change}`}`,
+    commandText: ({ change, number, event, sale, manual }) =>
+      `admit ${number} of ${event}, sale ${sale}${change === 'in' ? '' : ` --${change}`}${manual ? ' (manual)' : ''}`,
   }),
 } as const satisfies LoggedDefinition;
+
+export function namesOneTicket({ code, ticket }: { readonly code?: unknown; readonly ticket?: unknown }): boolean {
+  return (code === undefined) !== (ticket === undefined);
+}
+
+/** Parses a ticket's code, or else `--ticket` and `--sale`. @throws ParseError if there is neither, or both */
+export function parseCodeOrNumber(
+  positional: readonly string[],
+  options: ReadonlyMap<string, string>,
+  op: string,
+): { code: string } | { ticket: TicketNumber } {
+  const [ticket, sale, replacement] = ['ticket', 'sale', 'replacement'].map((option) => options.get(option));
+  if (ticket === undefined && sale === undefined) return { code: parseTicketCode(positional, op) };
+  if (positional.length > 0) throw new ParseError('--ticket and --sale stand in for the code; give either them or the code');
+  return {
+    ticket: {
+      ...(ticket === undefined ? {} : parseTicket(ticket)),
+      ...(sale === undefined ? {} : { sale: parseSaleId(sale) }),
+      ...(replacement === undefined ? {} : { replacement: parseInteger(replacement, '--replacement', 0, REPLACEMENT_MAX) }),
+    },
+  };
+}
 
 export function idCheckText(check: string | null): string {
   return check === null ? '' : `, ${check}: check ID`;

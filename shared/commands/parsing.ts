@@ -194,7 +194,7 @@ export function parseTicketOption(options: ReadonlyMap<string, string>): { ticke
   return text === undefined ? {} : { tickets: text.split(',').map(parseTicket) };
 }
 
-function parseTicket(text: string): { event?: string; number: number } {
+export function parseTicket(text: string): { event?: string; number: number } {
   const [digits = '', event, ...extra] = text.split('/').reverse();
   if (extra.length > 0) throw new ParseError(`--ticket is a number or event/number, not ${quote(text)}`);
   const number = parseInteger(digits, '--ticket', 1, MAX_CAPACITY);

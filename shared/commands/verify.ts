@@ -1,11 +1,12 @@
 import { z } from 'zod';
 import { nameIdSchema } from '../domain/site';
-import { idCheckText } from './admit';
+import { GATE_OPTIONS, idCheckText, namesOneTicket, parseCodeOrNumber, ticketFields } from './admit';
 import type { Definition } from './definition';
-import { codeSchema } from './fields';
-import { parseGateOption, parseTicketCode, splitOptions } from './parsing';
+import { parseGateOption, splitOptions } from './parsing';
 
-const requestSchema = z.strictObject({ op: z.literal('verify'), code: codeSchema, gate: nameIdSchema.optional() });
+const requestSchema = z
+  .strictObject({ op: z.literal('verify'), ...ticketFields, gate: nameIdSchema.optional() })
+  .refine(namesOneTicket, 'give either a code or a ticket');
 
 export type VerifyRequest = z.infer<typeof requestSchema>;
 export interface VerifyResponse {
@@ -27,10 +28,13 @@ export const verify = {
   op: 'verify',
   permission: 'clerk',
   request: requestSchema,
-  help: [{ usage: 'verify <code> [--event ID]', description: 'would it be let in? needs no network' }],
+  help: [
+    { usage: 'verify <code> [--event ID]', description: 'would it be let in? needs no network' },
+    { usage: 'verify [--ticket [EVENT/]N] [--sale SALE] [--replacement N]', description: 'the same without the code' },
+  ],
   parse(words): VerifyRequest {
-    const { positional, options } = splitOptions(words, ['event']);
-    return { op: 'verify', code: parseTicketCode(positional, 'verify'), ...parseGateOption(options) };
+    const { positional, options } = splitOptions(words, GATE_OPTIONS);
+    return { op: 'verify', ...parseCodeOrNumber(positional, options, 'verify'), ...parseGateOption(options) };
   },
   formatResponse: ({ number, event, sale, check, checked, unreported }: VerifyResponse) =>
     `good${idCheckText(check)}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; its sale is not known at this kiosk yet'}`,

@@ -63,6 +63,11 @@ export function sortByDate<E extends EventTimes>(events: readonly E[], now: numb
 /** What a gate admits: the event with this id, or all events of a day. */
 export type Gate = string | Day;
 
+/** Reports whether a gate admits visitors to an event at `now`, which is in ms since 1970. */
+export function isAdmittedAt(gate: Gate, event: EventTimes & { readonly id: string }, now: number): boolean {
+  return typeof gate === 'string' ? gate === event.id : isOnDay(event, gate, now);
+}
+
 /**
  * Reports whether an event takes place on a day. That includes an event whose doors open before midnight, and one that began the day before
  * and is still running. An event without a start time takes place every day until it ends. `now` is in ms since 1970.

@@ -15,10 +15,12 @@ export interface Admission {
   /** The log's time, in ms since 1970. */
   readonly at: number;
   readonly slot: Slot;
+  /** Set if the ticket was named by its number and not scanned. */
+  readonly manual?: true;
 }
 
 /** When, where and by whom a ticket was refunded, cancelled or replaced. */
-export type Stamp = Admission;
+export type Stamp = Omit<Admission, 'manual'>;
 
 /** A ticket was given a new code. */
 export interface ReplacementView extends Stamp {

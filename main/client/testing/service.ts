@@ -35,6 +35,10 @@ export class FakeService implements KioskService {
   log(): never {
     throw new Error('clients only read the log with show');
   }
+  async gateTickets() {
+    return [];
+  }
+
   sale(): null {
     return null;
   }

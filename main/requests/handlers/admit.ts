@@ -1,8 +1,9 @@
 import type { Refusal, Response } from '../../../shared/api/responses';
-import type { AdmitCommand, AdmitRequest } from '../../../shared/commands/admit';
+import type { GateTicket } from '../../../shared/api/service';
+import type { AdmitCommand, AdmitRequest, GateQuery } from '../../../shared/commands/admit';
 import type { VerifyRequest, VerifyResponse } from '../../../shared/commands/verify';
 import { OPERATOR } from '../../../shared/domain/clerks';
-import type { TicketCode } from '../../../shared/domain/codes';
+import type { CodeCheck, TicketCode } from '../../../shared/domain/codes';
 import { dayRange } from '../../../shared/domain/day';
 import type { Gate } from '../../../shared/domain/eventTimes';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
@@ -10,6 +11,7 @@ import { currentLocality } from '../../status/status';
 import { hasUnknownSecret, reserveOfSale } from '../../tickets';
 import { readCodeAtGate } from '../codes';
 import type { Submitter } from '../outbox';
+import { findByNumber, type GateState, readNumber } from '../ticketNumbers';
 import { type HandlerDeps, refusalFactory } from './handler';
 
 /** Admits a ticket holder. The replicated log decides whether the ticket was already used. An offline kiosk asks its own ledger. */
@@ -20,12 +22,13 @@ export async function handleAdmit(
   deps: HandlerDeps,
 ): Promise<Response> {
   const base = submitter.baseFields(request, approver);
-  const code = readCodeAtGate(request.code, deps.files, deps.engine.tickets);
-  if (!code.ok) return refusalFactory('admit', base.requestId)('bad_code', toMessageFields(code.why));
+  const code = await readTicket(request, deps);
+  if (!code.ok) return refusalFactory('admit', base.requestId)(unreadReason(request), toMessageFields(code.why));
   const { ok: _, ...ticket } = code;
   const { action = 'in', manager, timeoutMs } = request;
   const gate = resolveGate(request, deps);
-  return submitAdmit({ op: 'admit', ...base, ...ticket, gate, action, ...(manager ? { manager } : {}) }, submitter, deps, timeoutMs);
+  const flags = { ...(manager && { manager }), ...(request.ticket && { manual: true as const }) };
+  return submitAdmit({ op: 'admit', ...base, ...ticket, gate, action, ...flags }, submitter, deps, timeoutMs);
 }
 
 export async function submitAdmit(command: AdmitCommand, submitter: Submitter, deps: HandlerDeps, timeoutMs?: number): Promise<Response> {
@@ -34,9 +37,9 @@ export async function submitAdmit(command: AdmitCommand, submitter: Submitter, d
 }
 
 /** Verifies a code's signature, and checks the ticket against this kiosk's copy of the log. */
-export function handleVerify(request: VerifyRequest, deps: HandlerDeps): VerifyResponse | Refusal {
-  const code = readCodeAtGate(request.code, deps.files, deps.engine.tickets);
-  if (!code.ok) return { ok: false, op: 'verify', reason: 'bad_code', ...toMessageFields(code.why) };
+export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): Promise<VerifyResponse | Refusal> {
+  const code = await readTicket(request, deps);
+  if (!code.ok) return { ok: false, op: 'verify', reason: unreadReason(request), ...toMessageFields(code.why) };
   const { ok: _, ...ticket } = code;
   const { sale, event, number } = ticket;
   const tickets = deps.engine.tickets;
@@ -57,6 +60,32 @@ export function handleVerify(request: VerifyRequest, deps: HandlerDeps): VerifyR
   return { ok: true, op: 'verify', sale, event, number, ...details, checked: isKnown && !isUnconfirmed ? 'log' : 'signature' };
 }
 
+export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Promise<GateTicket[]> {
+  const state = readGateState(query, deps);
+  const { ledger, gate, at } = state;
+  return (await findByNumber(query.ticket, state)).map((ticket) => {
+    const verdict = ledger.checkScan({ ...ticket, action: query.action, clerk: OPERATOR, at, gate });
+    const { secret: _, ...printed } = ticket;
+    return { ...printed, refusal: verdict.ok ? null : verdict.reason };
+  });
+}
+
+/** Returns the contents of the request's code, or of the code of the ticket that the request names by its number. */
+async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDeps): Promise<CodeCheck> {
+  const { code = '', ticket } = request;
+  return ticket === undefined ? readCodeAtGate(code, deps.files, deps.engine.tickets) : readNumber(ticket, readGateState(request, deps));
+}
+
+/** Returns the reason for refusing a request whose ticket `readTicket` can't find. */
+function unreadReason({ ticket }: AdmitRequest | VerifyRequest): Refusal['reason'] {
+  return ticket === undefined ? 'bad_code' : 'unknown_sale';
+}
+
+function readGateState(request: Pick<GateQuery, 'gate'>, deps: HandlerDeps): GateState {
+  const { tickets, escrow, siteTime } = deps.engine;
+  return { tickets, ledger: escrow.ledger, gate: resolveGate(request, deps), at: siteTime };
+}
+
 function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: HandlerDeps): Gate {
   return gate ?? dayRange(deps.engine.siteTime, currentLocality(deps).timeZone, 0);
 }
@@ -68,8 +97,8 @@ function addRefusalDetails(refusal: Refusal, { sale, event, number }: Omit<Ticke
   const formatTime = (at: number) => new Intl.DateTimeFormat('en-GB', { timeZone, dateStyle: 'medium', timeStyle: 'short' }).format(at);
   switch (refusal.reason) {
     case 'already_used': {
-      const { kiosk, at } = refusal.first!;
-      const message = `ticket ${number} of ${event} was used before, at kiosk ${kiosk} on ${formatTime(at)}; let nobody else in with it`;
+      const { kiosk, at, manual } = refusal.first!;
+      const message = `ticket ${number} of ${event} was used before${manual ? ' (manual)' : ''}, at kiosk ${kiosk} on ${formatTime(at)}; let nobody else in with it`;
       return { ...refusal, message };
     }
     case 'replaced': {

@@ -1,6 +1,6 @@
 import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
 import { COUNTER_VERSION, MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/constants';
-import { isOnDay } from '../../../shared/domain/eventTimes';
+import { isAdmittedAt } from '../../../shared/domain/eventTimes';
 import type { Note } from '../../../shared/domain/reserves';
 import { messageFields } from '../../../shared/i18n/messages';
 import type { LastAdmission, TicketKey } from '../admissions';
@@ -11,7 +11,7 @@ import type { SaleItem } from '../sales';
 import { findTicketIndex, listReplacements, listSecrets } from '../sales';
 import type { CommandHandler, State } from './handler';
 
-export type Scan = Pick<AdmitCommand, 'action' | 'sale' | 'event' | 'number' | 'secret' | 'gate' | 'at' | 'clerk' | 'manager'>;
+export type Scan = Pick<AdmitCommand, 'action' | 'sale' | 'event' | 'number' | 'secret' | 'gate' | 'at' | 'clerk' | 'manager' | 'manual'>;
 
 type KnownAdmission = Omit<LastAdmission, 'row'>;
 
@@ -32,7 +32,14 @@ interface FoundTicket<L = LastAdmission> {
  * offline, it has already let somebody in, so its report raises an alarm.
  */
 export const admit: CommandHandler<AdmitCommand> = {
-  fingerprint: ({ action, sale, event, number, secret = 0 }) => [action, sale, event, number, secret],
+  fingerprint: ({ action, sale, event, number, secret = 0, manual }) => [
+    action,
+    sale,
+    event,
+    number,
+    secret,
+    ...(manual ? ['manual'] : []),
+  ],
 
   apply(state, command, slot) {
     const { action, sale, event, number, kiosk, clerk, at } = command;
@@ -53,11 +60,11 @@ export const admit: CommandHandler<AdmitCommand> = {
       return ticket;
     }
     const { pool, key, details, last } = ticket;
-    if (action === 'in') state.admissions.add(key, { slot, at, kiosk, clerk });
+    if (action === 'in') state.admissions.add(key, { slot, at, kiosk, clerk, ...manualField(command) });
     else if (action === 'out') state.admissions.leave(key, last!, at);
     else state.admissions.undo(last!);
     pool.inside += action === 'in' ? 1 : -1;
-    return { ok: true, op: 'admit', action, sale, event, number, ...details, inside: pool.inside, slot };
+    return { ok: true, op: 'admit', action, sale, event, number, ...details, ...manualField(command), inside: pool.inside, slot };
   },
 };
 
@@ -80,7 +87,18 @@ export function checkAtGate(state: State, scan: Scan, earlierScans: readonly Adm
   const scans = earlierScans.filter((other) => !isOlderScan(other));
   const ticket = checkScan<KnownAdmission>(state, lookup.ok ? { ...lookup, last: scans.reduce(afterScan, lookup.last) } : lookup, scan);
   if (!ticket.ok) return ticket;
-  return { ok: true, op: 'admit', action, sale, event, number, ...ticket.details, inside: ticket.pool.inside, slot: state.applied };
+  return {
+    ok: true,
+    op: 'admit',
+    action,
+    sale,
+    event,
+    number,
+    ...ticket.details,
+    ...manualField(scan),
+    inside: ticket.pool.inside,
+    slot: state.applied,
+  };
 }
 
 /** Reports whether a code has a secret that the applied log does not know. The code is then either newer than that log, or forged. */
@@ -101,9 +119,14 @@ function atTimeOfScan(ticket: FoundTicket | Refused, { kiosk, issued, at }: Admi
 }
 
 /** Returns what a ticket's last admission becomes after this scan has succeeded. */
-function afterScan(last: KnownAdmission | null, { action, issued: slot, at, kiosk, clerk }: AdmitCommand): KnownAdmission | null {
-  if (action === 'in') return { presence: 'in', isReentry: last !== null, admission: { slot, at, kiosk, clerk } };
+function afterScan(last: KnownAdmission | null, scan: AdmitCommand): KnownAdmission | null {
+  const { action, issued: slot, at, kiosk, clerk } = scan;
+  if (action === 'in') return { presence: 'in', isReentry: last !== null, admission: { slot, at, kiosk, clerk, ...manualField(scan) } };
   return last !== null && (action === 'out' || last.isReentry) ? { ...last, presence: 'out' } : null;
+}
+
+function manualField({ manual }: Scan): { manual?: true } {
+  return manual ? { manual } : {};
 }
 
 /** Returns the ticket if the scan is allowed, and otherwise the refusal. */
@@ -209,8 +232,7 @@ function refusalAtGate(state: State, ticket: FoundTicket<KnownAdmission>, { even
   if (reversalRefusal !== null) return reversalRefusal;
   const { spec, cancelled } = pool;
   if (cancelled) return createRefusal('admit', 'cancelled', messageFields('event_cancelled', spec.name));
-  const isRightGate = typeof gate === 'string' ? gate === event : isOnDay(spec, gate, at);
-  if (!isRightGate) return { ...createRefusal('admit', 'wrong_event', messageFields('wrong_event', spec.name)), event };
+  if (!isAdmittedAt(gate, spec, at)) return { ...createRefusal('admit', 'wrong_event', messageFields('wrong_event', spec.name)), event };
   if (last?.presence === 'out' && spec.reentry === true) return null;
   const firstAdmission = (last ?? (pool.isSoldTwice(number) ? findDuplicateAdmission(state, event, number) : null))?.admission;
   if (firstAdmission === undefined) return null;
@@ -234,7 +256,10 @@ function findDuplicateAdmission({ reserves, sales, admissions }: State, event: s
 }
 
 /** Returns the name of a category, such as Student, if the gate checks IDs for it, and otherwise null. */
-function categoryToCheck({ commandsVersion }: State, { pool, categoryIndex }: Pick<SaleItem, 'pool' | 'categoryIndex'>): string | null {
+export function categoryToCheck(
+  { commandsVersion }: State,
+  { pool, categoryIndex }: Pick<SaleItem, 'pool' | 'categoryIndex'>,
+): string | null {
   const { name, checkId } = pool.spec.categories[categoryIndex]!;
   return (commandsVersion < COUNTER_VERSION ? pool.hadIdCheck(categoryIndex) : checkId) ? name : null;
 }

@@ -90,7 +90,17 @@ export class Model {
   /** The last admission with each ticket, by "sale event number". */
   private readonly admissions = new Map<
     string,
-    { event: string; inside: boolean; isReentry: boolean; kiosk: number; clerk: string; at: number; slot: number; leftAt?: number }
+    {
+      event: string;
+      inside: boolean;
+      isReentry: boolean;
+      kiosk: number;
+      clerk: string;
+      at: number;
+      slot: number;
+      leftAt?: number;
+      manual?: true | undefined;
+    }
   >();
   private readonly clerks = new Map<string, { isManager: boolean; active: boolean }>();
   private readonly shifts = new Map<number | null | undefined, { readonly owner: string; open: boolean; cash: number }>();
@@ -459,7 +469,7 @@ export class Model {
 
   /** @param wasInside true if the ticket's holder was inside at the time of this scan, although they have left since */
   private admit(command: CommandOf<'admit'>, at: number, wasInside = false): ExpectedResult {
-    const { action, sale: id, event, number, gate, kiosk, clerk, manager } = command;
+    const { action, sale: id, event, number, gate, kiosk, clerk, manager, manual } = command;
     const sale = this.sales.get(id);
     const ticket = sale && findTicket(sale, command);
     // A ticket that was sold offline is valid before its sale is reported.
@@ -473,8 +483,11 @@ export class Model {
     if (action === 'in') {
       if (status === 'cancelled') return refuse('cancelled');
       if (typeof gate === 'string' && gate !== event) return refuse('wrong_event');
-      if (last !== undefined && (last.inside || wasInside || !reentry)) return refuse('already_used');
-      this.admissions.set(key, { event, inside: true, isReentry: last !== undefined, kiosk, clerk, at, slot: this.position.slot });
+      if (last !== undefined && (last.inside || wasInside || !reentry)) {
+        const first = { slot: last.slot, at: last.at, kiosk: last.kiosk, clerk: last.clerk, manual: true };
+        return { ...refuse('already_used'), ...(last.manual && { first }) };
+      }
+      this.admissions.set(key, { event, inside: true, isReentry: last !== undefined, kiosk, clerk, at, slot: this.position.slot, manual });
     } else {
       if (action === 'out' && !reentry) return refuse('not_allowed');
       if (!last?.inside) return refuse('not_inside');
@@ -485,7 +498,7 @@ export class Model {
     }
     const inside = [...this.admissions.values()].filter((other) => other.event === event && other.inside).length;
     const check = ticket !== undefined && this.category(ticket).checkId ? this.category(ticket).name : null;
-    return this.succeed({ action, sale: id, event, number, check, inside, unreported: isUnreported || undefined });
+    return this.succeed({ action, sale: id, event, number, check, manual, inside, unreported: isUnreported || undefined });
   }
 
   private manageEvent({ action, without }: CommandOf<'event'>): ExpectedResult {

@@ -281,6 +281,8 @@ export const errors: Catalogue['errors'] = {
   signer_stolen: (kiosk) =>
     `Kiosk ${kiosk}, der dieses Ticket signiert hat, wurde gestohlen, daher beweist die Signatur nichts; scannen Sie es an einem Kiosk`,
   ticket_forged: (sale) => `dieses Ticket ist gefälscht: es gehört nicht zu Verkauf ${sale}; kein Einlass, bitte die Leitung informieren`,
+  number_unknown: () => 'dieser Kiosk kennt kein solches Ticket für diesen Einlass; die Nummern prüfen, und ob der Kiosk getrennt ist',
+  number_ambiguous: (count, choices) => `${count} Tickets passen; mit dem Papier vergleichen und eines wählen: ${choices}`,
   not_of_sale: (sale, number, event) => `der Verkauf ${sale} hat kein Ticket ${number} für ${event}; kein Einlass`,
   ticket_replaced: (number, sale) => `Ticket ${number} von Verkauf ${sale} wurde ersetzt, und dieser Code gilt nicht mehr; kein Einlass`,
   used_replace: (number, kiosk) =>

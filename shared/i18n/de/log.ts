@@ -144,7 +144,7 @@ export const commands: Catalogue['commands'] = {
   ends: (time) => (time === null ? 'endet nach drei Stunden' : `endet ${time}`),
   salesEnd: (time) => (time === null ? 'Verkauf bis zum Ende' : `Verkauf bis ${time}`),
   checkId: 'Ausweis prüfen',
-  idChecks: (categories) => (categories.length === 0 ? 'keine Ausweisprüfung' : `Ausweis prüfen bei ${categories.join(', ')}`),
+  idChecks: (categories) => (categories === '' ? 'keine Ausweisprüfung' : `Ausweis prüfen bei ${categories}`),
   quota: (n) => (n === null ? 'ohne Kontingent' : `höchstens ${n}`),
   keep: (n) => (n === 0 ? 'keine Vorräte' : `Vorrat von ${n} je Kiosk`),
   reentry: (allowed) => (allowed ? 'Wiedereinlass erlaubt' : 'kein Wiedereinlass'),

@@ -98,6 +98,7 @@ export const csv: Catalogue['csv'] = {
     undoneBy: 'storniert von',
     allowedBy: 'genehmigt von',
     reason: 'Grund',
+    manual: 'manuell eingelassen',
     by: 'nach',
     of: 'Kennung',
     name: 'Name',

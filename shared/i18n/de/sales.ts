@@ -85,6 +85,8 @@ export const gate: Catalogue['gate'] = {
   undoEarlier: 'Früheren Einlass zurücknehmen',
   undoEarlierText: (at, kiosk, clerk) =>
     `Dieses Ticket wurde am ${at} an Kiosk ${kiosk} von ${clerk} entwertet. Nehmen Sie das nur zurück, wenn niemand eingelassen wurde, denn das Ticket wird wieder gültig.`,
+  marked: (text, isManual = false) => (isManual ? `${text} (manuell)` : text),
+  admittedManually: 'manuell eingelassen',
   notInside: 'Nicht eingelassen',
   good: 'Ticket gültig',
   signatureOnly: 'Ticket echt',
@@ -99,7 +101,8 @@ export const gate: Catalogue['gate'] = {
   checkId: (category) => `${category}: Ausweis prüfen`,
   inside: (n) => `${n} anwesend`,
   ticket: (number, event, sale) => `Ticket ${number}, ${event}, Verkauf ${sale}`,
-  first: (at, kiosk, clerk) => `Eingelassen ${at} an Kiosk ${kiosk} von ${clerk}. Kein weiterer Einlass.`,
+  first: (at, kiosk, clerk, isManual = false) =>
+    `${isManual ? 'Manuell eingelassen' : 'Eingelassen'} ${at} an Kiosk ${kiosk} von ${clerk}. Kein weiterer Einlass.`,
   chooseEvent: 'Heute ist keine Veranstaltung. Für den Einlass diese unter „Einlass für“ wählen und erneut scannen.',
   notUsedUp: 'Hier kein Einlass. Das Ticket wurde nicht entwertet.',
   replaced: 'Ticket ersetzt',

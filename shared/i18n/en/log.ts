@@ -144,7 +144,7 @@ export const commands = {
   ends: (time: string | null) => (time === null ? 'ends after three hours' : `ends ${time}`),
   salesEnd: (time: string | null) => (time === null ? 'on sale until it ends' : `sales end ${time}`),
   checkId: 'check ID',
-  idChecks: (categories: readonly string[]) => `check ID for ${categories.join(', ') || 'nobody'}`,
+  idChecks: (categories: string) => `check ID for ${categories || 'nobody'}`,
   quota: (n: number | null) => (n === null ? 'without a quota' : `at most ${n}`),
   keep: (n: number) => (n === 0 ? 'no reserves' : `keep ${n} at each kiosk`),
   reentry: (allowed: boolean) => (allowed ? 're-entry allowed' : 'no re-entry'),

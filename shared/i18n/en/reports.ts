@@ -97,6 +97,7 @@ export const csv = {
     undoneBy: 'undone by',
     allowedBy: 'approved by',
     reason: 'reason',
+    manual: 'admitted manually',
     by: 'by',
     of: 'of',
     name: 'name',

@@ -84,6 +84,9 @@ export const gate = {
   undoEarlier: 'Undo earlier check-in',
   undoEarlierText: (at: string, kiosk: number, clerk: string) =>
     `This ticket was checked in ${at} at kiosk ${kiosk} by ${clerk}. Undo that only if nobody went in, because the ticket becomes valid again.`,
+  /** Marks a text about a ticket that was admitted by its number. */
+  marked: (text: string, isManual = false) => (isManual ? `${text} (manual)` : text),
+  admittedManually: 'admitted manually',
   notInside: 'Not checked in',
   good: 'Valid ticket',
   signatureOnly: 'Genuine ticket',
@@ -98,7 +101,8 @@ export const gate = {
   checkId: (category: string) => `${category}: check ID`,
   inside: (n: string) => `${n} inside`,
   ticket: (number: number, event: string, sale: string) => `Ticket ${number}, ${event}, sale ${sale}`,
-  first: (at: string, kiosk: number, clerk: string) => `Checked in ${at} at kiosk ${kiosk} by ${clerk}. Do not admit.`,
+  first: (at: string, kiosk: number, clerk: string, isManual = false) =>
+    `Checked in ${isManual ? 'manually ' : ''}${at} at kiosk ${kiosk} by ${clerk}. Do not admit.`,
   chooseEvent: 'There is no event today. To admit this ticket, choose its event under “Entry for” and scan it again.',
   notUsedUp: 'Do not admit here. This scan did not use up the ticket.',
   replaced: 'Replaced ticket',
