@@ -82,7 +82,7 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
   await expect(page.locator('.till-amount')).toHaveText('30.267,597 BHD');
   await checkLayout('cart');
   await page.getByRole('button', { name: 'Anderer Betrag' }).click();
-  await page.keyboard.type('99999999', HUMAN_PACE);
+  await page.keyboard.type('99999,999', HUMAN_PACE);
   await expect(page.getByRole('spinbutton')).toHaveText('99.999,999 BHD');
   await page.keyboard.press('Enter');
   await page.locator('.sell-button').click();

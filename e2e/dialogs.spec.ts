@@ -204,7 +204,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await closeWith('Keep the sale');
   await lockScreen(page, 'Tom Fischer');
-  await expect(page.getByText('Tom Fischer’s cart is saved.')).toBeVisible();
+  await expect(page.getByText('where Tom Fischer left off')).toBeVisible();
   await checkLayout('locked');
 });
 

@@ -55,12 +55,12 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.activate('Open a shift');
   await keys.expectFocus('Starting cash');
   await keys.expectFocusTrap('Open a shift');
-  await keys.fill('Starting cash', '10000');
+  await keys.fill('Starting cash', '100');
   await keys.press('Enter');
   await expect(page.getByTestId('shift-report')).toContainText('X report');
   await keys.activate('Pay in');
   await keys.fill('Reason', 'change');
-  await keys.fill('Amount', '2000');
+  await keys.fill('Amount', '20');
   await submit();
   await keys.expectFocus('Pay in');
   await keys.activate('PDF');
@@ -74,7 +74,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.expectFocus('Other amount');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   await keys.press('Enter');
-  await keys.type('5000');
+  await keys.type('50');
   await submit();
   await keys.tabTo('Clear');
   await keys.activate(/^Sell$/);
@@ -168,7 +168,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.activate('Shift');
   await keys.activate('Count and close');
   await keys.tabTo('Other amount');
-  await keys.type('12000');
+  await keys.type('120');
   await keys.press('Enter');
   await expectClosed();
   await expect(page.getByTestId('shift-report')).toContainText('Z report 1');

@@ -65,7 +65,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await expect(page.getByText('Change $6.00')).toBeVisible();
 
   await lockScreen(page, 'Maria');
-  await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
+  await expect(page.getByText('where Maria left off')).toBeVisible();
   await enterPin(page, 'Maria', '9999');
   await expect(page.getByTestId('sign-in-failure')).toContainText('Wrong PIN');
   await enterPin(page, 'Maria', '4711');
@@ -83,7 +83,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await advanceClock(page, 270);
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   await advanceClock(page, 30);
-  await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
+  await expect(page.getByText('where Maria left off')).toBeVisible();
   await enterPin(page, 'Maria', '4711');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   // Reset the simulated clock. It is minutes ahead, so in a run just before midnight the reports would show the next day.
@@ -196,7 +196,7 @@ test('the screen is locked after a long sleep, and the cart is kept', async ({ s
   const wake = () => page.clock.runFor(1_000);
   const cart = page.getByTestId('cart');
   const unlock = async () => {
-    await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
+    await expect(page.getByText('where Maria left off')).toBeVisible();
     await enterPin(page, 'Maria', '4711');
     await expect(cart).toContainText('2 × Adult');
   };
@@ -311,12 +311,12 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
   // Enter does not confirm the dialog either, because nobody has typed an amount yet.
   await page.keyboard.press('Enter');
   await expect(dialog).toBeVisible();
-  for (const key of ['1', '00', '00']) await dialog.getByRole('button', { name: key, exact: true }).click();
+  for (const key of ['1', '0', '0']) await dialog.getByRole('button', { name: key, exact: true }).click();
   await expectScanIgnored(amount, '10000');
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('shift-report')).toContainText('Expected in the drawer$100.00');
   await page.getByRole('button', { name: 'Pay in' }).click();
-  for (const key of ['5', '00']) await dialog.getByRole('button', { name: key, exact: true }).click();
+  for (const key of ['5', '.']) await dialog.getByRole('button', { name: key, exact: true }).click();
   await dialog.getByRole('textbox').fill('coins');
   await expectScanIgnored(dialog.getByRole('textbox'), 'coins');
   await expectScanIgnored(amount, '500');

@@ -137,9 +137,10 @@ export async function openShift(page: Page, cents: number): Promise<number> {
 /** Options for typing at a human pace. The page would mistake faster input for a barcode scanner. */
 export const HUMAN_PACE = { delay: 50 };
 
+/** Types an amount of a currency that has two decimal places. */
 export async function typeAmount(page: Page, label: string, cents: number): Promise<void> {
   await page.getByRole('spinbutton', { name: label }).focus();
-  await page.keyboard.type(String(cents), HUMAN_PACE);
+  await page.keyboard.type(String(cents / 100), HUMAN_PACE);
 }
 
 /** Enters the drawer's contents as one amount and closes the shift, confirming any difference from the expected amount. */

@@ -146,7 +146,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await goToScreen(page, 'Shift', tap);
     await tapButtons(page, 'Count and close');
     await tap(page.getByRole('spinbutton', { name: 'Other amount' }));
-    await tapButtons(page, ...'2400', 'Close the shift');
+    await tapButtons(page, ...'24', 'Close the shift');
     await expect(page.getByTestId('shift-report')).toContainText('Z report');
     await expect.poll(listBackups).toHaveLength(backupCount + 1);
     await expectReady(4);

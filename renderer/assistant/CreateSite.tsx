@@ -3,7 +3,7 @@ import { OPERATOR } from '../../shared/domain/clerks';
 import { toDateInput } from '../../shared/domain/day';
 import type { EventSpec } from '../../shared/domain/site';
 import { useCall } from '../api/queries';
-import { type FormError, toEventAction, toEventForm } from '../features/eventForm';
+import { describeFormError, type FormError, toEventAction, toEventForm } from '../features/eventForm';
 import { isManagerComplete, ManagerFields, NO_MANAGER } from '../features/ManagerFields';
 import { makeSlug } from '../features/slug';
 import { DateField } from '../input/DateField';
@@ -121,7 +121,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
           key="event"
           {...step}
           title={texts.eventTitle}
-          error={eventError && inputError(() => messages.events.inputErrors[eventError])}
+          error={eventError && inputError(() => describeFormError(eventError, currency))}
           onNext={checkEvent}
         >
           <div className="form-row">

@@ -7,6 +7,7 @@ import { siteTime } from '../api/clock';
 import {
   CATEGORIES_MAX,
   type CategoryForm,
+  describeFormError,
   type EventForm,
   formFromTemplate,
   type TIME_FIELDS,
@@ -66,7 +67,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
     );
     if (!result.ok) {
       const { error: formError } = result;
-      return setError(inputError(() => messages.events.inputErrors[formError]));
+      return setError(inputError(() => describeFormError(formError, view.site.currency)));
     }
     if (result.action === null) return onClose();
     // If another manager has changed the prices meanwhile, discard our price edits: saving the whole list would overwrite that change.

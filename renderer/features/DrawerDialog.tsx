@@ -6,10 +6,14 @@ import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { formatMoney } from '../ui/format';
+import { findLargestNote } from './denominations';
 import { OfflineDialog } from './OfflineDialog';
 import { isOffline } from './offline';
 import { toast } from './Toast';
 import { useAction } from './useAction';
+
+/** An amount of more than this many of the largest note is unusual. */
+const USUAL_NOTES_MAX = 5;
 
 /** A cash drawer operation: opening the shift, paying in or paying out. */
 export type DrawerOperation = 'open' | 'in' | 'out';
@@ -23,11 +27,11 @@ interface DrawerDialogProps {
 
 /** Asks for the opening float of a shift, or for an amount of cash to pay in or out. */
 export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps) {
-  const [cents, setCents] = useState(0);
+  const [cents, setCents] = useState<number | null>(0);
   const [reason, setReason] = useState('');
   const { run, busy, error, dialog } = useAction(onClose);
   const isCashMovement = step !== 'open';
-  const canSubmit = !busy && (!isCashMovement || (cents > 0 && reason.trim() !== ''));
+  const canSubmit = !busy && cents !== null && (!isCashMovement || (cents > 0 && reason.trim() !== ''));
   const texts = messages.shift.steps[step];
   const submit = async () => {
     if (!canSubmit) return;
@@ -42,7 +46,12 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
       <p>{texts.text}</p>
       <DialogForm className="form-beside" onSubmit={submit}>
         {isCashMovement && <TextField label={messages.common.reason} maxLength={200} value={reason} onValue={setReason} />}
-        <AmountPad label={texts.amount} cents={cents} currency={view.site.currency} onCents={setCents} />
+        <AmountPad
+          label={texts.amount}
+          currency={view.site.currency}
+          usualMax={USUAL_NOTES_MAX * findLargestNote(view.site.currency)}
+          onCents={setCents}
+        />
         <ErrorLine error={error} />
       </DialogForm>
       <DialogActions confirm={texts.done} disabled={!canSubmit} />

@@ -5,6 +5,8 @@ import type { EventState } from '../../shared/domain/events';
 import type { EventTimes } from '../../shared/domain/eventTimes';
 import { formatPlainAmount, parseMoney } from '../../shared/domain/money';
 import type { CategorySpec, SiteFile } from '../../shared/domain/site';
+import { messages } from '../messages';
+import { formatExampleAmount, formatMoney, usesDecimalComma } from '../ui/format';
 import { makeSlug } from './slug';
 
 export interface EventForm {
@@ -38,6 +40,14 @@ export interface CategoryForm {
 export type FormError =
   'name' | 'time' | 'order' | 'capacity' | 'categories' | 'category_name' | 'category_twice' | 'price' | 'quota' | 'keep';
 export const CATEGORIES_MAX = 20;
+
+/** Says what is wrong with a form, and how to correct it. */
+export function describeFormError(error: FormError, currency: string): string {
+  const texts = messages.events;
+  return error === 'price'
+    ? texts.priceError(formatExampleAmount(currency), formatMoney(MAX_PRICE_CENTS, currency, true))
+    : texts.inputErrors[error];
+}
 
 type FormSite = Pick<SiteFile, 'timeZone' | 'currency'>;
 
@@ -108,7 +118,7 @@ export function toEventAction(
   if (form.categories.length === 0 || form.categories.length > CATEGORIES_MAX) return { ok: false, error: 'categories' };
   const categories: CategorySpec[] = [];
   for (const category of form.categories) {
-    const price = parseMoney(category.price, currency);
+    const price = parseMoney(category.price, currency, usesDecimalComma());
     const categoryName = category.name.trim();
     if (categoryName === '') return { ok: false, error: 'category_name' };
     if (categories.some((other) => other.name === categoryName)) return { ok: false, error: 'category_twice' };

@@ -41,7 +41,7 @@ export function ClerkMenu({ view: { session }, onScreen, onSettings, onClose }: 
         {screensFor(session).includes('kiosks') &&
           renderItem(ClipboardCheck, messages.ready.title, messages.ready.hint, () => onScreen('ready'))}
         {isSignedIn && renderItem(Lock, texts.lock, texts.lockHint, () => notify('lock'))}
-        {isSignedIn && renderItem(LogOut, texts.signOut, texts.signOutHint, () => notify('signOut'))}
+        {isSignedIn && renderItem(LogOut, texts.signOut, session.shift && texts.signOutHint, () => notify('signOut'))}
         {renderItem(Settings2, messages.settings.title, null, onSettings)}
       </div>
       <DialogActions close={messages.common.close} />

@@ -1,100 +1,151 @@
-import { type KeyboardEvent, type ReactNode, useRef } from 'react';
+import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
+import { centsPerUnit } from '../../shared/domain/money';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
-import { formatMoney } from '../ui/format';
+import { formatExampleAmount, formatMoney, formatMoneyParts } from '../ui/format';
+import { decimalSeparator, readAmount, typeAmountKey } from './amount';
 import { Keypad } from './Keypad';
 
-/** Limits amounts to 9,999,999.99. */
-const DIGITS_MAX = 9;
-const BASE = 10;
-
-/** Appends a digit as a cash register does: typing 1, 2, 5, 0 gives 12.50. Digits beyond `DIGITS_MAX` are ignored. */
-export function appendDigit(cents: number, digit: number): number {
-  const next = cents * BASE + digit;
-  return String(next).length > DIGITS_MAX ? cents : next;
-}
-
-export function dropLastDigit(cents: number): number {
-  return Math.floor(cents / BASE);
-}
+const PASTED_LENGTH_MAX = 40;
 
 interface NumberFieldProps {
   readonly label: string;
+  /** What has been typed so far. */
+  readonly typed: string;
+  /** The number that `typed` means, and its text for a screen reader. */
   readonly value: number;
-  readonly text: string;
+  readonly valueText: string;
   readonly className: string;
-  /** `restored` is true if a scanner had typed into the field and the previous value is being put back. */
-  readonly onValue: (value: number, restored: boolean) => void;
-  /** Receives all keys except digits and Backspace. */
+  /** Also called for pasted text, and to restore the text after a scanner has typed into the field. */
+  readonly onTyped: (typed: string) => void;
+  /** Receives the keys that are not part of a number. */
   readonly onKey: (event: KeyboardEvent<HTMLElement>) => void;
   readonly onFocus?: () => void;
   readonly children: ReactNode;
 }
 
-/** A field for a whole number. As on a cash register, digits are only appended or erased at the end. */
-export function NumberField({ label, value, text, className, onValue, onKey, onFocus, children }: NumberFieldProps) {
+/** A field for a number that has a keypad beside it. Characters are only appended or erased at the end. */
+export function NumberField({ label, typed, value, valueText, className, onTyped, onKey, onFocus, children }: NumberFieldProps) {
+  const field = useRef<HTMLDivElement>(null);
+  // Listen on the document, because a paste event goes to the selection, which is never in an element that is not editable.
+  useEffect(() => {
+    const onPaste = ({ clipboardData }: ClipboardEvent) => {
+      if (document.activeElement === field.current) onTyped(clipboardData?.getData('text').trim().slice(0, PASTED_LENGTH_MAX) ?? '');
+    };
+    document.addEventListener('paste', onPaste);
+    return () => document.removeEventListener('paste', onPaste);
+  });
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
-    if (/^\d$/.test(event.key)) onValue(appendDigit(value, Number(event.key)), false);
-    else if (event.key === 'Backspace') onValue(dropLastDigit(value), false);
-    else onKey(event);
+    // The key on the numeric keypad always means the decimal separator, whichever character the keyboard's layout gives it.
+    const next = typeAmountKey(typed, event.code === 'NumpadDecimal' ? decimalSeparator() : event.key);
+    if (next === null) onKey(event);
+    else onTyped(next);
   };
   return (
     <div
+      ref={field}
       className={className}
       role="spinbutton"
       aria-label={label}
       aria-valuenow={value}
       aria-valuemin={0}
-      aria-valuetext={text}
+      aria-valuetext={valueText}
+      data-typed={typed}
       tabIndex={0}
       onFocus={onFocus}
       onKeyDown={onKeyDown}
-      onInput={({ nativeEvent }) => onValue(Number((nativeEvent as InputEvent).data), true)}
+      onInput={({ nativeEvent }) => onTyped((nativeEvent as InputEvent).data ?? '')}
     >
       {children}
     </div>
   );
 }
 
-interface AmountPadProps {
-  readonly label: string;
-  readonly cents: number;
-  readonly currency: string;
-  readonly onCents: (cents: number) => void;
+/** Shows the amount that a typed text means, with the decimal places that were not typed in a lighter type. Invalid text is shown as it is. */
+export function TypedAmount({ typed, currency }: { readonly typed: string; readonly currency: string }) {
+  const cents = readAmount(typed, currency);
+  if (cents === null) return <span className="amount-invalid truncate">{typed}</span>;
+  const decimals = findTypedDecimals(typed, cents, currency);
+  return (
+    <span className={typed === '' ? 'amount-untyped' : undefined}>
+      {formatMoneyParts(cents, currency).map(({ type, value }, index) => {
+        const typedLength = type === 'fraction' ? (decimals?.length ?? 0) : type === 'decimal' && decimals === null ? 0 : value.length;
+        return (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no state
+          <span key={index}>
+            {value.slice(0, typedLength)}
+            <span className="amount-untyped">{value.slice(typedLength)}</span>
+          </span>
+        );
+      })}
+    </span>
+  );
 }
 
-/** A field and keypad for an amount of money, which is typed without a decimal point, as on a cash register. */
-export function AmountPad({ label, cents, currency, onCents }: AmountPadProps) {
+/** Returns the digits that were typed after the decimal separator, or null if there is no such separator. */
+function findTypedDecimals(typed: string, cents: number, currency: string): string | null {
+  const [, digits = null] = /[.,](\d*)\D*$/.exec(typed) ?? [];
+  const isWhole = Number(typed.replace(/\D/g, '')) * centsPerUnit(currency) === cents;
+  return digits !== '' && isWhole && cents > 0 ? null : digits;
+}
+
+/** Returns the keypad's key for the decimal separator or, in a currency without decimal places, for two zeros. */
+export function createAmountKey(currency: string, onKey: (key: string) => void) {
+  const key = centsPerUnit(currency) === 1 ? '00' : decimalSeparator();
+  return { label: key, isCharacter: true, onPress: () => onKey(key) };
+}
+
+interface AmountPadProps {
+  readonly label: string;
+  readonly currency: string;
+  /** The largest amount that is usual here, in cents. */
+  readonly usualMax: number;
+  /** Called with null while the text is not a valid amount. */
+  readonly onCents: (cents: number | null) => void;
+}
+
+/** A field and keypad for an amount of money. It is typed as it is written: 28 is 28.00, and 28.6 or 28,6 is 28.60. */
+export function AmountPad({ label, currency, usualMax, onCents }: AmountPadProps) {
   const field = useRef<HTMLDivElement>(null);
   useEffect(() => {
     field.current?.querySelector<HTMLElement>('[role=spinbutton]')?.focus();
   }, []);
-  const text = formatMoney(cents, currency);
+  const [typed, setTyped] = useState('');
+  const cents = readAmount(typed, currency);
+  const change = (text: string) => {
+    setTyped(text);
+    onCents(readAmount(text, currency));
+  };
+  const press = (key: string) => change(typeAmountKey(typed, key) ?? typed);
   const onKey = (event: KeyboardEvent<HTMLElement>) => {
     if (event.key !== 'Enter') return;
     event.preventDefault();
-    if (cents > 0) event.currentTarget.closest('form')?.requestSubmit();
+    if (typed !== '') event.currentTarget.closest('form')?.requestSubmit();
   };
+  // On many cash registers, 2800 means 28.00. Warn a clerk who seems to type like that.
+  const unit = centsPerUnit(currency);
+  const lacksSeparator = cents !== null && cents > usualMax && unit > 1 && /^\d+$/.test(typed);
   return (
     <div className="amount flex-column">
       <div className="field" ref={field}>
         <span>{label}</span>
         <NumberField
           label={label}
-          value={cents}
-          text={text}
+          typed={typed}
+          value={cents ?? 0}
+          valueText={cents === null ? typed : formatMoney(cents, currency)}
           className="amount-value control flex-row numeric"
-          onValue={onCents}
+          onTyped={change}
           onKey={onKey}
         >
-          {text}
+          <TypedAmount typed={typed} currency={currency} />
         </NumberField>
+        <p className="amount-warning" aria-live="polite">
+          {cents === null && messages.keypad.invalid(formatExampleAmount(currency))}
+          {lacksSeparator && messages.keypad.large(formatMoney(cents / unit, currency), formatExampleAmount(currency, cents / unit))}
+        </p>
       </div>
-      <Keypad
-        onDigit={(digit) => onCents(appendDigit(cents, digit))}
-        onErase={() => onCents(dropLastDigit(cents))}
-        corner={{ label: messages.keypad.hundred, onPress: () => onCents(appendDigit(appendDigit(cents, 0), 0)) }}
-      />
+      <Keypad onDigit={(digit) => press(String(digit))} onErase={() => press('Backspace')} corner={createAmountKey(currency, press)} />
     </div>
   );
 }

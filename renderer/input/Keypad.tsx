@@ -6,8 +6,8 @@ const DIGITS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
 interface KeypadProps {
   readonly onDigit: (digit: number) => void;
   readonly onErase: () => void;
-  /** The key to the left of 0. It shows its icon, or else its label. */
-  readonly corner?: { readonly label: string; readonly icon?: LucideIcon; readonly onPress: () => void };
+  /** The key to the left of 0. It shows its icon, or else its label, which is as large as a digit if it is a character to type. */
+  readonly corner?: { readonly label: string; readonly icon?: LucideIcon; readonly isCharacter?: boolean; readonly onPress: () => void };
 }
 
 /** An on-screen numeric keypad. A real keyboard types into the field directly. */
@@ -22,7 +22,12 @@ export function Keypad({ onDigit, onErase, corner }: KeypadProps) {
       {corner === undefined ? (
         <span />
       ) : (
-        <button type="button" className="key key-quiet" aria-label={corner.icon && corner.label} onClick={corner.onPress}>
+        <button
+          type="button"
+          className={corner.isCharacter ? 'key' : 'key key-quiet'}
+          aria-label={corner.icon && corner.label}
+          onClick={corner.onPress}
+        >
           {corner.icon ? <corner.icon aria-hidden="true" /> : corner.label}
         </button>
       )}

@@ -63,7 +63,7 @@ async function deliver({ keys, text }: Scan): Promise<void> {
 
 /** Returns the value of a field, or null if the element is not a field. */
 function readField(element: Element): string | null {
-  return 'value' in element ? String(element.value) : element.getAttribute('aria-valuenow');
+  return 'value' in element ? String(element.value) : element.getAttribute('data-typed');
 }
 
 /** Marks a field that accepts any barcode, not only tickets. */

@@ -75,7 +75,7 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
   // When sales come in, update only the data, which is much cheaper than recreating the chart.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new chart needs the data too
   useEffect(() => {
-    plot.current?.setData([bars.from, bars.tickets, bars.cents.map((value) => value / centsPerUnit(currency))]);
+    plot.current?.setData([bars.from, bars.tickets, bars.cents.map((value) => value && value / centsPerUnit(currency))]);
   }, [bars, currency, theme, language]);
   return (
     <figure className="card chart" aria-hidden="true">
@@ -96,6 +96,7 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
     ticks: { show: false },
   };
   const barPaths = uPlot.paths.bars!({ size: [0.7, 56], radius: 0.15 });
+  const fromZero: uPlot.Scale = { range: (_chart, min, max) => uPlot.rangeNum(Math.min(0, min), Math.max(1, max), 0.1, true) };
   const paddingSeconds = MARGIN_RATIO * SECONDS_PER_HOUR * (unit === 'hour' ? 1 : HOURS_PER_DAY);
   return {
     width,
@@ -103,7 +104,11 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
     tzDate: (seconds) => uPlot.tzDate(new Date(seconds * 1_000), timeZone),
     cursor: { show: false },
     legend: { show: false },
-    scales: { x: { time: true, range: ({ data: [times] }) => [times[0]! - paddingSeconds, times[times.length - 1]! + paddingSeconds] } },
+    scales: {
+      x: { time: true, range: ({ data: [times] }) => [times[0]! - paddingSeconds, times[times.length - 1]! + paddingSeconds] },
+      tickets: fromZero,
+      money: fromZero,
+    },
     series: [
       {},
       {

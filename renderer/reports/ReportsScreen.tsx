@@ -69,7 +69,10 @@ export function ReportsScreen({ view }: { view: KioskView }) {
             <Tile label={messages.reports.back} value={formatMoney(report.totals.backCents, currency)} />
           </ul>
           {report.totals.tickets === 0 && report.totals.backTickets === 0 ? (
-            <EmptyState title={messages.reports.none} hint={messages.reports.noneHint} />
+            <EmptyState
+              title={messages.reports.none}
+              hint={period.span === 'all' && event === ALL ? messages.reports.noneYet : messages.reports.noneHint}
+            />
           ) : (
             <>
               <HoursChart hours={report.hours} timeZone={timeZone} currency={currency} />

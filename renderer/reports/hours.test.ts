@@ -24,10 +24,11 @@ describe('bars by the hour', () => {
     expect(bars.cents).toEqual([300, 0, 300, 0, 0, 100]);
   });
 
-  it('have empty ones around them if there are few', () => {
+  it('have room around them if there are few, in which nothing is drawn', () => {
     const bars = toBars([hourFigures(10, 3)], 'UTC');
     expect(bars.from).toEqual([7, 8, 9, 10, 11, 12].map((n) => n * 3_600));
-    expect(bars.tickets).toEqual([0, 0, 0, 3, 0, 0]);
+    expect(bars.tickets).toEqual([null, null, null, 3, null, null]);
+    expect(bars.cents).toEqual([null, null, null, 300, null, null]);
     expect(toBars([], 'UTC')).toEqual({ unit: 'hour', from: [], tickets: [], cents: [] });
   });
 });
@@ -58,8 +59,8 @@ describe('bars of a season', () => {
     const hours = Array.from({ length: 900 }, (_, index) => hourFigures(5 * index, 1));
     const bars = toBars(hours, ZONE);
     expect(bars.from.length).toBeLessThan(200);
-    expect(bars.tickets.reduce((sum, n) => sum + n, 0)).toBe(900);
-    expect(bars.cents.reduce((sum, n) => sum + n, 0)).toBe(90_000);
+    expect(bars.tickets.reduce((sum: number, n) => sum + n!, 0)).toBe(900);
+    expect(bars.cents.reduce((sum: number, n) => sum + n!, 0)).toBe(90_000);
   });
 });
 

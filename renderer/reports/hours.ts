@@ -12,8 +12,9 @@ export interface Bars {
   readonly unit: 'hour' | 'day';
   /** Start of each hour or day, in seconds since 1970. */
   readonly from: number[];
-  readonly tickets: number[];
-  readonly cents: number[];
+  /** Null where nothing is drawn: before the first sale and after the last one, which may be in the future or outside the period. */
+  readonly tickets: (number | null)[];
+  readonly cents: (number | null)[];
 }
 
 interface Bar {
@@ -42,6 +43,7 @@ export function toBars(hours: readonly HourFigures[], timeZone: string): Bars {
     bar.tickets += tickets - backTickets;
     bar.cents += cents - backCents;
   }
+  const drawn = new Set(bars);
   while (bars.length > 0 && bars.length < BARS_MIN) {
     bars.unshift(emptyBar(previousStart(bars[0]!.at)));
     if (bars.length < BARS_MIN) bars.push(emptyBar(nextStart(bars.at(-1)!.at)));
@@ -49,8 +51,8 @@ export function toBars(hours: readonly HourFigures[], timeZone: string): Bars {
   return {
     unit,
     from: bars.map(({ at }) => at / MS_PER_SECOND),
-    tickets: bars.map(({ tickets }) => tickets),
-    cents: bars.map(({ cents }) => cents),
+    tickets: bars.map((bar) => (drawn.has(bar) ? bar.tickets : null)),
+    cents: bars.map((bar) => (drawn.has(bar) ? bar.cents : null)),
   };
 }
 

@@ -1,6 +1,7 @@
 import { Banknote, CreditCard, Keyboard } from 'lucide-react';
-import { useState } from 'react';
+import { type CSSProperties, useState } from 'react';
 import { roundToCoins } from '../../shared/domain/money';
+import { findLargestNote } from '../features/denominations';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
@@ -51,7 +52,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
         <fieldset className="payment-notes" data-room={buttonCount} disabled={total === 0}>
           <legend className="visually-hidden">{messages.payment.given}</legend>
           <ToggleButton on={givenCents === null} onClick={() => onTender({ kind: 'cash', given: null })}>
-            {messages.payment.exact}
+            <FittedLabel text={messages.payment.exact} />
           </ToggleButton>
           {cashAmounts.map((note, index) => (
             <ToggleButton
@@ -61,7 +62,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
               aria-label={messages.payment.givenAmount(formatMoney(note, currency))}
               onClick={() => onTender({ kind: 'cash', given: note })}
             >
-              {formatNarrowMoney(note, currency, true)}
+              <FittedLabel text={formatNarrowMoney(note, currency, true)} />
             </ToggleButton>
           ))}
           <ToggleButton
@@ -70,7 +71,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
             aria-label={messages.payment.other}
             onClick={() => setKeypadOpen(true)}
           >
-            {isCustomAmount ? formatNarrowMoney(givenCents, currency, true) : <Keyboard aria-hidden="true" />}
+            {isCustomAmount ? <FittedLabel text={formatNarrowMoney(givenCents, currency, true)} /> : <Keyboard aria-hidden="true" />}
           </ToggleButton>
         </fieldset>
       )}
@@ -101,6 +102,16 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
   );
 }
 
+/** A button's label, in the largest type in which its longest word fits. */
+function FittedLabel({ text }: { readonly text: string }) {
+  const letters = Math.max(...text.split(' ').map((word) => word.length));
+  return (
+    <span className="payment-label" style={{ '--letters': letters } as CSSProperties}>
+      {text}
+    </span>
+  );
+}
+
 interface CashDialogProps {
   readonly kind: Tender['kind'];
   readonly total: number;
@@ -111,7 +122,8 @@ interface CashDialogProps {
 
 /** Asks for an amount of cash: what the customer has given or, for a payment by card, the part that is paid in cash. */
 function CashDialog({ kind, total, currency, onCents, onClose }: CashDialogProps) {
-  const [cents, setCents] = useState(0);
+  const [typedCents, setCents] = useState<number | null>(0);
+  const cents = typedCents ?? 0;
   const { given, partInCash, missing, change, charge } = messages.payment;
   const title = kind === 'cash' ? given : partInCash;
   const isValid = kind === 'cash' ? cents >= total : cents > 0 && cents < total && roundToCoins(cents, currency) === cents;
@@ -123,7 +135,7 @@ function CashDialog({ kind, total, currency, onCents, onClose }: CashDialogProps
         {messages.sell.total} <strong>{formatMoney(total, currency)}</strong>
       </p>
       <DialogForm className="form-beside" onSubmit={() => isValid && onCents(cents)}>
-        <AmountPad label={title} cents={cents} currency={currency} onCents={setCents} />
+        <AmountPad label={title} currency={currency} usualMax={total + findLargestNote(currency)} onCents={setCents} />
         <p className="given-change bold">{kind === 'cash' ? changeText : charge(remainder)}</p>
       </DialogForm>
       <DialogActions confirm={messages.payment.take} disabled={!isValid} />

@@ -1,6 +1,6 @@
 import type { Till } from '../../shared/api/till';
-import { centsPerUnit } from '../../shared/domain/money';
 import type { Payment } from '../../shared/domain/payment';
+import { findDenominations } from '../features/denominations';
 
 /** The selected payment. For cash, `given: null` means the exact amount. For a card, `cash` is the part that is paid in cash. */
 export type Tender = Till['tender'];
@@ -37,20 +37,19 @@ export function toTender(payment: Payment): Tender {
   return { kind: 'cash', given: payment.kind === 'cash' ? (payment.given ?? null) : null };
 }
 
-const BANKNOTES: Readonly<Record<string, readonly number[]>> = {
-  USD: [5, 10, 20, 50, 100],
-  EUR: [5, 10, 20, 50, 100, 200],
-  GBP: [5, 10, 20, 50],
-  CHF: [10, 20, 50, 100, 200],
-  JPY: [1000, 2000, 5000, 10_000],
-};
-const DEFAULT_BANKNOTES = [5, 10, 20, 50, 100];
+/** A note that is worth less than this part of the largest one is small change, such as a dollar bill. */
+const SMALL_NOTE_RATIO = 1 / 40;
 
-/** Returns the amounts that a customer is likely to hand over: the next multiples of each banknote. For 24.00: 25, 30, 40 and 50. */
+/**
+ * Returns the amounts that a customer is likely to hand over: the next multiples of each banknote. For 24.00: 25, 30, 40 and 50. If the
+ * currency's notes are not known, round amounts of the total's order of magnitude stand in for them.
+ */
 export function suggestCashAmounts(total: number, currency: string, limit: number): readonly number[] {
   if (total <= 0) return [];
-  const amounts = (BANKNOTES[currency] ?? DEFAULT_BANKNOTES)
-    .map((note) => note * centsPerUnit(currency))
+  const magnitude = 10 ** Math.max(2, Math.floor(Math.log10(total)));
+  const notes = findDenominations(currency)?.notes ?? [10, 5, 1, 0.5].map((factor) => factor * magnitude);
+  const amounts = notes
+    .filter((note) => note >= notes[0]! * SMALL_NOTE_RATIO)
     .map((note) => Math.ceil(total / note) * note)
     .filter((sum) => sum > total);
   return [...new Set(amounts)].sort((a, b) => a - b).slice(0, limit);

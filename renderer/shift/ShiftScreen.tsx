@@ -78,7 +78,12 @@ export function ShiftScreen({ view }: { view: KioskView }) {
       <ErrorLine error={error ?? reportError} />
       <div className="shift-columns">
         <div className="card shift-shown stack-wide scroll printable">
-          {shownNumber === null && <EmptyState title={messages.shift.none} hint={messages.shift.noneHint} />}
+          {shownNumber === null && (
+            <EmptyState
+              title={messages.shift.none}
+              hint={hasAccess(session, ['sell']) ? messages.shift.noneHint : messages.shift.chooseHint}
+            />
+          )}
           {report !== null && !isCounting && (
             <>
               <ShiftReport shift={report} view={view} />

@@ -1,4 +1,4 @@
-import { centsPerUnit, currencyFormatOptions } from '../../shared/domain/money';
+import { centsPerUnit, currencyFormatOptions, formatPlainAmount } from '../../shared/domain/money';
 import { getDateFormat, getNumberFormat } from '../../shared/i18n/formatters';
 import { messages } from '../messages';
 
@@ -15,6 +15,16 @@ export function formatMoney(cents: number, currency: string, short = false): str
 /** Like `formatMoney`, but allows a line break between the currency and the amount, for narrow buttons. */
 export function formatNarrowMoney(cents: number, currency: string, short = false): string {
   return formatMoney(cents, currency, short).replaceAll('\u00a0', ' ');
+}
+
+/** Like `formatMoney`, but returns the symbol, the digits and the separators one by one. */
+export function formatMoneyParts(cents: number, currency: string): Intl.NumberFormatPart[] {
+  return numberFormat(currencyFormatOptions(currency)).formatToParts(cents / centsPerUnit(currency));
+}
+
+/** Formats an amount as it is typed in this language and currency, for a hint. The default is 12.50 in dollars, and 1250 in yen. */
+export function formatExampleAmount(currency: string, cents = 1_250): string {
+  return formatPlainAmount(cents, currency).replace('.', usesDecimalComma() ? ',' : '.');
 }
 
 /** Whether amounts are typed with a decimal comma in this language. */

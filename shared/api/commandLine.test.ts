@@ -102,6 +102,21 @@ describe('a correct line', () => {
     ['backups', { op: 'backups' }],
     ['backups /media/Stick', { op: 'backups', target: '/media/Stick' }],
     ['backups /media/USB DISK', { op: 'backups', target: '/media/USB DISK' }],
+    ['shifts 3', { op: 'shifts', shift: 3 }],
+    [
+      'event change gala --price adult=28,6,child=1,200',
+      {
+        op: 'event',
+        action: {
+          kind: 'change',
+          event: 'gala',
+          prices: [
+            { category: 'adult', price: 2_860 },
+            { category: 'child', price: 120_000 },
+          ],
+        },
+      },
+    ],
     ['refunds', { op: 'refunds' }],
     ['refunds match', { op: 'refunds', event: 'match' }],
     [
@@ -306,7 +321,7 @@ describe('a wrong line is refused, and the message says what would be right', ()
     ['event open', 'say which event: event open <id>'],
     ['event create gala', 'say how many tickets there are: --capacity N'],
     ['event create gala --capacity 0', '--capacity is a whole number from 1 to 1000000, not "0"'],
-    ['event create gala --capacity 9 --price 12', '--price is CATEGORY=MONEY, for example adult=12.50,child=5, not "12"'],
+    ['event create gala --capacity 9 --price 12', '--price is CATEGORY=MONEY, for example adult=12,child=5, not "12"'],
     [
       'event change gala',
       'say what is to be changed: --capacity, --price, --quota, --check-id, --starts, --ends, --sales-end, --reentry, --keep or --name',

@@ -209,10 +209,11 @@ function parseReentry(options: ReadonlyMap<string, string>): { reentry?: boolean
 }
 
 function parsePrices(text: string, currency: string | null): { category: string; price: number }[] {
-  return text.split(',').map((pair) => {
+  // A comma that no category follows is part of an amount, as in adult=12,50.
+  return text.split(/,(?=[^,=]*=)/).map((pair) => {
     const [category = '', price, ...extra] = pair.split('=');
     if (price === undefined || extra.length > 0)
-      throw new ParseError(`--price is CATEGORY=MONEY, for example adult=12.50,child=5, not ${quote(pair)}`);
+      throw new ParseError(`--price is CATEGORY=MONEY, for example adult=12,child=5, not ${quote(pair)}`);
     return { category: parseNameId(category, 'category'), price: parseAmount(price, `the price of ${category}`, currency) };
   });
 }

@@ -15,8 +15,20 @@ it('an amount has the decimal places of its currency', () => {
   expect(['12', '12.5', ' 12,50 '].map((text) => parseMoney(text, 'EUR'))).toEqual([1_200, 1_250, 1_250]);
 });
 
-it('an amount with more decimal places is refused', () => {
-  expect(['12.505', '12.', '.5', '1e3', '-1', ''].map((text) => parseMoney(text, 'USD'))).toEqual([null, null, null, null, null, null]);
-  expect(parseMoney('12.5', 'JPY')).toBeNull();
-  expect(parseMoney('1.2505', 'KWD')).toBeNull();
+it.each([
+  ['USD', false, { '28,6': 2_860, '28.': 2_800, '.5': 50, '1,200': 120_000, '1.200,50': 120_050, '1,200.5': 120_050, '$28.60': 2_860 }],
+  ['EUR', true, { '28.6': 2_860, '1.200': 120_000, '1 200,50 €': 120_050, '1,200.50': 120_050, '1,200': null }],
+  ['CHF', false, { 'CHF 1’200.50': 120_050, 'USD 5': null }],
+  ['INR', false, { '1,20,000': 12_000_000 }],
+  ['JPY', false, { '1,200': 1_200, '1.200': 1_200, '1,200,000': 1_200_000, '12.5': null, '12.50': null }],
+  ['KWD', false, { '28,6': 28_600, '1,200': 1_200, '1,200.500': 1_200_500, '1.2505': null }],
+])('reads an amount as people write it: %s', (currency, decimalComma, cases) => {
+  for (const [text, cents] of Object.entries(cases)) expect(parseMoney(text, currency, decimalComma), text).toBe(cents);
 });
+
+it.each(['12.505', '0,500', '1,2,3', '1,200,50', '1.200,500', '28 60', '12,3456', '1e3', '-1', '.', '$', '', '1\n2'])(
+  'refuses %j',
+  (text) => {
+    expect(parseMoney(text, 'USD')).toBeNull();
+  },
+);

@@ -62,9 +62,23 @@ export function formatPlainAmount(cents: number, currency: string): string {
   return (cents / centsPerUnit(currency)).toFixed(decimalPlaces(currency));
 }
 
-/** Parses an amount such as 12, 12.5 or 12,50 into cents. Returns null if it is invalid or has too many decimal places. */
-export function parseMoney(text: string, currency: string): number | null {
-  const [, whole, fraction = ''] = /^\s*(\d{1,10})(?:[.,](\d+))?\s*$/.exec(text) ?? [];
-  if (whole === undefined || fraction.length > decimalPlaces(currency)) return null;
-  return Number(whole + fraction.padEnd(decimalPlaces(currency), '0'));
+/** Digits in groups, with the same separator between all of them. Groups of two are usual in India. */
+const GROUPED_DIGITS = /^[1-9]\d{0,2}([.,'’\s])(?:\d{2,3}\1)*\d{3}$/;
+
+/**
+ * Parses an amount as people write it into cents: 28, 28.6, 28,6, 1,200.50, 1.200,50 or $28.60. Returns null if it is invalid or has too
+ * many decimal places.
+ * @param decimalComma whether the writer's language has a decimal comma. It decides only whether 1,200 or 1.200 is a thousand and two
+ * hundred. The other one is refused, because it may be a slip of the finger. In a currency with three decimal places, both are 1.200.
+ */
+export function parseMoney(text: string, currency: string, decimalComma = false): number | null {
+  const places = decimalPlaces(currency);
+  const number = text.replace(new RegExp(`^\\s*(${currency}|\\p{Sc})|(${currency}|\\p{Sc})\\s*$`, 'iu'), '').trim();
+  const [, whole = '', separator, fraction = ''] = new RegExp(`^(.*?)(?:([.,])(\\d{0,${places}}))?$`, 's').exec(number)!;
+  const [, groupSeparator] = GROUPED_DIGITS.exec(whole) ?? [];
+  const digits = groupSeparator === undefined ? whole : whole.replaceAll(groupSeparator, '');
+  if (!/^\d{0,10}$/.test(digits) || digits + fraction === '') return null;
+  if (groupSeparator !== undefined && groupSeparator === separator && places > 0) return null;
+  const isSlip = places > 0 && !fraction && groupSeparator === (decimalComma ? ',' : '.') && whole.length === digits.length + 1;
+  return isSlip ? null : Number(digits + fraction.padEnd(places, '0'));
 }

@@ -6,7 +6,7 @@ export const signIn: Catalogue['signIn'] = {
   title: 'Wer verkauft?',
   hint: (kiosk) => `Namen wählen, um ${kiosk} zu öffnen.`,
   locked: 'Gesperrt',
-  lockedHint: (name) => `Der Warenkorb von ${name} bleibt erhalten.`,
+  lockedHint: (name) => `Mit einer PIN geht es weiter, wo ${name} aufgehört hat.`,
   demo: (pin) => `Die Demo-PIN lautet ${pin}.`,
   choose: 'Zuerst einen Namen wählen.',
   pin: (name) => `PIN für ${name}`,
@@ -27,7 +27,7 @@ export const clerkMenu: Catalogue['clerkMenu'] = {
   noShift: 'Keine Schicht offen',
   shift: (n) => `Schicht ${n} offen`,
   lock: 'Bildschirm sperren',
-  lockHint: 'Der Warenkorb bleibt erhalten. Entsperren mit PIN.',
+  lockHint: 'Nichts geht verloren. Entsperren mit PIN.',
   signOut: 'Abmelden',
   signOutHint: 'Die Schicht bleibt offen, bis die Kasse gezählt ist.',
 };

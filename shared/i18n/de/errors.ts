@@ -56,7 +56,7 @@ const PERMITTED_ACTIONS: Readonly<Record<Parameters<Catalogue['errors']['not_per
 };
 
 function amount(cents: number, currency: string): string {
-  return formatPlainAmount(cents, currency).replace('.', ',');
+  return `${formatPlainAmount(cents, currency).replace('.', ',')} ${currency}`;
 }
 
 export function systemMessage(text: string): string {

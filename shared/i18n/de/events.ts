@@ -60,6 +60,6 @@ export const events: Catalogue['events'] = {
     category_twice: 'Zwei Kategorien heißen gleich.',
     keep: `Der Vorrat muss eine ganze Zahl von 0 bis ${MAX_RESERVE_PER_EVENT} sein.`,
     quota: 'Das Kontingent muss eine ganze Zahl sein oder leer bleiben.',
-    price: 'Bitte einen Preis wie 12,50 eingeben, für Gratistickets 0.',
   },
+  priceError: (example, max) => `Bitte einen Preis wie ${example} eingeben, höchstens ${max}, für Gratistickets 0.`,
 };

@@ -163,7 +163,11 @@ export const keyboard: Catalogue['keyboard'] = {
   hide: 'Tastatur ausblenden',
 };
 
-export const keypad: Catalogue['keypad'] = { erase: 'Löschen', hundred: '00' };
+export const keypad: Catalogue['keypad'] = {
+  erase: 'Löschen',
+  invalid: (example) => `Das ist kein gültiger Betrag. Beispiel: ${example}.`,
+  large: (amount, keys) => `Das ist viel. Für ${amount} bitte ${keys} tippen.`,
+};
 
 export const demo: Catalogue['demo'] = {
   title: 'Zum Ausprobieren',

@@ -50,7 +50,7 @@ export const sell: Catalogue['sell'] = {
   },
   onlyLeft: (n) => `Nur noch ${n} für diese Veranstaltung`,
   noEvents: 'Noch keine Veranstaltungen',
-  noEventsHint: 'Sie erscheinen, sobald der Standort eröffnet ist.',
+  noEventsHint: 'Sie erscheinen, sobald der Standort eröffnet ist und die Leitung sie unter „Programm“ angelegt hat.',
   allOver: 'Alle Veranstaltungen sind vorbei',
   allOverHint: 'Die Leitung kann unter „Programm“ eine neue anlegen oder eine wieder öffnen.',
 };

@@ -4,7 +4,7 @@ export const signIn = {
   title: 'Who is selling?',
   hint: (kiosk: string) => `Choose your name to open ${kiosk}.`,
   locked: 'Locked',
-  lockedHint: (name: string) => `${name}’s cart is saved.`,
+  lockedHint: (name: string) => `Enter a PIN to continue where ${name} left off.`,
   demo: (pin: string) => `The demo PIN is ${pin}.`,
   choose: 'Choose a name first.',
   pin: (name: string) => `PIN for ${name}`,
@@ -25,7 +25,7 @@ export const clerkMenu = {
   noShift: 'No shift open',
   shift: (n: number) => `Shift ${n} open`,
   lock: 'Lock the screen',
-  lockHint: 'Your cart is saved. Unlock with your PIN.',
+  lockHint: 'Nothing is lost. Unlock with your PIN.',
   signOut: 'Sign out',
   signOutHint: 'The shift stays open until its drawer is counted.',
 };

@@ -59,6 +59,6 @@ export const events = {
     category_twice: 'Two categories have the same name.',
     keep: `The number to keep must be a whole number from 0 to ${MAX_RESERVE_PER_EVENT}.`,
     quota: 'A quota must be a whole number. Leave it empty for none.',
-    price: 'Enter a price such as 12.50, or 0 for free.',
   },
+  priceError: (example: string, max: string) => `Enter a price such as ${example}, up to ${max}, or 0 for free.`,
 };

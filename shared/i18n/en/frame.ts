@@ -149,7 +149,11 @@ export const keyboard = {
   hide: 'Hide the keyboard',
 };
 
-export const keypad = { erase: 'Delete', hundred: '00' };
+export const keypad = {
+  erase: 'Delete',
+  invalid: (example: string) => `This is not a valid amount. Type one such as ${example}.`,
+  large: (amount: string, keys: string) => `That is a lot. If you mean ${amount}, type ${keys}.`,
+};
 
 export const demo = {
   title: 'Things to try',

@@ -50,7 +50,7 @@ export const sell = {
   },
   onlyLeft: (n: number) => `Only ${n} left for this event`,
   noEvents: 'No events yet',
-  noEventsHint: 'They appear once the site has been opened.',
+  noEventsHint: 'They appear once the site is open and a manager has added them under Events.',
   allOver: 'All events are over',
   allOverHint: 'A manager can add or reopen one under Events.',
 };
@@ -118,7 +118,7 @@ export const result = {
   undone: 'Undone',
   giveBack: 'Refund due',
   backByCard: (amount: string) => `Refund ${amount} at the card terminal.`,
-  undoneText: 'Take back the printed tickets: they are no longer valid.',
+  undoneText: 'The tickets are no longer valid. Take back any that were printed.',
 };
 
 export const holds = {

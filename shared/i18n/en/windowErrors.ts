@@ -1,6 +1,7 @@
 // The kiosk's messages as the window shows them. Where a message in `errors.ts` tells the user to run a command, the text here names the
-// button to press instead.
+// button to press instead. Amounts also have their currency here.
 
+import { formatPlainAmount } from '../../domain/money';
 import {
   errors as clientErrors,
   notSelling as clientNotSelling,
@@ -12,8 +13,17 @@ import {
 
 type Texts = { readonly [C in MessageCode]: (...values: Parameters<(typeof clientErrors)[C]>) => string };
 
+const amount = (cents: number, currency: string) => `${formatPlainAmount(cents, currency)} ${currency}`;
+
 export const errors: Texts = {
   ...clientErrors,
+  price_changed: (total, expected, currency) =>
+    `prices have changed: the total is ${amount(total, currency)} now, not ${amount(expected, currency)}; tell the customer and sell again`,
+  not_paid: (total, given, currency) =>
+    `the total is ${amount(total, currency)}, but only ${amount(given, currency)} was given: ${amount(total - given, currency)} is missing`,
+  not_free: (total, currency) => `the total is ${amount(total, currency)}, so it is not free; choose cash or card`,
+  part_unfit: (total, cash, currency) =>
+    `the total is ${amount(total, currency)}, so ${amount(cash, currency)} can't be the cash part; choose a smaller amount that can be paid in notes and coins`,
   unknown_reserve: (reserve) => `there is no open reserve ${reserve}; the reserves are listed under Kiosks`,
   write_off_asks: (event, first, last) =>
     `the last ticket number of ${event} that this kiosk sold is needed; enter a number from ${first} to ${last}, or 0 if it sold none`,

@@ -1,0 +1,124 @@
+import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
+import { findDenominations } from '../features/denominations';
+import { createAmountKey, NumberField, TypedAmount } from '../input/AmountPad';
+import { readAmount, typeAmountKey } from '../input/amount';
+import { Keypad } from '../input/Keypad';
+import { messages } from '../messages';
+import { useEffect } from '../ui/effects';
+import { formatExampleAmount, formatMoney, formatNarrowMoney } from '../ui/format';
+
+/** What has been typed for each note and coin, by its face value in cents. */
+export type Counts = Readonly<Record<number, string>>;
+
+/** The key in `Counts` of the field that takes an amount instead of a number of pieces. */
+const OTHER = 0;
+const PIECES_PATTERN = /^\d{0,4}$/;
+
+/** Adds up a count in cents. Returns null if nothing has been typed, or if the other amount is invalid. */
+export function sumCounts(counts: Counts, currency: string): number | null {
+  const other = readAmount(counts[OTHER] ?? '', currency);
+  if (other === null || Object.values(counts).every((typed) => typed === '')) return null;
+  return Object.entries(counts).reduce((sum, [faceValue, typed]) => sum + (Number(faceValue) * Number(typed) || 0), other);
+}
+
+interface CashCountProps {
+  readonly currency: string;
+  readonly counts: Counts;
+  readonly onCounts: (counts: Counts) => void;
+}
+
+/** A field for each note and coin, and one for any other amount. The keypad types into the active field. */
+export function CashCount({ currency, counts, onCounts }: CashCountProps) {
+  const texts = messages.shift.count;
+  const { notes = [], coins = [] } = findDenominations(currency) ?? {};
+  const faceValues = [...notes, ...coins, OTHER];
+  const [active, setActive] = useState(faceValues[0]!);
+  const root = useRef<HTMLDivElement>(null);
+  const moveFocus = (step: number) =>
+    root.current?.querySelectorAll<HTMLElement>('[role=spinbutton]')[faceValues.indexOf(active) + step]?.focus();
+  useEffect(() => {
+    root.current?.querySelector<HTMLElement>('[role=spinbutton]')?.focus();
+  }, []);
+  const setTyped = (faceValue: number, typed: string) => {
+    if (faceValue === OTHER || PIECES_PATTERN.test(typed)) onCounts({ ...counts, [faceValue]: typed });
+  };
+  const press = (key: string) => setTyped(active, typeAmountKey(counts[active] ?? '', key)!);
+  const onKey = (event: KeyboardEvent<HTMLElement>) => {
+    if (event.key === 'ArrowDown' || event.key === 'ArrowRight') moveFocus(1);
+    else if (event.key === 'ArrowUp' || event.key === 'ArrowLeft') moveFocus(-1);
+    else if (event.key === 'Enter') event.currentTarget.closest('form')?.requestSubmit();
+    else return;
+    event.preventDefault();
+  };
+  const renderField = (faceValue: number, label: string, value: number, valueText: string, children: ReactNode) => (
+    <NumberField
+      key={faceValue}
+      label={label}
+      typed={counts[faceValue] ?? ''}
+      value={value}
+      valueText={valueText}
+      className={`count-cell flex-row numeric ${faceValue === OTHER ? 'count-other' : ''} ${faceValue === active ? 'count-chosen' : ''}`}
+      onTyped={(typed) => setTyped(faceValue, typed)}
+      onKey={onKey}
+      onFocus={() => setActive(faceValue)}
+    >
+      {children}
+    </NumberField>
+  );
+  const renderPieces = (faceValue: number) => {
+    const n = Number(counts[faceValue] ?? 0);
+    return renderField(
+      faceValue,
+      formatMoney(faceValue, currency),
+      n,
+      `× ${n}`,
+      <>
+        <span className="count-face">{formatNarrowMoney(faceValue, currency, true)}</span>
+        <span className="count-entry">{counts[faceValue]}</span>
+      </>,
+    );
+  };
+  const otherTyped = counts[OTHER] ?? '';
+  const otherCents = readAmount(otherTyped, currency);
+  return (
+    <div className="count" ref={root}>
+      <div className="count-sheet">
+        {notes.length > 0 &&
+          (['notes', 'coins'] as const).map((group) => (
+            <div key={group} className="count-group">
+              <h3 className="label">{texts[group]}</h3>
+              {{ notes, coins }[group].map(renderPieces)}
+            </div>
+          ))}
+        {renderField(
+          OTHER,
+          notes.length > 0 ? texts.other : messages.shift.steps.in.amount,
+          otherCents ?? 0,
+          otherCents === null ? otherTyped : formatMoney(otherCents, currency),
+          <>
+            <span className="count-face">{notes.length > 0 ? texts.other : messages.shift.steps.in.amount}</span>
+            <span className="count-entry">
+              <TypedAmount typed={otherTyped} currency={currency} />
+            </span>
+          </>,
+        )}
+      </div>
+      <div className="count-pad">
+        <p className="count-total flex-column numeric">
+          <span className="label">{messages.shift.counted}</span>{' '}
+          <strong>{otherCents === null ? '–' : formatMoney(sumCounts(counts, currency) ?? 0, currency)}</strong>
+          <span className="note">
+            {active === OTHER
+              ? texts.typeAmount(formatExampleAmount(currency))
+              : `${Number(counts[active] ?? 0)} × ${formatMoney(active, currency, true)} = ${formatMoney(active * Number(counts[active] ?? 0), currency)}`}
+          </span>
+        </p>
+        <Keypad
+          onDigit={(digit) => press(String(digit))}
+          onErase={() => press('Backspace')}
+          corner={active === OTHER ? createAmountKey(currency, press) : { label: texts.next, onPress: () => moveFocus(1) }}
+        />
+      </div>
+    </div>
+  );
+}
