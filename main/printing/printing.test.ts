@@ -101,6 +101,11 @@ describe('a ticket', () => {
     expect(extractText(voidTicket!.svg)).not.toContain('ADMIT ONE');
   });
 
+  it('asks for an ID only if the gate checks it', () => {
+    expect(readSlip(makeTicket({ item: { ...ITEM, checkId: true } }))).toContain('show your ID');
+    expect(readSlip(makeTicket())).not.toContain('show your ID');
+  });
+
   it('admits nobody to a cancelled event', () => {
     const text = readSlip(makeTicket({ item: { ...ITEM, cancelled: true }, copy: 1 }));
     expect(text).toContain('CANCELLED');

@@ -45,6 +45,7 @@ export function layOutTicket({ sale, item, number, code, copy }: TicketContent, 
         ? paragraph(texts.open, details)
         : row(formatDate(item.starts, site.timeZone, texts), formatTime(item.starts, site.timeZone, texts), details),
       row(item.categoryName, formatPrice(item.price, site.currency, texts), details),
+      ...(item.checkId ? [paragraph(texts.showId)] : []),
       gap(6),
       rule('dashed'),
       beside(

@@ -488,6 +488,7 @@ export function saleView(
       starts: pool.spec.starts ?? null,
       category: category.id,
       categoryName: category.name,
+      ...(category.checkId ? { checkId: true as const } : {}),
       price,
       tickets,
       printed: claims.slice(first, ticketIndex),

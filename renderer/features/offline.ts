@@ -1,3 +1,4 @@
+import { isHolderAway } from '../../shared/api/reserveHolders';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import { salesEndTime } from '../../shared/domain/eventTimes';
@@ -37,9 +38,7 @@ export function localTicketsLeft(view: View): number {
 
 /** Whether the given kiosk might be offline and selling from its reserve, as far as this kiosk can tell. */
 export function mightBeOffline(view: KioskView, kiosk: number): boolean {
-  if (kiosk === view.kiosk.id) return isOffline(view);
-  const hasOpenReserve = view.reserves.some((reserve) => reserve.kiosk === kiosk && reserve.state === 'open');
-  return hasOpenReserve && !view.kiosks.some(({ id, chosen }) => id === kiosk && chosen !== null);
+  return kiosk === view.kiosk.id ? isOffline(view) : isHolderAway(view, kiosk);
 }
 
 /** Whether a warning is about a ticket that an offline gate admitted in error. */

@@ -8,11 +8,15 @@ import {
   SHIFT_PAYMENT_KINDS,
   type ShiftHeader,
   type ShiftView,
-  type SumsByKind,
 } from '../../shared/domain/shifts';
-import { computeTakings } from '../../shared/domain/takings';
+import {
+  describeMissingSales,
+  formatReportTitle,
+  listCashFlow,
+  listChangesSinceClosing,
+  type ReportLine,
+} from '../../shared/i18n/shiftText';
 import { routeQuery } from '../api/queries';
-import { mightBeOffline } from '../features/offline';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { formatMoney, formatNumber, formatTimestamp } from '../ui/format';
@@ -26,10 +30,11 @@ interface ShiftReportProps {
 export function ShiftReport({ shift, view }: ShiftReportProps) {
   const { currency, timeZone } = view.site;
   const formatCash = (cents: number) => formatMoney(cents, currency);
+  const title = formatReportTitle(shift.shift, shift.closed?.z ?? null, messages);
   return (
-    <section className="shift-report stack-wide" aria-label={reportTitle(shift)} data-testid="shift-report">
+    <section className="shift-report stack-wide" aria-label={title} data-testid="shift-report">
       <header>
-        <h3>{reportTitle(shift)}</h3>
+        <h3>{title}</h3>
         <p className="note">
           {shiftOpenedText(shift, view)}
           {shift.closed !== null &&
@@ -61,7 +66,7 @@ interface FiguresProps {
 }
 
 function Figures({ shift, cash }: FiguresProps) {
-  const { sold, back, cashIn, cashOut, rounding } = shift.totals;
+  const { sold, back } = shift.totals;
   return (
     <>
       <dl className="shift-results">
@@ -75,16 +80,9 @@ function Figures({ shift, cash }: FiguresProps) {
           </>
         )}
       </dl>
-      <ChangesSinceClosing shift={shift} cash={cash} />
+      <Lines lines={listChangesSinceClosing(shift, messages)} cash={cash} />
       <div className="shift-figures">
-        <dl className="flex-column">
-          <Sum label={messages.shift.float}>{cash(shift.float)}</Sum>
-          <Sum label={messages.shift.cashSold}>{cash(sold.cash.cents)}</Sum>
-          <Sum label={messages.shift.cashBack}>{cash(0 - back.cash.cents)}</Sum>
-          {rounding !== 0 && <Sum label={messages.shift.rounding}>{cash(rounding)}</Sum>}
-          <Sum label={messages.shift.cashIn}>{cash(cashIn)}</Sum>
-          <Sum label={messages.shift.cashOut}>{cash(0 - cashOut)}</Sum>
-        </dl>
+        <Lines lines={listCashFlow(shift, messages)} cash={cash} />
         <table className="figures numeric">
           <thead>
             <tr>
@@ -135,65 +133,30 @@ function Movements({ shift, view: { site, session } }: ShiftReportProps) {
   );
 }
 
-/** Warns that an open shift's report may be incomplete: it is built from the log, which lacks unreported offline sales. */
-function UnreportedWarning({ shift: { kiosk, shift, totals }, view }: ShiftReportProps) {
-  const unreportedCents = useUnreportedCash(view, shift);
-  if (kiosk !== view.kiosk.id) return mightBeOffline(view, kiosk) && <p className="dialog-warning">{messages.reserve.holderAway(kiosk)}</p>;
-  const unreportedCount = view.reserve?.unreported.length ?? 0;
-  const cashText =
-    unreportedCents && totals !== null ? messages.reserve.cashNotInReport(formatMoney(unreportedCents, view.site.currency)) : '';
-  return (
-    unreportedCount > 0 && (
-      <p className="dialog-warning">
-        {messages.reserve.notInReport(unreportedCount)} {cashText}
-      </p>
-    )
-  );
+/** Warns that an open shift's report lacks offline sales. */
+function UnreportedWarning({ shift, view }: ShiftReportProps) {
+  const queries = useQueries({ queries: (view.reserve?.unreported ?? []).map((id) => routeQuery('sale', id)) });
+  // Show no amount until all sales are loaded, because a partial sum would be wrong.
+  const sales = queries.every(({ isSuccess }) => isSuccess) ? queries.flatMap(({ data }) => data ?? []) : [];
+  const warning = describeMissingSales(shift, view, sales, messages, (cents) => formatMoney(cents, view.site.currency));
+  return warning !== null && <p className="dialog-warning">{warning}</p>;
 }
 
-/** Sales that were cancelled or reported after the shift was closed. A closed report never changes, so they are listed separately. */
-function ChangesSinceClosing({ shift: { expected, closed }, cash }: FiguresProps) {
-  if (closed === null || (closed.cancelledSince === null && closed.reportedSince === undefined)) return null;
-  const { cancelledSince: cancelled, reportedSince: reported } = closed;
-  const renderRows = (sums: SumsByKind, label: (sales: number, kind: string) => string, sign: 1 | -1) =>
-    SHIFT_PAYMENT_KINDS.filter((kind) => sums[kind].sales > 0).map((kind) => (
-      <Sum key={kind} label={label(sums[kind].sales, messages.payment.kinds[kind])}>
-        {cash(sign * sums[kind].cents || 0)}
-      </Sum>
-    ));
-  const adjustment = cashSinceClosing(closed);
+function Lines({ lines, cash }: { readonly lines: readonly ReportLine[]; readonly cash: FiguresProps['cash'] }) {
+  if (lines.length === 0) return null;
   return (
     <dl className="flex-column">
-      {cancelled && renderRows(cancelled, messages.shift.cancelledSince, -1)}
-      {reported && renderRows(reported, messages.reserve.reportedSince, 1)}
-      {adjustment !== 0 && (
-        <>
-          <Sum label={reported ? messages.reserve.expectedWith : messages.shift.expectedWithout}>{cash(expected + adjustment)}</Sum>
-          <Sum
-            label={reported ? messages.reserve.differenceWith : messages.shift.differenceWithout}
-            strong
-            tone={closed.difference === adjustment ? 'good' : 'bad'}
-          >
-            {cash(closed.difference - adjustment)}
-          </Sum>
-        </>
-      )}
+      {lines.map(({ label, cents, isDifference }) => (
+        <Sum key={label} label={label} {...(isDifference && { strong: true, tone: cents === 0 ? 'good' : 'bad' })}>
+          {cash(cents)}
+        </Sum>
+      ))}
     </dl>
   );
 }
 
-/** Returns the change in a closed shift's expected cash, in cents, that results from sales reported or cancelled after the closing. */
-export function cashSinceClosing({ reportedSince, cancelledSince }: NonNullable<ShiftView['closed']>): number {
-  return (reportedSince?.cash.cents ?? 0) - (cancelledSince?.cash.cents ?? 0);
-}
-
 export function shiftOpenedText({ clerk, kiosk, openedAt }: ShiftHeader, view: KioskView): string {
   return messages.shift.opened(findName(view.session.clerks, clerk), kiosk, formatTimestamp(openedAt, view.site.timeZone));
-}
-
-function reportTitle({ closed, shift }: Pick<ShiftView, 'closed' | 'shift'>): string {
-  if (shift === 0) return messages.reserve.shift;
-  return closed === null ? messages.shift.x(shift) : messages.shift.z(closed.z);
 }
 
 interface SumProps {
@@ -209,15 +172,5 @@ function Sum({ label, strong = false, tone, children }: SumProps) {
       <dt className="note">{label}</dt>
       <dd>{children}</dd>
     </div>
-  );
-}
-
-/** Returns the cash, in cents, that this kiosk's unreported sales added to a shift's drawer, or null while loading. */
-function useUnreportedCash({ reserve, site }: KioskView, shift: number): number | null {
-  const saleQueries = useQueries({ queries: (reserve?.unreported ?? []).map((id) => routeQuery('sale', id)) });
-  if (saleQueries.some(({ isSuccess }) => !isSuccess)) return null;
-  return saleQueries.reduce(
-    (sum, { data }) => sum + (data && (data.shift ?? 0) === shift ? computeTakings(data.payment, data.total, site.currency).cash : 0),
-    0,
   );
 }

@@ -3,6 +3,7 @@ import { ArrowDownToLine, ArrowUpFromLine, FileText, LockKeyhole } from 'lucide-
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
+import { cashSinceClosing } from '../../shared/i18n/shiftText';
 import { routeQuery } from '../api/queries';
 import { DrawerDialog, type DrawerOperation } from '../features/DrawerDialog';
 import { CsvButton, PdfButton } from '../features/ExportButton';
@@ -13,7 +14,7 @@ import { ErrorLine } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
 import { EmptyState, PageHeader, ScrollRegion } from '../ui/layout';
 import { CountDialog } from './CountDialog';
-import { cashSinceClosing, ShiftReport } from './ShiftReport';
+import { ShiftReport } from './ShiftReport';
 
 const SHIFTS_MAX = 50;
 

@@ -162,6 +162,8 @@ export interface SaleView {
     readonly starts: string | null;
     readonly category: string;
     readonly categoryName: string;
+    /** Set if the gate checks the ID of guests with this category. */
+    readonly checkId?: true;
     /** The price of one ticket, in cents. */
     readonly price: number;
     readonly tickets: readonly number[];

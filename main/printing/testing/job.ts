@@ -1,4 +1,5 @@
 import type { SaleView } from '../../../shared/api/service';
+import type { ShiftReport } from '../../../shared/domain/shifts';
 import type { PrintJob } from '../records';
 
 export const makeJob = (number: number): PrintJob => ({
@@ -47,3 +48,23 @@ export const makeSale = (tickets: number[]): SaleView => ({
   reversals: [],
   items: [makeItem(tickets)],
 });
+
+/** Returns Ann's open shift 3, in which she has sold four tickets for cash, refunded one, and paid out 12.00. */
+export function makeReport(): ShiftReport {
+  const none = { sales: 0, tickets: 0, cents: 0 };
+  const inCash = (tickets: number) => ({ cash: { sales: 1, tickets, cents: 1200 * tickets }, card: none, free: none });
+  const at = Date.parse('2026-11-20T18:30:00Z');
+  return {
+    shift: 3,
+    kiosk: 2,
+    clerk: 'ann',
+    openedAt: at,
+    openedSlot: 2,
+    float: 15_000,
+    totals: { sold: inCash(4), back: inCash(1), cashIn: 0, cashOut: 1200, rounding: 0 },
+    expected: 17_400,
+    closed: null,
+    movements: [{ kind: 'out', cents: 1200, reason: 'Pizza', at, clerk: 'ann', approver: 'mia' }],
+    hasAllMovements: true,
+  };
+}

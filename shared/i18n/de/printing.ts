@@ -100,6 +100,7 @@ export const paper: Catalogue['paper'] = {
   locale: 'de-DE',
   admit: 'Eine Person',
   copy: (n) => `Kopie ${n}`,
+  showId: 'Bitte am Einlass Ausweis zeigen.',
   void: 'Ungültig',
   cancelled: 'Abgesagt',
   eventCancelled: 'Die Veranstaltung ist abgesagt.',
@@ -119,4 +120,8 @@ export const paper: Catalogue['paper'] = {
   refunded: (numbers) => `Erstattet: Nr. ${numbers}`,
   refund: { cash: 'Bar erstattet', card: 'Auf Karte erstattet' },
   afterRefunds: 'Nach Erstattung',
+  opened: (shift) => (shift === 0 ? 'Geöffnet' : `Schicht ${shift}, geöffnet`),
+  closedBy: (name) => `Geschlossen von ${name}`,
+  expected: 'Sollbestand',
+  asOf: (time) => `Stand: ${time}`,
 };

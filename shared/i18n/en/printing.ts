@@ -97,6 +97,7 @@ export const paper = {
   locale: 'en-US',
   admit: 'Admit one',
   copy: (n: number) => `Copy ${n}`,
+  showId: 'Please show your ID at the gate.',
   void: 'Void',
   cancelled: 'Cancelled',
   eventCancelled: 'This event is cancelled.',
@@ -116,4 +117,8 @@ export const paper = {
   refunded: (numbers: string) => `Refunded: no. ${numbers}`,
   refund: { cash: 'Refunded in cash', card: 'Refunded to card' },
   afterRefunds: 'Paid after refunds',
+  opened: (shift: number) => (shift === 0 ? 'Opened' : `Shift ${shift}, opened`),
+  closedBy: (name: string) => `Closed by ${name}`,
+  expected: 'Expected',
+  asOf: (time: string) => `As of ${time}`,
 };

@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest';
+import { type BlindShiftReport, type ShiftReport, toBlindReport } from '../../shared/domain/shifts';
+import { LANGUAGES } from '../../shared/i18n/languages';
+import type { PrintContext } from './format';
+import { layOutShiftReport } from './shiftReport';
+import { makeReport } from './testing/job';
+import { findFaults, readSlip } from './testing/slip';
+
+const CONTEXT: PrintContext = {
+  site: { id: 'arena', place: 'Harder Stadium', currency: 'USD', timeZone: 'America/Los_Angeles' },
+  clerks: [
+    { id: 'ann', name: 'Ann López' },
+    { id: 'mia', name: 'Mia' },
+  ],
+  language: 'en',
+};
+const OPEN = makeReport();
+const CLOSING = { z: 9, at: OPEN.openedAt, slot: 9, clerk: 'mia', counted: 17_000, difference: -400, cancelledSince: null };
+
+const layOut = (report: ShiftReport | BlindShiftReport, warning: string | null = null, context = CONTEXT) =>
+  layOutShiftReport(report, { printedAt: Date.parse('2026-11-21T06:00:00Z'), warning }, context);
+
+it('a Z report has the cash, the count, the sales by payment, and each pay-out with its reason, time and clerk', () => {
+  const text = readSlip(layOut({ ...OPEN, closed: CLOSING }));
+  for (const part of [
+    'Z report 9',
+    'Closed by Mia',
+    'Starting cash $150.00 Cash sales $48.00 Cash refunds -$12.00 Paid in $0.00 Paid out -$12.00',
+    'Expected $174.00 Counted $170.00 Difference -$4.00',
+    'Cash 3 tickets Sold $48.00 Refunded -$12.00',
+    'Pizza -$12.00 Fri, Nov 20, 2026, 10:30 AM Ann López, approved by Mia',
+    'As of Fri, Nov 20, 2026, 10:00 PM',
+  ])
+    expect(text).toContain(part);
+});
+
+it('a blind X report has no amounts but the starting cash and the pay-outs', () => {
+  expect(readSlip(layOut(toBlindReport(OPEN))).match(/\$[\d.]+/g)).toEqual(['$150.00', '$12.00']);
+});
+
+it('a report says what it lacks, and what has changed since the closing', () => {
+  expect(readSlip(layOut({ ...OPEN, hasAllMovements: false }, 'Kiosk 2 is away.'))).toMatch(/Kiosk 2 is away.*Some are not listed yet/);
+  const text = readSlip(layOut({ ...OPEN, closed: { ...CLOSING, cancelledSince: OPEN.totals.back } }));
+  expect(text).toMatch(/cancelled since.*-\$12.00.*\$162.00.*\$8.00/);
+});
+
+it.each(LANGUAGES)('long reasons and large amounts stay on the paper: %s', (language) => {
+  const movements = [{ ...OPEN.movements[0]!, reason: 'W'.repeat(200), cents: 2_000_000_000 }];
+  const report = { ...OPEN, expected: 2_000_000_000, movements, closed: { ...CLOSING, reportedSince: OPEN.totals.sold } };
+  expect(findFaults(layOut(report, null, { ...CONTEXT, language, site: { ...CONTEXT.site, currency: 'IDR' } }))).toEqual([]);
+});

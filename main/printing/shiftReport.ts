@@ -1,0 +1,81 @@
+import {
+  type BlindShiftReport,
+  type CashMovement,
+  SHIFT_PAYMENT_KINDS,
+  type ShiftReport,
+  type ShiftView,
+} from '../../shared/domain/shifts';
+import { CATALOGUES } from '../../shared/i18n';
+import { formatReportTitle, listCashFlow, listChangesSinceClosing, type ReportLine } from '../../shared/i18n/shiftText';
+import { findClerkName, formatAmount, formatDateAndTime, formatSeller, type PrintContext } from './format';
+import { type Block, BOLD, gap, paragraph, row, rule, type Slip, stack } from './slip';
+
+const LARGE = { ...BOLD, size: 33 } as const;
+
+/**
+ * Lays out an X or Z report. A blind report has only the starting cash and the pay-ins and pay-outs.
+ * @param printedAt the time at which the figures were read, in ms since 1970
+ * @param warning says which sales the figures lack, if any
+ */
+export function layOutShiftReport(
+  report: ShiftReport | BlindShiftReport,
+  { printedAt, warning }: { readonly printedAt: number; readonly warning: string | null },
+  context: PrintContext,
+): Slip {
+  const { site } = context;
+  const catalogue = CATALOGUES[context.language];
+  const { shift: texts, paper } = catalogue;
+  const money = (cents: number) => formatAmount(cents, site.currency, paper);
+  const time = (at: number) => formatDateAndTime(at, site.timeZone, paper);
+  const layOutLine = ({ label, cents, isDifference }: ReportLine) => row(label, money(cents), isDifference && BOLD);
+  const section = (blocks: readonly Block[]) => (blocks.length === 0 ? [] : [stack([rule('thin'), ...blocks])]);
+
+  const layOutFigures = (shift: ShiftView) => {
+    const { totals, expected, closed } = shift;
+    const countRows =
+      closed === null ? [] : [row(texts.counted, money(closed.counted), LARGE), row(texts.difference, money(closed.difference), LARGE)];
+    const kinds = SHIFT_PAYMENT_KINDS.map((kind) => {
+      const [sold, back] = [totals.sold[kind], totals.back[kind]];
+      return stack([
+        row(catalogue.payment.kinds[kind], catalogue.common.tickets(sold.tickets - back.tickets), BOLD),
+        ...(kind === 'free' ? [] : [row(texts.sold, money(sold.cents)), row(catalogue.reports.back, money(0 - back.cents)), gap(9)]),
+      ]);
+    });
+    return [
+      ...section([
+        ...listCashFlow(shift, catalogue).map(layOutLine),
+        rule('thick'),
+        row(paper.expected, money(expected), LARGE),
+        ...countRows,
+      ]),
+      ...section(listChangesSinceClosing(shift, catalogue).map(layOutLine)),
+      ...section(kinds),
+    ];
+  };
+  const layOutMovement = ({ kind, cents, reason, at, clerk, approver }: CashMovement) =>
+    stack([
+      gap(9),
+      row(reason, money(kind === 'in' ? cents : -cents), BOLD),
+      paragraph(time(at)),
+      paragraph(findClerkName(clerk, context) + (approver === null ? '' : `, ${texts.approvedBy(findClerkName(approver, context))}`)),
+    ]);
+
+  const { shift, closed, movements, hasAllMovements } = report;
+  const title = formatReportTitle(shift, closed?.z ?? null, catalogue);
+  return {
+    label: title,
+    head: [paragraph(site.place || site.id, BOLD), paragraph(title, { ...BOLD, size: 48, maxHeight: 66 }), rule('thick')],
+    body: [
+      paragraph(formatSeller(report, context), BOLD),
+      paragraph(paper.opened(shift)),
+      paragraph(time(report.openedAt)),
+      ...(closed === null ? [] : [gap(9), paragraph(paper.closedBy(findClerkName(closed.clerk, context))), paragraph(time(closed.at))]),
+      ...section(warning === null ? [] : [paragraph(warning, BOLD)]),
+      ...(report.totals === null ? section([row(texts.float, money(report.float)), paragraph(texts.blind)]) : layOutFigures(report)),
+      ...section(movements.length === 0 && hasAllMovements ? [] : [paragraph(texts.movements.toUpperCase())]),
+      ...movements.map(layOutMovement),
+      ...(hasAllMovements ? [] : [paragraph(texts.movementsMissing, BOLD)]),
+      ...section([paragraph(paper.asOf(time(printedAt)))]),
+    ],
+  };
+}
