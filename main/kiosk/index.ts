@@ -212,6 +212,11 @@ class Kiosk implements DriverListener {
     this.requests.reprinter.enqueue = enqueue;
   }
 
+  /** Sets the function that is called when an action of the clerk at this kiosk's window moves cash. */
+  setCashHandler(onCash: () => void): void {
+    this.requests.onCash = onCash;
+  }
+
   /** Records the printer that is selected in the window, along with its state, and tells the other kiosks. */
   setPrinter(printer: ChosenPrinter): void {
     this.status.setPrinter(printer);

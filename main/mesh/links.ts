@@ -12,7 +12,7 @@ import type { Value } from '../log/values';
 import type { Identity } from '../paxos';
 import type { SiteFiles } from '../site/siteFiles';
 import { KioskReports } from '../status/kioskReports';
-import type { ViewFeed } from '../status/viewFeed';
+import { FOLLOW_UP_VIEW_MS, type ViewFeed } from '../status/viewFeed';
 import { APP_VERSION } from '../version';
 import { AddressBook, listenHost } from './addresses';
 import type { Discovery } from './discovery';
@@ -75,7 +75,8 @@ export class Links {
       self: self.id,
       linked: () => this.mesh?.linkedKiosks() ?? [],
       send: (to, message) => this.send(to, message),
-      onChange: () => feed.changed(),
+      // A printer's fault must show promptly, and reports change rarely.
+      onChange: () => feed.changedUrgently(FOLLOW_UP_VIEW_MS),
     });
     this.historyExchange = new HistoryExchange(history, driver, this, log);
     this.learnMembers();

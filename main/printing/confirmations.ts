@@ -1,5 +1,6 @@
 import type { PrintReason } from '../../shared/api/printing';
 import type { Refusal } from '../../shared/api/responses';
+import { SerialQueue } from '../serialQueue';
 import { needsNetwork, type QueueDeps } from './deps';
 import type { Jobs } from './jobs';
 import { findTicketStatus, hasOldCode } from './jobs';
@@ -10,12 +11,13 @@ const CONFIRM_BATCH_MS = 2_000;
 export const RETRY_MS = 2_000;
 
 /** The failures after which the page has certainly not reached a printer or a file. */
-const UNPRINTED_REASONS: ReadonlySet<PrintReason | null> = new Set(['not_rendered', 'not_written', 'not_taken', 'restarted']);
+const UNPRINTED_REASONS: ReadonlySet<PrintReason | null> = new Set(['not_rendered', 'not_written', 'not_taken', 'not_sent', 'restarted']);
 
 /** Reports printed tickets to the log, so that no other kiosk offers to print them. */
 export class Confirmations {
   private readonly printedAt = new Map<string, number>();
   private retryAt = 0;
+  private readonly reports = new SerialQueue();
 
   constructor(
     private readonly jobs: Jobs,
@@ -62,7 +64,12 @@ export class Confirmations {
     }
   }
 
-  async flush(): Promise<void> {
+  /** Releases unused claims, and confirms printed tickets. Calls run one after the other. */
+  report(): Promise<void> {
+    return this.reports.run(() => this.releaseUnprintedClaims().then(() => this.flush()));
+  }
+
+  private async flush(): Promise<void> {
     const now = performance.now();
     if (now < this.retryAt) return;
     const printedJobs = this.jobs.inState('done').filter(({ id }) => this.printedAt.has(id));

@@ -19,7 +19,10 @@ const PRINTER_ATTRIBUTES = [
   'printer-is-accepting-jobs',
 ];
 
-/** Maps IPP's job states (RFC 8011, 5.3.7) to our own. */
+/**
+ * Maps IPP's job states (RFC 8011, 5.3.7) to our own. `completed` is no proof of paper: with most backends, CUPS reports it as soon as the
+ * printer has taken the bytes.
+ */
 const JOB_STATES: Readonly<Record<string, 'submitted' | 'printing' | 'done' | 'cancelled' | 'aborted'>> = {
   pending: 'submitted',
   'pending-held': 'submitted',
@@ -132,6 +135,7 @@ function parsePrinter(group: Group, defaultName: unknown): readonly PrinterView[
 function printerState(group: Group): PrinterState {
   const value = group['printer-state-reasons'];
   const reasons = (Array.isArray(value) ? value : [value]).map((reason) => String(reason).replace(/-(error|warning|report)$/, ''));
+  if (reasons.includes('cover-open') || reasons.includes('door-open')) return 'cover_open';
   if (reasons.includes('media-empty') || reasons.includes('media-needed')) return 'out_of_paper';
   if (reasons.some((reason) => ['offline', 'connecting-to-device', 'timed-out', 'shutdown'].includes(reason))) return 'unreachable';
   if (group['printer-state'] === 'stopped' || group['printer-is-accepting-jobs'] === false) return 'stopped';

@@ -12,7 +12,9 @@ export interface QueueDeps {
   readonly saved: SavedQueue;
   /** The output folder of the "PDF to a folder" printer. */
   readonly ticketFolder: string;
+  /** The system's spooler. */
   readonly spooler: Spooler;
+  readonly receiptSpooler: Spooler;
   readonly sale: (id: string) => SaleView | null;
   /** Whether this kiosk is cancelling the request that made a sale. If so, the queue does not claim the sale's tickets. */
   readonly isBeingCancelled: (requestId: string) => boolean;
@@ -20,7 +22,7 @@ export interface QueueDeps {
   /** Whether this kiosk owns a sale, which means that it can claim the sale's tickets for printing even while it is offline. */
   readonly owns: (sale: string) => boolean;
   readonly execute: (request: PrintRequest | ConfirmRequest) => Promise<Response>;
-  /** Renders a job in the printer's format, which is PDF for CUPS and for the PDF folder. Rejects with a message for the clerk. */
+  /** Renders a job in the format of its printer's spooler, or as a PDF for the folder. Rejects with a message for the clerk. */
   readonly render: (job: PrintJob, sale: SaleView) => Promise<Printout>;
   readonly log: (line: string) => void;
   /** The delay before printers and saved jobs are first polled, which lets the kiosk finish starting. */

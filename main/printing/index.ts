@@ -1,4 +1,5 @@
 export { CupsSpooler } from './cups';
+export { ReceiptSpooler } from './escpos/spooler';
 export { type DocumentPrinter, type PageDeps, printOnPaper, renderJob, renderTicketPreviews } from './pages';
 export { PrintQueue } from './queue';
 export type { SavedQueue } from './records';

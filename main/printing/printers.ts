@@ -1,66 +1,92 @@
-import type { PrintChoice, PrinterState, PrinterView } from '../../shared/api/printing';
+import { isPrinterUsable, type PrintChoice, type PrinterState, type PrinterView } from '../../shared/api/printing';
+import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
+import type { QueueDeps } from './deps';
 import type { Jobs } from './jobs';
 import type { Spooler } from './spooler';
 
 /**
- * The maximum number of pages in flight to a printer, for each state of the printer. The limits are low, so that after a crash the outcome
- * of only a few pages is unknown, and so that waiting pages can still be sent to another printer.
+ * The maximum number of pages in flight to a printer of the system, for each state of the printer. The limits are low, so that after a
+ * crash the outcome of only a few pages is unknown, and so that waiting pages can still be sent to another printer.
  */
 const IN_FLIGHT_MAX: Readonly<Record<PrinterState, number>> = {
   ready: 4,
   untold: 4,
-  // One page is still sent in these two states, because the state may be stale and CUPS refreshes it only when it gets another page.
+  // One page is still sent in these states, because the state may be stale and CUPS refreshes it only when it gets another page.
   out_of_paper: 1,
+  cover_open: 1,
+  faulty: 1,
   unreachable: 1,
   stopped: 0,
+  no_access: 0,
   none: 0,
 };
 
-/** The printers of this machine as the spooler last reported them, plus "PDF to a folder". */
+/** The printers of this machine as the spoolers last reported them, plus "PDF to a folder". */
 export class Printers {
-  private systemPrinters: readonly PrinterView[] = [];
-  private responding = true;
+  private readonly reported = new Map<Spooler, readonly PrinterView[]>();
+  private readonly silentSpoolers = new Set<Spooler>();
 
   constructor(
-    private readonly spooler: Spooler,
+    private readonly deps: Pick<QueueDeps, 'spooler' | 'receiptSpooler'>,
     private readonly jobs: Jobs,
   ) {}
 
-  get isSpoolerResponding(): boolean {
-    return this.responding;
+  findSpooler(printer: string): Spooler {
+    return isReceiptPrinter(printer) ? this.deps.receiptSpooler : this.deps.spooler;
   }
 
-  async refresh(): Promise<void> {
-    const printers = await this.spooler.printers();
-    this.responding = printers !== null;
-    if (printers !== null) this.systemPrinters = printers;
+  isSpoolerResponding(printer: string): boolean {
+    return !this.silentSpoolers.has(this.findSpooler(printer));
+  }
+
+  async refresh(spooler: Spooler): Promise<void> {
+    const printers = await spooler.printers();
+    if (printers === null) this.silentSpoolers.add(spooler);
+    else {
+      this.silentSpoolers.delete(spooler);
+      this.reported.set(spooler, printers);
+    }
+  }
+
+  find(printer: string | null): PrinterView | undefined {
+    return this.all.find(({ name }) => name === printer);
   }
 
   /** Returns how many more pages a printer can take now. The PDF folder (`printer` is null) has no limit. */
   freeCapacity(printer: string | null): number {
     if (printer === null) return Number.POSITIVE_INFINITY;
-    if (!this.responding) return 0;
-    const state = this.systemPrinters.find(({ name }) => name === printer)?.state ?? 'none';
-    const inFlightCount = this.jobs.inState('submitted', 'printing').filter((job) => job.printer === printer).length;
-    return Math.max(0, IN_FLIGHT_MAX[state] - inFlightCount);
+    if (!this.isSpoolerResponding(printer)) return 0;
+    const state = this.find(printer)?.state ?? 'none';
+    // A receipt printer gets one page at a time, so that a fault leaves at most one ticket in doubt.
+    const limit = isReceiptPrinter(printer) ? Number(isPrinterUsable(state)) : IN_FLIGHT_MAX[state];
+    return Math.max(0, limit - this.jobs.inState('submitted', 'printing').filter((job) => job.printer === printer).length);
+  }
+
+  /** Replaces the paper of a choice with the one that its printer holds, if that is known. */
+  fitPaper({ printer, paper }: PrintChoice): PrintChoice {
+    return { printer, paper: this.find(printer)?.receipt?.paper ?? paper };
   }
 
   defaultChoice(): PrintChoice {
-    return { printer: this.systemPrinters.find(({ isDefault }) => isDefault)?.name ?? null, paper: 'roll80' };
+    return { printer: this.all.find(({ isDefault }) => isDefault)?.name ?? null, paper: 'roll80' };
   }
 
   /** Returns all printers to choose from. A printer that has disappeared is still listed if it is selected or has jobs. */
   list(choice: PrintChoice): readonly PrinterView[] {
-    const printers = this.systemPrinters.map((printer) =>
-      this.responding ? printer : { ...printer, state: 'unreachable' as const, detail: null },
+    const printers = this.all.map((printer) =>
+      this.isSpoolerResponding(printer.name!) ? printer : { ...printer, state: 'unreachable' as const, detail: null },
     );
     const hasJobs = (name: string | null) =>
       this.jobs.group(`open at ${JSON.stringify(name)}`, (job) => job.printer === name && job.state !== 'done').size > 0;
     for (const name of [choice.printer, ...[...this.jobs.printers].filter(hasJobs)]) {
-      if (name === null || printers.some((printer) => printer.name === name)) continue;
-      printers.push({ name, label: name, isDefault: false, state: this.responding ? 'none' : 'unreachable', detail: null });
+      if (name === null || isReceiptPrinter(name) || printers.some((printer) => printer.name === name)) continue;
+      printers.push({ name, label: name, isDefault: false, state: this.isSpoolerResponding(name) ? 'none' : 'unreachable', detail: null });
     }
     printers.push({ name: null, label: '', isDefault: this.defaultChoice().printer === null, state: 'ready', detail: null });
     return printers;
+  }
+
+  private get all(): readonly PrinterView[] {
+    return [this.deps.receiptSpooler, this.deps.spooler].flatMap((spooler) => this.reported.get(spooler) ?? []);
   }
 }

@@ -4,23 +4,23 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { PrinterState, PrintJobView } from '../../shared/api/printing';
-import type { Response } from '../../shared/api/responses';
-import type { SaleView } from '../../shared/api/service';
-import type { ConfirmRequest } from '../../shared/commands/confirm';
-import type { PrintRequest } from '../../shared/commands/print';
 import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { CupsSpooler } from './cups';
 import type { QueueDeps } from './deps';
+import { encodeBand } from './escpos/band';
+import { ReceiptSpooler } from './escpos/spooler';
 import { PrintQueue } from './queue';
 import { PrintQueueStore } from './records';
 import type { Spooler, SubmitResult } from './spooler';
 import { cupsSkipReason, type PrinterMode, TestCupsServer } from './testing/cups';
-import { makeSale, makeJob as queuedJob } from './testing/job';
+import { FakeLog } from './testing/fakeLog';
+import { makeJob as queuedJob } from './testing/job';
 
 const execFileAsync = promisify(execFile);
 const WAIT = { timeout: 30_000, interval: 30 };
+const NO_PRINTERS = new ReceiptSpooler({ printers: [], jobs: [], save: async () => {}, encodeBand });
 const skipReason = cupsSkipReason();
 const loadQueue = (dataFolder: string) => new PrintQueueStore(path.join(dataFolder, 'printing'), () => undefined).load();
 
@@ -38,72 +38,6 @@ function makePdf(text: string): Uint8Array {
   );
 }
 
-/** A fake of the replicated log. It holds one sale and applies claims and confirmations to it. */
-class FakeLog {
-  sale: SaleView;
-  /** The refusals that the next requests receive, in order. */
-  readonly refusals: ('no_majority' | 'timeout')[] = [];
-  readonly requests: (PrintRequest | ConfirmRequest)[] = [];
-  /** Runs just before the next request, to simulate what another kiosk does. */
-  beforeNextRequest: (() => void) | null = null;
-  private readonly responses = new Map<string, Response>();
-
-  constructor(ticketCount: number) {
-    this.sale = makeSale(Array.from({ length: ticketCount }, (_, index) => index + 1));
-  }
-
-  get item() {
-    return this.sale.items[0]!;
-  }
-
-  readonly execute = async (request: PrintRequest | ConfirmRequest): Promise<Response> => {
-    this.beforeNextRequest?.();
-    this.beforeNextRequest = null;
-    this.requests.push(request);
-    const refusal = this.refusals.shift();
-    // As in a real kiosk, a request without an id gets a new one each time.
-    const base = { requestId: request.id ?? `new-${this.requests.length}`, sale: '7.1', slot: 8 };
-    // Simulate the worst case, in which a request that times out has still taken effect.
-    if (refusal !== 'no_majority' && !this.responses.has(base.requestId)) this.responses.set(base.requestId, this.apply(request, base));
-    if (refusal !== undefined) return { ok: false, op: request.op, requestId: base.requestId, reason: refusal, message: refusal };
-    return request.op === 'print' ? this.responses.get(base.requestId)! : { ok: true, op: 'confirm', ...base };
-  };
-
-  /** Claims a ticket, and returns the number of its earlier claims. */
-  claim(number: number): number {
-    const earlierClaims = this.item.printed[number - 1]!;
-    this.change({ printed: this.item.printed.map((claims, index) => (index === number - 1 ? claims + 1 : claims)) });
-    return earlierClaims;
-  }
-
-  change(change: Partial<SaleView['items'][number]>): void {
-    this.sale = { ...this.sale, items: [{ ...this.item, ...change }] };
-  }
-
-  refund(...numbers: readonly number[]): void {
-    this.change({ states: this.item.states.map((state, index) => (numbers.includes(index + 1) ? 'void' : state)) });
-    if (this.item.states.every((state) => state === 'void')) this.sale = { ...this.sale, status: 'void' };
-  }
-
-  private apply(request: PrintRequest | ConfirmRequest, base: { requestId: string; sale: string; slot: number }): Response {
-    if (request.op === 'confirm') {
-      const numbers = request.tickets.map(({ number }) => number);
-      if (request.receipt === true) this.sale = { ...this.sale, receipts: this.sale.receipts - 1 };
-      else if (request.missing !== undefined)
-        this.change({ printed: this.item.printed.map((claims, index) => (numbers.includes(index + 1) ? claims - 1 : claims)) });
-      else this.change({ confirmed: this.item.confirmed.map((confirmed, index) => confirmed || numbers.includes(index + 1)) });
-      return { ok: true, op: 'confirm', ...base };
-    }
-    if (request.tickets.some(({ number }) => this.item.states[number - 1] === 'void'))
-      return { ok: false, op: 'print', requestId: base.requestId, reason: 'already_void', message: 'refunded' };
-    if (request.receipt === true) {
-      this.sale = { ...this.sale, receipts: this.sale.receipts + 1 };
-      return { ok: true, op: 'print', ...base, copies: [this.sale.receipts - 1] };
-    }
-    return { ok: true, op: 'print', ...base, copies: request.tickets.map(({ number }) => this.claim(number)) };
-  }
-}
-
 it('a long queue looks up a few sales in each round, and all of them in turn', async () => {
   const jobs = Array.from({ length: 500 }, (_, index) => ({ ...queuedJob(1), id: `job-${index}`, sale: `${index + 1}.1` }));
   const rounds: string[][] = [];
@@ -114,7 +48,7 @@ it('a long queue looks up a few sales in each round, and all of them in turn', a
   };
   log = new FakeLog(1);
   await openQueue({
-    saved: { records: {} as PrintQueueStore, jobs, choice: null },
+    saved: { records: {} as PrintQueueStore, jobs, choice: null, receiptPrinters: [] },
     spooler: { tracksJobs: false, printers: () => Promise.resolve().then(printers), submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
     sale: (id) => {
       rounds.at(-1)!.push(id);
@@ -137,6 +71,7 @@ it.each([false, true])('an order costs the same work, however many jobs are wait
     const queue = new PrintQueue({
       saved: { records: { add: async () => {}, save: async () => {} }, jobs: jobs.map(countReads), choice: null },
       spooler: { printers, find: async () => null },
+      receiptSpooler: NO_PRINTERS,
       sale: () => ++reads && sale,
       isOffline: () => offline,
       owns: () => false,
@@ -150,7 +85,7 @@ it.each([false, true])('an order costs the same work, however many jobs are wait
     await add('1.1');
     // The queue has been stopped, so no round runs except the one that is started here.
     // biome-ignore lint/complexity/useLiteralKeys: the method is private
-    await queue['runRound']();
+    await queue['runRound'](queue['lanes'][0]!);
     const { jobs: listedJobs, ...counts } = queue.view();
     expect(counts).toMatchObject({ needClerk: backlogSize, inProgress: backlogSize + 1, blockedSales: offline ? backlogSize + 1 : 0 });
     expect(listedJobs.at(-1)!.sale).toBe('1.1');
@@ -170,6 +105,7 @@ const toPrintout = (document: Uint8Array) => ({ document, size: { widthMm: 72, h
 async function openQueue(deps: Pick<QueueDeps, 'spooler' | 'render'> & Partial<QueueDeps>): Promise<void> {
   queue = new PrintQueue({
     kiosk: 1,
+    receiptSpooler: NO_PRINTERS,
     saved: await loadQueue(tempPath()),
     ticketFolder: tempPath('tickets'),
     sale: (id) => (id === log.sale.sale ? log.sale : null),

@@ -8,6 +8,7 @@ import {
   type PrintDecision,
   type PrintQueueView,
 } from '../../shared/api/printing';
+import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
 import type { Paper } from '../../shared/domain/paper';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { Claims } from './claims';
@@ -15,9 +16,10 @@ import { Confirmations, RETRY_MS } from './confirmations';
 import { needsNetwork, type PrintOrder, type QueueDeps } from './deps';
 import { pdfExists, writePdf } from './folder';
 import { hasOldCode, includesTicket, isObsolete, isVoid, Jobs, type TicketRef } from './jobs';
+import { Lane } from './lane';
 import { Printers } from './printers';
 import type { PrintJob } from './records';
-import type { Printout } from './spooler';
+import type { Printout, Spooler } from './spooler';
 
 const BUSY_POLL_MS = 250;
 const IDLE_POLL_MS = 5_000;
@@ -38,27 +40,26 @@ const ID_BYTES = 8;
 export class PrintQueue {
   private readonly jobs: Jobs;
   private readonly printers: Printers;
-  private readonly claims: Claims;
+  private readonly lanes: readonly Lane[];
   private readonly confirmations: Confirmations;
   private choice: PrintChoice | null;
   private version = 0;
   private publishedView: Omit<PrintQueueView, 'version'> | null = null;
   private recentSales: readonly string[] = [];
-  private timer: NodeJS.Timeout | null = null;
-  private currentRound: Promise<void> | null = null;
-  private wakeRequested = false;
-  private ended = false;
   private readonly pendingDecisions = new Map<string, Promise<void>>();
   private readonly listeners = new Set<(view: PrintQueueView) => void>();
 
   constructor(private readonly deps: QueueDeps) {
     const { records, jobs, choice } = deps.saved;
     this.jobs = new Jobs(records, jobs, () => this.publish());
-    this.printers = new Printers(deps.spooler, this.jobs);
-    this.claims = new Claims(this.jobs, deps);
+    this.printers = new Printers(deps, this.jobs);
     this.confirmations = new Confirmations(this.jobs, deps);
     this.choice = choice;
-    this.timer = setTimeout(() => this.wake(), deps.firstPollMs ?? 0);
+    void this.printers.refresh(deps.receiptSpooler);
+    const createLane = (name: string, spooler: Spooler, serves: Lane['serves']) =>
+      new Lane(name, spooler, new Claims(this.jobs, deps), serves, (lane) => this.runRound(lane), deps.firstPollMs ?? 0);
+    const isOwn = (printer: string | null) => printer === null || isReceiptPrinter(printer);
+    this.lanes = [createLane('system', deps.spooler, (printer) => !isOwn(printer)), createLane('own', deps.receiptSpooler, isOwn)];
   }
 
   view(): PrintQueueView {
@@ -87,26 +88,16 @@ export class PrintQueue {
 
   /** Runs a round of the queue as soon as possible. Call it when something has happened that jobs may be waiting for. */
   wake(): void {
-    if (this.ended) return;
-    if (this.currentRound !== null) {
-      this.wakeRequested = true;
-      return;
-    }
-    if (this.timer !== null) clearTimeout(this.timer);
-    this.currentRound = this.runRound().finally(() => {
-      this.currentRound = null;
-      if (this.ended) return;
-      const delayMs = this.wakeRequested ? 0 : this.jobs.isBusy ? BUSY_POLL_MS : this.confirmations.hasPending ? RETRY_MS : IDLE_POLL_MS;
-      this.wakeRequested = false;
-      this.timer = setTimeout(() => this.wake(), delayMs);
-    });
+    for (const lane of this.lanes) lane.wake();
   }
 
   /**
    * Adds a sale's tickets or its receipt to the queue. Resolves with the ids of the jobs once they are durable.
    * @throws Error with a message for the clerk
    */
-  async add({ sale, clerk, tickets, receipt = false, printer, paper }: PrintOrder): Promise<readonly string[]> {
+  async add({ sale, clerk, tickets, receipt = false, ...target }: PrintOrder): Promise<readonly string[]> {
+    const { printer, paper } = this.printers.fitPaper(target);
+    if (isReceiptPrinter(printer) && this.printers.find(printer) === undefined) throw appError('printer_removed');
     await this.confirmations.releaseUnprintedClaims();
     const requestedTickets = receipt
       ? []
@@ -152,7 +143,7 @@ export class PrintQueue {
       .ofSale(sale.sale)
       .filter((job) => job.kind === 'tickets' && needsClerk(job) && job.tickets.every((ticket) => includesTicket(uniqueTickets, ticket)));
     for (const job of supersededJobs) await this.remove(job);
-    this.wake();
+    this.findLane(printer).wake();
     return jobs.map(({ id }) => id);
   }
 
@@ -172,6 +163,13 @@ export class PrintQueue {
     this.publish();
   }
 
+  /** Call this when a receipt printer or one of its pages has changed. The printer's state is published at once, even during a round. */
+  async onReceiptPrinterChange(): Promise<void> {
+    await this.printers.refresh(this.deps.receiptSpooler);
+    this.publish();
+    this.findLane(null).wake();
+  }
+
   /** Waits up to `timeoutMs` for the jobs in progress, and then stops the queue. */
   async drainAndStop(timeoutMs: number): Promise<void> {
     const deadline = performance.now() + timeoutMs;
@@ -181,9 +179,11 @@ export class PrintQueue {
 
   /** Stops the queue after the current round. The next process resumes from the saved jobs. */
   async stop(): Promise<void> {
-    this.ended = true;
-    if (this.timer !== null) clearTimeout(this.timer);
-    await this.currentRound;
+    await Promise.all(this.lanes.map((lane) => lane.stop()));
+  }
+
+  private findLane(printer: string | null): Lane {
+    return this.lanes.find((lane) => lane.serves(printer))!;
   }
 
   private async applyDecision(id: string, decision: PrintDecision): Promise<void> {
@@ -194,7 +194,7 @@ export class PrintQueue {
         return this.printAgain(job);
       case 'printed':
         if (!needsClerk(job) || job.tickets.some(({ copy }) => copy === null)) throw appError('print_never_given');
-        await this.jobs.update(job, { state: 'done', reason: null, detail: null });
+        await this.jobs.update(job, { state: 'done', isProven: true, reason: null, detail: null });
         await this.confirmations.add(job);
         return this.wake();
       case 'drop':
@@ -202,28 +202,33 @@ export class PrintQueue {
     }
   }
 
-  private async runRound(): Promise<void> {
+  /** Runs one round of a lane, and returns the pause before the next one, in ms. */
+  private async runRound(lane: Lane): Promise<number> {
+    const isOwn = (job: PrintJob) => lane.serves(job.printer);
     try {
-      await this.printers.refresh();
-      const waitingJobs = this.jobs.group('waiting', isWaiting).nextBatch(SALES_PER_ROUND);
-      await this.pollSpooler([...this.jobs.inState('submitted', 'printing'), ...waitingJobs.filter(({ state }) => state === 'unknown')]);
-      await this.prune(waitingJobs);
-      await this.confirmations.releaseUnprintedClaims();
-      await this.confirmations.flush();
-      await this.send();
+      await this.printers.refresh(lane.spooler);
+      const waitingJobs = this.jobs.group(`waiting in ${lane.name}`, (job) => isOwn(job) && isWaiting(job)).nextBatch(SALES_PER_ROUND);
+      const spooledJobs = this.jobs.inState('submitted', 'printing').filter(isOwn);
+      await this.pollSpooler([...spooledJobs, ...waitingJobs.filter(({ state }) => state === 'unknown')]);
+      await this.prune(lane, waitingJobs);
+      await this.confirmations.report();
+      await this.send(lane);
     } catch (error) {
       this.deps.log(`printing: ${(error as Error).message}`);
     }
     this.publish();
+    const isBusy = this.jobs.group(`in progress in ${lane.name}`, (job) => isOwn(job) && isInProgress(job)).size > 0;
+    return isBusy ? BUSY_POLL_MS : this.confirmations.hasPending ? RETRY_MS : IDLE_POLL_MS;
   }
 
   /** Asks the spooler for the state of the jobs that were submitted to it. If it does not respond, it is not asked again in this round. */
   private async pollSpooler(spooledJobs: readonly PrintJob[]): Promise<void> {
     for (const job of spooledJobs) if (job.printer === null) await this.checkFile(job);
     for (const printer of new Set(spooledJobs.map((job) => job.printer))) {
-      if (printer === null || !this.printers.isSpoolerResponding) continue;
+      if (printer === null || !this.printers.isSpoolerResponding(printer)) continue;
+      const spooler = this.printers.findSpooler(printer);
       const printerJobs = spooledJobs.filter((job) => job.printer === printer);
-      const spoolerStates = await this.deps.spooler.find(
+      const spoolerStates = await spooler.find(
         printer,
         printerJobs.map(({ id }) => id),
       );
@@ -231,11 +236,11 @@ export class PrintQueue {
       for (const job of printerJobs) {
         const spoolerJob = spoolerStates.get(job.id);
         if (spoolerJob === undefined) {
-          const reason = this.deps.spooler.tracksJobs ? 'vanished' : 'not_told';
+          const reason = spooler.tracksJobs ? 'vanished' : 'not_told';
           if (job.state !== 'unknown') await this.jobs.update(job, { state: 'unknown', reason, detail: null });
         } else if (spoolerJob.state === 'failed') await this.jobs.update(job, spoolerJob);
         else if (spoolerJob.state !== job.state) {
-          await this.jobs.update(job, { state: spoolerJob.state, reason: null, detail: null });
+          await this.jobs.update(job, { ...spoolerJob, reason: spoolerJob.state === 'unknown' ? 'no_proof' : null, detail: null });
           if (spoolerJob.state === 'done') await this.confirmations.add(job);
         }
       }
@@ -256,10 +261,16 @@ export class PrintQueue {
    * Removes the jobs that are no longer needed, because their tickets were refunded or printed at another kiosk. To limit the work, it
    * checks only the sales of `waitingJobs` and the sales that are next in line for each printer.
    */
-  private async prune(waitingJobs: readonly PrintJob[]): Promise<void> {
-    const nextJobs = [...this.jobs.printers].flatMap((printer) => this.nextGroup(printer));
+  private async prune(lane: Lane, waitingJobs: readonly PrintJob[]): Promise<void> {
+    const nextJobs = [...this.jobs.printers].filter(lane.serves).flatMap((printer) => this.nextGroup(printer));
     const sales = new Set([...waitingJobs, ...nextJobs].map(({ sale }) => sale));
     for (const job of [...sales].flatMap((sale) => this.ofSale(sale).filter(isWaiting))) {
+      if (!lane.serves(job.printer)) continue;
+      // The tickets that were waiting for a removed receipt printer are offered for printing again.
+      if (job.state === 'queued' && isReceiptPrinter(job.printer) && this.printers.find(job.printer) === undefined) {
+        await this.remove(job);
+        continue;
+      }
       const sale = this.deps.sale(job.sale);
       // An unreported sale exists only in this kiosk's offline ledger, so its job can be printed without waiting for a majority.
       if (sale?.unreported && job.reason === 'no_majority') await this.jobs.update(job, { reason: null });
@@ -274,14 +285,14 @@ export class PrintQueue {
   }
 
   /** Sends each printer as many pages as it can take. */
-  private async send(): Promise<void> {
+  private async send(lane: Lane): Promise<void> {
     for (const job of this.deps.isOffline() ? this.unblockedJobs() : [])
-      if (needsNetwork(this.deps, job.sale)) await this.jobs.update(job, { reason: 'no_majority' });
-    await this.renderAndSubmit(await this.claims.retry());
-    for (const printer of this.jobs.printers) {
-      if (this.claims.isWaiting) return;
+      if (lane.serves(job.printer) && needsNetwork(this.deps, job.sale)) await this.jobs.update(job, { reason: 'no_majority' });
+    await this.renderAndSubmit(lane, await lane.claims.retry());
+    for (const printer of [...this.jobs.printers].filter(lane.serves)) {
+      if (lane.claims.isWaiting) return;
       const group = this.nextGroup(printer);
-      if (group.length > 0) await this.sendGroup(group);
+      if (group.length > 0) await this.sendGroup(lane, group);
     }
   }
 
@@ -308,16 +319,16 @@ export class PrintQueue {
     );
   }
 
-  private async sendGroup(group: readonly PrintJob[]): Promise<void> {
+  private async sendGroup(lane: Lane, group: readonly PrintJob[]): Promise<void> {
     const sale = this.deps.sale(group[0]!.sale);
     if (sale === null) return;
-    if (!this.deps.isBeingCancelled(sale.requestId)) return this.renderAndSubmit(await this.claims.claim(group));
+    if (!this.deps.isBeingCancelled(sale.requestId)) return this.renderAndSubmit(lane, await lane.claims.claim(group));
     for (const job of group)
       await this.jobs.update(job, { state: 'failed', reason: 'refused', detail: localized('being_cancelled', sale.sale) });
   }
 
   /** Renders claimed jobs and submits them. Once a job is saved as submitted, only the spooler knows its outcome. */
-  private async renderAndSubmit(jobs: readonly PrintJob[]): Promise<void> {
+  private async renderAndSubmit(lane: Lane, jobs: readonly PrintJob[]): Promise<void> {
     for (const claimedJob of jobs) {
       const sale = this.deps.sale(claimedJob.sale);
       if (sale === null) continue;
@@ -346,11 +357,11 @@ export class PrintQueue {
         continue;
       }
       const { id: name, printer } = submittedJob;
-      const response = await this.deps.spooler.submit({ name, printer: printer!, ...printout });
+      const response = await this.printers.findSpooler(printer!).submit({ name, printer: printer!, ...printout });
       if (response.kind === 'refused')
         await this.jobs.update(submittedJob, { state: 'failed', reason: 'not_taken', detail: response.detail });
     }
-    this.wakeRequested ||= jobs.length > 0;
+    if (jobs.length > 0) lane.wake();
   }
 
   private async printAgain(job: PrintJob): Promise<void> {
@@ -365,7 +376,7 @@ export class PrintQueue {
     switch (job.state) {
       case 'submitted':
       case 'printing':
-        if (job.printer !== null) await this.deps.spooler.cancel(job.printer, job.id);
+        if (job.printer !== null) await this.printers.findSpooler(job.printer).cancel(job.printer, job.id);
         return this.wake();
       case 'rendering':
         if (job.reason !== 'no_majority') throw appError('print_leaving');
@@ -386,7 +397,8 @@ export class PrintQueue {
   }
 
   private buildView(): Omit<PrintQueueView, 'version'> {
-    const choice = this.choice ?? this.printers.defaultChoice();
+    const isRemoved = isReceiptPrinter(this.choice?.printer ?? null) && this.printers.find(this.choice!.printer) === undefined;
+    const choice = this.choice === null || isRemoved ? this.printers.defaultChoice() : this.printers.fitPaper(this.choice);
     const { needClerk, inProgress } = this.jobs;
     const listedJobs = [...needClerk.list(JOBS_LISTED_MAX), ...inProgress.list(JOBS_LISTED_MAX), ...this.jobs.inState('done')];
     const sales = new Set([...listedJobs.map(({ sale }) => sale), ...this.recentSales]);

@@ -1,6 +1,13 @@
 import path from 'node:path';
 import { z } from 'zod';
 import type { PrintChoice, PrintJobView } from '../../shared/api/printing';
+import {
+  PRINTER_LABEL_MAX,
+  PROOFS,
+  parsePrinterAddress,
+  RECEIPT_PRINTER_PREFIX,
+  type ReceiptPrinterSettings,
+} from '../../shared/api/receiptPrinter';
 import { saleIdSchema } from '../../shared/domain/ids';
 import { paperSchema } from '../../shared/domain/paper';
 import { nameIdSchema } from '../../shared/domain/site';
@@ -26,6 +33,7 @@ const jobSchema = z.object({
   printer: z.string().nullable(),
   paper: paperSchema,
   state: z.enum(['queued', 'rendering', 'submitted', 'printing', 'done', 'failed', 'unknown']),
+  isProven: z.literal(true).optional(),
   reason: z
     .enum([
       'refused',
@@ -33,6 +41,8 @@ const jobSchema = z.object({
       'not_rendered',
       'not_written',
       'not_taken',
+      'not_sent',
+      'no_proof',
       'cancelled',
       'aborted',
       'restarted',
@@ -46,6 +56,17 @@ const jobSchema = z.object({
 });
 const choiceSchema = z.object({ printer: z.string().nullable(), paper: paperSchema });
 
+export const receiptPrinterNameSchema = z.string().max(40).startsWith(RECEIPT_PRINTER_PREFIX);
+export const receiptPrinterFormSchema = z.strictObject({
+  label: z.string().trim().min(1).max(PRINTER_LABEL_MAX),
+  address: z.string().refine((address) => parsePrinterAddress(address) !== null, 'must be a host or a USB printer'),
+  paper: z.enum(['roll80', 'roll58']),
+  hasDrawer: z.boolean(),
+});
+const receiptPrintersSchema = z
+  .array(receiptPrinterFormSchema.extend({ name: receiptPrinterNameSchema, proof: z.enum(PROOFS).nullable(), reportsStatus: z.boolean() }))
+  .readonly();
+
 export type PrintJob = PrintJobView;
 
 /** The print queue as loaded from disk. The jobs are sorted oldest first. */
@@ -53,12 +74,14 @@ export interface SavedQueue {
   readonly records: PrintQueueStore;
   readonly jobs: readonly PrintJob[];
   readonly choice: PrintChoice | null;
+  readonly receiptPrinters: readonly ReceiptPrinterSettings[];
 }
 
-/** The print jobs and the choice of printer on disk. A change resolves once it is durable, or rejects with a message for the clerk. */
+/** The print jobs and the printers on disk. A change resolves once it is durable, or rejects with a message for the clerk. */
 export class PrintQueueStore {
   private readonly jobs: Collection<PrintJob>;
   private readonly choice: Collection<PrintChoice>;
+  private readonly receiptPrinters: Collection<{ readonly printers: readonly ReceiptPrinterSettings[] }>;
 
   constructor(
     private readonly folder: string,
@@ -67,12 +90,22 @@ export class PrintQueueStore {
     const file = path.join(folder, 'jobs.db');
     this.jobs = new Collection<PrintJob>({ file, schema: jobSchema, oldFiles: /^(.+)\.job\.json$/, isUnsafeIfStale, log });
     this.choice = new Collection({ file: path.join(folder, 'choice.db'), schema: choiceSchema, oldFiles: /^(choice)\.json$/, log });
+    this.receiptPrinters = new Collection({
+      file: path.join(folder, 'printers.db'),
+      schema: z.object({ printers: receiptPrintersSchema }),
+      log,
+    });
   }
 
   /** Loads the saved queue. Anything that can't be read is logged and skipped. */
   async load(): Promise<SavedQueue> {
-    const [jobs, [choice = null]] = await Promise.all([this.jobs.load(), this.choice.load()]);
-    return { records: this, jobs: jobs.sort((a, b) => a.at - b.at || compareIds(a.id, b.id)), choice };
+    const [jobs, [choice = null], [list]] = await Promise.all([this.jobs.load(), this.choice.load(), this.receiptPrinters.load()]);
+    return {
+      records: this,
+      jobs: jobs.sort((a, b) => a.at - b.at || compareIds(a.id, b.id)),
+      choice,
+      receiptPrinters: list?.printers ?? [],
+    };
   }
 
   /** Saves new jobs. If it fails, none of them is saved. */
@@ -86,6 +119,10 @@ export class PrintQueueStore {
 
   saveChoice(choice: PrintChoice): Promise<void> {
     return this.choice.set('choice', choice).catch(this.throwUnwritable);
+  }
+
+  saveReceiptPrinters(printers: readonly ReceiptPrinterSettings[]): Promise<void> {
+    return this.receiptPrinters.set('printers', { printers }).catch(this.throwUnwritable);
   }
 
   remove(id: string): Promise<void> {

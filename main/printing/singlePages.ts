@@ -1,3 +1,5 @@
+import { isPrinterUsable } from '../../shared/api/printing';
+import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
 import type { RecoverySheet } from '../../shared/api/recoverySheet';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
@@ -59,6 +61,9 @@ export async function printPage(
   { printer, ...format }: PageTarget,
   { spooler, document }: { readonly spooler: Spooler; readonly document: DocumentPrinter },
 ): Promise<void> {
+  // A receipt printer would keep the page until it works again, and nobody could take it back.
+  const view = isReceiptPrinter(printer) ? (await spooler.printers())?.find(({ name }) => name === printer) : undefined;
+  if (view !== undefined && !isPrinterUsable(view.state)) throw appError('printer_not_ready', view.label);
   const name = `quorum-kiosk-page-${process.pid}-${Date.now()}`;
   const result = await spooler.submit({ name, printer, ...(await printOnPaper([page], format, document)) });
   if (result.kind !== 'taken') throw appError('page_not_taken', printer, result.kind === 'refused' ? result.detail : '');

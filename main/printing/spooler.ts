@@ -3,8 +3,11 @@ import type { PageSize } from '../../shared/domain/paper';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 
 export type SpooledState =
-  | { readonly state: 'submitted' | 'printing' | 'done' }
-  | { readonly state: 'failed'; readonly reason: 'cancelled' | 'aborted'; readonly detail: string | null };
+  /** `unknown` means that the printer's proof is lost. */
+  | { readonly state: 'submitted' | 'printing' | 'unknown' }
+  /** `isProven` is set only if the printer itself has confirmed the page. */
+  | { readonly state: 'done'; readonly isProven?: true }
+  | { readonly state: 'failed'; readonly reason: 'cancelled' | 'aborted' | 'not_sent'; readonly detail: string | null };
 
 export type SubmitResult =
   | { readonly kind: 'taken' }
@@ -15,7 +18,7 @@ export type SubmitResult =
 
 /** A document that is ready for a printer. */
 export interface Printout {
-  /** The document in the spooler's own format, which is PDF for CUPS. */
+  /** The document in the spooler's own format, which is PDF for CUPS and a bitmap for receipt printers. */
   readonly document: Uint8Array;
   /** The size of its pages. On a roll, that is the printable width, and the length that the content needs. */
   readonly size: PageSize;
@@ -27,7 +30,7 @@ export interface Submission extends Printout {
   readonly printer: string;
 }
 
-/** Sends pages to printers: CUPS, or the system's own printing where there is no CUPS. */
+/** Sends pages to printers: CUPS, the system's own printing where there is no CUPS, or the kiosk's own driver for receipt printers. */
 export interface Spooler {
   /** Whether the spooler can report the state of a job. If not, the clerk has to say whether each page was printed. */
   readonly tracksJobs: boolean;

@@ -26,6 +26,7 @@ import type { Inviter } from '../pairing/inviter';
 import { Meter } from '../status/meter';
 import { currentLocality } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
+import { DRAWER_DEADLINE_MS, movesCash } from './cashDrawer';
 import { handleAdmit, handleVerify, listGateTickets, submitAdmit } from './handlers/admit';
 import { type HandlerDeps, refusalFactory } from './handlers/handler';
 import { MembershipHandler } from './handlers/membership';
@@ -62,6 +63,8 @@ export class Requests implements KioskService {
   readonly reprinter: Reprinter;
   readonly inviter: Inviter;
   readonly meter = new Meter(Date.now());
+  /** Opens the cash drawer. It does nothing if the kiosk runs without a window. */
+  onCash = () => {};
   private readonly submitter: Submitter;
   private readonly membership: MembershipHandler;
 
@@ -79,16 +82,26 @@ export class Requests implements KioskService {
     const clerk = actor.kind === 'clerk' ? this.session.clerk?.id : undefined;
     if (clerk === undefined || !isMutating(request)) return this.attempt(request, actor, onProgress);
     const { op, id = this.submitter.newRequestId() } = request;
-    const response = await this.actions.run(id, { op, clerk }, (reportProgress) =>
-      this.attempt({ ...request, id }, actor, (progress) => {
+    // Only the first call with this id may open the drawer. The outbox does not make an attempt for one that it already has.
+    let drawerDeadline = 0;
+    const response = await this.actions.run(id, { op, clerk }, (reportProgress) => {
+      if (!this.hasResult(id)) drawerDeadline = performance.now() + DRAWER_DEADLINE_MS;
+      return this.attempt({ ...request, id }, actor, (progress) => {
         reportProgress(progress);
         onProgress?.(progress);
-      }),
-    );
+      });
+    });
+    if (performance.now() < drawerDeadline && this.session.clerk?.id === clerk && movesCash(request, response, this.currency))
+      this.onCash();
     if (clerk === OPERATOR) this.session.onResponse(response);
     // The page draws a sale from its response, and a new view would only delay that.
     this.deps.feed.changedUrgently(response.ok && op === 'buy' ? FOLLOW_UP_VIEW_MS : 0);
     return response;
+  }
+
+  private hasResult(id: string): boolean {
+    const { engine } = this.deps;
+    return engine.wasServedOffline(id) || (engine.tickets.findSaleByRequest(id) ?? engine.tickets.findStoredResult(id)) !== null;
   }
 
   private async attempt(request: Request, actor: Actor, onProgress?: OnProgress): Promise<Response> {

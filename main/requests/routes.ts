@@ -18,11 +18,25 @@ import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
 import { chooseSheet, PAPERS, type Sheet } from '../../shared/domain/paper';
 import { toBlindReport } from '../../shared/domain/shifts';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
+import { LANGUAGES } from '../../shared/i18n/languages';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { isOnlyMember } from '../../shared/readiness/members';
 import type { RunningKiosk } from '../kiosk';
-import { drawRecoverySheet, type PageDeps, type PageTarget, type PrintQueue, renderTicketPreviews, type Slip } from '../printing';
+import {
+  type DocumentPrinter,
+  drawRecoverySheet,
+  drawTestPage,
+  type PageDeps,
+  type PageTarget,
+  type PrintQueue,
+  printOnPaper,
+  type ReceiptSpooler,
+  renderTicketPreviews,
+  type Slip,
+} from '../printing';
+import { listUsbPrinters } from '../printing/escpos/link';
 import { includesTicket, type TicketRef } from '../printing/jobs';
+import { receiptPrinterFormSchema, receiptPrinterNameSchema } from '../printing/records';
 import { writeExport, writeWithUniqueName } from '../reports/exportFiles';
 import { runConsoleLine } from './consoleLine';
 import { findLedgers } from './handlers/reserves';
@@ -72,7 +86,14 @@ export interface RouteDeps {
   readonly pages: () => PageDeps;
   /** Prints a page that must not be kept in the print queue. */
   readonly printPage: (page: Slip, target: PageTarget) => Promise<void>;
+  readonly receiptDriver: ReceiptDriver;
+  readonly openDrawer: () => void;
   readonly mode: WindowMode;
+}
+
+interface ReceiptDriver {
+  readonly spooler: ReceiptSpooler;
+  readonly document: DocumentPrinter;
 }
 
 /** The route table of a kiosk's window. The page takes its types from it. */
@@ -137,7 +158,8 @@ export function createStartupRoutes(
 }
 
 /** The routes of a running kiosk. Each has an access rule, an argument schema and a handler. */
-export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, desktop, machine, pages, printPage, mode }: RouteDeps) {
+export function createRunningRoutes(deps: RouteDeps) {
+  const { kiosk, exportFolder, queue, openSales, desktop, machine, pages, printPage, mode } = deps;
   const { service, session, reports, actions } = kiosk;
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
@@ -322,6 +344,13 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
     ),
     printChoice: route(PRINT_ACCESS, printChoiceSchema, (choice) => queue.setChoice(choice)),
     printQueue: route(PRINT_ACCESS, noArgument, () => queue.view()),
+    ...createReceiptPrinterRoutes(deps.receiptDriver, ['kiosks'], ['sell', 'reprint', 'kiosks']),
+    /** Opens the cash drawer for a count. That takes an open shift of one's own, or the right to close those of others. */
+    openDrawer: route(
+      () => (session.view().shift ? ['sell', 'clerks'] : ['clerks']),
+      noArgument,
+      () => deps.openDrawer(),
+    ),
     openSales: route(PRINT_ACCESS, noArgument, () => openSales.view()),
     /** Returns the details of the open sales. The page requests them only while the list is visible. */
     openSaleDetails: route(PRINT_ACCESS, noArgument, () => {
@@ -351,6 +380,27 @@ export function createRunningRoutes({ kiosk, exportFolder, queue, openSales, des
     startKiosk: route(['kiosks'], kioskIdSchema, (id) => {
       if (mode === 'demo') process.stdout.write(`start ${id}\n`);
     }),
+  } satisfies RouteTable;
+}
+
+/** The routes with which receipt printers are set up, both in a kiosk's window and on the first screen. */
+export function createReceiptPrinterRoutes(driver: ReceiptDriver, changeAccess: Access, testAccess: Access) {
+  return {
+    usbPrinters: route(changeAccess, noArgument, listUsbPrinters),
+    /** Adds a receipt printer if `name` is null, and otherwise changes it. Returns its name. */
+    saveReceiptPrinter: route(
+      changeAccess,
+      receiptPrinterFormSchema.extend({ name: receiptPrinterNameSchema.nullable() }),
+      ({ name, ...form }) => driver.spooler.save(name, form),
+    ),
+    removeReceiptPrinter: route(changeAccess, receiptPrinterNameSchema, (name) => driver.spooler.remove(name)),
+    /** Prints a test page, and returns the proof that the printer gives. */
+    testReceiptPrinter: route(
+      testAccess,
+      z.strictObject({ name: receiptPrinterNameSchema, language: z.enum(LANGUAGES) }),
+      ({ name, language }) =>
+        driver.spooler.test(name, (paper) => printOnPaper([drawTestPage(language)], { paper, sheet: 'a4', language }, driver.document)),
+    ),
   } satisfies RouteTable;
 }
 

@@ -14,7 +14,7 @@ export interface CollectionOptions<T> {
   readonly file: string;
   readonly schema: z.ZodType<T>;
   /** Matches the names of the JSON files in which older versions stored the values, one per file. The first capture group is the id. */
-  readonly oldFiles: RegExp;
+  readonly oldFiles?: RegExp;
   /**
    * Reports whether a value is unsafe when out of date. Such a value is dropped if any later line of the file is lost, because that line
    * may have replaced it.
@@ -98,7 +98,7 @@ export class Collection<T> {
       // start, and would then overwrite newer values.
       const value = this.parse(oldFile, tryParseJson(await readFile(oldFile, 'utf8')) ?? null);
       if (value === undefined) continue;
-      await data.update({ _id: oldFiles.exec(name)![1]!, value }).finally(() => data.close());
+      await data.update({ _id: oldFiles!.exec(name)![1]!, value }).finally(() => data.close());
       await rm(oldFile);
       // Make the deletion durable. If a power cut brought the old file back, it would be imported again over newer values.
       await syncFolder(folder);
@@ -143,7 +143,7 @@ export class Collection<T> {
   }
 
   private async findOldFiles(): Promise<string[]> {
-    return (await readdir(path.dirname(this.options.file))).filter((name) => this.options.oldFiles.test(name));
+    return (await readdir(path.dirname(this.options.file))).filter((name) => this.options.oldFiles?.test(name));
   }
 
   private parse(name: string, value: unknown): T | undefined {

@@ -16,6 +16,7 @@ import { exitApp, exitWithError } from './exit';
 import { keepDisplayAwake } from './kioskMode';
 import { setupMenu } from './menu';
 import { setupScreenshots } from './picture';
+import { createBitmapPrinter, encodeBand, warmBitmapPrinter } from './print/bitmap';
 import { HiddenPage } from './print/hiddenPage';
 import { createPdfPrinter, printWindowToPdf } from './print/pdf';
 import { SystemSpooler } from './print/systemSpooler';
@@ -173,6 +174,9 @@ function createDesktop({ window }: KioskWindow) {
   return {
     openPath,
     printToPdf: createPdfPrinter(printPage),
+    printToBitmap: createBitmapPrinter(printPage),
+    warmBitmapPrinter: () => warmBitmapPrinter(printPage),
+    encodeBand,
     printWindowToPdf: (sheet: Sheet) => printWindowToPdf(window, sheet),
     warmPrintPage: () => printPage.warmUp(),
     printers: spooler.printers.bind(spooler),

@@ -4,6 +4,7 @@ import { createBirpc } from 'birpc';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import type { IpcReply, Update, WindowMode } from '../../shared/api/ipc';
 import { chosenPrinter } from '../../shared/api/printing';
+import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Catalogue } from '../../shared/i18n/catalogue';
@@ -12,7 +13,7 @@ import { appError } from '../../shared/i18n/messages';
 import type { KioskArguments } from '../cli/kioskArguments';
 import { type RunningKiosk, startKiosk } from '../kiosk';
 import { armShutdownWatchdog } from '../kiosk/failStop';
-import { type DocumentPrinter, type PrintQueue, printPage, type Spooler } from '../printing';
+import { type DocumentPrinter, type PrintQueue, printPage, ReceiptSpooler, type Spooler } from '../printing';
 import { PrintQueueStore, printFolder, type SavedQueue } from '../printing/records';
 import { OpenSales } from '../requests/openSales';
 import type { Desktop, Machine } from '../requests/routes';
@@ -22,7 +23,7 @@ import type { Installation } from '../site/installation';
 import type { Result } from '../site/load';
 import { VIEW_INTERVAL_MS } from '../status/viewFeed';
 import { Publisher } from './ipc/publisher';
-import { createPageDeps, createSystemPrinting, setupPrinting } from './print/printing';
+import { createPageDeps, createSystemDriver, type Drivers, findDriver, setupPrinting } from './print/printing';
 import { isSupervised } from './setup/supervisor';
 import { watchMainThread } from './threadWatchdog';
 
@@ -61,6 +62,10 @@ export interface MainThread extends Desktop, Omit<Machine, 'isInstalled'>, Omit<
   onStopping(): void;
   onStopped(status: number): void;
   printToPdf: DocumentPrinter;
+  printToBitmap: DocumentPrinter;
+  /** Prepares `printToBitmap` and `encodeBand`, so that the first ticket is as fast as later ones. */
+  warmBitmapPrinter(): void;
+  encodeBand(dots: Uint8Array, width: number): Promise<Uint8Array>;
 }
 
 // Rethrow unhandled rejections. An uncaught error ends this thread at once, and the main thread then ends the process.
@@ -163,16 +168,32 @@ function serve(
 
   const printToPdf: DocumentPrinter = (pages, size) => main.printToPdf(pages, size).catch(throwPdfFailed);
   const { printers, submit, find, cancel } = main;
-  const system = createSystemPrinting(printToPdf, { tracksJobs: false, printers, submit, find, cancel });
-  const printingDeps = { kiosk, ticketFolder: path.join(kiosk.dataFolder, 'tickets'), savedQueue, pdf: printToPdf, system, language, log };
+  const receiptSpooler = new ReceiptSpooler({
+    printers: savedQueue.receiptPrinters,
+    jobs: savedQueue.jobs,
+    save: (settings) => savedQueue.records.saveReceiptPrinters(settings),
+    encodeBand: main.encodeBand,
+  });
+  const drivers: Drivers = {
+    system: createSystemDriver(printToPdf, { tracksJobs: false, printers, submit, find, cancel }),
+    receipt: { spooler: receiptSpooler, document: (pages, size) => main.printToBitmap(pages, size).catch(throwPageFailed) },
+  };
+  const printingDeps = { kiosk, ticketFolder: path.join(kiosk.dataFolder, 'tickets'), savedQueue, pdf: printToPdf, drivers, language, log };
   const queue = setupPrinting(printingDeps);
-  kiosk.beforeStop((limitMs) => queue.drainAndStop(limitMs));
+  kiosk.beforeStop((limitMs) => queue.drainAndStop(limitMs).finally(() => receiptSpooler.stop()));
+  const openDrawer = () => receiptSpooler.openDrawer(queue.view().choice.printer);
+  kiosk.setCashHandler(openDrawer);
   kiosk.setReprintHandler((sale, tickets) => {
     const clerk = kiosk.service.view().session.clerk?.id ?? OPERATOR;
     return queue.add({ sale, clerk, tickets, ...queue.view().choice });
   });
   queue.subscribe((view) => kiosk.setPrinter(chosenPrinter(view)));
   publishQueue(queue);
+  const unsubscribe = queue.subscribe(({ choice }) => {
+    if (!isReceiptPrinter(choice.printer)) return;
+    unsubscribe();
+    void main.warmBitmapPrinter();
+  });
 
   const otherRoutes = createRunningRoutes({
     kiosk,
@@ -186,7 +207,9 @@ function serve(
     },
     machine: { isInstalled: installed !== null, restart: main.restart, leaveSite: main.leaveSite },
     pages: () => createPageDeps(printingDeps),
-    printPage: (page, target) => printPage(page, target, system),
+    printPage: (page, target) => printPage(page, target, findDriver(drivers, target.printer)),
+    receiptDriver: drivers.receipt,
+    openDrawer,
     mode,
   });
   router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);
@@ -194,9 +217,9 @@ function serve(
   kiosk.session.open();
 }
 
-/** Publishes the print queue to the page: at once when a job starts or ends, and with a delay for the short-lived states in between. */
+/** Publishes the print queue to the page: at once when a job starts or ends or a printer changes, and with a delay for the states in between. */
 function publishQueue(queue: PrintQueue): void {
-  let inProgressCount = 0;
+  let lastSummary = '';
   let timer: NodeJS.Timeout | undefined;
   const publish = () => {
     clearTimeout(timer);
@@ -204,14 +227,19 @@ function publishQueue(queue: PrintQueue): void {
     void publisher.publish('printQueue');
   };
   queue.subscribe((view) => {
-    const previousCount = inProgressCount;
-    inProgressCount = view.inProgress;
-    if (inProgressCount === 0 || inProgressCount !== previousCount) publish();
+    const summary = JSON.stringify([view.inProgress, view.printers, view.choice]);
+    if (view.inProgress === 0 || summary !== lastSummary) publish();
     else timer ??= setTimeout(publish, QUEUE_PUBLISH_DELAY_MS);
+    lastSummary = summary;
   });
 }
 
 /** Throws the error that tells the clerk that a PDF could not be made. The main thread has already logged the cause. */
 function throwPdfFailed(): never {
   throw appError('pdf_failed');
+}
+
+function throwPageFailed(error: Error): never {
+  log(`a page could not be drawn: ${error.message}`);
+  throw appError('print_page_crashed');
 }

@@ -1,5 +1,5 @@
 import { Crown, Link2, Link2Off, Plus, Printer, ScrollText } from 'lucide-react';
-import type { ChosenPrinter } from '../../shared/api/printing';
+import { type ChosenPrinter, isPrinterUsable } from '../../shared/api/printing';
 import type { KioskSummary } from '../../shared/api/service';
 import { windowMode } from '../api/queries';
 import { isMember, isOnline } from '../features/members';
@@ -135,7 +135,7 @@ function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'succ
 function PrinterStatus({ kiosk: { report, linked } }: { kiosk: KioskSummary }) {
   if (!linked) return null;
   const printer = report?.printer ?? null;
-  const isHealthy = printer === null || printer.state === 'ready' || printer.state === 'untold';
+  const isHealthy = printer === null || isPrinterUsable(printer.state);
   return (
     <li className={isHealthy ? '' : 'kiosk-card-trouble'} data-testid="kiosk-printer" data-state={printer?.state}>
       <Printer aria-hidden="true" />

@@ -1,12 +1,14 @@
 import type { Paper } from '../domain/paper';
 import type { LocalizedMessage } from '../i18n/messages';
+import type { ReceiptPrinterSettings } from './receiptPrinter';
 
 /**
  * The state of a print job.
  * - queued: it is waiting in this kiosk.
  * - rendering: it is being claimed in the log, or its page is being rendered.
  * - submitted: it has been handed to the spooler, or is about to be.
- * - unknown: the spooler has no record of it, so only a clerk can tell whether it was printed.
+ * - done: nothing is left to do. Only `isProven` says that it is on paper.
+ * - unknown: the spooler has no record of it or the printer's proof is lost, so only a clerk can tell whether it was printed.
  */
 export type PrintState = 'queued' | 'rendering' | 'submitted' | 'printing' | 'done' | 'failed' | 'unknown';
 
@@ -20,6 +22,10 @@ export type PrintReason =
   | 'not_written'
   /** The spooler or the printer rejected the job. */
   | 'not_taken'
+  /** It was taken back from a receipt printer before its first byte was sent. */
+  | 'not_sent'
+  /** A receipt printer got all or part of it, and its proof did not arrive. */
+  | 'no_proof'
   /** Cancelled at the spooler or by a clerk. */
   | 'cancelled'
   | 'aborted'
@@ -30,9 +36,26 @@ export type PrintReason =
   /** This system's spooler does not report what becomes of a job. */
   | 'not_told';
 
-/** The states of a printer. `untold` means that the system reports no state, and `none` means that the printer does not exist. */
-export const PRINTER_STATES = ['ready', 'untold', 'out_of_paper', 'stopped', 'unreachable', 'none'] as const;
+/**
+ * The states of a printer. `untold` means that it reports no state, `faulty` that it has an error such as a jammed cutter, `no_access` that
+ * this user may not open its device, and `none` that it does not exist.
+ */
+export const PRINTER_STATES = [
+  'ready',
+  'untold',
+  'out_of_paper',
+  'cover_open',
+  'faulty',
+  'stopped',
+  'unreachable',
+  'no_access',
+  'none',
+] as const;
 export type PrinterState = (typeof PRINTER_STATES)[number];
+
+export function isPrinterUsable(state: PrinterState): boolean {
+  return state === 'ready' || state === 'untold';
+}
 
 export interface PrinterView {
   /** The system's name for the printer, or null for the built-in "PDF to a folder" option, which is always available. */
@@ -42,6 +65,8 @@ export interface PrinterView {
   readonly state: PrinterState;
   /** The spooler's status message, or null if there is none. */
   readonly detail: string | null;
+  /** Set for a receipt printer, which the kiosk drives itself. */
+  readonly receipt?: ReceiptPrinterSettings;
 }
 
 /** A kiosk's printer, as the other kiosks see it. */
@@ -73,6 +98,8 @@ export interface PrintJobView {
   readonly printer: string | null;
   readonly paper: Paper;
   readonly state: PrintState;
+  /** Set if the printer or a clerk has confirmed that the job is on paper. Without it, a job that is done has only been sent or saved. */
+  readonly isProven?: true | undefined;
   readonly reason: PrintReason | null;
   /** Details on `reason`: a translatable message from the kiosk, raw text from the spooler or the operating system, or null. */
   readonly detail: LocalizedMessage | string | null;

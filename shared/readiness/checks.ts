@@ -3,7 +3,7 @@
 
 import { BACKUP_OLD_MS } from '../api/backups';
 import type { KioskReport } from '../api/kioskReport';
-import type { ChosenPrinter } from '../api/printing';
+import { type ChosenPrinter, isPrinterUsable } from '../api/printing';
 import type { KioskSummary, KioskView } from '../api/service';
 import type { Finding } from '../domain/findings';
 import { formatAge } from '../i18n/age';
@@ -67,7 +67,7 @@ export function checkPrinter(printer: ChosenPrinter | null, { ready, print }: Te
   const { label, state } = printer;
   if (label === null) return warning(ready.printer.folder, ready.printer.folderRemedy);
   const what = `${label}: ${print.printerStates[state]}`;
-  return state === 'ready' || state === 'untold' ? good(what) : bad(what, print.remedies[state]);
+  return isPrinterUsable(state) ? good(what) : bad(what, print.remedies[state]);
 }
 
 /** Checks that this kiosk can sell as part of a majority. */

@@ -14,6 +14,14 @@ export interface RouteCase<A> {
 const SALES_ROLES = 'sell void reprint reports';
 const PRINT_ROLES = 'sell reprint';
 
+const RECEIPT_PRINTER = { name: 'escpos#1', label: 'Counter', address: '/dev/usb/lp9', paper: 'roll80', hasDrawer: true } as const;
+const RECEIPT_PRINTER_CASES = {
+  usbPrinters: { roles: 'kiosks', validArgument: undefined },
+  saveReceiptPrinter: { roles: 'kiosks', validArgument: RECEIPT_PRINTER },
+  removeReceiptPrinter: { roles: 'kiosks', validArgument: 'escpos#1' },
+  testReceiptPrinter: { roles: 'sell reprint kiosks', validArgument: { name: 'escpos#1', language: 'en' } },
+} as const;
+
 /** A case for each route, with the roles that may call it. A new route without its case does not compile. */
 export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteArgument<KioskRoutes[N]>> & { readonly roles: string } } = {
   view: { roles: 'anyone', validArgument: undefined },
@@ -58,6 +66,8 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   printDecision: { roles: PRINT_ROLES, validArgument: { id: 'own', decision: 'copy' } },
   printChoice: { roles: PRINT_ROLES, validArgument: { printer: 'front', paper: 'sheet' } },
   printQueue: { roles: PRINT_ROLES, validArgument: undefined },
+  ...RECEIPT_PRINTER_CASES,
+  openDrawer: { roles: 'clerks', validArgument: undefined },
   openSales: { roles: PRINT_ROLES, validArgument: undefined },
   openSaleDetails: { roles: PRINT_ROLES, validArgument: undefined },
   drives: { roles: 'kiosks', validArgument: undefined },
@@ -73,6 +83,7 @@ const choices = { kioskMode: true, printsAtOnce: true, startAtLogin: true, langu
 
 export const ASSISTANT_CASES: { readonly [N in keyof AssistantRoutes]: RouteCase<RouteArgument<AssistantRoutes[N]>> } = {
   setupState: { validArgument: undefined },
+  ...RECEIPT_PRINTER_CASES,
   setupPrinters: { validArgument: undefined },
   testPrint: { validArgument: { ...choices, sheet: 'a4' } },
   createSite: {

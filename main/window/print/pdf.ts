@@ -4,7 +4,7 @@ import { appError } from '../../../shared/i18n/messages';
 import { log } from '../../kiosk/failStop';
 import type { DocumentPrinter } from '../../printing';
 import { withTimeout } from '../../timeout';
-import { HiddenPage, loadBlank } from './hiddenPage';
+import { attachDevTools, HiddenPage } from './hiddenPage';
 import { documentHtml, pagesHtml } from './pageHtml';
 
 const MM_PER_INCH = 25.4;
@@ -65,11 +65,7 @@ function throwPdfFailed(error: Error): never {
  * as the print itself, and a script can't do the job because the page has JavaScript disabled.
  */
 async function setDocument(contents: WebContents, html: string): Promise<void> {
-  const devTools = contents.debugger;
-  if (!devTools.isAttached()) {
-    await loadBlank(contents);
-    devTools.attach();
-  }
+  const devTools = await attachDevTools(contents);
   const { frameTree } = (await devTools.sendCommand('Page.getFrameTree')) as {
     readonly frameTree: { readonly frame: { readonly id: string } };
   };

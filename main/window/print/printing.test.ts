@@ -10,7 +10,7 @@ it('jobs that wait for a printer cost the kiosk no views, and follow it offline'
   const queue = setupPrinting({
     kiosk: { service: { view, subscribe, sale: () => null }, owns: () => false },
     savedQueue: { jobs: [], choice: null, records: { add: async () => {}, save: async () => {} } },
-    system: { spooler: { printers } },
+    drivers: { system: { spooler: { printers } }, receipt: { spooler: { printers: async () => [], subscribe() {} } } },
     log: expect.unreachable,
   } as unknown as PrintingDeps);
   try {

@@ -1,6 +1,16 @@
+import { isReceiptPrinter } from '../../../shared/api/receiptPrinter';
 import type { Language } from '../../../shared/i18n/languages';
 import type { RunningKiosk } from '../../kiosk';
-import { CupsSpooler, type DocumentPrinter, type PageDeps, PrintQueue, renderJob, type SavedQueue, type Spooler } from '../../printing';
+import {
+  CupsSpooler,
+  type DocumentPrinter,
+  type PageDeps,
+  PrintQueue,
+  type ReceiptSpooler,
+  renderJob,
+  type SavedQueue,
+  type Spooler,
+} from '../../printing';
 import { isBeingCancelled } from '../../requests/openSales';
 import { pagesHtml } from './pageHtml';
 
@@ -21,7 +31,7 @@ export interface PrintingDeps {
   readonly ticketFolder: string;
   readonly savedQueue: SavedQueue;
   readonly pdf: DocumentPrinter;
-  readonly system: SystemPrinting;
+  readonly drivers: Drivers;
   readonly language: () => Language;
   readonly log: (line: string) => void;
 }
@@ -36,14 +46,23 @@ export function createPageDeps({ kiosk, language }: Pick<PrintingDeps, 'kiosk' |
   };
 }
 
-export interface SystemPrinting {
-  readonly spooler: Spooler;
+export interface Driver<S extends Spooler = Spooler> {
+  readonly spooler: S;
   /** Renders pages in the spooler's document format. */
   readonly document: DocumentPrinter;
 }
 
+export interface Drivers {
+  readonly system: Driver;
+  readonly receipt: Driver<ReceiptSpooler>;
+}
+
+export function findDriver({ system, receipt }: Drivers, printer: string): Driver {
+  return isReceiptPrinter(printer) ? receipt : system;
+}
+
 /** Returns this platform's spooler and a renderer for its document format: CUPS with PDF or, on Windows, Electron's printing with HTML. */
-export function createSystemPrinting(pdf: DocumentPrinter, windowsSpooler: Spooler): SystemPrinting {
+export function createSystemDriver(pdf: DocumentPrinter, windowsSpooler: Spooler): Driver {
   if (process.platform !== 'win32') return { spooler: new CupsSpooler(), document: pdf };
   return {
     spooler: windowsSpooler,
@@ -54,7 +73,7 @@ export function createSystemPrinting(pdf: DocumentPrinter, windowsSpooler: Spool
 /** Creates the kiosk's print queue. It renders pages in a hidden page of this app, and claims each print in the log. */
 export function setupPrinting(deps: PrintingDeps): PrintQueue {
   const { service } = deps.kiosk;
-  const { spooler, document } = deps.system;
+  const { system, receipt } = deps.drivers;
   // `isOffline` uses the last published view, because it is called for every waiting job and building a view each time is too slow. The
   // answer stays current, because a change of connection is published within 200 ms.
   let latestView = service.view();
@@ -62,17 +81,20 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
     kiosk: latestView.kiosk.id,
     saved: deps.savedQueue,
     ticketFolder: deps.ticketFolder,
-    spooler,
+    spooler: system.spooler,
+    receiptSpooler: receipt.spooler,
     sale: (id) => service.sale(id),
     isBeingCancelled: (requestId) => isBeingCancelled(service.view(), requestId),
     isOffline: () => latestView.connection !== 'selling',
     owns: (sale) => deps.kiosk.owns(sale),
     // Attribute each print claim to the clerk who is signed in now, because that clerk hands the ticket out.
     execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
-    render: (job, sale) => renderJob(job, sale, createPageDeps(deps), job.printer === null ? deps.pdf : document),
+    render: (job, sale) =>
+      renderJob(job, sale, createPageDeps(deps), job.printer === null ? deps.pdf : findDriver(deps.drivers, job.printer).document),
     log: deps.log,
     firstPollMs: FIRST_POLL_MS,
   });
+  receipt.spooler.subscribe(() => void queue.onReceiptPrinterChange());
   // Resume the queue on every new view. Jobs may be waiting for a majority or for a sale's outcome, and either one changes the view.
   service.subscribe((view) => {
     latestView = view;

@@ -23,7 +23,7 @@ let routes: ReturnType<typeof createAssistantRoutes>;
 beforeEach(async () => {
   home = await mkdtemp(path.join(os.tmpdir(), 'qk-assistant-'));
   vi.stubEnv('QUORUM_HOME', home);
-  routes = createAssistantRoutes({ log: () => undefined } as unknown as AssistantDeps);
+  routes = createAssistantRoutes({ drivers: { receipt: { spooler: { settings: [] } } }, log: () => undefined } as unknown as AssistantDeps);
 });
 afterEach(async () => {
   vi.unstubAllEnvs();

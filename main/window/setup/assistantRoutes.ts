@@ -12,7 +12,7 @@ import { joinSite } from '../../pairing/joiner';
 import { type DocumentPrinter, drawRecoverySheet, drawTestPage, printOnPaper, printPage } from '../../printing';
 import { PrintQueueStore, printFolder } from '../../printing/records';
 import { writeWithUniqueName } from '../../reports/exportFiles';
-import { route } from '../../requests/routes';
+import { createReceiptPrinterRoutes, route } from '../../requests/routes';
 import type { KioskFiles } from '../../site/create';
 import { dataFolder, homeFolder, restoredDataFolder } from '../../site/folders';
 import { type Installation, install, readOldInstallation } from '../../site/installation';
@@ -20,12 +20,12 @@ import { Keyring } from '../../site/keyring';
 import type { Result } from '../../site/load';
 import { buildRecoverySheet } from '../../site/recoverySheet';
 import { findExpectedSite, loadPackagedTemplate } from '../../site/template';
-import type { SystemPrinting } from '../print/printing';
+import { type Drivers, findDriver } from '../print/printing';
 import { draftNewSite, findOwnAddress } from './newSite';
 
 export interface AssistantDeps {
   readonly pdf: DocumentPrinter;
-  readonly system: SystemPrinting;
+  readonly drivers: Drivers;
   /** Returns the folder in which the recovery sheet is saved. */
   readonly documentsFolder: () => string;
   /** Asks the user for a folder. Resolves with undefined if none is chosen. */
@@ -42,7 +42,7 @@ const typedTextSchema = z.string().max(300);
 const noArgument = z.void();
 
 /** The routes of the first screen. Anyone may call them, because this machine has no site yet. */
-export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFolder, onFinish, log }: AssistantDeps) {
+export function createAssistantRoutes({ pdf, drivers, documentsFolder, chooseFolder, onFinish, log }: AssistantDeps) {
   let inspected: InspectedBackup | null = null;
   let isSettingUp = false;
   let finished: (NonNullable<AssistantState['finished']> & { readonly installation: Installation; readonly sheetSize: Sheet }) | null =
@@ -64,8 +64,10 @@ export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFold
       const installation = await install(files, installationChoices, { data }).catch((error: NodeJS.ErrnoException) => {
         throw appError('setup_unwritable', homeFolder(), error.code ?? error.message);
       });
-      await new PrintQueueStore(printFolder(dataFolder(site.site, kiosk)), log)
+      const store = new PrintQueueStore(printFolder(dataFolder(site.site, kiosk)), log);
+      await store
         .saveChoice({ printer, paper })
+        .then(() => store.saveReceiptPrinters(drivers.receipt.spooler.settings))
         .catch((error: Error) => log(`the printer could not be saved: ${error.message}`));
       return { installation, sheet, sheetSize: chooseSheet(site), choices: machineChoices };
     } catch (error) {
@@ -84,9 +86,13 @@ export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFold
         finished: finished && { sheet: finished.sheet, choices: finished.choices },
       }),
     ),
-    setupPrinters: route('anyone', noArgument, async () => (await system.spooler.printers()) ?? []),
+    setupPrinters: route('anyone', noArgument, async () => [
+      ...(await drivers.receipt.spooler.printers()),
+      ...((await drivers.system.spooler.printers()) ?? []),
+    ]),
+    ...createReceiptPrinterRoutes(drivers.receipt, 'anyone', 'anyone'),
     testPrint: route('anyone', choices.extend({ sheet: z.enum(SHEETS) }), async ({ printer, paper, sheet, language }) => {
-      if (printer !== null) await printPage(drawTestPage(language), { printer, paper, sheet, language }, system);
+      if (printer !== null) await printPage(drawTestPage(language), { printer, paper, sheet, language }, findDriver(drivers, printer));
     }),
 
     createSite: route('anyone', z.strictObject({ site: newSiteSchema, choices }), async ({ site, choices }) => {
@@ -139,7 +145,8 @@ export function createAssistantRoutes({ pdf, system, documentsFolder, chooseFold
     printFirstSheet: route('anyone', noArgument, async () => {
       const { sheet, sheetSize, choices } = requireFinished();
       const { printer, paper, language } = choices;
-      if (printer !== null) await printPage(drawRecoverySheet(sheet, language), { printer, paper, sheet: sheetSize, language }, system);
+      if (printer !== null)
+        await printPage(drawRecoverySheet(sheet, language), { printer, paper, sheet: sheetSize, language }, findDriver(drivers, printer));
     }),
     /** Saves the recovery sheet as a PDF, and returns its path. */
     saveFirstSheet: route('anyone', noArgument, async () => {

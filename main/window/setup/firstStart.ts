@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { ReceiptSpooler } from '../../printing';
 import { createRouter } from '../../requests/routes';
 import { homeFolder } from '../../site/folders';
 import type { Installation } from '../../site/installation';
@@ -6,9 +7,10 @@ import { app, BrowserWindow, dialog } from '../electron';
 import { IpcServer } from '../ipc/server';
 import { ASSISTANT_URL } from '../pages';
 import { keepPageLoaded } from '../pageWatchdog';
+import { createBitmapPrinter, encodeBand } from '../print/bitmap';
 import { HiddenPage } from '../print/hiddenPage';
 import { createPdfPrinter } from '../print/pdf';
-import { createSystemPrinting } from '../print/printing';
+import { createSystemDriver } from '../print/printing';
 import { SystemSpooler } from '../print/systemSpooler';
 import { claimProfile } from '../profile';
 import { buildOutputPath, setupSession } from '../protocol';
@@ -35,14 +37,22 @@ export async function runAssistant(log: (line: string) => void): Promise<Install
   });
   window.setMenu(null);
   showZoomed(window);
-  const pdf = createPdfPrinter();
+  const printPage = new HiddenPage();
+  const pdf = createPdfPrinter(printPage);
+  // The printers are saved together with the site, which does not exist yet.
+  const spooler = new ReceiptSpooler({ printers: [], jobs: [], save: async () => {}, encodeBand });
   return new Promise((resolve) => {
     const routes = createAssistantRoutes({
       pdf,
-      system: createSystemPrinting(pdf, new SystemSpooler(new HiddenPage(), new HiddenPage())),
+      drivers: {
+        system: createSystemDriver(pdf, new SystemSpooler(new HiddenPage(), new HiddenPage())),
+        receipt: { spooler, document: createBitmapPrinter(printPage) },
+      },
       documentsFolder: () => app.getPath('documents'),
       chooseFolder: async () => (await dialog.showOpenDialog(window, { properties: ['openDirectory'] })).filePaths[0],
       onFinish(installation) {
+        // A printer takes one connection at a time, and the kiosk is about to open its own.
+        spooler.stop();
         resolve(installation);
         // Close the window only after the response has been sent to the page.
         setImmediate(() => window.destroy());

@@ -351,6 +351,9 @@ export const errors: Catalogue['errors'] = {
 
   print_under_way: (sale) => `Tickets des Verkaufs ${sale} werden bereits gedruckt; bitte warten`,
   receipt_under_way: (sale) => `der Beleg des Verkaufs ${sale} wird bereits gedruckt; bitte warten`,
+  printer_removed: () => 'dieser Drucker wurde entfernt; bitte einen anderen wählen',
+  printer_exists: (label) => `der Drucker ${label} hat diese Adresse bereits`,
+  printer_not_ready: (label) => `der Drucker ${label} ist nicht bereit; Papier, Deckel und Kabel prüfen`,
   print_gone: () => 'dieser Druckauftrag ist nicht mehr in der Warteschlange; den Verkauf ansehen',
   print_never_given: () => 'diese Tickets wurden nie an einen Drucker gesendet: bitte drucken',
   print_not_failed: () => 'dieser Druckauftrag ist nicht fehlgeschlagen: eine Wiederholung ist nicht nötig',

@@ -1,0 +1,227 @@
+import { randomBytes } from 'node:crypto';
+import { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { isPrinterUsable, type PrinterState } from '../../../shared/api/printing';
+import type { Proof, ReceiptPrinterSettings } from '../../../shared/api/receiptPrinter';
+import { DOTS_PER_MM, ROLL_WIDTHS_MM } from '../../../shared/domain/paper';
+import * as escpos from './protocol';
+
+/** The printer is asked for its state this often. Time is counted in these ticks, so that a stalled kiosk does not blame the printer. */
+const TICK_MS = 250;
+/** After this much silence the printer is shown as unreachable. */
+const SILENT_TICKS = 6;
+/** After this much silence the connection is closed. Until then, a page survives a cable that is plugged back in. */
+const GIVE_UP_TICKS = 24;
+/** The time that a working printer gets for its proof, in addition to two ticks per band. */
+const PROOF_TICKS = 12;
+/** Responses to GS r carry no id. Those that an earlier connection has asked for are over once none has arrived for this long. */
+const SETTLE_TICKS = 2;
+/** If not even this connection's own GS r is answered in this time, pages are sent anyway. */
+const FIRST_SETTLE_TICKS = 40;
+/** The drawer opens within this time or not at all, because the clerk may have walked away. */
+const PULSE_DEADLINE_MS = 3_000;
+
+/** `sent` means that the printer has taken the page and gives no proof. `lost` means that the proof has not come. */
+export type PageOutcome = 'printed' | 'sent' | 'lost';
+
+export interface Page {
+  /** One bit per dot, as `encodeBand` takes them. */
+  readonly dots: Uint8Array;
+  readonly width: number;
+  /** Set for the test page, which asks for both proofs. */
+  readonly isTest?: true;
+  /** Called once. `proof` is the best one that the printer has given. */
+  readonly onEnd: (outcome: PageOutcome, proof: Proof) => void;
+}
+
+/** What outlasts a connection to a printer. */
+export interface PrinterMemory {
+  settings: ReceiptPrinterSettings;
+  /** The pages of which no byte has been sent, oldest first. */
+  waiting: Page[];
+  /** Whether a page may have been broken off, so that the printer is in the middle of an image and half a ticket hangs from it. */
+  isInterrupted: boolean;
+}
+
+export type BandEncoder = (dots: Uint8Array, width: number) => Uint8Array | Promise<Uint8Array>;
+
+interface PageInFlight {
+  readonly page: Page;
+  readonly id: string;
+  /** The proof that ends the page. */
+  readonly awaited: Proof;
+  proof: Proof;
+  isWritten: boolean;
+  /** How many more ticks the page may take. Those in which the printer can't print do not count. */
+  ticksLeft: number;
+}
+
+/** One connection to a receipt printer. It sends one page at a time, waits for its proof, and never sends it again. */
+export class Connection {
+  private readonly reader = new escpos.ResponseReader();
+  private readonly timer = setInterval(() => this.tick(), TICK_MS);
+  private inFlight: PageInFlight | null = null;
+  /** Undefined until the printer has reported its state. */
+  private fault: escpos.Fault | null | undefined;
+  private answersPolls: boolean;
+  private reportsChanges = false;
+  /** Whether the printer may have unread data. A printer with a fault stops reading, so a poll behind that data gets no answer. */
+  private hasBacklog = true;
+  private silentTicks = 0;
+  private settleTicks: number;
+  private pulseDeadline = 0;
+
+  /** Takes over a link that is open. `onChange` is called whenever `state` may have changed. */
+  constructor(
+    private readonly link: Duplex,
+    private readonly printer: PrinterMemory,
+    private readonly encodeBand: BandEncoder,
+    private readonly onChange: () => void,
+  ) {
+    const { settings, isInterrupted } = printer;
+    this.answersPolls = settings.reportsStatus;
+    this.settleTicks = settings.proof === 'status' ? FIRST_SETTLE_TICKS : 0;
+    link.on('data', (chunk: Buffer) => {
+      for (const response of this.reader.read(chunk)) this.onResponse(response);
+      onChange();
+    });
+    link.once('close', () => this.close());
+    // Ask before the padding, which a printer without paper would not read, unless the question would end up inside an image.
+    if (!isInterrupted) this.write(escpos.ASK_STATE);
+    this.write(escpos.PADDING, escpos.INITIALIZE);
+    if (settings.proof === 'status') this.write(escpos.ASK_PAPER);
+    if (isInterrupted) this.write(escpos.CUT);
+    this.write(escpos.ASK_STATE);
+    if (!this.answersPolls) this.sendNext();
+  }
+
+  get state(): PrinterState {
+    if (!this.isSilent) return this.fault === undefined ? (this.answersPolls ? 'unreachable' : 'untold') : (this.fault ?? 'ready');
+    if (this.fault && this.hasBacklog) return this.fault;
+    // A printer that does not report changes by itself falls silent when its paper runs out in the middle of a page.
+    return this.inFlight !== null && !this.reportsChanges ? 'faulty' : 'unreachable';
+  }
+
+  /** Whether the printer is known to answer requests for its status. */
+  get reportsStatus(): boolean {
+    return this.answersPolls;
+  }
+
+  /** Begins the next page or pulse if possible. It asks the printer first, so that nothing is sent into a cable that was just pulled. */
+  wake(): void {
+    if (this.inFlight !== null) return;
+    if (this.answersPolls) this.write(escpos.ASK_STATE);
+    else this.sendNext();
+  }
+
+  /** Opens the drawer before the next page, or not at all if the printer can't do so soon. */
+  openDrawer(): void {
+    this.pulseDeadline = performance.now() + PULSE_DEADLINE_MS;
+    this.wake();
+  }
+
+  /** Gives up on a page if it is in flight. Part of it may have been printed. */
+  abandon(page: Page): void {
+    if (this.inFlight?.page === page) this.close();
+  }
+
+  close(): void {
+    clearInterval(this.timer);
+    const { link, inFlight } = this;
+    // A reset discards what has not been delivered. After an ordinary close, the system would deliver it when the cable is back.
+    if (link instanceof Socket && !link.destroyed && link.writable && (inFlight !== null || this.silentTicks > 1)) link.resetAndDestroy();
+    else link.destroy();
+    if (inFlight === null) return;
+    this.printer.isInterrupted = true;
+    this.end('lost');
+  }
+
+  private get isSilent(): boolean {
+    return this.answersPolls && this.silentTicks >= SILENT_TICKS;
+  }
+
+  private write(...commands: readonly Uint8Array[]): void {
+    if (this.link.writable) this.link.write(Buffer.concat(commands));
+  }
+
+  private tick(): void {
+    this.silentTicks += 1;
+    const { inFlight, state } = this;
+    if (isPrinterUsable(state) && this.settleTicks > 0 && --this.settleTicks === 0) this.wake();
+    if (state === 'unreachable' && this.silentTicks >= GIVE_UP_TICKS) this.close();
+    else if (inFlight?.isWritten && isPrinterUsable(state) && --inFlight.ticksLeft <= 0) this.onTimeout(inFlight);
+    // Unanswered polls must not pile up. They would also keep TCP from probing the connection to a printer that never answers.
+    else if (this.silentTicks <= SILENT_TICKS) this.write(escpos.ASK_STATE);
+    this.onChange();
+  }
+
+  private onTimeout({ page, awaited, proof }: PageInFlight): void {
+    // A proof that comes later must not count for the next page, so start afresh.
+    if (awaited !== 'none' && !page.isTest) this.close();
+    else this.end(proof === 'none' ? 'sent' : 'printed');
+  }
+
+  private onResponse(response: escpos.PrinterResponse): void {
+    const { inFlight } = this;
+    this.silentTicks = 0;
+    if (response.kind === 'state') {
+      this.fault = response.fault;
+      if (response.isAutomatic) this.reportsChanges = true;
+      else this.answersPolls = true;
+      if (inFlight !== null) return;
+      if (response.fault === null) this.hasBacklog = false;
+      this.sendNext();
+    } else if (response.kind === 'id') {
+      if (response.id !== inFlight?.id) return;
+      inFlight.proof = 'id';
+      if (inFlight.awaited === 'id') this.end('printed');
+    } else if (this.settleTicks > 0) this.settleTicks = SETTLE_TICKS;
+    else if (inFlight?.awaited === 'status' && inFlight.isWritten) {
+      if (inFlight.proof === 'none') inFlight.proof = 'status';
+      this.end(response.hasPaper ? 'printed' : 'lost');
+    }
+  }
+
+  private sendNext(): void {
+    if (!this.link.writable) return;
+    if (performance.now() < this.pulseDeadline && !(this.fault && this.hasBacklog)) {
+      this.pulseDeadline = 0;
+      this.write(this.fault ? escpos.PULSE_AT_ONCE : escpos.PULSE);
+    }
+    if (this.fault) return;
+    this.printer.isInterrupted = false;
+    const page = this.settleTicks === 0 ? this.printer.waiting.shift() : undefined;
+    if (page !== undefined) this.send(page).catch(() => this.close());
+  }
+
+  /** Writes each band as soon as it is encoded, so that the printer starts early. Each command is one write, and so is never split. */
+  private async send(page: Page): Promise<void> {
+    const { dots, width, isTest } = page;
+    const bandBytes = (escpos.BAND_ROWS * width) / 8;
+    const bandCount = Math.ceil(dots.length / bandBytes);
+    const awaited = isTest ? 'status' : (this.printer.settings.proof ?? 'none');
+    // Without a proof, wait for about as long as printing takes, so that pages don't pile up in front of a printer that has stopped.
+    const ticksLeft = awaited === 'none' ? bandCount : PROOF_TICKS + 2 * bandCount;
+    const inFlight: PageInFlight = { page, id: randomBytes(3).toString('base64'), awaited, proof: 'none', isWritten: false, ticksLeft };
+    this.inFlight = inFlight;
+    this.hasBacklog = true;
+    // A printer that does not know GS ( H prints it as text. That text belongs on the test page, and not on the next ticket.
+    if (isTest) this.write(escpos.LINE_FEED, escpos.askForId(inFlight.id), escpos.LINE_FEED);
+    for (let start = 0; start < dots.length && this.inFlight === inFlight; start += bandBytes) {
+      // A poll behind each band shows that the printer is alive while it works through a long page.
+      this.write(await this.encodeBand(dots.slice(start, start + bandBytes), width), ...(this.answersPolls ? [escpos.ASK_STATE] : []));
+    }
+    if (this.inFlight !== inFlight) return;
+    // Most narrow printers have no cutter.
+    if (width <= ROLL_WIDTHS_MM.roll58 * DOTS_PER_MM) this.write(escpos.FEED_TO_EDGE);
+    this.write(escpos.CUT, ...{ id: [escpos.askForId(inFlight.id)], status: [escpos.ASK_PAPER], none: [] }[awaited]);
+    inFlight.isWritten = true;
+  }
+
+  private end(outcome: PageOutcome): void {
+    const { page, proof } = this.inFlight!;
+    this.inFlight = null;
+    page.onEnd(outcome, proof);
+    this.wake();
+  }
+}

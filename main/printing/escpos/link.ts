@@ -1,0 +1,101 @@
+import { constants, type FileHandle, open, readdir, readFile } from 'node:fs/promises';
+import { connect } from 'node:net';
+import path from 'node:path';
+import { Duplex } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { PrinterAddress } from '../../../shared/api/receiptPrinter';
+
+const USB_FOLDER = '/dev/usb';
+const CONNECT_TIMEOUT_MS = 3_000;
+const KEEP_ALIVE_MS = 1_000;
+/** The pause between two attempts to read from a device. It doubles from the first value to the second while nothing happens. */
+const DEVICE_PAUSE_MS = [2, 64] as const;
+
+/** Opens a connection to a printer. The stream emits `ready` once it is open. A failure is emitted as `error`, followed by `close`. */
+export function openLink(address: PrinterAddress): Duplex {
+  if ('device' in address) return new DeviceStream(address.device);
+  const socket = connect({ ...address, noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS });
+  const timer = setTimeout(() => socket.destroy(), CONNECT_TIMEOUT_MS);
+  return socket.once('ready', () => clearTimeout(timer)).once('close', () => clearTimeout(timer));
+}
+
+/** Returns the printers that are plugged in by USB, each with the name that it gives itself. Only Linux has such devices. */
+export async function listUsbPrinters(): Promise<readonly { readonly address: string; readonly label: string }[]> {
+  const names = (await readdir(USB_FOLDER).catch(() => [])).filter((name) => /^lp\d+$/.test(name));
+  return Promise.all(
+    names.map(async (name) => {
+      const id = await readFile(path.posix.join('/sys/class/usbmisc', name, 'device/ieee1284_id'), 'latin1').catch(() => '');
+      const fields = [/(?:MFG|MANUFACTURER):([^;]+)/, /(?:MDL|MODEL):([^;]+)/].flatMap((pattern) => pattern.exec(id)?.[1] ?? []);
+      return { address: `${USB_FOLDER}/${name}`, label: fields.join(' ').trim() || `USB ${name}` };
+    }),
+  );
+}
+
+/**
+ * A USB printer's device as a stream. The device is polled without blocking, because a blocking call would occupy one of the four threads
+ * that the journal needs for its writes, for as long as the printer has no paper.
+ */
+class DeviceStream extends Duplex {
+  private file: FileHandle | undefined;
+  private pauseMs: number = DEVICE_PAUSE_MS[0];
+  private readTimer: NodeJS.Timeout | undefined;
+  private readonly buffer = Buffer.alloc(64);
+
+  constructor(private readonly device: string) {
+    super();
+  }
+
+  override _construct(done: (error?: Error) => void): void {
+    const openDevice = async () => {
+      this.file = await open(this.device, constants.O_RDWR | constants.O_NONBLOCK | constants.O_NOCTTY);
+      if (!(await this.file.stat()).isCharacterDevice()) throw new Error(`${this.device} is not a device`);
+    };
+    openDevice().then(() => {
+      done();
+      this.emit('ready');
+    }, done);
+  }
+
+  override _read(): void {
+    this.readTimer = undefined;
+    this.file!.read(this.buffer, 0, this.buffer.length, null)
+      .then(({ bytesRead }) => bytesRead, zeroIfBusy)
+      .then(
+        (count) => {
+          if (this.destroyed) return;
+          if (count > 0) return void this.push(Buffer.from(this.buffer.subarray(0, count)));
+          this.readTimer = setTimeout(() => this._read(), this.pauseMs);
+          this.pauseMs = Math.min(2 * this.pauseMs, DEVICE_PAUSE_MS[1]);
+        },
+        (error: Error) => this.destroy(error),
+      );
+  }
+
+  override _write(bytes: Buffer, _encoding: string, done: (error?: Error) => void): void {
+    const writeAll = async () => {
+      for (let offset = 0, pauseMs: number = DEVICE_PAUSE_MS[0]; offset < bytes.length && !this.destroyed; ) {
+        const count = await this.file!.write(bytes, offset).then(({ bytesWritten }) => bytesWritten, zeroIfBusy);
+        offset += count;
+        pauseMs = count > 0 ? DEVICE_PAUSE_MS[0] : Math.min(2 * pauseMs, DEVICE_PAUSE_MS[1]);
+        if (count === 0) await sleep(pauseMs);
+      }
+      // A response is likely now, so end a long pause.
+      this.pauseMs = DEVICE_PAUSE_MS[0];
+      if (this.readTimer === undefined || this.destroyed) return;
+      clearTimeout(this.readTimer);
+      this._read();
+    };
+    writeAll().then(() => done(), done);
+  }
+
+  override _destroy(error: Error | null, done: (error: Error | null) => void): void {
+    clearTimeout(this.readTimer);
+    const finish = () => done(error);
+    Promise.resolve(this.file?.close()).then(finish, finish);
+  }
+}
+
+function zeroIfBusy(error: NodeJS.ErrnoException): number {
+  if (error.code !== 'EAGAIN') throw error;
+  return 0;
+}

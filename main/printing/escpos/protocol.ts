@@ -1,0 +1,69 @@
+/** The ESC/POS commands other than images, and the printer's responses. Both follow Epson's command reference. */
+
+/** A page is sent in bands of this many rows, because many printers can't take a taller image. */
+export const BAND_ROWS = 200;
+const WIDEST_ROW_BYTES = 72;
+
+const command = (...bytes: number[]) => Uint8Array.from(bytes);
+
+/** Completes an image that an earlier connection has left unfinished. Outside an image, a printer ignores these bytes. */
+export const PADDING = new Uint8Array(BAND_ROWS * WIDEST_ROW_BYTES);
+/** ESC @ resets the settings. After GS a, the printer reports each change of its state, even while it is not reading. */
+export const INITIALIZE = command(0x1b, 0x40, 0x1d, 0x61, 0x0e);
+export const LINE_FEED = command(0x0a);
+/** ESC d moves the end of a page past the tear-off edge of a printer without a cutter. */
+export const FEED_TO_EDGE = command(0x1b, 0x64, 3);
+/** GS V feeds the paper to the cutter, and cuts it. */
+export const CUT = command(0x1d, 0x56, 66, 0);
+/** DLE EOT 2 is answered on arrival, so it proves nothing about the data before it. */
+export const ASK_STATE = command(0x10, 0x04, 2);
+/** GS r 1 is answered once the data before it has been printed. */
+export const ASK_PAPER = command(0x1d, 0x72, 1);
+/** ESC p opens the drawer once the data before it has been printed. */
+export const PULSE = command(0x1b, 0x70, 0, 25, 250);
+/** DLE DC4 1 opens the drawer on arrival, even without paper. Not every printer knows it. */
+export const PULSE_AT_ONCE = command(0x10, 0x14, 1, 0, 1);
+
+/** Returns GS ( H, which is answered with `id` once the data before it has been printed. The id is four printable ASCII characters. */
+export function askForId(id: string): Uint8Array {
+  return command(0x1d, 0x28, 0x48, 6, 0, 48, 48, ...Buffer.from(id, 'ascii'));
+}
+
+export type Fault = 'cover_open' | 'out_of_paper' | 'faulty';
+
+export type PrinterResponse =
+  | { readonly kind: 'state'; readonly fault: Fault | null; readonly isAutomatic: boolean }
+  | { readonly kind: 'paper'; readonly hasPaper: boolean }
+  | { readonly kind: 'id'; readonly id: string };
+
+const XON_XOFF = [0x11, 0x13];
+const BLOCK_HEADER = 0x37;
+const BLOCK_BYTES_MAX = 80;
+
+/** Splits the bytes from a printer into responses. Fixed bits in its first byte tell the kind of a response. */
+export class ResponseReader {
+  private bytes: number[] = [];
+
+  /** Returns the responses that end in this chunk. Anything else, such as noise, is skipped. */
+  read(chunk: Uint8Array): readonly PrinterResponse[] {
+    return [...chunk].flatMap((byte) => (XON_XOFF.includes(byte) ? [] : (this.readByte(byte) ?? [])));
+  }
+
+  private readByte(byte: number): PrinterResponse | null {
+    const bytes = [...this.bytes, byte];
+    const [first = 0, second = 0, third = 0] = bytes;
+    const isAutomatic = (first & 0x93) === 0x10;
+    const isUnfinished = first === BLOCK_HEADER ? byte !== 0 && bytes.length < BLOCK_BYTES_MAX : isAutomatic && bytes.length < 4;
+    this.bytes = isUnfinished ? bytes : [];
+    if (isUnfinished) return null;
+    if (first === BLOCK_HEADER) return second === 0x22 ? { kind: 'id', id: String.fromCharCode(...bytes.slice(2, -1)) } : null;
+    if (isAutomatic) return { kind: 'state', fault: nameFault(first & 0x20, third & 0x0c, second & 0x6c), isAutomatic };
+    if ((first & 0x93) === 0x12) return { kind: 'state', fault: nameFault(first & 0x04, first & 0x20, first & 0x40), isAutomatic };
+    return (first & 0x90) === 0 ? { kind: 'paper', hasPaper: (first & 0x0c) === 0 } : null;
+  }
+}
+
+/** An open cover comes first, because many printers then report an error and a lack of paper as well. */
+function nameFault(cover: number, paper: number, error: number): Fault | null {
+  return cover ? 'cover_open' : paper ? 'out_of_paper' : error ? 'faulty' : null;
+}

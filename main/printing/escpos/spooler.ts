@@ -1,0 +1,248 @@
+import { randomBytes } from 'node:crypto';
+import { EventEmitter, once } from 'node:events';
+import type { Duplex } from 'node:stream';
+import { isPrinterUsable, type PrinterState, type PrinterView } from '../../../shared/api/printing';
+import {
+  type Proof,
+  parsePrinterAddress,
+  RECEIPT_PRINTER_PREFIX,
+  type ReceiptPrinterForm,
+  type ReceiptPrinterSettings,
+} from '../../../shared/api/receiptPrinter';
+import { DOTS_PER_MM, type Roll } from '../../../shared/domain/paper';
+import { appError, localized } from '../../../shared/i18n/messages';
+import { SerialQueue } from '../../serialQueue';
+import type { PrintJob } from '../records';
+import type { Printout, SpooledState, Spooler, Submission, SubmitResult } from '../spooler';
+import { type BandEncoder, Connection, type Page, type PrinterMemory } from './connection';
+import { openLink } from './link';
+
+const RECONNECT_MS = 1_000;
+/** How long a test waits for a printer's first answer. */
+const ANSWER_TIMEOUT_MS = 1_500;
+/** The outcomes of this many pages are remembered. The queue asks for each at once. */
+const PAGES_KEPT = 100;
+
+export interface ReceiptSpoolerDeps {
+  /** The saved printers, and the saved jobs, which tell where a page may have been broken off. */
+  readonly printers: readonly ReceiptPrinterSettings[];
+  readonly jobs: readonly Pick<PrintJob, 'printer' | 'state'>[];
+  readonly save: (printers: readonly ReceiptPrinterSettings[]) => Promise<void>;
+  readonly encodeBand: BandEncoder;
+  readonly openLink?: typeof openLink;
+}
+
+interface Printer extends PrinterMemory {
+  link: Duplex | null;
+  connection: Connection | null;
+  /** The state while there is no connection. */
+  failure: 'unreachable' | 'no_access';
+  lastState: PrinterState;
+  timer?: NodeJS.Timeout;
+}
+
+/**
+ * Prints on ESC/POS receipt printers, without a driver. It stays connected to each of them, so that it always knows their state. Its
+ * documents are bitmaps with one bit per dot. No method of `Spooler` waits for a printer.
+ */
+export class ReceiptSpooler implements Spooler {
+  readonly tracksJobs = true;
+  private readonly byName = new Map<string, Printer>();
+  private readonly pages = new Map<string, { readonly page: Page; state: SpooledState }>();
+  private readonly events = new EventEmitter<{ change: [] }>();
+  private readonly changes = new SerialQueue();
+
+  constructor(private readonly deps: ReceiptSpoolerDeps) {
+    const doubtfulJobs = deps.jobs.filter(({ state }) => state === 'submitted' || state === 'printing' || state === 'unknown');
+    for (const settings of deps.printers)
+      this.start(
+        settings,
+        doubtfulJobs.some(({ printer }) => printer === settings.name),
+      );
+  }
+
+  get settings(): readonly ReceiptPrinterSettings[] {
+    return [...this.byName.values()].map(({ settings }) => settings);
+  }
+
+  subscribe(listener: () => void): void {
+    this.events.on('change', listener);
+  }
+
+  async printers(): Promise<readonly PrinterView[]> {
+    return [...this.byName.values()].map(({ settings, lastState: state }) => {
+      return { name: settings.name, label: settings.label, isDefault: false, state, detail: null, receipt: settings };
+    });
+  }
+
+  async submit({ name, printer: printerName, ...printout }: Submission): Promise<SubmitResult> {
+    const printer = this.byName.get(printerName);
+    if (printer === undefined) return { kind: 'refused', detail: localized('printer_removed') };
+    const page = toPage(printout, (outcome) =>
+      this.setPageState(
+        name,
+        outcome === 'lost' ? { state: 'unknown' } : { state: 'done', ...(outcome === 'printed' && { isProven: true }) },
+      ),
+    );
+    this.pages.set(name, { page, state: { state: 'submitted' } });
+    if (this.pages.size > PAGES_KEPT) this.pages.delete(this.pages.keys().next().value!);
+    printer.waiting.push(page);
+    printer.connection?.wake();
+    return { kind: 'taken' };
+  }
+
+  async find(_printer: string, names: readonly string[]): Promise<ReadonlyMap<string, SpooledState>> {
+    // A page that is not known here was sent by an earlier process, and its proof is lost.
+    return new Map(names.map((name) => [name, this.pages.get(name)?.state ?? { state: 'unknown' }]));
+  }
+
+  async cancel(printerName: string, name: string): Promise<void> {
+    const [printer, page] = [this.byName.get(printerName), this.pages.get(name)?.page];
+    if (printer === undefined || page === undefined) return;
+    if (printer.waiting.includes(page)) this.withdraw(printer, [page]);
+    else printer.connection?.abandon(page);
+  }
+
+  /** Opens the drawer at the printer `preferred` if it has one, or else at the first printer that does. It never opens late. */
+  openDrawer(preferred: string | null): void {
+    const printers = [...this.byName.values()].filter(({ settings }) => settings.hasDrawer);
+    (printers.find(({ settings }) => settings.name === preferred) ?? printers[0])?.connection?.openDrawer();
+  }
+
+  /**
+   * Adds a printer, or changes the one with the given name. At a new address it counts as untested. Resolves with its name.
+   * @throws AppError if another printer has the address, or if the change can't be saved
+   */
+  save(name: string | null, form: ReceiptPrinterForm): Promise<string> {
+    return this.changes.run(async () => {
+      const old = name === null ? undefined : this.require(name);
+      const place = (address: string) => JSON.stringify(parsePrinterAddress(address.toLowerCase()));
+      const twin = this.settings.find((other) => other.name !== name && place(other.address) === place(form.address));
+      if (twin !== undefined) throw appError('printer_exists', twin.label);
+      if (old !== undefined && place(old.settings.address) === place(form.address)) return this.store(old, form);
+      const newName = name ?? RECEIPT_PRINTER_PREFIX + randomBytes(4).toString('hex');
+      const settings = { ...form, name: newName, proof: null, reportsStatus: false };
+      await this.deps.save([...this.settings.filter((other) => other.name !== name), settings]);
+      if (old !== undefined) this.disconnect(old);
+      this.start(settings, old?.isInterrupted ?? false);
+      return newName;
+    });
+  }
+
+  remove(name: string): Promise<void> {
+    return this.changes.run(async () => {
+      const printer = this.require(name);
+      await this.deps.save(this.settings.filter((other) => other.name !== name));
+      this.byName.delete(name);
+      this.disconnect(printer);
+      this.events.emit('change');
+    });
+  }
+
+  /**
+   * Prints a test page, finds out which proof the printer gives, and saves that.
+   * @throws AppError if the printer is not ready, or stops before the page is out
+   */
+  async test(name: string, render: (paper: Roll) => Promise<Printout>): Promise<Proof> {
+    const printer = this.require(name);
+    const printout = await render(printer.settings.paper);
+    const signal = AbortSignal.timeout(ANSWER_TIMEOUT_MS);
+    while (!signal.aborted && (printer.lastState === 'unreachable' || printer.lastState === 'untold'))
+      await once(this.events, 'change', { signal }).catch(() => undefined);
+    const notReady = () => appError('printer_not_ready', printer.settings.label);
+    if (!isPrinterUsable(printer.lastState)) throw notReady();
+    let page!: Page;
+    let onChange!: () => void;
+    const result = new Promise<Proof>((resolve, reject) => {
+      page = { ...toPage(printout, (outcome, proof) => (outcome === 'lost' ? reject(notReady()) : resolve(proof))), isTest: true };
+      onChange = () => (this.byName.get(name) === printer && isPrinterUsable(printer.lastState)) || reject(notReady());
+    });
+    this.events.on('change', onChange);
+    printer.waiting.push(page);
+    printer.connection?.wake();
+    const proof = await result.finally(() => {
+      this.events.off('change', onChange);
+      this.withdraw(printer, [page]);
+    });
+    await this.changes.run(() => this.store(printer, { proof, reportsStatus: printer.connection?.reportsStatus ?? false }));
+    return proof;
+  }
+
+  /** Closes all connections, so that another program can use the printers. */
+  stop(): void {
+    for (const printer of this.byName.values()) this.disconnect(printer);
+  }
+
+  private require(name: string): Printer {
+    const printer = this.byName.get(name);
+    if (printer === undefined) throw appError('printer_removed');
+    return printer;
+  }
+
+  private async store(printer: Printer, change: Partial<ReceiptPrinterSettings>): Promise<string> {
+    const settings = { ...printer.settings, ...change };
+    await this.deps.save(this.settings.map((other) => (other === printer.settings ? settings : other)));
+    printer.settings = settings;
+    this.events.emit('change');
+    return settings.name;
+  }
+
+  private setPageState(name: string, state: SpooledState): void {
+    const entry = this.pages.get(name);
+    if (entry !== undefined) entry.state = state;
+    this.events.emit('change');
+  }
+
+  /** Takes back pages of which nothing has been sent. */
+  private withdraw(printer: Printer, pages: readonly Page[]): void {
+    printer.waiting = printer.waiting.filter((page) => !pages.includes(page));
+    for (const [name, { page }] of this.pages)
+      if (pages.includes(page)) this.setPageState(name, { state: 'failed', reason: 'not_sent', detail: null });
+  }
+
+  private start(settings: ReceiptPrinterSettings, isInterrupted: boolean): void {
+    const failure = 'unreachable';
+    const printer: Printer = { settings, waiting: [], isInterrupted, link: null, connection: null, failure, lastState: failure };
+    this.byName.set(settings.name, printer);
+    this.connect(printer);
+    this.events.emit('change');
+  }
+
+  private connect(printer: Printer): void {
+    const link = (this.deps.openLink ?? openLink)(parsePrinterAddress(printer.settings.address)!);
+    let failure: Printer['failure'] = 'unreachable';
+    const onChange = () => {
+      const state = printer.connection?.state ?? printer.failure;
+      if (state === printer.lastState) return;
+      printer.lastState = state;
+      this.events.emit('change');
+    };
+    printer.link = link;
+    link.on('error', ({ code, syscall }: NodeJS.ErrnoException) => {
+      if (code === 'EACCES' && syscall === 'open') failure = 'no_access';
+    });
+    link.once('ready', () => {
+      if (printer.link !== link) return;
+      printer.connection = new Connection(link, printer, this.deps.encodeBand, onChange);
+      onChange();
+    });
+    link.once('close', () => {
+      if (printer.link !== link) return;
+      Object.assign(printer, { link: null, connection: null, failure, timer: setTimeout(() => this.connect(printer), RECONNECT_MS) });
+      onChange();
+    });
+  }
+
+  private disconnect(printer: Printer): void {
+    const { link, connection } = printer;
+    clearTimeout(printer.timer);
+    Object.assign(printer, { link: null, connection: null });
+    this.withdraw(printer, printer.waiting);
+    connection?.close();
+    link?.destroy();
+  }
+}
+
+function toPage({ document, size }: Printout, onEnd: Page['onEnd']): Page {
+  return { dots: document, width: size.widthMm * DOTS_PER_MM, onEnd };
+}

@@ -1,0 +1,46 @@
+import type { Claims } from './claims';
+import type { Spooler } from './spooler';
+
+/** Runs the queue's rounds for some of its printers, one round at a time. Lanes don't wait for each other, so a hanging CUPS stops only its own. */
+export class Lane {
+  private timer: NodeJS.Timeout;
+  private currentRound: Promise<void> | null = null;
+  private wakeRequested = false;
+  private ended = false;
+
+  /**
+   * @param serves whether a printer belongs to this lane. Null stands for the PDF folder
+   * @param runRound never rejects, and resolves with the pause before the next round, in ms
+   */
+  constructor(
+    readonly name: string,
+    readonly spooler: Spooler,
+    readonly claims: Claims,
+    readonly serves: (printer: string | null) => boolean,
+    private readonly runRound: (lane: Lane) => Promise<number>,
+    firstPauseMs: number,
+  ) {
+    this.timer = setTimeout(() => this.wake(), firstPauseMs);
+  }
+
+  /** Runs a round as soon as possible. */
+  wake(): void {
+    if (this.ended) return;
+    this.wakeRequested = this.currentRound !== null;
+    if (this.wakeRequested) return;
+    clearTimeout(this.timer);
+    this.currentRound = Promise.resolve(this)
+      .then(this.runRound)
+      .then((pauseMs) => {
+        this.currentRound = null;
+        if (!this.ended) this.timer = setTimeout(() => this.wake(), this.wakeRequested ? 0 : pauseMs);
+      });
+  }
+
+  /** Resolves once the current round has ended. */
+  async stop(): Promise<void> {
+    this.ended = true;
+    clearTimeout(this.timer);
+    await this.currentRound;
+  }
+}

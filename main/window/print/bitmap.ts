@@ -1,0 +1,67 @@
+import { DOTS_PER_MM } from '../../../shared/domain/paper';
+import type { DocumentPrinter } from '../../printing';
+import { attachDevTools, type HiddenPage } from './hiddenPage';
+
+const TIMEOUT_MS = 5_000;
+/** The second attempt gets this many times as long, in case the machine is merely slow. */
+const RETRY_FACTOR = 4;
+
+/**
+ * Runs in the hidden page. It draws an SVG on a canvas, whose pixels do not depend on the display's scale factor, and returns one bit per
+ * dot in base64. Each dot is black or white by its brightness, because dithering would fray the QR code.
+ */
+const RASTERIZE = `async (svg, width, height) => {
+  const image = new Image();
+  image.src = 'data:image/svg+xml,' + encodeURIComponent(svg);
+  await image.decode();
+  const context = new OffscreenCanvas(width, height).getContext('2d', { willReadFrequently: true });
+  context.fillStyle = '#fff';
+  context.fillRect(0, 0, width, height);
+  context.drawImage(image, 0, 0, width, height);
+  const { data } = context.getImageData(0, 0, width, height);
+  const dots = new Uint8Array(data.length / 32);
+  for (let dot = 0; dot < dots.length * 8; dot += 1) if (data[dot * 4 + 1] < 128) dots[dot >> 3] |= 0x80 >> (dot & 7);
+  let text = '';
+  for (let at = 0; at < dots.length; at += 4096) text += String.fromCharCode.apply(null, dots.subarray(at, at + 4096));
+  return btoa(text);
+}`;
+
+interface Evaluation {
+  readonly result: { readonly value?: string; readonly description?: string };
+}
+
+/**
+ * Returns a function that draws pages for a receipt printer, one below the other, with one bit per dot. If the hidden page crashes or
+ * hangs, the function retries once in a new one.
+ */
+export function createBitmapPrinter(page: HiddenPage): DocumentPrinter {
+  return async (svgs, { widthMm, heightMm }) => {
+    const bitmaps: Buffer[] = [];
+    for (const svg of svgs) {
+      const expression = `(${RASTERIZE})(...${JSON.stringify([svg, widthMm * DOTS_PER_MM, Math.round(heightMm * DOTS_PER_MM)])})`;
+      const draw = (timeoutMs: number) =>
+        page.use(async (contents) => {
+          // The page's own scripts are disabled, but DevTools can still evaluate an expression in it.
+          const devTools = await attachDevTools(contents);
+          const { result }: Evaluation = await devTools.sendCommand('Runtime.evaluate', { expression, awaitPromise: true });
+          if (result.value === undefined) throw new Error(result.description);
+          return Buffer.from(result.value, 'base64');
+        }, timeoutMs);
+      bitmaps.push(await draw(TIMEOUT_MS).catch(() => draw(RETRY_FACTOR * TIMEOUT_MS)));
+    }
+    // Return a plain array, because `slice` of a Buffer does not copy.
+    return new Uint8Array(Buffer.concat(bitmaps));
+  };
+}
+
+/** Encodes a band for a receipt printer. The library is loaded on first use. */
+export async function encodeBand(dots: Uint8Array, width: number): Promise<Uint8Array> {
+  return (await import('../../printing/escpos/band')).encodeBand(dots, width);
+}
+
+/** Starts the hidden page, and loads the fonts and the encoder. If that fails, the first print does it again. */
+export function warmBitmapPrinter(page: HiddenPage): void {
+  createBitmapPrinter(page)(['<svg xmlns="http://www.w3.org/2000/svg"><text y="20">0</text></svg>'], { widthMm: 72, heightMm: 25 })
+    .then((dots) => encodeBand(dots, 72 * DOTS_PER_MM))
+    .catch(() => undefined);
+}
