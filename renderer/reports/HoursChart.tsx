@@ -79,7 +79,11 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
   }, [bars, currency, theme, language]);
   return (
     <figure className="card chart" aria-hidden="true">
-      <figcaption className="label">{messages.reports.charts[bars.unit]}</figcaption>
+      <figcaption className="chart-legend">
+        <span className="chart-tickets">{messages.reports.tickets}</span>
+        <strong>{bars.unit === 'hour' ? messages.reports.perHour : messages.reports.perDay}</strong>
+        <span className="chart-revenue">{messages.reports.revenue}</span>
+      </figcaption>
       <div ref={container} className="chart-place" />
     </figure>
   );
@@ -125,20 +129,29 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
         scale: 'money',
         stroke: colorGetter('--chart-money'),
         width: 3,
-        points: { show: true, size: 9, fill: colorGetter('--chart-money') },
+        points: { show: true, size: 13, width: 2, stroke: colorGetter('--card'), fill: colorGetter('--chart-money') },
       },
     ],
     axes: [
       {
         ...axis,
         size: AXIS_HEIGHT_PX,
+        grid: { show: false },
+        space: 64,
         incrs: TICK_STEPS_HOURS[unit].map((hours) => hours * SECONDS_PER_HOUR),
         values: (_chart, ticks) => tickLabels(ticks, unit, timeZone, messages.locale),
       },
-      { ...axis, scale: 'tickets', size: 60, filter: (_chart, ticks) => ticks.map((tick) => (Number.isInteger(tick) ? tick : null)) },
+      {
+        ...axis,
+        scale: 'tickets',
+        stroke: colorGetter('--accent'),
+        size: 48,
+        filter: (_chart, ticks) => ticks.map((tick) => (Number.isInteger(tick) ? tick : null)),
+      },
       {
         ...axis,
         scale: 'money',
+        stroke: colorGetter('--chart-money'),
         side: 1,
         size: 90,
         grid: { show: false },

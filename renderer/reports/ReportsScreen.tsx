@@ -88,7 +88,9 @@ export function ReportsScreen({ view }: { view: KioskView }) {
                 <ShareTable
                   title={messages.reports.perPayment}
                   currency={currency}
-                  rows={report.payments.map((row) => ({ ...row, key: row.payment, name: messages.payment.kinds[row.payment] }))}
+                  rows={report.payments
+                    .filter(({ tickets, cents, backCents, backTickets }) => tickets + cents + backTickets + backCents > 0)
+                    .map((row) => ({ ...row, key: row.payment, name: messages.payment.kinds[row.payment] }))}
                 />
                 <ShareTable
                   title={messages.reports.perCategory}

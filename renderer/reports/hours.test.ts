@@ -26,9 +26,9 @@ describe('bars by the hour', () => {
 
   it('have room around them if there are few, in which nothing is drawn', () => {
     const bars = toBars([hourFigures(10, 3)], 'UTC');
-    expect(bars.from).toEqual([7, 8, 9, 10, 11, 12].map((n) => n * 3_600));
-    expect(bars.tickets).toEqual([null, null, null, 3, null, null]);
-    expect(bars.cents).toEqual([null, null, null, 300, null, null]);
+    expect(bars.from).toEqual([5, 6, 7, 8, 9, 10].map((n) => n * 3_600));
+    expect(bars.tickets).toEqual([null, null, null, null, null, 3]);
+    expect(toBars([hourFigures(1, 3)], 'UTC').cents).toEqual([null, 300, null, null, null, null]);
     expect(toBars([], 'UTC')).toEqual({ unit: 'hour', from: [], tickets: [], cents: [] });
   });
 });

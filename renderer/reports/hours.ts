@@ -44,9 +44,11 @@ export function toBars(hours: readonly HourFigures[], timeZone: string): Bars {
     bar.cents += cents - backCents;
   }
   const drawn = new Set(bars);
+  // Widen a short chart into the past. Only if that would reach the day before, widen it into the future.
   while (bars.length > 0 && bars.length < BARS_MIN) {
-    bars.unshift(emptyBar(previousStart(bars[0]!.at)));
-    if (bars.length < BARS_MIN) bars.push(emptyBar(nextStart(bars.at(-1)!.at)));
+    const first = bars[0]!.at;
+    if (unit === 'day' || first > dayRange(first, timeZone, 0).from) bars.unshift(emptyBar(previousStart(first)));
+    else bars.push(emptyBar(nextStart(bars.at(-1)!.at)));
   }
   return {
     unit,

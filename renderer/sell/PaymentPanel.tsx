@@ -62,7 +62,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
               aria-label={messages.payment.givenAmount(formatMoney(note, currency))}
               onClick={() => onTender({ kind: 'cash', given: note })}
             >
-              <FittedLabel text={formatNarrowMoney(note, currency, true)} />
+              <FittedLabel text={formatNarrowMoney(note, currency, true)} fits={formatNarrowMoney(cashAmounts.at(-1)!, currency, true)} />
             </ToggleButton>
           ))}
           <ToggleButton
@@ -102,9 +102,10 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
   );
 }
 
-/** A button's label, in the largest type in which its longest word fits. */
-function FittedLabel({ text }: { readonly text: string }) {
-  const letters = Math.max(...text.split(' ').map((word) => word.length));
+/** A button's label, in the largest type in which the text `fits` has room. A long text may be broken at a space. */
+function FittedLabel({ text, fits = text }: { readonly text: string; readonly fits?: string }) {
+  const lines = fits.length <= BANKNOTE_LAYOUTS[0].maxLabelLength ? [fits] : fits.split(' ');
+  const letters = Math.max(...lines.map((line) => line.length));
   return (
     <span className="payment-label" style={{ '--letters': letters } as CSSProperties}>
       {text}

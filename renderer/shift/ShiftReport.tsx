@@ -26,8 +26,8 @@ interface ShiftReportProps {
   readonly view: KioskView;
 }
 
-/** Shows a shift's cash and sales: an interim "X report" while the shift is open, or the final "Z report" once it is closed. */
-export function ShiftReport({ shift, view }: ShiftReportProps) {
+/** Shows a shift's cash and sales: an interim "X report" while the shift is open, or the final "Z report" once it is closed. `children` are the buttons beside its title. */
+export function ShiftReport({ shift, view, children }: ShiftReportProps & { readonly children: ReactNode }) {
   const { currency, timeZone } = view.site;
   const formatCash = (cents: number) => formatMoney(cents, currency);
   const title = formatReportTitle(shift.shift, shift.closed?.z ?? null, messages);
@@ -40,6 +40,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
           {shift.closed !== null &&
             ` ${messages.shift.closedAt(findName(view.session.clerks, shift.closed.clerk), formatTimestamp(shift.closed.at, timeZone))}`}
         </p>
+        <div className="cluster not-printed">{children}</div>
       </header>
       {shift.closed === null && <UnreportedWarning shift={shift} view={view} />}
       {shift.totals === null ? (
@@ -112,7 +113,7 @@ function Figures({ shift, cash }: FiguresProps) {
 function Movements({ shift, view: { site, session } }: ShiftReportProps) {
   return (
     <div>
-      <h4 className="label">{messages.shift.movements}</h4>
+      <h4>{messages.shift.movements}</h4>
       <ul>
         {shift.movements.map(({ kind, cents, reason, at, clerk, approver }, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and two of them can be equal

@@ -12,7 +12,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
-import { EmptyState, PageHeader, ScrollRegion } from '../ui/layout';
+import { EmptyState, PageHeader } from '../ui/layout';
 import { CountDialog } from './CountDialog';
 import { ShiftReport } from './ShiftReport';
 
@@ -30,6 +30,8 @@ export function ShiftScreen({ view }: { view: KioskView }) {
     setLatestShiftNumber(session.shift.shift);
     setSelectedShiftNumber(null);
   }
+  // A shift that was opened offline may get its number while it is selected.
+  if (selectedShiftNumber === 0 && session.shift?.shift) setSelectedShiftNumber(session.shift.shift);
   const shownNumber = selectedShiftNumber ?? session.shift?.shift ?? null;
   const { data: report = null, error: reportError } = useQuery({
     ...routeQuery('shiftReport', shownNumber ?? 0),
@@ -86,18 +88,17 @@ export function ShiftScreen({ view }: { view: KioskView }) {
             />
           )}
           {report !== null && !isCounting && (
-            <>
-              <ShiftReport shift={report} view={view} />
+            <ShiftReport shift={report} view={view}>
               <PdfButton name={report.closed === null ? `x-report-shift-${report.shift}` : `z-report-${report.closed.z}`} />
-            </>
+            </ShiftReport>
           )}
         </div>
         {mayListShifts && (
-          <ScrollRegion className="card shift-list stack-wide scroll" aria-label={messages.shift.list}>
+          <section className="card shift-list stack-wide" aria-label={messages.shift.list}>
             <h3>{messages.shift.list}</h3>
             {shifts === null && error === null && <p className="empty">{messages.common.wait}</p>}
             {shifts?.length === 0 && <p className="empty">{messages.shift.listEmpty}</p>}
-            <ul className="stack">
+            <ul className="stack scroll">
               {shifts?.map((shift) => (
                 <li key={shift.shift}>
                   <button
@@ -126,11 +127,11 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                 </li>
               ))}
             </ul>
-            <div className="cluster">
+            <div className="shift-exports">
               <CsvButton query={{ what: 'shifts' }} label={`${messages.shift.shifts} (CSV)`} />
               <CsvButton query={{ what: 'pay-ins-and-outs' }} label={`${messages.shift.movements} (CSV)`} />
             </div>
-          </ScrollRegion>
+          </section>
         )}
       </div>
       {drawerStep !== null && (

@@ -78,7 +78,7 @@ export const reports: Catalogue['reports'] = {
   perClerk: 'Nach Mitarbeiter',
   perPayment: 'Nach Zahlungsart',
   kiosk: (id, name) => `${id} ${name}`,
-  charts: { hour: 'Tickets (Balken) und Umsatz (Linie) nach Stunde', day: 'Tickets (Balken) und Umsatz (Linie) nach Tag' },
+  perDay: 'Nach Tag',
 };
 
 export const csv: Catalogue['csv'] = {

@@ -76,7 +76,7 @@ export const reports = {
   perClerk: 'By clerk',
   perPayment: 'By payment',
   kiosk: (id: number, name: string) => `${id} ${name}`,
-  charts: { hour: 'Tickets (bars) and revenue (line) by hour', day: 'Tickets (bars) and revenue (line) by day' },
+  perDay: 'By day',
 };
 
 /** The headings and values in CSV files. */
