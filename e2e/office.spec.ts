@@ -313,7 +313,7 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
   await expect(dialog).toBeVisible();
   for (const key of ['1', '0', '0']) await dialog.getByRole('button', { name: key, exact: true }).click();
   await expectScanIgnored(amount, '10000');
-  await page.keyboard.press('Enter');
+  await dialog.locator('.button-primary').click();
   await expect(page.getByTestId('shift-report')).toContainText('Expected in the drawer$100.00');
   await page.getByRole('button', { name: 'Pay in' }).click();
   for (const key of ['5', '.']) await dialog.getByRole('button', { name: key, exact: true }).click();
@@ -355,10 +355,10 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(page.locator('.till')).toContainText('2 tickets');
   await goToScreen(page, 'Gate');
   const verdict = page.getByTestId('verdict');
-  const scan = async (text: string) => {
+  const scan = async (text: string, ending = ['Enter']) => {
     // A scanner types like a keyboard. The field has the focus by default.
     await page.keyboard.type(text);
-    await page.keyboard.press('Enter');
+    for (const key of ending) await page.keyboard.press(key);
   };
   await page.getByText('Verify only').click();
   await scan(code);
@@ -367,15 +367,16 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await scanWithGermanLayout(page, code);
   await expect(verdict).toContainText('Checked in');
   await expect(verdict).toHaveAttribute('data-tone', 'good');
-  await scan(code);
+  await scan(code, ['Tab']);
   await expect(verdict).toContainText('Already used');
+  await expect(page.getByRole('textbox')).toBeFocused();
   await expect(verdict).toContainText('at kiosk 1 by operator');
   await expect(verdict).toContainText('Kiosk 1 · code used_before');
   // Forge a ticket with a key stolen from a kiosk. The ticket is signed correctly, but has the wrong secret for its sale.
   const site = await soloSite.readSite();
   const decoded = verifyCode(code, new Keyring(site.uid, listPins(site)));
   if (!decoded.ok) throw new Error(decoded.message);
-  await scan(await encodeTicket(soloSite, { ...decoded.ticket, secret: 1 }));
+  await scan(await encodeTicket(soloSite, { ...decoded.ticket, secret: 1 }), []);
   await expect(verdict).toContainText('This ticket is forged');
   await scan('4006381333931');
   await expect(verdict).toContainText('Not a ticket for this site');
@@ -409,10 +410,17 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await page.getByRole('button', { name: 'Undo scan' }).click();
   await expect(verdict).toContainText('Undone');
   await expect(page.getByTestId('gate-events')).not.toContainText('1 inside');
-  await scan(code);
-  await expect(verdict).toContainText('Checked in');
+  // A ticket with a torn code is admitted by its number. The result clears, and the admission is remembered as manual.
+  await press(page, 'By number', '1');
+  await press(page.getByTestId('gate-tickets'), 'Check in');
+  await expect(verdict).toContainText('Checked in (manual)');
+  await expect(verdict).toContainText('Ready to scan', { timeout: 10_000 });
+  await expect(page.getByRole('button', { name: 'Undo scan' })).toBeEnabled();
+  await scan(code, ['Enter', 'Control+j']);
+  await expect(verdict).toContainText('Checked in manually');
   await goToScreen(page, 'Sales');
   await scan(code);
+  await expect(details).toContainText('No. 1 admitted manually');
   // Refund the sale. The gate then says when and where it was refunded.
   await refund(page);
   await expect(details).toHaveAttribute('data-status', 'void');

@@ -163,7 +163,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   const verdict = (title: string) => page.getByTestId('verdict').getByRole('heading', { name: title });
   const scan = async (code: string, outcome: string) => {
     await page.getByLabel('Scan a ticket').fill(code);
-    await tapDuringStall(cluster, page.locator('.gate-form [type=submit]'), verdict(outcome), verdict('Checking'));
+    await tapDuringStall(cluster, button(page, 'Submit'), verdict(outcome), verdict('Checking'));
   };
   const scanDuringStall = async (...codes: readonly string[]) => {
     await stallNextChange(cluster);

@@ -207,8 +207,7 @@ export async function findSale(page: Page, sale: string) {
 
 export async function scan(page: Page, code: string) {
   const historyRows = page.locator('.gate-row');
-  const expectedRowCount =
-    (await historyRows.count()) + (await page.getByTestId('verdict').filter({ hasNotText: 'Ready to scan' }).count());
+  const expectedRowCount = (await historyRows.count()) + 1;
   await page.getByRole('textbox', { name: 'Scan a ticket' }).fill(code);
   await page.keyboard.press('Enter');
   await expect(historyRows).toHaveCount(expectedRowCount);

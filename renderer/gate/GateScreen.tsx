@@ -1,5 +1,5 @@
-import { ScanLine, TriangleAlert, Undo2 } from 'lucide-react';
-import { type FormEvent, useRef, useState } from 'react';
+import { Hash, ScanLine, TriangleAlert, Undo2, Users, X } from 'lucide-react';
+import { type SyntheticEvent, useRef, useState } from 'react';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { AdmitRequest } from '../../shared/commands/admit';
@@ -10,35 +10,45 @@ import { useSettings } from '../api/useSettings';
 import { isGateConflict } from '../features/offline';
 import { findName } from '../features/orderText';
 import { playSound } from '../features/sound';
+import { toast } from '../features/Toast';
 import { acknowledge, useAction, useUnwatchedActions } from '../features/useAction';
 import { ignoreDoubleTap } from '../input/touch';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
+import { useEffect } from '../ui/effects';
+import { inputError } from '../ui/errors';
 import { SegmentedControl } from '../ui/fields';
 import { capitalize, formatTime, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { GateEvents, useGateEvents } from './GateEvents';
+import { ManualEntry, type Mode, parseNumber, type TicketInput } from './ManualEntry';
 import { isUndoable, ResponseVerdict, Verdict, verdictTitle, verdictTone } from './Verdict';
 
 const SOUNDS = { good: 'good', warn: 'refused', bad: 'wrongTicket' } as const;
-const HISTORY_LENGTH = 8;
+const HISTORY_LENGTH = 12;
+/** How long a result is shown. One that asks something of the clerk, such as a refusal or an ID check, stays longer. */
+const RESULT_MS = { plain: 5_000, other: 10_000 };
 const MODES = ['in', 'out', 'verify'] as const;
-type Mode = (typeof MODES)[number];
 
 interface Scan {
   readonly key: number;
   readonly at: number;
-  readonly code: string;
+  readonly ticket: TicketInput;
   readonly response: Response;
 }
 
 /** The Gate screen. It admits one person per ticket and shows the result in large type, including when and where a ticket was used. */
 export function GateScreen({ view }: { view: KioskView }) {
   const [mode, setMode] = useState<Mode>('in');
-  const [code, setCode] = useState('');
+  const [text, setText] = useState('');
+  /** Whether the keypad for a ticket's number is shown in place of the result. */
+  const [isManual, setManual] = useState(false);
+  const [isReading, setReading] = useState(false);
   const [scans, setScans] = useState<readonly Scan[]>([]);
+  /** The key of the last scan whose result has been cleared. */
+  const [clearedKey, setClearedKey] = useState(0);
   const [settings, setSettings] = useSettings();
   const events = useGateEvents(view, settings.gate);
   const action = useAction();
@@ -51,65 +61,109 @@ export function GateScreen({ view }: { view: KioskView }) {
   if (mode === 'out' && !allowsReentry) setMode('in');
   const gateField = settings.gate === null ? {} : { gate: settings.gate };
 
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    setCode('');
+  const [lastScan] = scans;
+  const result = lastScan !== undefined && lastScan.key > clearedKey && !action.busy && !isReading ? lastScan : undefined;
+  const clearResult = () => setClearedKey(scanSequence.current.shown);
+  useEffect(() => {
+    if (result === undefined) return undefined;
+    const isPlain = result.response.ok && 'check' in result.response && result.response.check === null;
+    const timer = setTimeout(() => setClearedKey(result.key), isPlain ? RESULT_MS.plain : RESULT_MS.other);
+    return () => clearTimeout(timer);
+  }, [result]);
+
+  /** Clears the result, and shows either the keypad with this text or, given null, the empty screen. */
+  const startOver = (number: string | null) => {
+    clearResult();
+    setText(number ?? '');
+    setManual(number !== null);
     field.current?.focus();
-    if (code.trim() !== '') void scan(code.trim());
   };
   /** Shows a scan's outcome. Outcomes are kept in scan order, so that a slow "Checked in" can't hide the next guest's refusal. */
-  const showOutcome = async (ticketCode: string, outcome: Promise<Response | null>) => {
+  const showOutcome = async (ticket: TicketInput, outcome: Promise<Response | null>) => {
     const sequence = scanSequence.current;
     sequence.started += 1;
     const key = sequence.started;
+    startOver(null);
     const response = await outcome;
     if (response === null) return;
     sequence.shown = Math.max(sequence.shown, key);
     const tone = verdictTone(response);
     if (tone !== 'wait' && key === sequence.shown) playSound(SOUNDS[tone]);
-    setScans((old) =>
-      [{ key, at: siteTime(), code: ticketCode, response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY_LENGTH + 1),
-    );
+    setScans((old) => [{ key, at: siteTime(), ticket, response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY_LENGTH));
   };
-  const scan = async (ticketCode: string) => {
-    if (mode === 'verify') action.detach();
-    const ticket = { code: ticketCode, ...gateField };
-    await showOutcome(ticketCode, mode === 'verify' ? send({ op: mode, ...ticket }) : action.run({ op: 'admit', action: mode, ...ticket }));
+  const scan = (ticket: TicketInput, as = mode) => {
+    if (as === 'verify') action.detach();
+    const fields = { ...ticket, ...gateField };
+    void showOutcome(ticket, as === 'verify' ? send({ op: as, ...fields }) : action.run({ op: 'admit', action: as, ...fields }));
   };
-  useScan((ticketCode) => void scan(ticketCode));
-  const [lastScan, ...earlierScans] = scans;
+  const submit = (event: SyntheticEvent) => {
+    event.preventDefault();
+    if (parseNumber(text) !== null) startOver(text);
+    else if (text.trim() !== '') scan({ code: text.trim() });
+  };
+  useScan((code) => scan({ code }), {
+    numbersOnly: true,
+    onReading(isNowReading) {
+      setReading(isNowReading);
+      if (isNowReading) startOver(null);
+    },
+    onIgnored() {
+      playSound(SOUNDS.warn);
+      toast(inputError(() => messages.gate.dialogOpen));
+    },
+  });
   /** Undoes a scan. A check-out is undone by checking in again. */
-  const undo = async ({ code: ticketCode, response }: Scan) => {
+  const undo = ({ ticket, response }: Scan) => {
     const wasCheckOut = response.ok && response.op === 'admit' && response.action === 'out';
-    const request: AdmitRequest = { op: 'admit', action: wasCheckOut ? 'in' : 'undo', code: ticketCode, ...gateField };
+    const request: AdmitRequest = { op: 'admit', action: wasCheckOut ? 'in' : 'undo', ...ticket, ...gateField };
     const runAsClerkOrManager = async () => {
       const firstResponse = await action.run(request);
       return firstResponse?.ok === false && firstResponse.reason === 'too_late' ? action.run({ ...request, manager: true }) : firstResponse;
     };
-    await showOutcome(ticketCode, runAsClerkOrManager());
+    void showOutcome(ticket, runAsClerkOrManager());
   };
+  const lastManualSale = lastScan?.ticket.ticket?.sale;
 
   return (
     <div className="page gate">
       <form className="gate-form" onSubmit={submit}>
         <label className="field gate-code">
-          <span>{messages.gate.code}</span>
+          <span>{isManual ? messages.sales.text : messages.gate.code}</span>
           <span className="search-box">
-            <ScanLine aria-hidden="true" />
+            {isManual ? <Hash aria-hidden="true" /> : <ScanLine aria-hidden="true" />}
             <input
               ref={field}
               type="text"
+              inputMode="decimal"
               autoComplete="off"
               spellCheck={false}
               maxLength={CODE_LENGTH_MAX}
-              value={code}
-              onChange={(change) => setCode(change.target.value)}
+              value={text}
+              onChange={(change) => {
+                setText(change.target.value);
+                clearResult();
+              }}
+              onKeyDown={(keyEvent) => {
+                if (keyEvent.key === 'Escape') startOver(null);
+                // This Tab is the ending of a scanner that is as slow as a person.
+                if (keyEvent.key === 'Tab' && text.trim() !== '' && parseNumber(text) === null) submit(keyEvent);
+              }}
             />
           </span>
         </label>
-        <Button type="submit" kind="primary" disabled={code.trim() === ''}>
-          {messages.gate.check}
-        </Button>
+        {isManual ? (
+          <Button icon={X} onClick={() => startOver(null)}>
+            {messages.common.cancel}
+          </Button>
+        ) : text.trim() === '' ? (
+          <Button icon={Hash} onClick={() => startOver('')}>
+            {messages.gate.byNumber}
+          </Button>
+        ) : (
+          <Button kind="primary" onClick={submit}>
+            {messages.gate.check}
+          </Button>
+        )}
         <SegmentedControl
           label={messages.gate.mode}
           value={mode}
@@ -120,41 +174,57 @@ export function GateScreen({ view }: { view: KioskView }) {
           }}
         />
       </form>
-      <GateEvents view={view} events={events} gate={settings.gate} onGate={(next) => setSettings({ gate: next })} />
-      <div className="gate-columns">
-        <section className="gate-last" aria-live="assertive" aria-label={messages.gate.last}>
-          {action.busy ? (
-            <Verdict tone="wait" title={messages.actions.checking} text={messages.result.sellingHint} />
-          ) : lastScan === undefined ? (
-            <Verdict tone="wait" title={messages.gate.ready} text={messages.gate.readyText} />
-          ) : (
-            <ResponseVerdict response={lastScan.response} view={view} hasEvents={events.length > 0} />
-          )}
-        </section>
-        <ScrollRegion className="gate-earlier" aria-label={messages.gate.earlier}>
-          <div className="gate-actions">
-            <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={(undone) => void undo(undone)} />
-            <Conflicts view={view} />
+      {isManual ? (
+        <ManualEntry text={text} onText={setText} mode={mode} gate={settings.gate} view={view} onChoose={scan} />
+      ) : (
+        <>
+          <GateEvents view={view} events={events} gate={settings.gate} onGate={(next) => setSettings({ gate: next })} />
+          <div className="gate-columns">
+            <section className="gate-last" aria-live="assertive" aria-label={messages.gate.last}>
+              {result !== undefined ? (
+                <ResponseVerdict response={result.response} view={view} hasEvents={events.length > 0} />
+              ) : isReading ? (
+                <Verdict tone="wait" title={messages.gate.reading} text={messages.gate.readingText} />
+              ) : action.busy ? (
+                <Verdict tone="wait" title={messages.actions.checking} text={messages.result.sellingHint} />
+              ) : (
+                <Verdict tone="wait" title={messages.gate.ready} text={messages.gate.readyText} />
+              )}
+            </section>
+            <ScrollRegion className="gate-earlier" aria-label={messages.gate.earlier}>
+              <div className="gate-actions">
+                <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={undo} />
+                {lastManualSale !== undefined && (
+                  <Button icon={Users} onClick={() => startOver(lastManualSale)}>
+                    {messages.gate.restOfSale(lastManualSale)}
+                  </Button>
+                )}
+                <Conflicts view={view} />
+              </div>
+              <DelayedScans />
+              <h3>
+                {messages.gate.earlier}
+                {unreportedCount > 0 && <span className="gate-unreported"> · {messages.reserve.scansToReport(unreportedCount)}</span>}
+              </h3>
+              {scans.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
+              <ul>
+                {scans.map(({ key, at, ticket, response }) => {
+                  const number = 'number' in response ? response.number : ticket.ticket?.number;
+                  return (
+                    <li key={key} className={`gate-row gate-row-${verdictTone(response)}`}>
+                      <span>
+                        {messages.gate.marked(verdictTitle(response), !response.ok && ticket.ticket !== undefined)}
+                        {number !== undefined && ` · ${messages.result.numbers(String(number))}`}
+                      </span>
+                      <span className="gate-time">{formatTime(new Date(at), view.site.timeZone)}</span>
+                    </li>
+                  );
+                })}
+              </ul>
+            </ScrollRegion>
           </div>
-          <DelayedScans />
-          <h3>
-            {messages.gate.earlier}
-            {unreportedCount > 0 && <span className="gate-unreported"> · {messages.reserve.scansToReport(unreportedCount)}</span>}
-          </h3>
-          {earlierScans.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
-          <ul>
-            {earlierScans.map(({ key, at, response }) => (
-              <li key={key} className={`gate-row gate-row-${verdictTone(response)}`}>
-                <span>
-                  {verdictTitle(response)}
-                  {'number' in response && ` · ${messages.result.numbers(String(response.number))}`}
-                </span>
-                <span className="gate-time">{formatTime(new Date(at), view.site.timeZone)}</span>
-              </li>
-            ))}
-          </ul>
-        </ScrollRegion>
-      </div>
+        </>
+      )}
       {action.approval}
     </div>
   );

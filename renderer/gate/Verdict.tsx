@@ -1,6 +1,6 @@
 import { CircleCheckBig, CircleX, ScanLine, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Response } from '../../shared/api/responses';
+import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
@@ -47,7 +47,11 @@ export function verdictTitle(response: Response): string {
     if (response.op === 'admit') return messages.gate.marked(messages.gate.done[response.action], response.manual);
     return response.op === 'verify' && response.checked === 'signature' ? messages.gate.signatureOnly : messages.gate.good;
   }
-  switch (response.reason) {
+  return refusalTitle(response.reason);
+}
+
+export function refusalTitle(reason: Refusal['reason']): string {
+  switch (reason) {
     case 'already_used':
       return messages.gate.used;
     case 'not_inside':

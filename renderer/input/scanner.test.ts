@@ -1,5 +1,5 @@
-import { describe, expect, it } from 'vitest';
-import { isTicketScan, NO_SCAN, NO_TYPING, type Scan, type TypingState, trackScan, trackTyping } from './scanner';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { type Expected, NO_TYPING, type Reading, ScanReader, type TypingState, trackTyping } from './scanner';
 
 /** The keys of a US keyboard. `LAYOUTS` lists what the same keys type under each layout, with Shift held for the letter keys. */
 const US_LAYOUT = 'QWERTYUIOPASDFGHJKLZXCVBNM1234567890';
@@ -27,13 +27,6 @@ function classifyKeys(keys: readonly string[], intervalMs: number, layout?: stri
   });
 }
 
-function scan(text: string, intervalMs: number, layout?: string): Scan {
-  return [...text].reduce(
-    (state, key, index) => trackScan(trackScan(state, keyPress('Shift', index * intervalMs)), keyPress(key, index * intervalMs, layout)),
-    NO_SCAN,
-  );
-}
-
 describe('a scanner', () => {
   it('is recognised by the first letter, until a pause', () => {
     expect(classifyKeys([...'QK21A4', 'Enter'], 5)).toEqual(Array(7).fill(true));
@@ -57,54 +50,104 @@ describe('a scanner', () => {
   });
 });
 
-describe('a barcode', () => {
+describe('the reader', () => {
+  /** The prefix also occurs inside this code, as it does in some real ones. */
+  const CODE = `QK3A7F${'0123456789ABCDEFGHJKMNPQRSTVWXYZ'.repeat(4)}QK3ZY`;
+  const OTHER_CODE = `${CODE}9`;
+  const BARCODE = '4006381333931';
+  const ENDINGS = [
+    ['Enter'],
+    ['NumpadEnter'],
+    ['Tab'],
+    ['Enter', 'Enter'],
+    ['Enter', '^j'],
+    ['^m', '^j'],
+    ['Enter', 'ArrowDown'],
+    ['^c'],
+    [],
+  ];
+  /** The pauses between keys in ms, repeated in turn. */
+  const PACES = [[1], [20], [50], [100], [50, 140, 70, 160, 90], [10, 10, 10, 10, 10, 10, 10, 280]];
+
+  beforeEach(() => void vi.useFakeTimers());
+
+  /** Returns the event for a character, the name of a key, or a letter with Ctrl, such as `^j`. */
+  function toEvent(key: string, layout?: string) {
+    const timeStamp = Date.now();
+    if (key.startsWith('^')) return { key: key[1]!, code: `Key${key[1]!.toUpperCase()}`, ctrlKey: true, timeStamp };
+    if (/^[A-Z\d]$/.test(key)) return keyPress(key, timeStamp, layout);
+    return { key: key === 'NumpadEnter' ? 'Enter' : key, code: /^[a-z]$/.test(key) ? `Key${key.toUpperCase()}` : key, timeStamp };
+  }
+
+  /** Presses the keys, and waits. Returns what was read, and the keys that got through to the page. */
+  function type(keys: readonly string[], pace: readonly number[], expected: Expected = 'anything', layout?: string) {
+    const readings: Reading[] = [];
+    const reader = new ScanReader({ onBurst() {}, onStart() {}, onEnd: (more) => readings.push(...more) });
+    const passed = keys.filter((key, index) => {
+      vi.advanceTimersByTime(pace[index % pace.length]!);
+      if (/^[A-Z]$/.test(key)) reader.read(toEvent('Shift'), expected);
+      return !reader.read(toEvent(key, layout), expected);
+    });
+    vi.runAllTimers();
+    return { readings, codes: readings.map(({ us }) => us), passed: passed.join(' ') };
+  }
+
+  it.each(ENDINGS.map((ending) => [ending]))(
+    'reads codes back to back at every pace, and keeps their ending from the page: %j',
+    (ending) => {
+      for (const pace of PACES)
+        for (const prefix of [[], [...']Q1'], ['^b']])
+          for (const expected of ['numbers', 'anything'] as const) {
+            const { codes, passed } = type([...prefix, ...CODE, ...ending, ...prefix, ...OTHER_CODE, ...ending], pace, expected);
+            expect(codes, `${prefix} ${pace} ${expected}`).toEqual([CODE, OTHER_CODE]);
+            expect(passed).not.toMatch(/Enter|Tab|Arrow|\^[jmc]/);
+          }
+    },
+  );
+
+  it.each(ENDINGS.map((ending) => [ending]))('reads a product barcode at every pace: %j', (ending) => {
+    for (const pace of PACES) {
+      const { codes, passed } = type([...BARCODE, ...ending], pace);
+      expect(codes).toEqual([BARCODE]);
+      expect(passed).toMatch(/^[\d ]+$/);
+    }
+  });
+
+  it.each(['QK3', 'QK3A7F01', '40063813', 'https://example.org'])(
+    'reads even a short or slow %s where people type only numbers',
+    (text) => {
+      expect(type([...text], [100], 'numbers').codes).toEqual([text]);
+    },
+  );
+
+  it.each(Object.entries(LAYOUTS))('reads the keys and not the characters: %s', (_, layout) => {
+    expect(type([...CODE, 'Tab'], [80], 'anything', layout).codes).toEqual([CODE]);
+  });
+
+  it('reads the characters too, for a scanner that is set to the layout, and ignores Caps Lock', () => {
+    expect(type([...'QK3ABCY', 'Enter'], [5], 'anything', LAYOUTS.German).readings).toEqual([{ us: 'QK3ABCY', local: 'QK3ABCZ' }]);
+    expect(type(['CapsLock', ...CODE.toLowerCase(), 'CapsLock', 'Enter'], [5]).readings).toEqual([{ us: CODE, local: CODE }]);
+  });
+
+  it.each([1, 4, 60, CODE.length - 3])('survives a stall of the radio link before key %i', (index) => {
+    const pace = Array.from({ length: 200 }, (_, other) => (other === index ? 900 : 60));
+    expect(type([...CODE, 'Enter'], pace).codes).toEqual([CODE]);
+  });
+
   it.each([
-    ['4006381333931', 5, true],
-    ['01234565', 30, true],
-    ['012345', 5, true],
-    ['120000', 80, false],
-    ['12000', 5, false],
-  ])('is told from what a person types by its speed: %s, every %i ms', (text, intervalMs, fast) => {
-    const result = scan(text, intervalMs);
-    expect(result.fast).toBe(fast);
-    expect(trackScan(result, keyPress('Enter', result.at + 90)).fast).toBe(fast);
-    expect(trackScan(result, keyPress('1', result.at + 1_000)).fast).toBe(false);
+    ['a name', 'santa barbara youth soccer', 60, 'anything'],
+    ['an amount or a PIN', '12000000', 60, 'anything'],
+    ['a date', '122620261930', 80, 'date'],
+    ['a code', CODE, 150, 'anything'],
+    ['a ticket number', '1000000', 60, 'numbers'],
+    ['a sale number', '104233.1001', 60, 'numbers'],
+    ['a stray word', 'hello', 150, 'numbers'],
+  ] as const)('leaves a person alone who types %s', (_, text, pauseMs, expected) => {
+    const keys = [...text, 'Tab', 'Enter'];
+    expect(type(keys, [pauseMs], expected)).toMatchObject({ codes: [], passed: keys.join(' ') });
   });
 
-  it('is also recognised right after a person has typed', () => {
-    const result = [...'40063813'].reduce((state, digit, index) => trackScan(state, keyPress(digit, 500 + index * 15)), scan('500', 150));
-    expect(result.fast).toBe(true);
-  });
-
-  it('is recognised from its first digit if a busy machine held it up', () => {
-    const delayedScan = [...'6381333931'].reduce(
-      (state, digit, index) => trackScan(state, keyPress(digit, 250 + index * 5)),
-      scan('400', 5),
-    );
-    expect(delayedScan).toMatchObject({ fast: true, text: '4006381333931' });
-  });
-});
-
-describe('the code of a ticket', () => {
-  const code = 'QK20123456789ABCDEFGHJKMNPQRSTVWXYZ';
-
-  it.each(Object.entries(LAYOUTS))('is read by the keys under a layout: %s', (_, layout) => {
-    expect(isTicketScan(scan(code, 5, layout))).toBe(true);
-    expect(scan(code, 5, layout).keys).toBe(code);
-  });
-
-  it('is also recognised if the scanner is set to the layout', () => {
-    // A French keyboard has Q where a US keyboard has A.
-    const frenchScan = trackScan(scan('A', 5, LAYOUTS.French), keyPress('K', 5));
-    const scanWithDigit = trackScan(frenchScan, { key: '2', code: 'Digit2', timeStamp: 10 });
-    expect(scanWithDigit).toMatchObject({ at: 10, keys: 'AK2', text: 'QK2' });
-    expect(isTicketScan([...'BCD'].reduce((state, key, index) => trackScan(state, keyPress(key, 15 + index * 5)), scanWithDigit))).toBe(
-      true,
-    );
-  });
-
-  it('is not taken from a person who types it, although the first letters are typed fast', () => {
-    expect(isTicketScan(scan(code, 150))).toBe(false);
-    expect([...'0123'].reduce((state, key, index) => trackScan(state, keyPress(key, 200 + index * 150)), scan('QK2', 60)).fast).toBe(false);
+  it('gives Enter back to the person soon after a scan', () => {
+    expect(type([...'123456', 'Tab', 'Enter'], [5, 5, 5, 5, 5, 5, 5, 400]).passed).toBe('1 2 3 4 5 Enter');
   });
 });

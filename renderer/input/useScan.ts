@@ -1,73 +1,103 @@
 import type { RefObject } from 'react';
 import { send } from '../api/call';
 import { useEffect, useLayoutEffect } from '../ui/effects';
-import { isTicketScan, NO_SCAN, NO_TYPING, type Scan, trackScan, trackTyping } from './scanner';
+import { type Expected, NO_TYPING, type Reading, ScanReader, trackTyping } from './scanner';
 import { writeField } from './writeField';
 
-let scanHandler: ((code: string) => void) | null = null;
+interface ScanOptions {
+  /** Set if people type nothing but ticket and sale numbers on this screen, so that even a short or slow scan can be recognised. */
+  readonly numbersOnly?: boolean;
+  /** Called when a scan has been recognised, and again when it is over. */
+  readonly onReading?: (isReading: boolean) => void;
+  /** Called in place of `onCode` while a dialog is open. */
+  readonly onIgnored?: () => void;
+}
 
-/** Calls `onCode` with the code of each scanned ticket, wherever the focus is. Scans are ignored while a dialog is open. */
-export function useScan(onCode: (code: string) => void): void {
+let screen: (ScanOptions & { readonly onCode: (code: string) => void }) | null = null;
+
+/**
+ * Calls `onCode` with the text of each scan, wherever the focus is. The text need not be a ticket code. Scans are ignored while a dialog is
+ * open.
+ */
+export function useScan(onCode: (code: string) => void, options: ScanOptions = {}): void {
   useEffect(() => {
-    scanHandler = onCode;
+    screen = { ...options, onCode };
     return () => {
-      scanHandler = null;
+      screen = null;
     };
   });
 }
 
-/**
- * Intercepts a scanner's key presses, so that they type nothing, submit nothing and press no button. Barcodes that are not tickets only
- * reach fields that use `useScannerField`.
- */
+/** The field with the focus, and its text before the current burst of keys. */
+let fieldSnapshot: { readonly element: Element; readonly value: string | null } | null = null;
+let deliveries = Promise.resolve();
+
+const reader = new ScanReader({
+  onBurst() {
+    const { activeElement: element } = document;
+    fieldSnapshot = element && { element, value: readField(element) };
+  },
+  onStart() {
+    // The first characters have already reached the field, so restore its value.
+    if (fieldSnapshot !== null && fieldSnapshot.value !== null) writeField(fieldSnapshot.element, fieldSnapshot.value);
+    screen?.onReading?.(true);
+  },
+  onEnd(readings) {
+    deliveries = deliveries.then(async () => {
+      for (const reading of readings) await deliver(reading);
+      screen?.onReading?.(reader.isReading);
+    });
+  },
+});
+
+/** Reports whether a scanner is typing right now. */
+export function isScanning(): boolean {
+  return reader.isReading;
+}
+
+/** Intercepts a scanner's key presses, so that they type nothing, submit nothing, press no button and leave the focus where it is. */
 export function interceptScans(): void {
-  let scan = NO_SCAN;
   let typing = NO_TYPING;
-  /** The field with the focus, and its text before the scan. */
-  let fieldSnapshot: { readonly element: Element; readonly value: string | null } | null = null;
   document.addEventListener(
     'keydown',
     (event) => {
-      if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
+      if (event.metaKey || event.altKey) return;
       const { activeElement: element } = document;
-      const isScan = () => isTicketScan(scan) || (scan.fast && element?.hasAttribute(SCAN_TARGET_ATTRIBUTE) !== true);
-      const wasScan = isScan();
-      scan = trackScan(scan, event);
-      // Track typing only while a button has the focus. Otherwise, typing in a field and then pressing a button would look like a scan.
-      typing = element instanceof HTMLButtonElement ? trackTyping(typing, event) : NO_TYPING;
-      if (scan.text.length === 1 && event.key.length === 1)
-        fieldSnapshot = element === null ? null : { element, value: readField(element) };
-      if (!isScan()) {
-        if (typing.scanner && (event.key === 'Enter' || event.key === ' ')) event.preventDefault();
+      if (reader.read(event, expectedInput(element))) {
+        typing = NO_TYPING;
+        event.preventDefault();
+        event.stopPropagation();
         return;
       }
-      event.preventDefault();
-      event.stopPropagation();
-      // The first characters have already reached the field, so restore its value.
-      if (!wasScan && fieldSnapshot !== null && fieldSnapshot.value !== null) writeField(fieldSnapshot.element, fieldSnapshot.value);
-      if (event.key !== 'Enter') return;
-      if (isTicketScan(scan)) void deliver(scan);
-      scan = NO_SCAN;
+      if (event.ctrlKey || event.repeat) return;
+      // Nobody types a text on a button, so there even a barcode that is too short or too slow for the reader is harmless.
+      typing = element instanceof HTMLButtonElement ? trackTyping(typing, event) : NO_TYPING;
+      if (typing.scanner && ['Enter', 'Tab', ' '].includes(event.key)) event.preventDefault();
     },
     true,
   );
 }
 
-async function deliver({ keys, text }: Scan): Promise<void> {
-  if (scanHandler === null || document.querySelector('dialog[open]') !== null) return;
-  // The scanner's keyboard layout is unknown, so the scan was decoded with both the US layout and this machine's. If the results differ,
-  // check the code's signature to find the right one.
-  const verification = keys === text ? null : await send({ op: 'verify', code: text });
-  scanHandler?.(verification === null || (!verification.ok && verification.reason === 'bad_code') ? keys : text);
+function expectedInput(element: Element | null): Expected {
+  if (element instanceof HTMLInputElement && element.type.startsWith('date')) return 'date';
+  return screen?.numbersOnly && !isDialogOpen() ? 'numbers' : 'anything';
+}
+
+function isDialogOpen(): boolean {
+  return document.querySelector('dialog[open]') !== null;
+}
+
+async function deliver({ us, local }: Reading): Promise<void> {
+  if (screen === null || isDialogOpen()) return screen?.onIgnored?.();
+  // If the two layouts give different codes, the signature tells which is right.
+  const verification = us === local ? null : await send({ op: 'verify', code: local });
+  screen?.onCode(verification === null || (!verification.ok && verification.reason === 'bad_code') ? us : local);
 }
 
 /** Returns the value of a field, or null if the element is not a field. */
 function readField(element: Element): string | null {
   return 'value' in element ? String(element.value) : element.getAttribute('data-typed');
 }
-
-/** Marks a field that accepts any barcode, not only tickets. */
-const SCAN_TARGET_ATTRIBUTE = 'data-takes-scans';
 
 /**
  * Sends a scanner's input to this field, unless somebody is typing into another one. Otherwise the input would go to whichever element has
@@ -76,10 +106,9 @@ const SCAN_TARGET_ATTRIBUTE = 'data-takes-scans';
 export function useScannerField(field: RefObject<HTMLInputElement | null>): void {
   useLayoutEffect(() => {
     field.current?.focus();
-    field.current?.setAttribute(SCAN_TARGET_ATTRIBUTE, '');
     const onKey = (event: KeyboardEvent) => {
       if (event.key.length !== 1 || event.key === ' ' || event.ctrlKey || event.metaKey || event.altKey) return;
-      if (document.querySelector('dialog[open]') !== null || isTextField(event.target)) return;
+      if (isDialogOpen() || isTextField(event.target)) return;
       // Move the focus now, so that this character already goes into the field.
       field.current?.focus();
     };

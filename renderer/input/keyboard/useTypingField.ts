@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import { useEffect } from '../../ui/effects';
+import { isScanning } from '../useScan';
 
-/** The range of intervals between a person's key presses. A scanner is faster. */
+/** The range of intervals between a person's key presses. Most scanners are faster. */
 const HUMAN_KEY_INTERVAL_MS = { min: 60, max: 1_000 };
 /** This many consecutive characters at a human pace indicate a physical keyboard. */
 const KEYBOARD_DETECTION_KEY_COUNT = 3;
@@ -21,6 +22,8 @@ export function useTypingField(): readonly [HTMLInputElement | null, (next: HTML
   const [field, setField] = useState<HTMLInputElement | null>(null);
   useEffect(() => {
     let hasPhysicalKeyboard = false;
+    /** The value of `hasPhysicalKeyboard` before the current run of keys, which may still turn out to be a slow scanner's. */
+    let hadPhysicalKeyboard = false;
     let humanKeyCount = 0;
     let lastKeyAt = Number.NEGATIVE_INFINITY;
     // Wait for the click rather than the focus, because opening the keyboard shifts the layout while the finger is still down.
@@ -36,7 +39,8 @@ export function useTypingField(): readonly [HTMLInputElement | null, (next: HTML
       const pauseMs = timeStamp - lastKeyAt;
       const isHumanPace = key.length === 1 && pauseMs >= HUMAN_KEY_INTERVAL_MS.min && pauseMs <= HUMAN_KEY_INTERVAL_MS.max;
       humanKeyCount = isHumanPace ? humanKeyCount + 1 : 0;
-      hasPhysicalKeyboard ||= humanKeyCount >= KEYBOARD_DETECTION_KEY_COUNT;
+      if (pauseMs > HUMAN_KEY_INTERVAL_MS.max) hadPhysicalKeyboard = hasPhysicalKeyboard;
+      hasPhysicalKeyboard = isScanning() ? hadPhysicalKeyboard : hasPhysicalKeyboard || humanKeyCount >= KEYBOARD_DETECTION_KEY_COUNT;
       lastKeyAt = timeStamp;
       setField(null);
     };

@@ -1,0 +1,96 @@
+import { useQuery } from '@tanstack/react-query';
+import type { GateTicket, KioskView } from '../../shared/api/service';
+import type { AdmitRequest, TicketNumber } from '../../shared/commands/admit';
+import { routeQuery } from '../api/queries';
+import { isOffline } from '../features/offline';
+import { findName } from '../features/orderText';
+import { Keypad } from '../input/Keypad';
+import { ignoreDoubleTap } from '../input/touch';
+import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { EmptyState, ScrollRegion } from '../ui/layout';
+import { refusalTitle } from './Verdict';
+
+export type Mode = 'in' | 'out' | 'verify';
+/** A scanned code, or the numbers of a ticket. */
+export type TicketInput = Pick<AdmitRequest, 'code' | 'ticket'>;
+
+/** Reads a ticket number such as 12, or a sale number such as 34.1, also with a comma. Returns null for any other text. */
+export function parseNumber(text: string): TicketNumber | null {
+  const [, first, second] = /^0*([1-9]\d{0,6})(?:[.,]([1-9]\d{0,6}))?$/.exec(text.trim()) ?? [];
+  if (first === undefined) return null;
+  return second === undefined ? { number: Number(first) } : { sale: `${first}.${second}` };
+}
+
+interface ManualEntryProps {
+  readonly text: string;
+  readonly onText: (text: string) => void;
+  readonly mode: Mode;
+  /** The id of the gate's event, or null for all of today's events. */
+  readonly gate: string | null;
+  readonly view: KioskView;
+  readonly onChoose: (ticket: TicketInput, mode: Mode) => void;
+}
+
+/** A keypad for the number of a ticket whose code can't be scanned, and the tickets that match. It is no dialog, so scans still work. */
+export function ManualEntry({ text, onText, mode, gate, view, onChoose }: ManualEntryProps) {
+  const texts = messages.gate.manual;
+  const ticket = parseNumber(text);
+  const { data: tickets } = useQuery({
+    ...routeQuery('gateTickets', { ticket: ticket ?? {}, action: mode === 'out' ? mode : 'in', ...(gate === null ? {} : { gate }) }),
+    enabled: ticket !== null,
+  });
+  const noneHint = ticket?.sale === undefined ? texts.noneHint : texts.noSaleHint;
+  return (
+    <div className="gate-manual">
+      <Keypad
+        onDigit={(digit) => onText(text + digit)}
+        onErase={() => onText(text.slice(0, -1))}
+        corner={{ label: '.', isCharacter: true, onPress: () => onText(/^\d+$/.test(text) ? `${text}.` : text) }}
+      />
+      <ScrollRegion className="gate-tickets" aria-label={texts.title} data-testid="gate-tickets">
+        {ticket === null && <EmptyState title={texts.title} hint={texts.hint} />}
+        {tickets?.length === 0 && <EmptyState title={texts.none} hint={isOffline(view) ? texts.offlineHint : noneHint} />}
+        {tickets !== undefined && tickets.length > 0 && (
+          <>
+            <p className="hint">{texts.compare}</p>
+            <ul>
+              {tickets.map((found) => (
+                <TicketRow key={[found.sale, found.event, found.number, found.replacement].join()} {...{ found, mode, view, onChoose }} />
+              ))}
+            </ul>
+          </>
+        )}
+      </ScrollRegion>
+    </div>
+  );
+}
+
+function TicketRow({ found, mode, view, onChoose }: { readonly found: GateTicket } & Pick<ManualEntryProps, 'mode' | 'view' | 'onChoose'>) {
+  const { category, refusal, ...ticket } = found;
+  const { number, event, sale, replacement } = ticket;
+  const texts = messages.gate.manual;
+  return (
+    <li className="gate-ticket">
+      <div>
+        <h3 className="gate-ticket-title">
+          {messages.result.numbers(String(number))} · {category}
+        </h3>
+        <span>
+          {findName(view.events, event)} · {messages.result.sale(sale)}
+        </span>
+        {replacement !== undefined && (
+          <strong className="gate-ticket-mark">{replacement === 0 ? texts.original : texts.replacement(replacement)}</strong>
+        )}
+        {refusal !== null && <strong className="gate-ticket-refused">{refusalTitle(refusal)}</strong>}
+      </div>
+      {refusal === null ? (
+        <Button kind="primary" onClick={ignoreDoubleTap(() => onChoose({ ticket }, mode))}>
+          {messages.gate.modes[mode]}
+        </Button>
+      ) : (
+        mode !== 'out' && <Button onClick={() => onChoose({ ticket }, 'verify')}>{texts.why}</Button>
+      )}
+    </li>
+  );
+}
