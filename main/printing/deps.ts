@@ -1,3 +1,4 @@
+import { NO_SALE } from '../../shared/api/printing';
 import type { Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { ConfirmRequest } from '../../shared/commands/confirm';
@@ -5,6 +6,7 @@ import type { PrintRequest } from '../../shared/commands/print';
 import type { Paper } from '../../shared/domain/paper';
 import type { TicketRef } from './jobs';
 import type { PrintJob, SavedQueue } from './records';
+import type { Slip } from './slip';
 import type { Printout, Spooler } from './spooler';
 
 export interface QueueDeps {
@@ -23,7 +25,7 @@ export interface QueueDeps {
   readonly owns: (sale: string) => boolean;
   readonly execute: (request: PrintRequest | ConfirmRequest) => Promise<Response>;
   /** Renders a job in the format of its printer's spooler, or as a PDF for the folder. Rejects with a message for the clerk. */
-  readonly render: (job: PrintJob, sale: SaleView) => Promise<Printout>;
+  readonly render: (job: PrintJob, subject: SaleView | Slip) => Promise<Printout>;
   readonly log: (line: string) => void;
   /** The delay before printers and saved jobs are first polled, which lets the kiosk finish starting. */
   readonly firstPollMs?: number;
@@ -34,7 +36,7 @@ export interface QueueDeps {
  * not try the others, because each attempt would delay the next customer's tickets.
  */
 export function needsNetwork(deps: Pick<QueueDeps, 'owns' | 'isOffline'>, sale: string): boolean {
-  return deps.isOffline() && !deps.owns(sale);
+  return sale !== NO_SALE && deps.isOffline() && !deps.owns(sale);
 }
 
 export interface PrintOrder {

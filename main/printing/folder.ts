@@ -7,6 +7,7 @@ export type WriteResult = { readonly ok: true; readonly file: string } | { reado
 
 /** Returns the path of a job's PDF. The event and the sale make the name readable, and the job id makes it unique. */
 function pdfFile(folder: string, job: PrintJob): string {
+  if (job.report !== undefined) return path.join(folder, `report-shift-${job.report.shift}-${job.id}.pdf`);
   const prefix = job.kind === 'receipt' ? 'receipt' : (job.tickets[0]?.event ?? 'tickets');
   return path.join(folder, `${prefix}-sale-${job.sale}-${job.id}.pdf`);
 }

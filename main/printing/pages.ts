@@ -62,12 +62,17 @@ export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwn
   );
 }
 
-/** Renders a job as a document. Its errors have a message for the clerk. */
-export function renderJob(job: PrintJob, sale: SaleView, deps: PageDeps, printDocument: DocumentPrinter): Promise<Printout> {
+/**
+ * Renders a job as a document. Its errors have a message for the clerk.
+ * @param subject the job's sale, or its report
+ */
+export function renderJob(job: PrintJob, subject: SaleView | Slip, deps: PageDeps, printDocument: DocumentPrinter): Promise<Printout> {
   const slips =
-    job.kind === 'receipt'
-      ? [layOutReceipt(sale, requireCopyNumber(job), deps)]
-      : job.tickets.map((ticket) => layOutClaimedTicket(ticket, sale, deps));
+    'body' in subject
+      ? [subject]
+      : job.kind === 'receipt'
+        ? [layOutReceipt(subject, requireCopyNumber(job), deps)]
+        : job.tickets.map((ticket) => layOutClaimedTicket(ticket, subject, deps));
   return printOnPaper(slips, { paper: job.paper, sheet: chooseSheet(deps.site), language: deps.language }, printDocument);
 }
 

@@ -151,7 +151,7 @@ describe('the print queue of a kiosk that is cut off', () => {
         if (offline && logFor(request.sale) === log) log.refusals.push(request.op === 'print' ? 'timeout' : 'no_majority');
         return logFor(request.sale).execute(request);
       },
-      render: async (_, sale) => (canRender || sale.unreported ? toPrintout(makePdf('ticket')) : Promise.reject(new Error('no page'))),
+      render: async (_, sale) => (canRender || 'unreported' in sale ? toPrintout(makePdf('ticket')) : Promise.reject(new Error('no page'))),
     });
   });
 
@@ -165,6 +165,27 @@ describe('the print queue of a kiosk that is cut off', () => {
     [offline, disconnectOnOp] = [false, null];
     queue.wake();
   }
+
+  it('prints a report once, past a sale that waits, without any request to the log', async () => {
+    offline = true;
+    await add(log);
+    const addReport = () => queue.addReport({ shift: 3, z: null }, { label: '', head: [], body: [] }, 'ann');
+    const results = await Promise.allSettled([addReport(), addReport()]);
+    expect(results).toMatchObject([{ status: 'fulfilled' }, { reason: { said: { code: 'report_under_way' } } }]);
+    await waitForStates('queued', 'done');
+    expect([jobs()[1]!.file, log.requests]).toEqual([expect.stringContaining('report-shift-3'), []]);
+  });
+
+  it('keeps a report that has failed across a restart, until it is printed again', async () => {
+    canRender = false;
+    const addReport = () => queue.addReport({ shift: 3, z: 1 }, { label: '', head: [], body: [] }, 'ann');
+    await addReport();
+    await waitForStates('failed');
+    expect((await loadQueue(tempPath())).jobs).toMatchObject([{ kind: 'report', report: { shift: 3, z: 1 }, state: 'failed' }]);
+    canRender = true;
+    await addReport();
+    await waitForStates('done');
+  });
 
   it('prints past a queued sale of the log, which says why it waits', async () => {
     offline = true;

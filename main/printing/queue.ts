@@ -3,12 +3,14 @@ import { isDeepStrictEqual } from 'node:util';
 import {
   isInProgress,
   JOBS_LISTED_MAX,
+  NO_SALE,
   needsClerk,
   type PrintChoice,
   type PrintDecision,
   type PrintQueueView,
 } from '../../shared/api/printing';
 import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
+import type { SaleView } from '../../shared/api/service';
 import type { Paper } from '../../shared/domain/paper';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { Claims } from './claims';
@@ -19,6 +21,7 @@ import { hasOldCode, includesTicket, isObsolete, isVoid, Jobs, type TicketRef } 
 import { Lane } from './lane';
 import { Printers } from './printers';
 import type { PrintJob } from './records';
+import type { Slip } from './slip';
 import type { Printout, Spooler } from './spooler';
 
 const BUSY_POLL_MS = 250;
@@ -46,6 +49,8 @@ export class PrintQueue {
   private version = 0;
   private publishedView: Omit<PrintQueueView, 'version'> | null = null;
   private recentSales: readonly string[] = [];
+  /** The pages of the reports that are queued, by job id. A restart fails every queued job, so they need not be saved. */
+  private readonly reports = new Map<string, Slip>();
   private readonly pendingDecisions = new Map<string, Promise<void>>();
   private readonly listeners = new Set<(view: PrintQueueView) => void>();
 
@@ -116,26 +121,14 @@ export class PrintQueue {
     const batches: (readonly TicketRef[])[] = [];
     for (let start = 0; start < uniqueTickets.length; start += ticketsPerJob)
       batches.push(uniqueTickets.slice(start, start + ticketsPerJob));
-    const base = {
-      sale: sale.sale,
-      clerk,
-      printer,
-      paper,
-      state: 'queued' as const,
-      reason: null,
-      detail: null,
-      file: null,
-      at: Date.now(),
-    };
-    const orderId = `qk-${this.deps.kiosk}-${randomBytes(ID_BYTES).toString('hex')}`;
+    const base = this.createJob(sale.sale, clerk, { printer, paper });
     const jobs: PrintJob[] = batches.map((batch, index) => ({
       ...base,
-      id: batches.length === 1 ? orderId : `${orderId}-${index}`,
+      id: batches.length === 1 ? base.id : `${base.id}-${index}`,
       kind: 'tickets',
-      copy: null,
       tickets: batch.map(({ event, number }) => ({ event, number, copy: null })),
     }));
-    if (receipt) jobs.push({ ...base, id: orderId, kind: 'receipt', tickets: [], copy: null });
+    if (receipt) jobs.push({ ...base, kind: 'receipt' });
     this.recentSales = [...this.recentSales, sale.sale].slice(-RECENT_ORDERS_LISTED);
     await this.jobs.add(jobs);
     // Printing these tickets again supersedes any earlier jobs for them that failed or whose outcome is unknown.
@@ -145,6 +138,23 @@ export class PrintQueue {
     for (const job of supersededJobs) await this.remove(job);
     this.findLane(printer).wake();
     return jobs.map(({ id }) => id);
+  }
+
+  /**
+   * Adds an X or Z report for the selected printer, and removes earlier prints of that shift that have failed. A report is not claimed in
+   * the log, so it is also printed offline. Resolves with the job's id once it is durable.
+   * @throws Error with a message for the clerk
+   */
+  async addReport(report: NonNullable<PrintJob['report']>, slip: Slip, clerk: string): Promise<string> {
+    const isSameShift = (job: PrintJob) => job.report?.shift === report.shift;
+    if (this.jobs.unfinishedForSale(NO_SALE).some((job) => isSameShift(job) && job.report?.z === report.z))
+      throw appError('report_under_way');
+    const job: PrintJob = { ...this.createJob(NO_SALE, clerk, this.buildView().choice), kind: 'report', report };
+    this.reports.set(job.id, slip);
+    await this.jobs.add([job]);
+    for (const failedJob of this.ofSale(NO_SALE).filter(isSameShift).filter(needsClerk)) await this.remove(failedJob);
+    this.findLane(job.printer).wake();
+    return job.id;
   }
 
   /** Executes a clerk's decision about a job. Concurrent calls for one job share a result. Rejects with an AppError for the clerk. */
@@ -180,6 +190,11 @@ export class PrintQueue {
   /** Stops the queue after the current round. The next process resumes from the saved jobs. */
   async stop(): Promise<void> {
     await Promise.all(this.lanes.map((lane) => lane.stop()));
+  }
+
+  private createJob(sale: string, clerk: string, choice: PrintChoice): Omit<PrintJob, 'kind'> {
+    const id = `qk-${this.deps.kiosk}-${randomBytes(ID_BYTES).toString('hex')}`;
+    return { id, sale, clerk, ...choice, tickets: [], copy: null, state: 'queued', reason: null, detail: null, file: null, at: Date.now() };
   }
 
   private findLane(printer: string | null): Lane {
@@ -271,6 +286,7 @@ export class PrintQueue {
         await this.remove(job);
         continue;
       }
+      if (job.kind === 'report') continue;
       const sale = this.deps.sale(job.sale);
       // An unreported sale exists only in this kiosk's offline ledger, so its job can be printed without waiting for a majority.
       if (sale?.unreported && job.reason === 'no_majority') await this.jobs.update(job, { reason: null });
@@ -314,12 +330,13 @@ export class PrintQueue {
     return (
       queuedJobs
         .filter(({ sale, kind, clerk }) => sale === first.sale && kind === first.kind && clerk === first.clerk)
-        // Receipt jobs are sent one at a time, because a claim covers only one receipt.
-        .slice(0, first.kind === 'receipt' ? Math.min(1, capacity) : capacity)
+        // Only tickets are sent in groups. A claim covers only one receipt.
+        .slice(0, first.kind === 'tickets' ? capacity : Math.min(1, capacity))
     );
   }
 
   private async sendGroup(lane: Lane, group: readonly PrintJob[]): Promise<void> {
+    if (group[0]!.kind === 'report') return this.sendReport(lane, group[0]!);
     const sale = this.deps.sale(group[0]!.sale);
     if (sale === null) return;
     if (!this.deps.isBeingCancelled(sale.requestId)) return this.renderAndSubmit(lane, await lane.claims.claim(group));
@@ -327,7 +344,16 @@ export class PrintQueue {
       await this.jobs.update(job, { state: 'failed', reason: 'refused', detail: localized('being_cancelled', sale.sale) });
   }
 
-  /** Renders claimed jobs and submits them. Once a job is saved as submitted, only the spooler knows its outcome. */
+  private async sendReport(lane: Lane, queuedJob: PrintJob): Promise<void> {
+    const job = await this.jobs.update(queuedJob, { state: 'rendering' });
+    const slip = this.reports.get(job.id);
+    // The page is missing if a clerk has removed the job meanwhile.
+    if (slip !== undefined) await this.submit(job, slip);
+    this.reports.delete(job.id);
+    lane.wake();
+  }
+
+  /** Submits the tickets of claimed jobs that are still valid, or their receipt. */
   private async renderAndSubmit(lane: Lane, jobs: readonly PrintJob[]): Promise<void> {
     for (const claimedJob of jobs) {
       const sale = this.deps.sale(claimedJob.sale);
@@ -339,29 +365,34 @@ export class PrintQueue {
         continue;
       }
       const job = tickets.length === claimedJob.tickets.length ? claimedJob : await this.jobs.update(claimedJob, { tickets });
-      let printout: Printout;
-      try {
-        printout = await this.deps.render(job, sale);
-      } catch (error) {
-        await this.jobs.update(job, { state: 'failed', reason: 'not_rendered', detail: describeError(error) });
-        continue;
-      }
-      const submittedJob = await this.jobs.update(job, { state: 'submitted' });
-      if (submittedJob.printer === null) {
-        const result = await writePdf(this.deps.ticketFolder, submittedJob, printout.document);
-        if (!result.ok) await this.jobs.update(submittedJob, { state: 'failed', reason: 'not_written', detail: result.detail });
-        else {
-          await this.jobs.update(submittedJob, { state: 'done', file: result.file });
-          await this.confirmations.add(job);
-        }
-        continue;
-      }
-      const { id: name, printer } = submittedJob;
-      const response = await this.printers.findSpooler(printer!).submit({ name, printer: printer!, ...printout });
-      if (response.kind === 'refused')
-        await this.jobs.update(submittedJob, { state: 'failed', reason: 'not_taken', detail: response.detail });
+      await this.submit(job, sale);
     }
     if (jobs.length > 0) lane.wake();
+  }
+
+  /** Renders a job and submits it. Once it is saved as submitted, only the spooler knows its outcome. */
+  private async submit(job: PrintJob, subject: SaleView | Slip): Promise<void> {
+    let printout: Printout;
+    try {
+      printout = await this.deps.render(job, subject);
+    } catch (error) {
+      await this.jobs.update(job, { state: 'failed', reason: 'not_rendered', detail: describeError(error) });
+      return;
+    }
+    const submittedJob = await this.jobs.update(job, { state: 'submitted' });
+    if (submittedJob.printer === null) {
+      const result = await writePdf(this.deps.ticketFolder, submittedJob, printout.document);
+      if (!result.ok) await this.jobs.update(submittedJob, { state: 'failed', reason: 'not_written', detail: result.detail });
+      else {
+        await this.jobs.update(submittedJob, { state: 'done', file: result.file });
+        await this.confirmations.add(job);
+      }
+      return;
+    }
+    const { id: name, printer } = submittedJob;
+    const response = await this.printers.findSpooler(printer!).submit({ name, printer: printer!, ...printout });
+    if (response.kind === 'refused')
+      await this.jobs.update(submittedJob, { state: 'failed', reason: 'not_taken', detail: response.detail });
   }
 
   private async printAgain(job: PrintJob): Promise<void> {
@@ -393,6 +424,7 @@ export class PrintQueue {
 
   private async remove(job: PrintJob): Promise<void> {
     this.confirmations.drop(job);
+    this.reports.delete(job.id);
     await this.jobs.remove(job);
   }
 

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { z } from 'zod';
-import type { PrintChoice, PrintJobView } from '../../shared/api/printing';
+import { NO_SALE, type PrintChoice, type PrintJobView } from '../../shared/api/printing';
 import {
   PRINTER_LABEL_MAX,
   PROOFS,
@@ -25,8 +25,9 @@ const compareIds = (a: string, b: string) => a.localeCompare(b, 'en', { numeric:
 
 const jobSchema = z.object({
   id: z.string().regex(/^[a-z0-9-]{1,60}$/),
-  kind: z.enum(['tickets', 'receipt']),
-  sale: saleIdSchema,
+  kind: z.enum(['tickets', 'receipt', 'report']),
+  sale: saleIdSchema.or(z.literal(NO_SALE)),
+  report: z.object({ shift: z.int(), z: z.int().nullable() }).optional(),
   clerk: z.string().min(1).max(64),
   tickets: z.array(z.object({ event: nameIdSchema, number: z.int().min(1), copy: z.int().min(0).nullable() })),
   copy: z.int().min(0).nullable().default(null),

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
+import type { KioskView, SaleView } from '../../shared/api/service';
 import { type BlindShiftReport, type ShiftReport, toBlindReport } from '../../shared/domain/shifts';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import type { PrintContext } from './format';
 import { layOutShiftReport } from './shiftReport';
-import { makeReport } from './testing/job';
+import { makeReport, makeSale } from './testing/job';
 import { findFaults, readSlip } from './testing/slip';
 
 const CONTEXT: PrintContext = {
@@ -15,10 +16,17 @@ const CONTEXT: PrintContext = {
   language: 'en',
 };
 const OPEN = makeReport();
+const OFFLINE_SALE: SaleView = { ...makeSale([1, 2]), shift: 3, payment: { kind: 'cash', given: 2400, change: 0, rounding: 0 } };
 const CLOSING = { z: 9, at: OPEN.openedAt, slot: 9, clerk: 'mia', counted: 17_000, difference: -400, cancelledSince: null };
 
-const layOut = (report: ShiftReport | BlindShiftReport, warning: string | null = null, context = CONTEXT) =>
-  layOutShiftReport(report, { printedAt: Date.parse('2026-11-21T06:00:00Z'), warning }, context);
+const layOut = (report: ShiftReport | BlindShiftReport, unreportedSales: readonly SaleView[] = [], context = CONTEXT) => {
+  const view = {
+    kiosk: { id: 2 },
+    site: context.site,
+    reserve: { unreported: unreportedSales.map(({ sale }) => sale) },
+  } as unknown as KioskView;
+  return layOutShiftReport(report, { printedAt: Date.parse('2026-11-21T06:00:00Z'), view, unreportedSales }, context);
+};
 
 it('a Z report has the cash, the count, the sales by payment, and each pay-out with its reason, time and clerk', () => {
   const text = readSlip(layOut({ ...OPEN, closed: CLOSING }));
@@ -35,11 +43,13 @@ it('a Z report has the cash, the count, the sales by payment, and each pay-out w
 });
 
 it('a blind X report has no amounts but the starting cash and the pay-outs', () => {
-  expect(readSlip(layOut(toBlindReport(OPEN))).match(/\$[\d.]+/g)).toEqual(['$150.00', '$12.00']);
+  expect(readSlip(layOut(toBlindReport(OPEN), [OFFLINE_SALE])).match(/\$[\d.]+/g)).toEqual(['$150.00', '$12.00']);
 });
 
 it('a report says what it lacks, and what has changed since the closing', () => {
-  expect(readSlip(layOut({ ...OPEN, hasAllMovements: false }, 'Kiosk 2 is away.'))).toMatch(/Kiosk 2 is away.*Some are not listed yet/);
+  expect(readSlip(layOut({ ...OPEN, hasAllMovements: false }, [OFFLINE_SALE]))).toMatch(
+    /not yet reported 1 sale.*\$24.00 more.*Some are not listed yet/,
+  );
   const text = readSlip(layOut({ ...OPEN, closed: { ...CLOSING, cancelledSince: OPEN.totals.back } }));
   expect(text).toMatch(/cancelled since.*-\$12.00.*\$162.00.*\$8.00/);
 });
@@ -47,5 +57,5 @@ it('a report says what it lacks, and what has changed since the closing', () => 
 it.each(LANGUAGES)('long reasons and large amounts stay on the paper: %s', (language) => {
   const movements = [{ ...OPEN.movements[0]!, reason: 'W'.repeat(200), cents: 2_000_000_000 }];
   const report = { ...OPEN, expected: 2_000_000_000, movements, closed: { ...CLOSING, reportedSince: OPEN.totals.sold } };
-  expect(findFaults(layOut(report, null, { ...CONTEXT, language, site: { ...CONTEXT.site, currency: 'IDR' } }))).toEqual([]);
+  expect(findFaults(layOut(report, [], { ...CONTEXT, language, site: { ...CONTEXT.site, currency: 'IDR' } }))).toEqual([]);
 });

@@ -1,3 +1,4 @@
+import type { KioskView, SaleView } from '../../shared/api/service';
 import {
   type BlindShiftReport,
   type CashMovement,
@@ -6,20 +7,32 @@ import {
   type ShiftView,
 } from '../../shared/domain/shifts';
 import { CATALOGUES } from '../../shared/i18n';
-import { formatReportTitle, listCashFlow, listChangesSinceClosing, type ReportLine } from '../../shared/i18n/shiftText';
+import {
+  describeMissingSales,
+  formatReportTitle,
+  listCashFlow,
+  listChangesSinceClosing,
+  type ReportLine,
+} from '../../shared/i18n/shiftText';
 import { findClerkName, formatAmount, formatDateAndTime, formatSeller, type PrintContext } from './format';
 import { type Block, BOLD, gap, paragraph, row, rule, type Slip, stack } from './slip';
+
+/** What was true when a report's figures were read. */
+interface Circumstances {
+  /** The time, in ms since 1970. */
+  readonly printedAt: number;
+  readonly view: KioskView;
+  readonly unreportedSales: readonly SaleView[];
+}
 
 const LARGE = { ...BOLD, size: 33 } as const;
 
 /**
  * Lays out an X or Z report. A blind report has only the starting cash and the pay-ins and pay-outs.
- * @param printedAt the time at which the figures were read, in ms since 1970
- * @param warning says which sales the figures lack, if any
  */
 export function layOutShiftReport(
   report: ShiftReport | BlindShiftReport,
-  { printedAt, warning }: { readonly printedAt: number; readonly warning: string | null },
+  { printedAt, view, unreportedSales }: Circumstances,
   context: PrintContext,
 ): Slip {
   const { site } = context;
@@ -61,6 +74,7 @@ export function layOutShiftReport(
     ]);
 
   const { shift, closed, movements, hasAllMovements } = report;
+  const warning = describeMissingSales(report, view, unreportedSales, catalogue, money);
   const title = formatReportTitle(shift, closed?.z ?? null, catalogue);
   return {
     label: title,

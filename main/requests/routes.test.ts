@@ -5,6 +5,9 @@ import type { RouteArgument, RouteTable, WindowMode } from '../../shared/api/ipc
 import type { SessionView } from '../../shared/api/session';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
 import { localized } from '../../shared/i18n/messages';
+import type { Slip } from '../printing';
+import { makeReport } from '../printing/testing/job';
+import { readSlip } from '../printing/testing/slip';
 import { electron, electronState, resetElectronState } from '../window/testing/electron';
 import { createRouter, createRunningRoutes, createStartupRoutes, type KioskRoutes, type RouteDeps } from './routes';
 import type { SettingsFile } from './settings';
@@ -77,6 +80,41 @@ async function allowedRoles(name: string, argument: unknown): Promise<string> {
   const clerkRoles = `${PERMISSIONS.join(' ')} none`;
   return roles.join(' ').replace(`${clerkRoles} locked signed_out`, 'anyone').replace(clerkRoles, 'clerk');
 }
+
+describe('an X report on paper', () => {
+  const job = { id: 'x', kind: 'report', report: { shift: 3, z: null }, clerk: 'mia', file: 'x.pdf' };
+  /** Returns the router of a clerk at a kiosk where the manager has printed Ann's shift, and the texts of the reports that it prints. */
+  function setUp(session: Session) {
+    const printed: string[] = [];
+    const deps = {
+      kiosk: {
+        service: { view: () => ({ kiosk: { id: 2 }, reserve: null }) },
+        session: { view: () => session, clerk: session.clerk },
+        reports: { shifts: () => [makeReport()], shiftReport: makeReport },
+      },
+      queue: { view: () => ({ jobs: [job] }), find: () => job, addReport: (_: unknown, slip: Slip) => printed.push(readSlip(slip)) },
+      pages: () => ({ site: { id: 'arena', currency: 'USD', timeZone: 'UTC' }, clerks: [], language: 'en' }),
+      desktop: { openPath: electron.openPath },
+    } as unknown as RouteDeps;
+    return { call: routerFor(session, createRunningRoutes(deps)), printed };
+  }
+
+  it.each([
+    [['sell', 'reprint'], false],
+    [['sell', 'reports'], true],
+  ] as const)('shows the expected cash to a clerk who may %j: %s', async (permissions, isShown) => {
+    const { call, printed } = setUp(signedIn(...permissions));
+    await call('printShiftReport', 3);
+    await call('printDecision', { id: 'x', decision: 'copy' });
+    expect(printed.map((text) => text.includes('$174.00'))).toEqual([isShown, isShown]);
+    expect(await call('openFile', 'x.pdf')).toMatchObject({ ok: isShown });
+  });
+
+  it("is refused to a seller for another clerk's shift", async () => {
+    const { call } = setUp({ state: 'signed_in', clerk: { id: 'bob', name: 'Bob', active: true, permissions: ['sell'] } });
+    expect(await call('printShiftReport', 3)).toMatchObject({ error: { code: 'no_permission' } });
+  });
+});
 
 it.each(['demo', 'plain'] as const)('unplugs a kiosk only in the demo: %s', async (mode) => {
   const setUnplugged = vi.fn();

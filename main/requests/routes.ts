@@ -26,6 +26,7 @@ import {
   type DocumentPrinter,
   drawRecoverySheet,
   drawTestPage,
+  layOutShiftReport,
   type PageDeps,
   type PageTarget,
   type PrintQueue,
@@ -106,6 +107,7 @@ const pageRequestSchema = requestSchema.refine(
   (request) => !isMutating(request) || request.id !== undefined,
   'a change needs an id',
 ) as z.ZodType<PageRequest>;
+const shiftNumberSchema = z.int().min(0).max(0xffff_ffff);
 /** A printer of null means "PDF to a folder". */
 const printChoiceSchema = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPERS) });
 /** Without `tickets`, all tickets of the sale are printed. */
@@ -191,6 +193,16 @@ export function createRunningRoutes(deps: RouteDeps) {
     if (!isBlind()) return report;
     if (report.clerk !== session.clerk?.id) return null;
     return report.closed === null ? toBlindReport(report) : report;
+  };
+  /** The paper shows exactly what the screen shows to this clerk, so a blind count stays blind. */
+  const printShiftReport = async (number: number) => {
+    const clerk = currentClerkId();
+    const report = await findShiftReport(number);
+    if (report === null) throw appError('no_permission');
+    const [view, context] = [service.view(), pages()];
+    const unreportedSales = (view.reserve?.unreported ?? []).flatMap((id) => service.sale(id) ?? []);
+    const slip = layOutShiftReport(report, { printedAt: Date.now(), view, unreportedSales }, context);
+    return queue.addReport({ shift: number, z: report.closed?.z ?? null }, slip, clerk);
   };
   const findSale = (id: string) => {
     const sale = service.sale(id);
@@ -283,7 +295,9 @@ export function createRunningRoutes(deps: RouteDeps) {
     shifts: route(['reports'], z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }), ({ before, limit }) =>
       reports.shifts(before, limit),
     ),
-    shiftReport: route(['sell', 'reports'], z.int().min(0).max(0xffff_ffff), findShiftReport),
+    shiftReport: route(['sell', 'reports'], shiftNumberSchema, findShiftReport),
+    /** Queues an X or Z report for the selected printer, and returns the id of the print job. */
+    printShiftReport: route(['sell', 'reports'], shiftNumberSchema, printShiftReport),
 
     exportCsv: route(['reports'], exportSchema, async (query) => {
       const clerkId = currentClerkId();
@@ -303,6 +317,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       (file) => {
         const job = jobOfFile(file);
         if (job === undefined) return ['sell', 'reports'];
+        if (job.kind === 'report') return job.clerk === session.clerk?.id ? ['sell', 'reports'] : ['reports'];
         return job.clerk === session.clerk?.id ? PRINT_ACCESS : ['reprint'];
       },
       z.string().max(4_096),
@@ -334,13 +349,18 @@ export function createRunningRoutes(deps: RouteDeps) {
     printDecision: route(
       ({ id, decision }) => {
         const job = queue.find(id);
+        if (decision === 'copy' && job?.kind === 'report') return ['sell', 'reports'];
         // Clerks may always finish their own failed print.
         return decision === 'copy' && job !== undefined && job.clerk !== session.clerk?.id
           ? printAccess(job.sale, job.tickets, job.kind === 'receipt')
           : PRINT_ACCESS;
       },
       z.strictObject({ id: z.string().max(60), decision: z.enum(PRINT_DECISIONS) }),
-      ({ id, decision }) => queue.decide(id, decision),
+      async ({ id, decision }) => {
+        // A report is made anew, because this clerk may be allowed to see less than the one who first printed it.
+        const report = decision === 'copy' ? queue.find(id)?.report : undefined;
+        await (report === undefined ? queue.decide(id, decision) : printShiftReport(report.shift));
+      },
     ),
     printChoice: route(PRINT_ACCESS, printChoiceSchema, (choice) => queue.setChoice(choice)),
     printQueue: route(PRINT_ACCESS, noArgument, () => queue.view()),

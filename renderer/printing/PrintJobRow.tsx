@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { isInProgress, needsClerk, type PrintDecision, type PrinterView, type PrintJobView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
+import { formatReportTitle } from '../../shared/i18n/shiftText';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
 import { useSaleView } from '../api/queries';
@@ -65,6 +66,7 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
     }
   };
   const problem = findJobError(job, printers);
+  const printer = findPrinterName(job.printer, printers);
   const copyNumber = Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
   const claimed = job.tickets.some((ticket) => ticket.copy !== null);
   return (
@@ -72,11 +74,15 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
       <div className="open-text">
         <strong>
           {job.state === 'done' && job.file !== null ? messages.print.savedPdf : messages.print.states[job.state]} ·{' '}
-          {job.kind === 'receipt' ? messages.print.receipt : ticketsText(job)}
+          {job.report
+            ? formatReportTitle(job.report.shift, job.report.z, messages)
+            : job.kind === 'receipt'
+              ? messages.print.receipt
+              : ticketsText(job)}
           {copyNumber > 0 && ` · ${messages.print.copy(copyNumber)}`}
         </strong>
         <span>
-          {messages.print.of(job.sale, findPrinterName(job.printer, printers))} · {formatTimestamp(job.at, view.site.timeZone)}
+          {job.report ? printer : messages.print.of(job.sale, printer)} · {formatTimestamp(job.at, view.site.timeZone)}
         </span>
         {problem !== null && (
           <span className="open-warning">
@@ -120,7 +126,7 @@ function JobActions({ job, claimed, onDecision, onVoid }: JobActionsProps) {
     <>
       {actionButton('copy', claimed ? messages.print.printCopy : messages.print.printAgain, true)}
       {claimed && actionButton('printed', messages.print.alreadyPrinted)}
-      {job.kind === 'receipt' ? actionButton('drop', messages.print.drop) : <Button onClick={onVoid}>{messages.common.refund}</Button>}
+      {job.kind !== 'tickets' ? actionButton('drop', messages.print.drop) : <Button onClick={onVoid}>{messages.common.refund}</Button>}
     </>
   );
 }

@@ -83,14 +83,19 @@ export interface PrintedTicket {
   readonly copy: number | null;
 }
 
+export const NO_SALE = '';
+
 /** A job in the print queue. Its id is also used as the job's name in the spooler. */
 export interface PrintJobView {
   readonly id: string;
-  readonly kind: 'tickets' | 'receipt';
+  readonly kind: 'tickets' | 'receipt' | 'report';
+  /** The sale's id, or `NO_SALE` for a report. */
   readonly sale: string;
+  /** Set for an X or Z report. `z` is null for an X report. The figures are not in the job, because not every clerk may see them. */
+  readonly report?: { readonly shift: number; readonly z: number | null } | undefined;
   /** The clerk on whose behalf the tickets are claimed for printing. */
   readonly clerk: string;
-  /** The tickets of one sheet or PDF file, or a single ticket on a roll. It is empty for a receipt. */
+  /** The tickets of one sheet or PDF file, or a single ticket on a roll. It is empty for a receipt or a report. */
   readonly tickets: readonly PrintedTicket[];
   /** The copy number of a receipt: 0 is the original, and n is marked "COPY n". */
   readonly copy: number | null;

@@ -53,6 +53,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   refunds: { roles: SALES_ROLES, validArgument: undefined },
   report: { roles: 'reports', validArgument: { event: 'match', from: 0, to: 1 }, optional: ['event', 'from', 'to'] },
   shifts: { roles: 'reports', validArgument: { before: 3, limit: 10 } },
+  printShiftReport: { roles: 'sell reports', validArgument: 3 },
   shiftReport: { roles: 'sell reports', validArgument: 3 },
   exportCsv: { roles: 'reports', validArgument: { what: 'sales', query: { event: 'match' } } },
   exportPdf: { roles: 'sell reports', validArgument: 'report' },

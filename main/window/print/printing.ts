@@ -89,8 +89,8 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
     owns: (sale) => deps.kiosk.owns(sale),
     // Attribute each print claim to the clerk who is signed in now, because that clerk hands the ticket out.
     execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
-    render: (job, sale) =>
-      renderJob(job, sale, createPageDeps(deps), job.printer === null ? deps.pdf : findDriver(deps.drivers, job.printer).document),
+    render: (job, subject) =>
+      renderJob(job, subject, createPageDeps(deps), job.printer === null ? deps.pdf : findDriver(deps.drivers, job.printer).document),
     log: deps.log,
     firstPollMs: FIRST_POLL_MS,
   });

@@ -351,6 +351,7 @@ export const errors: Catalogue['errors'] = {
 
   print_under_way: (sale) => `Tickets des Verkaufs ${sale} werden bereits gedruckt; bitte warten`,
   receipt_under_way: (sale) => `der Beleg des Verkaufs ${sale} wird bereits gedruckt; bitte warten`,
+  report_under_way: () => 'dieser Bericht wird bereits gedruckt; bitte warten',
   printer_removed: () => 'dieser Drucker wurde entfernt; bitte einen anderen wählen',
   printer_exists: (label) => `der Drucker ${label} hat diese Adresse bereits`,
   printer_not_ready: (label) => `der Drucker ${label} ist nicht bereit; Papier, Deckel und Kabel prüfen`,

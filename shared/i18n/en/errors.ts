@@ -358,6 +358,7 @@ export const errors = {
   // Messages about printing.
   print_under_way: (sale: string) => `tickets of sale ${sale} are already being printed; wait for them`,
   receipt_under_way: (sale: string) => `the receipt of sale ${sale} is already being printed; wait for it`,
+  report_under_way: () => 'this report is already being printed; wait for it',
   printer_removed: () => 'this printer has been removed; choose another one',
   printer_exists: (label: string) => `the printer ${label} already has this address`,
   printer_not_ready: (label: string) => `the printer ${label} is not ready; check its paper, cover and cable`,
