@@ -38,6 +38,12 @@ export const COUNTER_VERSION = 5;
 export const MAX_CAPACITY = 1_000_000;
 export const MAX_PRICE_CENTS = 10_000_000;
 
+/** The maximum number of events at a site, including past ones. */
+export const MAX_EVENTS = 1_000;
+/** The maximum length of an event's name, and of the key that identifies the event in a calendar. */
+export const EVENT_NAME_LENGTH_MAX = 120;
+export const UID_LENGTH_MAX = 200;
+
 /** The maximum number of tickets in a kiosk's reserve: `MAX_RESERVE_PER_EVENT` per event, and `MAX_RESERVE_TOTAL` across all events. */
 export const MAX_RESERVE_PER_EVENT = 500;
 export const MAX_RESERVE_TOTAL = 999;

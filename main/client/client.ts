@@ -44,6 +44,8 @@ export class Client {
 
   /** Runs one line of input and resolves when its last response is printed. `line` is the line number, starting at 1. */
   async run(line: number, text: string): Promise<void> {
+    const importArguments = /^\s*event\s+import(?:\s|$)(.*)/s.exec(text)?.[1];
+    if (importArguments !== undefined) return this.importEvents(line, importArguments);
     const parsed = await this.parse(text);
     if (parsed === null) return;
     if (!parsed.ok) {
@@ -61,14 +63,25 @@ export class Client {
     return this.printResponse(line, response, openResult.connection.currency);
   }
 
+  private async importEvents(line: number, text: string): Promise<void> {
+    // Load this on demand, because it brings ical.js with it.
+    const { formatImport, importEvents } = await import('./eventImport');
+    const response = await importEvents(text, (request) => this.execute(this.withId(request)));
+    if (!response.ok) this.status = Math.max(this.status, exitStatus(response));
+    const { ok, ...rest } = response;
+    await this.options.output.print(this.options.json ? JSON.stringify({ ok, line, ...rest }) : formatImport(response));
+  }
+
+  private async execute(request: Request): Promise<Response> {
+    const openResult = await this.connect();
+    return openResult.ok ? openResult.connection.execute(request) : clientRefusal(request, 'unreachable', openResult.message);
+  }
+
   /** Polls the status forever and prints every change, including when the kiosk stops or restarts. */
   private async watch(line: number): Promise<never> {
     let previousText = '';
     for (;;) {
-      const openResult = await this.connect();
-      const response = openResult.ok
-        ? await openResult.connection.execute({ op: 'status' })
-        : clientRefusal({ op: 'status' }, 'unreachable', openResult.message);
+      const response = await this.execute({ op: 'status' });
       const text = JSON.stringify(response);
       if (text !== previousText) await this.printResponse(line, response);
       previousText = text;

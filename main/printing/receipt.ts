@@ -2,7 +2,7 @@ import type { SaleView } from '../../shared/api/service';
 import { computeRefund, computeTakings } from '../../shared/domain/takings';
 import { CATALOGUES } from '../../shared/i18n';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
-import { formatAmount, formatDateAndTime, formatSeller, type PrintContext } from './format';
+import { formatAmount, formatDate, formatDateAndTime, formatSeller, type PrintContext } from './format';
 import { BOLD, gap, paragraph, row, rule, type Slip, stack, stamp } from './slip';
 
 type Item = SaleView['items'][number];
@@ -19,7 +19,7 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
     return stack([
       paragraph(item.eventName, { ...BOLD, size: 30 }),
       ...(item.cancelled ? [paragraph(texts.eventCancelled, BOLD)] : []),
-      ...(item.starts === null ? [] : [paragraph(formatDateAndTime(item.starts, site.timeZone, texts))]),
+      ...(item.starts === null ? [] : [paragraph((item.allDay ? formatDate : formatDateAndTime)(item.starts, site.timeZone, texts))]),
       row(`${item.tickets.length} × ${money(item.price)} ${item.categoryName}`, money(item.tickets.length * item.price)),
       paragraph(texts.tickets(formatTicketRanges(item.tickets), item.tickets.length)),
       ...(refunded.length === 0 ? [] : [paragraph(texts.refunded(formatTicketRanges(refunded)), BOLD)]),

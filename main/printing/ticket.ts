@@ -43,7 +43,11 @@ export function layOutTicket({ sale, item, number, code, copy }: TicketContent, 
       gap(6),
       item.starts === null
         ? paragraph(texts.open, details)
-        : row(formatDate(item.starts, site.timeZone, texts), formatTime(item.starts, site.timeZone, texts), details),
+        : row(
+            formatDate(item.starts, site.timeZone, texts),
+            item.allDay ? texts.timeTba : formatTime(item.starts, site.timeZone, texts),
+            details,
+          ),
       row(item.categoryName, formatPrice(item.price, site.currency, texts), details),
       ...(item.checkId ? [paragraph(texts.showId)] : []),
       gap(6),

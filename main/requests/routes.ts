@@ -11,6 +11,7 @@ import { type Approval, signInSchema } from '../../shared/api/session';
 import { type Settings, settingsSchema } from '../../shared/api/settings';
 import { type Till, tillSchema } from '../../shared/api/till';
 import { kioskIdSchema, slotSchema } from '../../shared/ballot';
+import { CALENDAR_TIMEOUT_MS } from '../../shared/calendar/entry';
 import { gateQuerySchema } from '../../shared/commands/admit';
 import { backupTargetSchema } from '../../shared/commands/backups';
 import { ticketsSchema } from '../../shared/commands/fields';
@@ -22,6 +23,7 @@ import { LANGUAGES } from '../../shared/i18n/languages';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { isOnlyMember } from '../../shared/readiness/members';
 import type { RunningKiosk } from '../kiosk';
+import { findCalendars } from '../operator/findCalendars';
 import {
   type DocumentPrinter,
   drawRecoverySheet,
@@ -39,6 +41,8 @@ import { listUsbPrinters } from '../printing/escpos/link';
 import { includesTicket, type TicketRef } from '../printing/jobs';
 import { receiptPrinterFormSchema, receiptPrinterNameSchema } from '../printing/records';
 import { writeExport, writeWithUniqueName } from '../reports/exportFiles';
+import { readCalendarFile } from '../storage/calendarFile';
+import { withTimeout } from '../timeout';
 import { runConsoleLine } from './consoleLine';
 import { findLedgers } from './handlers/reserves';
 import type { OpenSales } from './openSales';
@@ -281,6 +285,12 @@ export function createRunningRoutes(deps: RouteDeps) {
     machine: route('clerk', noArgument, () => ({ isInstalled: machine.isInstalled, addresses: kiosk.addresses })),
     /** Returns the paths of the ledger files on the drives that are plugged in, for the `import` command. */
     ledgers: route('clerk', noArgument, () => findLedgers()),
+    calendars: route(['events'], noArgument, () => findCalendars()),
+    /** Returns the bytes of a file that `calendars` lists, in base64. The page parses them, so that no file can stall the kiosk. */
+    calendar: route(['events'], z.string().max(4_096), async (file) => {
+      if (!(await findCalendars()).some(({ path }) => path === file)) throw appError('calendar_not_read', file);
+      return (await withTimeout(readCalendarFile(file), CALENDAR_TIMEOUT_MS, file)).toString('base64');
+    }),
     /** Sets this kiosk's data aside and restarts it, as `--rejoin` does. */
     rejoin: managerRoute('clerk', approvedSchema, rejoin, { isRepair: () => true }),
     leaveSite: managerRoute('clerk', approvedSchema.extend({ erase: z.boolean() }), ({ erase }) => machine.leaveSite({ erase }), {

@@ -159,6 +159,10 @@ export class Pool {
     this.currentSpec = { ...this.currentSpec, name };
   }
 
+  setUid(uid: string): void {
+    this.currentSpec = { ...this.currentSpec, uid };
+  }
+
   get open(): boolean {
     return this.isOpen;
   }

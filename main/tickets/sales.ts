@@ -486,6 +486,7 @@ export function saleView(
       eventName: pool.spec.name,
       ...(pool.cancelled ? { cancelled: true as const } : {}),
       starts: pool.spec.starts ?? null,
+      ...(pool.spec.allDay ? { allDay: true as const } : {}),
       category: category.id,
       categoryName: category.name,
       ...(category.checkId ? { checkId: true as const } : {}),

@@ -1,5 +1,5 @@
 import { listCountryZones } from '../../shared/domain/paper';
-import { makeSlug } from '../features/slug';
+import { makeSlug } from '../../shared/domain/slug';
 import type { Option } from '../ui/fields';
 
 /**

@@ -4,7 +4,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { ClerkRequest } from '../../shared/commands/clerk';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
-import { makeSlug } from '../features/slug';
+import { makeSlug } from '../../shared/domain/slug';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';

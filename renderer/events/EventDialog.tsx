@@ -1,28 +1,21 @@
-import { CalendarX, Plus, X } from 'lucide-react';
+import { CalendarX } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
-import { sortByDate } from '../../shared/domain/eventTimes';
-import { siteTime } from '../api/clock';
-import {
-  CATEGORIES_MAX,
-  type CategoryForm,
-  describeFormError,
-  type EventForm,
-  formFromTemplate,
-  type TIME_FIELDS,
-  toEventAction,
-  toEventForm,
-} from '../features/eventForm';
+import { describeFormError, type EventForm, type TIME_FIELDS, toEventAction, toEventForm } from '../features/eventForm';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
 import { messages } from '../messages';
-import { Button, IconButton } from '../ui/Button';
+import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError } from '../ui/errors';
 import { Checkbox, TextField } from '../ui/fields';
 import { usesDecimalComma } from '../ui/format';
+import { createNewEventForm, TicketFields } from './TicketFields';
+
+/** The time that is offered once an event's time is no longer to be announced. */
+const USUAL_START = '19:00';
 
 interface EventDialogProps {
   /** The latest state of the event being edited, or null when creating a new event. */
@@ -37,9 +30,7 @@ interface EventDialogProps {
 export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps) {
   const { timeZone, currency } = view.site;
   /** The fields that the manager has edited. All other fields keep showing the latest values from the log. */
-  const [edits, setEdits] = useState<Partial<EventForm>>(() =>
-    event === null ? formFromTemplate(toEventForm(sortByDate(view.events, siteTime())[0] ?? null, view.site, usesDecimalComma())) : {},
-  );
+  const [edits, setEdits] = useState<Partial<EventForm>>(() => (event === null ? createNewEventForm(view.events, view.site) : {}));
   const savedForm = toEventForm(event, view.site, usesDecimalComma());
   const form = { ...savedForm, ...edits };
   const savedPrices = JSON.stringify(savedForm.categories);
@@ -51,8 +42,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
     setEdits((old) => ({ ...old, ...patch }));
     setError(null);
   };
-  const setCategory = (key: number, patch: Partial<CategoryForm>) =>
-    update({ categories: form.categories.map((category) => (category.key === key ? { ...category, ...patch } : category)) });
+  const day = form.starts.slice(0, 10);
 
   const renderTimeField = (time: (typeof TIME_FIELDS)[number]) => (
     <DateField label={messages.events.times[time]} timeZone={timeZone} value={form[time]} onValue={(value) => update({ [time]: value })} />
@@ -91,101 +81,31 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
           onValue={(value) => update({ name: value })}
         />
         <div className="form-pair">
-          {renderTimeField('starts')}
-          <TextField
-            label={messages.events.capacity}
-            inputMode="numeric"
-            value={form.capacity}
-            onValue={(value) => update({ capacity: value })}
+          {form.allDay ? (
+            <DateField
+              type="date"
+              label={messages.events.times.starts}
+              timeZone={timeZone}
+              value={day}
+              onValue={(value) => update({ starts: value && `${value}T00:00` })}
+            />
+          ) : (
+            renderTimeField('starts')
+          )}
+          <Checkbox
+            label={messages.events.allDay}
+            checked={form.allDay === true}
+            onChecked={(allDay) =>
+              update({ allDay, starts: day && `${day}T${allDay ? '00:00' : USUAL_START}`, ...(allDay ? { ends: '', salesEnd: '' } : {}) })
+            }
           />
         </div>
-        {event !== null && event.sold > 0 && <p className="hint">{messages.events.soldHint(event.sold)}</p>}
-        <fieldset className="stack">
-          <legend className="label">{messages.events.categories(currency)}</legend>
-          {form.categories.map((category, index) => (
-            <div key={category.key} className="category-row">
-              <input
-                aria-label={messages.events.categoryName(index + 1)}
-                placeholder={messages.events.categoryHint}
-                autoComplete="off"
-                maxLength={80}
-                autoCapitalize="words"
-                value={category.name}
-                onChange={(changeEvent) => setCategory(category.key, { name: changeEvent.target.value })}
-              />
-              <input
-                aria-label={messages.events.categoryPrice(index + 1)}
-                className="category-price numeric"
-                placeholder={messages.sell.price}
-                inputMode="decimal"
-                autoComplete="off"
-                value={category.price}
-                onChange={(changeEvent) => setCategory(category.key, { price: changeEvent.target.value })}
-              />
-              <input
-                aria-label={messages.events.categoryQuota(index + 1)}
-                placeholder={messages.events.quotaHint}
-                className="category-price numeric"
-                inputMode="numeric"
-                autoComplete="off"
-                value={category.quota}
-                onChange={(changeEvent) => setCategory(category.key, { quota: changeEvent.target.value })}
-              />
-              <label className="check">
-                <input
-                  type="checkbox"
-                  aria-label={messages.events.categoryCheckId(index + 1)}
-                  checked={category.checkId === true}
-                  onChange={({ target }) => setCategory(category.key, { checkId: target.checked })}
-                />
-                {messages.events.checkId}
-              </label>
-              <IconButton
-                icon={X}
-                kind="quiet"
-                disabled={form.categories.length === 1}
-                label={messages.events.removeCategory(index + 1)}
-                onClick={() => update({ categories: form.categories.filter(({ key }) => key !== category.key) })}
-              />
-            </div>
-          ))}
-          {form.categories.length < CATEGORIES_MAX && (
-            <Button
-              icon={Plus}
-              onClick={() =>
-                update({
-                  categories: [
-                    ...form.categories,
-                    { id: null, key: Math.max(...form.categories.map(({ key }) => key)) + 1, name: '', price: '', quota: '' },
-                  ],
-                })
-              }
-            >
-              {messages.events.addCategory}
-            </Button>
-          )}
-        </fieldset>
+        <TicketFields form={form} currency={currency} sold={event?.sold} onChange={update} />
         <div className="form-pair">
           {renderTimeField('ends')}
           {renderTimeField('salesEnd')}
         </div>
-        <p className="hint">{messages.events.timesHint(timeZone)}</p>
-        <Checkbox label={messages.events.reentry} checked={form.reentry} onChecked={(checked) => update({ reentry: checked })} />
-        <label className="event-keep">
-          <span>{messages.reserve.keep.before}</span>
-          <input
-            inputMode="numeric"
-            autoComplete="off"
-            placeholder="0"
-            value={form.keep}
-            onChange={(changeEvent) => update({ keep: changeEvent.target.value })}
-          />
-          <span>
-            {messages.reserve.keep.after}
-            <br />
-            <span className="hint">{messages.reserve.keep.hint}</span>
-          </span>
-        </label>
+        <p className="hint">{form.allDay ? messages.events.allDayHint : messages.events.timesHint(timeZone)}</p>
         {event !== null && event.cancelled !== true && (
           <Button icon={CalendarX} className="event-cancel" onClick={() => onCancel(event)}>
             {messages.events.cancelEvent}

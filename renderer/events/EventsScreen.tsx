@@ -1,11 +1,12 @@
-import { CalendarPlus, CircleSlash, Pencil, Play } from 'lucide-react';
+import { CalendarArrowDown, CalendarDays, CalendarPlus, CircleSlash, Pencil, Play, Search } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
+import { matchesWords } from '../../shared/calendar/games';
 import type { EventAction } from '../../shared/commands/event';
 import type { EventState } from '../../shared/domain/events';
 import { eventPhase, isOver, type Phase, sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
-import { useNow } from '../api/clock';
+import { siteTime, useNow } from '../api/clock';
 import { stockLevel } from '../features/stock';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
@@ -13,15 +14,20 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { refusalError } from '../ui/errors';
-import { formatFullDate, formatMoney, formatNumber } from '../ui/format';
+import { formatEventDate, formatMoney, formatMonth, formatNumber, formatStart } from '../ui/format';
 import { EmptyState, PageHeader } from '../ui/layout';
 import { EventDialog } from './EventDialog';
+import { ImportDialog } from './ImportDialog';
 
 const MS_PER_MINUTE = 60_000;
+/** A list of more events than this has a search field. */
+const SHORT_LIST_MAX = 6;
 
 export function EventsScreen({ view }: { view: KioskView }) {
   const [editedEvent, setEditedEvent] = useState<EventState | 'new' | null>(null);
   const [prompt, setPrompt] = useState<Prompt | null>(null);
+  const [isImporting, setIsImporting] = useState(false);
+  const [query, setQuery] = useState('');
   const eventAction = useAction();
   const now = useNow(MS_PER_MINUTE);
   const run = async (action: EventAction, successText: string) => {
@@ -30,8 +36,10 @@ export function EventsScreen({ view }: { view: KioskView }) {
   };
   const events = sortByDate(view.events, now);
   const latestVersion = (event: EventState) => events.find(({ id }) => id === event.id) ?? event;
-  const upcomingEvents = events.filter((event) => !isOver(event, now));
-  const pastEvents = events.filter((event) => isOver(event, now));
+  const foundEvents = events.filter(({ name }) => matchesWords(name, query));
+  const upcomingEvents = foundEvents.filter((event) => !isOver(event, now));
+  const months = upcomingEvents.map(({ starts }) => (starts === undefined ? messages.sell.open : formatMonth(starts, view.site.timeZone)));
+  const pastEvents = foundEvents.filter((event) => isOver(event, now));
   const renderCards = (list: readonly EventState[]) =>
     list.map((event) => (
       <EventCard
@@ -47,18 +55,40 @@ export function EventsScreen({ view }: { view: KioskView }) {
   return (
     <div className="page events-page">
       <PageHeader title={messages.events.title}>
+        <Button icon={CalendarArrowDown} onClick={() => setIsImporting(true)}>
+          {messages.calendar.open}
+        </Button>
         <Button kind="primary" icon={CalendarPlus} onClick={() => setEditedEvent('new')}>
           {messages.events.create}
         </Button>
       </PageHeader>
       {view.events.length === 0 && <EmptyState title={messages.sell.noEvents} hint={messages.events.noneHint} />}
-      <ul className="event-cards">{renderCards(upcomingEvents)}</ul>
+      {events.length > SHORT_LIST_MAX && (
+        <span className="search-box events-search">
+          <Search aria-hidden="true" />
+          <input
+            aria-label={messages.events.search}
+            placeholder={messages.events.search}
+            autoComplete="off"
+            value={query}
+            onChange={({ target }) => setQuery(target.value)}
+          />
+        </span>
+      )}
+      {events.length > 0 && foundEvents.length === 0 && <p className="empty">{messages.events.noMatch}</p>}
+      {[...new Set(months)].map((month) => (
+        <section key={month} className="stack">
+          <h3>{month}</h3>
+          <ul className="stack">{renderCards(upcomingEvents.filter((_, index) => months[index] === month))}</ul>
+        </section>
+      ))}
       {pastEvents.length > 0 && (
         <details className="past-events">
           <summary>{messages.events.past(pastEvents.length)}</summary>
-          <ul className="event-cards">{renderCards(pastEvents)}</ul>
+          <ul className="stack">{renderCards(pastEvents)}</ul>
         </details>
       )}
+      {isImporting && <ImportDialog view={view} onClose={() => setIsImporting(false)} />}
       {editedEvent !== null && (
         <EventDialog
           event={editedEvent === 'new' ? null : latestVersion(editedEvent)}
@@ -118,40 +148,49 @@ interface EventCardProps {
 
 function EventCard({ event, phase, view: { site }, onEdit, onClose, onOpen }: EventCardProps) {
   const stock = stockLevel(event);
+  const date = event.starts === undefined ? null : formatEventDate(event.starts, site.timeZone, new Date(siteTime()), event.allDay);
+  const prices = event.categories.map(
+    ({ name, price }) => `${name}\u00a0${price === 0 ? messages.sell.free : formatMoney(price, site.currency, true)}`,
+  );
+  const counts = [
+    messages.events.sold(formatNumber(event.sold), formatNumber(event.capacity)),
+    event.holds !== undefined && messages.holds.count(formatNumber(countHeld(event))),
+    event.inside !== undefined && messages.gate.inside(formatNumber(event.inside)),
+  ];
+  const closedPhase = phase === 'doors_open' || phase === 'started' ? 'upcoming' : phase;
   return (
-    <li
-      className={`card event-card stack ${stock === 'closed' ? 'card-quiet' : ''}`}
-      data-testid={`event-${event.id}`}
-      data-open={event.open}
-    >
-      <header className="strip">
-        <h3>{event.name}</h3>
-        <span className={`chip ${stock === 'closed' ? 'chip-closed' : stock === 'plenty' ? 'chip-member' : 'chip-low'}`}>
-          {stock === 'plenty' || stock === 'closed' ? messages.events.phases[phase] : messages.events.stocks[stock]}
-        </span>
-      </header>
-      <p className="hint">{event.starts === undefined ? messages.sell.open : formatFullDate(event.starts, site.timeZone)}</p>
-      <p className="event-card-count numeric">
-        <strong>{messages.events.sold(formatNumber(event.sold), formatNumber(event.capacity))}</strong>
-        <span>{messages.events.left(formatNumber(event.remaining))}</span>
-        {event.holds !== undefined && <span>{messages.holds.count(formatNumber(countHeld(event)))}</span>}
-        {event.inside !== undefined && <span>{messages.gate.inside(formatNumber(event.inside))}</span>}
-      </p>
-      <meter
-        className="event-meter"
-        min={0}
-        max={event.capacity}
-        value={event.sold}
-        aria-label={messages.events.sold(formatNumber(event.sold), formatNumber(event.capacity))}
-      />
-      {event.keep ? <p className="hint">{messages.reserve.kept(event.keep)}</p> : null}
-      <ul className="event-card-prices cluster">
-        {event.categories.map(({ id, name, price }) => (
-          <li key={id} className="chip">
-            {name} <strong>{price === 0 ? messages.sell.free : formatMoney(price, site.currency)}</strong>
-          </li>
-        ))}
-      </ul>
+    <li className={`event-card event-${stock}`} data-testid={`event-${event.id}`} data-open={event.open}>
+      <div className="event-card-date flex-column">
+        {date === null ? (
+          <CalendarDays aria-hidden="true" />
+        ) : (
+          <>
+            <span className="bold note">{date.month}</span>
+            <span className="event-day numeric">{date.day}</span>
+          </>
+        )}
+      </div>
+      <div className="event-card-text">
+        <p className="event-card-name bold">{event.name}</p>
+        <p className="hint">
+          {[formatStart(event, site.timeZone), ...(event.keep ? [messages.reserve.kept(event.keep)] : [])].join(' · ')}
+        </p>
+        <p className="hint">{prices.join(' · ')}</p>
+      </div>
+      <div className="event-card-stock numeric">
+        <p className="event-card-count">
+          <strong>{messages.events.left(formatNumber(event.remaining))}</strong>
+          <span className={`chip ${stock === 'closed' ? 'chip-closed' : stock === 'plenty' ? 'chip-member' : 'chip-low'}`}>
+            {stock === 'closed'
+              ? messages.events.phases[closedPhase]
+              : stock === 'plenty'
+                ? messages.events.phases[phase]
+                : messages.events.stocks[stock]}
+          </span>
+        </p>
+        <meter className="event-meter" min={0} max={event.capacity} value={event.remaining} aria-hidden="true" />
+        <p className="hint">{counts.filter(Boolean).join(' · ')}</p>
+      </div>
       <div className="event-card-actions strip">
         <Button icon={Pencil} aria-label={messages.common.editThis(event.name)} onClick={onEdit}>
           {messages.common.edit}

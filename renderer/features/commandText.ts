@@ -154,7 +154,7 @@ function copiesText({ copies }: ResultView<'print'>, _: SiteContext, { receipt }
 function eventText(action: EventAction, terms: SiteContext): string {
   const texts = messages.commands;
   const event = eventName(action.kind === 'create' ? action.event.id : action.event, terms);
-  const dateText = (time: string | null) => (time === null ? null : formatFullDate(time, terms.timeZone));
+  const dateText = (time: string | null, allDay?: true) => (time === null ? null : formatFullDate(time, terms.timeZone, allDay));
   const priceText = (name: string, price: number) => `${name} ${price === 0 ? messages.sell.free : formatMoney(price, terms.currency)}`;
   const categoriesText = (categories: readonly CategorySpec[] = []) =>
     categories
@@ -178,7 +178,8 @@ function eventText(action: EventAction, terms: SiteContext): string {
       const { name, starts, ends, salesEnd, capacity, reentry, keep, categories, prices = [], quotas = [], idChecks } = action;
       const details = joinParts(
         name !== undefined && texts.name(name),
-        starts !== undefined && texts.starts(dateText(starts)),
+        starts !== undefined && texts.starts(dateText(starts, action.allDay)),
+        action.uid !== undefined && texts.linked,
         ends !== undefined && texts.ends(dateText(ends)),
         salesEnd !== undefined && texts.salesEnd(dateText(salesEnd)),
         capacity !== undefined && texts.tickets(capacity),

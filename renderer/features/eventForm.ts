@@ -5,9 +5,9 @@ import type { EventState } from '../../shared/domain/events';
 import type { EventTimes } from '../../shared/domain/eventTimes';
 import { formatPlainAmount, parseMoney } from '../../shared/domain/money';
 import type { CategorySpec, SiteFile } from '../../shared/domain/site';
+import { makeSlug } from '../../shared/domain/slug';
 import { messages } from '../messages';
 import { formatExampleAmount, formatMoney, usesDecimalComma } from '../ui/format';
-import { makeSlug } from './slug';
 
 export interface EventForm {
   readonly name: string;
@@ -15,6 +15,8 @@ export interface EventForm {
   readonly starts: string;
   readonly ends: string;
   readonly salesEnd: string;
+  /** Whether the time is to be announced. `starts` is then midnight. */
+  readonly allDay?: boolean;
   readonly capacity: string;
   /** Whether ticket holders may leave and re-enter. */
   readonly reentry: boolean;
@@ -72,6 +74,7 @@ export function toEventForm(event: EventState | null, { timeZone, currency }: Fo
   return {
     name: event.name,
     ...times,
+    allDay: event.allDay === true,
     capacity: String(event.capacity),
     reentry: event.reentry === true,
     keep: event.keep ? String(event.keep) : '',
@@ -94,6 +97,7 @@ export function formFromTemplate(template: EventForm): EventForm {
     starts: '',
     ends: '',
     salesEnd: '',
+    allDay: false,
     categories: template.categories.map((category) => ({ ...category, id: null })),
   };
 }
@@ -135,10 +139,16 @@ export function toEventAction(
       ...(category.checkId ? { checkId: true } : {}),
     });
   }
+  const allDay = form.allDay === true && form.starts !== '';
   const changedTimes = TIME_FIELDS.filter(
-    (time) => form[time] !== (event?.[time] === undefined ? '' : toDateTimeInput(event[time], timeZone)),
+    (time) =>
+      form[time] !== (event?.[time] === undefined ? '' : toDateTimeInput(event[time], timeZone)) ||
+      (time === 'starts' && allDay !== (event?.allDay === true)),
   );
-  const times = Object.fromEntries(changedTimes.map((time) => [time, form[time] === '' ? null : fromDateTimeInput(form[time], timeZone)]));
+  const times = {
+    ...Object.fromEntries(changedTimes.map((time) => [time, form[time] === '' ? null : fromDateTimeInput(form[time], timeZone)])),
+    ...(allDay && changedTimes.includes('starts') ? { allDay } : {}),
+  };
   if (event === null) {
     const newEvent = {
       id: makeSlug(name, takenIds, 'event'),

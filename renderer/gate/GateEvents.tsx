@@ -53,11 +53,11 @@ function countInside({ reserve }: KioskView, { id, inside = 0 }: EventState): nu
   return Math.max(0, inside + (reserve?.inside.find(({ event }) => event === id)?.n ?? 0));
 }
 
-export function EventLine({ event: { name, starts }, timeZone }: { readonly event: EventState; readonly timeZone: string }) {
+export function EventLine({ event: { name, starts, allDay }, timeZone }: { readonly event: EventState; readonly timeZone: string }) {
   return (
     <span className="event-line">
       <strong>{name}</strong>
-      {starts !== undefined && <span>{formatFullDate(starts, timeZone)}</span>}
+      {starts !== undefined && <span>{formatFullDate(starts, timeZone, allDay)}</span>}
     </span>
   );
 }

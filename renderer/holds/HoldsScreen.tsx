@@ -128,11 +128,11 @@ const MS_PER_HOUR = 60 * 60 * 1_000;
 
 /**
  * Returns the default end of a hold in ISO 8601: half an hour before the event starts, but at least an hour from `now` (ms since 1970), and
- * not after sales end.
+ * not after sales end. If the event's time is to be announced, the hold lasts until sales end.
  */
 export function defaultHoldEnd(event: EventTimes, now: number): string {
   const beforeStart = event.starts === undefined ? 0 : parseTime(event.starts) - MS_PER_HOUR / 2;
-  const end = Math.max(beforeStart, now + MS_PER_HOUR);
   const salesEnd = salesEndTime(event) ?? 0;
+  const end = Math.max(event.allDay ? salesEnd : beforeStart, now + MS_PER_HOUR);
   return new Date(salesEnd > now ? Math.min(end, salesEnd) : end).toISOString();
 }

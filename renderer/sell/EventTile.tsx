@@ -25,7 +25,7 @@ export function EventTile({ event, view, selected, onSelect }: EventTileProps) {
   return (
     <button type="button" className={`event event-${stock}`} aria-pressed={selected} disabled={!canBeSold(event)} onClick={onSelect}>
       <Stub
-        starts={event.starts}
+        event={event}
         timeZone={view.site.timeZone}
         phaseLabel={phase === 'doors_open' || phase === 'started' ? messages.events.phases[phase] : null}
       />
@@ -47,7 +47,7 @@ export function EventTile({ event, view, selected, onSelect }: EventTileProps) {
 }
 
 /** Shows the event's date. A `phaseLabel`, such as "Doors open", replaces the start time. */
-function Stub({ starts, timeZone, phaseLabel }: { starts: string | undefined; timeZone: string; phaseLabel: string | null }) {
+function Stub({ event: { starts, allDay }, timeZone, phaseLabel }: { event: EventState; timeZone: string; phaseLabel: string | null }) {
   if (starts === undefined) {
     return (
       <span className="event-stub flex-column">
@@ -56,10 +56,10 @@ function Stub({ starts, timeZone, phaseLabel }: { starts: string | undefined; ti
       </span>
     );
   }
-  const { month, day, when } = formatEventDate(starts, timeZone, new Date(siteTime()));
+  const { month, day, when } = formatEventDate(starts, timeZone, new Date(siteTime()), allDay);
   return (
     <span className="event-stub flex-column">
-      <span className="visually-hidden">{formatFullDate(starts, timeZone)}</span>
+      <span className="visually-hidden">{formatFullDate(starts, timeZone, allDay)}</span>
       <span className="event-month bold note" aria-hidden="true">
         {month}
       </span>

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { ClerkRequest } from '../../shared/commands/clerk';
 import { PERMISSIONS } from '../../shared/constants';
+import { makeSlug } from '../../shared/domain/slug';
 import { isManagerComplete, ManagerFields, NO_MANAGER } from '../features/ManagerFields';
-import { makeSlug } from '../features/slug';
 import { useAction } from '../features/useAction';
 import { messages } from '../messages';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';

@@ -1,3 +1,4 @@
+import type { EventTimes } from '../../shared/domain/eventTimes';
 import { centsPerUnit, currencyFormatOptions, formatPlainAmount } from '../../shared/domain/money';
 import { getDateFormat, getNumberFormat } from '../../shared/i18n/formatters';
 import { messages } from '../messages';
@@ -61,23 +62,39 @@ export interface EventDate {
   readonly when: string;
 }
 
-export function formatEventDate(starts: string, timeZone: string, now: Date): EventDate {
+export function formatEventDate(starts: string, timeZone: string, now: Date, allDay?: true): EventDate {
   const at = new Date(starts);
   const formatYear = (date: Date) => dateFormat({ timeZone, year: 'numeric' }).format(date);
-  const weekdayAndTime = dateFormat({ timeZone, weekday: 'short', hour: 'numeric', minute: '2-digit' }).format(at);
-  const formatMonth = (date: Date) => dateFormat({ timeZone, month: 'short' }).format(date);
+  const weekdayAndTime = allDay
+    ? `${dateFormat({ timeZone, weekday: 'short' }).format(at)} ${messages.events.tba}`
+    : dateFormat({ timeZone, weekday: 'short', hour: 'numeric', minute: '2-digit' }).format(at);
+  const formatShortMonth = (date: Date) => dateFormat({ timeZone, month: 'short' }).format(date);
   const formatDay = (date: Date) => dateFormat({ timeZone, day: 'numeric' }).format(date);
-  const isToday = [formatDay, formatMonth, formatYear].every((part) => part(at) === part(now));
+  const isToday = [formatDay, formatShortMonth, formatYear].every((part) => part(at) === part(now));
   return {
-    month: isToday ? messages.sales.periods.today : formatMonth(at),
+    month: isToday ? messages.sales.periods.today : formatShortMonth(at),
     day: formatDay(at),
     when: formatYear(at) === formatYear(now) ? weekdayAndTime : `${weekdayAndTime} ${formatYear(at)}`,
   };
 }
 
-/** Formats an ISO 8601 time in full, with weekday, date and time of day. */
-export function formatFullDate(isoTime: string, timeZone: string): string {
+/** Formats an ISO 8601 time in full, with weekday, date and time of day. With `allDay`, it says that the time is to be announced. */
+export function formatFullDate(isoTime: string, timeZone: string, allDay?: true): string {
+  if (allDay) return messages.events.withoutTime(dateFormat({ timeZone, dateStyle: 'full' }).format(new Date(isoTime)));
   return dateFormat({ timeZone, dateStyle: 'full', timeStyle: 'short' }).format(new Date(isoTime));
+}
+
+/** Formats the start of an event briefly, for a list. */
+export function formatStart({ starts, allDay }: EventTimes, timeZone: string): string {
+  if (starts === undefined) return messages.sell.open;
+  const day = { timeZone, weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;
+  const text = dateFormat(allDay ? day : { ...day, hour: 'numeric', minute: '2-digit' }).format(new Date(starts));
+  return allDay ? messages.events.withoutTime(text) : text;
+}
+
+/** Formats the month of an ISO 8601 time, with its year. */
+export function formatMonth(isoTime: string, timeZone: string): string {
+  return dateFormat({ timeZone, month: 'long', year: 'numeric' }).format(new Date(isoTime));
 }
 
 export function formatTime(at: Date, timeZone: string): string {

@@ -160,6 +160,8 @@ export interface SaleView {
     readonly eventName: string;
     readonly cancelled?: true;
     readonly starts: string | null;
+    /** Set if the time is to be announced, so that only the day of `starts` may be shown. */
+    readonly allDay?: true;
     readonly category: string;
     readonly categoryName: string;
     /** Set if the gate checks the ID of guests with this category. */

@@ -38,6 +38,10 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
     starts: timeChangeSchema,
     ends: timeChangeSchema,
     salesEnd: timeChangeSchema,
+    /** Says that `starts` is only a day. It counts only together with `starts`, and a new start without it has a time of day. */
+    allDay: eventSchema.shape.allDay,
+    /** Links the event to an entry of a calendar. */
+    uid: eventSchema.shape.uid,
     /** The new capacity. It must be at least the count of sold and held tickets, but may be below the highest ticket number sold. */
     capacity: eventSchema.shape.capacity.optional(),
     reentry: eventSchema.shape.reentry,
@@ -80,6 +84,7 @@ export const event = {
   command: commandSchema,
   since: ({ action }: EventCommand) => {
     const details = action.kind === 'create' ? action.event : action;
+    if ('uid' in details || 'allDay' in details) return COUNTER_VERSION;
     if ('idChecks' in details || ('categories' in details && details.categories?.some((category) => 'checkId' in category)))
       return COUNTER_VERSION;
     return 'keep' in details ? RESERVES_VERSION : 1;
@@ -97,8 +102,15 @@ export const event = {
         'event change <id> [--capacity N] [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--check-id CATEGORY,...|none] [--starts TIME|none] [--ends TIME|none] [--sales-end TIME|none] [--reentry yes|no] [--keep N] [--name TEXT]',
       description: 'never below what is sold; --keep: tickets that each kiosk can sell while the network is down',
     },
+    {
+      usage:
+        'event import <file> [--match TEXT] [--place TEXT] [--capacity N --price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--check-id CATEGORY,...] [--reentry yes|no] [--keep N] [--moves] [--all] [--dry-run]',
+      description: 'the home games of an .ics calendar; --moves: also new times; --all: also other games',
+    },
   ],
   parse([kind, ...words], currency): EventRequest {
+    // The command-line client handles an import before it gets here, because it reads the file itself.
+    if (kind === 'import') throw new ParseError('in the window, import a calendar under Events');
     const hasDetails = kind === 'create' || kind === 'change';
     if (!hasDetails && kind !== 'open' && kind !== 'close' && kind !== 'cancel')
       throw new ParseError(`say what to do with which event: event create|open|close|cancel|change <id>${unexpectedWordText(kind)}`);
@@ -248,7 +260,8 @@ function eventDetailsText(action: EventAction, currency: string): string {
   if (action.kind !== 'change') return '';
   const parts = [
     action.name === undefined ? '' : `name ${action.name}`,
-    action.starts === undefined ? '' : `starts ${action.starts ?? 'at no time'}`,
+    action.starts === undefined ? '' : `starts ${action.starts === null ? 'at no time' : formatStart(action)}`,
+    action.uid === undefined ? '' : 'linked to a calendar',
     action.ends === undefined ? '' : `ends ${action.ends ?? 'three hours after its start'}`,
     action.salesEnd === undefined ? '' : `sales end ${action.salesEnd ?? 'when it is over'}`,
     action.capacity === undefined ? '' : `${action.capacity} tickets`,
@@ -263,6 +276,11 @@ function eventDetailsText(action: EventAction, currency: string): string {
     action.idChecks === undefined ? '' : `check ID for ${action.idChecks.join(' and ') || 'nobody'}`,
   ];
   return `: ${parts.filter((part) => part !== '').join(', ')}`;
+}
+
+/** Formats the start of an event for the command line. */
+export function formatStart({ starts, allDay }: Pick<Extract<EventAction, { kind: 'change' }>, 'starts' | 'allDay'>): string {
+  return allDay ? `${starts?.split('T')[0]} (time TBA)` : (starts ?? 'no date');
 }
 
 function quotaText(quota: number | null): string {

@@ -22,6 +22,9 @@ export interface StatusResponse {
   readonly kiosk: KioskId;
   /** The currency of all amounts. */
   readonly currency: string;
+  readonly timeZone: string;
+  /** The name of the venue. */
+  readonly place: string;
   readonly incarnation: Incarnation;
   readonly role: Role;
   readonly leader: KioskId | null;

@@ -28,7 +28,7 @@ export function toWallClock(at: number, timeZone: string): number {
 }
 
 /** The inverse of `toWallClock`. A time that is skipped by a clock change is moved forward by the length of the gap. */
-function wallTimeToEpoch(wallTime: number, timeZone: string): number {
+export function wallTimeToEpoch(wallTime: number, timeZone: string): number {
   const refineGuess = (at: number) => wallTime - (toWallClock(at, timeZone) - at);
   // The first guess may use the UTC offset from the wrong side of a daylight saving change, so a second pass corrects it.
   const firstGuess = refineGuess(wallTime);
@@ -84,4 +84,14 @@ export function fromDateTimeInput(localTime: string, timeZone: string): string {
   const offsetMinutes = Math.round((wallTime - at) / 60_000);
   const pad = (n: number) => String(Math.floor(n)).padStart(2, '0');
   return `${localTime}:00${offsetMinutes < 0 ? '-' : '+'}${pad(Math.abs(offsetMinutes) / 60)}:${pad(Math.abs(offsetMinutes) % 60)}`;
+}
+
+/** Formats a time, in ms since 1970, as ISO 8601 with the offset that the time zone has then. Seconds are dropped. */
+export function toLocalIso(at: number, timeZone: string): string {
+  const minute = Math.floor(at / 60_000) * 60_000;
+  const wallTime = toWallClock(minute, timeZone);
+  const offsetMinutes = Math.round((wallTime - minute) / 60_000);
+  const pad = (n: number) => String(Math.floor(n)).padStart(2, '0');
+  const offset = `${offsetMinutes < 0 ? '-' : '+'}${pad(Math.abs(offsetMinutes) / 60)}:${pad(Math.abs(offsetMinutes) % 60)}`;
+  return `${new Date(wallTime).toISOString().slice(0, 16)}:00${offset}`;
 }

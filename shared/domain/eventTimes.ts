@@ -4,12 +4,16 @@ import type { Day } from './day';
 
 const HOUR_MS = 60 * 60 * 1_000;
 const DEFAULT_DURATION_MS = 3 * HOUR_MS;
+/** How long an event without a time of day lasts: as long as the day on which the clocks go back. */
+const ALL_DAY_MS = 25 * HOUR_MS;
 const DOORS_OPEN_BEFORE_MS = HOUR_MS;
 
 /** When an event takes place and when its sales end. All times are ISO 8601 with offset. */
 export interface EventTimes {
   readonly starts?: string | undefined;
-  /** When the event ends. The default is three hours after the start. */
+  /** Set if the time is to be announced. `starts` is then the beginning of the event's day, and must not be shown as a time. */
+  readonly allDay?: true | undefined;
+  /** When the event ends. The default is three hours after the start or, with `allDay`, when the day is over. */
   readonly ends?: string | undefined;
   /** When ticket sales end. The default is the end of the event. */
   readonly salesEnd?: string | undefined;
@@ -22,9 +26,9 @@ export type Phase = 'upcoming' | 'on_sale' | 'doors_open' | 'started' | 'over' |
 export const parseTime = Date.parse;
 
 /** Returns when an event ends, in ms since 1970, or null if it has no date. */
-function eventEnd({ starts, ends }: EventTimes): number | null {
+function eventEnd({ starts, ends, allDay }: EventTimes): number | null {
   if (ends !== undefined) return Date.parse(ends);
-  return starts === undefined ? null : Date.parse(starts) + DEFAULT_DURATION_MS;
+  return starts === undefined ? null : Date.parse(starts) + (allDay ? ALL_DAY_MS : DEFAULT_DURATION_MS);
 }
 
 /** Returns when an event's sales end automatically, in ms since 1970, or null if they never do. */
@@ -33,8 +37,8 @@ export function salesEndTime(event: EventTimes): number | null {
 }
 
 /** Returns when an event's doors open, in ms since 1970, or null if it has no start time. */
-function doorsOpenTime({ starts }: EventTimes): number | null {
-  return starts === undefined ? null : Date.parse(starts) - DOORS_OPEN_BEFORE_MS;
+function doorsOpenTime({ starts, allDay }: EventTimes): number | null {
+  return starts === undefined ? null : Date.parse(starts) - (allDay ? 0 : DOORS_OPEN_BEFORE_MS);
 }
 
 /** Reports whether an event is over at `now`, which is in ms since 1970. */
@@ -45,7 +49,7 @@ export function isOver(event: EventTimes, now: number): boolean {
 
 /** Returns the phase of an event at `now`, which is in ms since 1970. */
 export function eventPhase(event: EventTimes & { readonly open: boolean; readonly cancelled?: boolean }, now: number): Phase {
-  const doorsOpenAt = doorsOpenTime(event) ?? Number.POSITIVE_INFINITY;
+  const doorsOpenAt = (event.allDay ? null : doorsOpenTime(event)) ?? Number.POSITIVE_INFINITY;
   if (event.cancelled) return 'cancelled';
   if (isOver(event, now)) return 'over';
   if (now >= doorsOpenAt + DOORS_OPEN_BEFORE_MS) return 'started';

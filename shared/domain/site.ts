@@ -1,6 +1,14 @@
 import { z } from 'zod';
 import { kioskIdSchema } from '../ballot';
-import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT, NAME_ID_PATTERN, PAGE_BYTES } from '../constants';
+import {
+  EVENT_NAME_LENGTH_MAX,
+  MAX_CAPACITY,
+  MAX_PRICE_CENTS,
+  MAX_RESERVE_PER_EVENT,
+  NAME_ID_PATTERN,
+  PAGE_BYTES,
+  UID_LENGTH_MAX,
+} from '../constants';
 import { type Enrolment, enrolmentSchema, publicKeySchema } from './enrolment';
 import { pinHashSchema } from './pinHash';
 
@@ -22,9 +30,13 @@ export type CategorySpec = z.infer<typeof categorySchema>;
 
 export const eventSchema = z.strictObject({
   id: nameIdSchema,
-  name: z.string().min(1).max(120),
+  name: z.string().min(1).max(EVENT_NAME_LENGTH_MAX),
   /** The start time, in ISO 8601 with offset. */
   starts: z.iso.datetime({ offset: true }).optional(),
+  /** Set if only the day is known, and the time is to be announced. `starts` is then the beginning of that day at the site. */
+  allDay: z.literal(true).optional(),
+  /** Identifies the event in the calendar from which it was imported. No two events have the same. */
+  uid: z.string().min(1).max(UID_LENGTH_MAX).optional(),
   /** The end time. The default is three hours after the start. */
   ends: z.iso.datetime({ offset: true }).optional(),
   /** When sales end. The default is the end of the event. Sales for an undated event never end automatically. */

@@ -5,6 +5,7 @@ import type { ProgressResponse, Response, ShowResponse } from '../../../shared/a
 import type { Actor, KioskService } from '../../../shared/api/service';
 import { SHOW_ENTRIES_MAX } from '../../../shared/commands/show';
 import type { StatusResponse } from '../../../shared/commands/status';
+import { LOCALITY } from '../../../shared/testing/locality';
 import { makeBuyResult } from '../../../shared/testing/sale';
 
 type Handler = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response> | Response;
@@ -113,7 +114,7 @@ export const STATUS: StatusResponse = {
   ok: true,
   op: 'status',
   kiosk: 1,
-  currency: 'USD',
+  ...LOCALITY,
   incarnation: 'incarnation1',
   role: 'leader',
   leader: 1,

@@ -1,6 +1,7 @@
 import type { Refusal, Response } from '../../../shared/api/responses';
 import type { GateTicket } from '../../../shared/api/service';
 import type { AdmitCommand, AdmitRequest, GateQuery } from '../../../shared/commands/admit';
+import { formatStart } from '../../../shared/commands/event';
 import type { VerifyRequest, VerifyResponse } from '../../../shared/commands/verify';
 import { OPERATOR } from '../../../shared/domain/clerks';
 import type { CodeCheck, TicketCode } from '../../../shared/domain/codes';
@@ -107,10 +108,10 @@ function addRefusalDetails(refusal: Refusal, { sale, event, number }: Omit<Ticke
       return { ...refusal, message };
     }
     case 'wrong_event': {
-      const startTime = tickets.events().find(({ id }) => id === event)?.starts;
-      return startTime === undefined
-        ? refusal
-        : { ...refusal, message: `${refusal.message} (it begins on ${formatTime(Date.parse(startTime))})` };
+      const { starts, allDay } = tickets.events().find(({ id }) => id === event) ?? {};
+      if (starts === undefined) return refusal;
+      const start = allDay ? formatStart({ starts, allDay }) : formatTime(Date.parse(starts));
+      return { ...refusal, message: `${refusal.message} (it begins on ${start})` };
     }
     case 'already_void':
     case 'cancelled': {

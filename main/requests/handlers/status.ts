@@ -1,5 +1,6 @@
 import { formatBallot } from '../../../shared/ballot';
 import type { StatusRequest, StatusResponse } from '../../../shared/commands/status';
+import { pickLocality } from '../../../shared/domain/site';
 import * as texts from '../../../shared/i18n/en';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { listOwnChecks } from '../../../shared/readiness/readiness';
@@ -18,7 +19,7 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     ok: true,
     op: 'status',
     kiosk: deps.self.id,
-    currency: site.currency,
+    ...pickLocality(site),
     incarnation: deps.engine.config.self.incarnation,
     role,
     leader: problem === null ? replica.leader : null,

@@ -45,6 +45,8 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   checkManager: { roles: 'clerk', validArgument: { clerk: 'mia', pin: '4711' } },
   machine: { roles: 'clerk', validArgument: undefined },
   ledgers: { roles: 'clerk', validArgument: undefined },
+  calendars: { roles: 'events', validArgument: undefined },
+  calendar: { roles: 'events', validArgument: '/media/stick/season.ics', anyText: true },
   rejoin: { roles: 'clerk', validArgument: { approval: { clerk: 'mia', pin: '4711' } } },
   leaveSite: { roles: 'clerk', validArgument: { erase: false, approval: { clerk: 'mia', pin: '4711' } } },
   sale: { roles: SALES_ROLES, validArgument: '2.1' },

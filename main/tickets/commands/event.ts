@@ -1,6 +1,6 @@
 import type { EventCommand } from '../../../shared/commands/event';
 import type { CommandResult } from '../../../shared/commands/results';
-import { OFFLINE_VERSION } from '../../../shared/constants';
+import { MAX_EVENTS, OFFLINE_VERSION } from '../../../shared/constants';
 import { parseTime } from '../../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../../shared/domain/site';
 import { messageFields } from '../../../shared/i18n/messages';
@@ -9,8 +9,6 @@ import { createRefusal, unknownCategoryMessage, unknownEventMessage } from '../r
 import type { CommandHandler, State } from './handler';
 import { checkAvailability, recallIfNeeded } from './recall';
 
-/** The maximum number of events at a site, including past ones. */
-const MAX_EVENTS = 1_000;
 /** The maximum number of categories of an event, including retired ones. */
 const MAX_CATEGORIES = 200;
 
@@ -20,6 +18,8 @@ export const event: CommandHandler<EventCommand> = {
   apply(state, command, slot) {
     const { inventory, now } = state;
     const { action } = command;
+    const twin = findCalendarTwin(inventory.pools, action);
+    if (twin !== undefined) return createRefusal('event', 'not_allowed', messageFields('event_imported', twin.spec.name));
     if (action.kind === 'create') {
       const { event } = action;
       if (inventory.get(event.id) !== undefined) return createRefusal('event', 'not_allowed', messageFields('event_exists', event.id));
@@ -104,12 +104,20 @@ function change(pool: Pool, action: EventChange, now: number): CommandResult | n
       categoriesById.set(id, idChecks.includes(id) ? { ...rest, checkId: true } : rest);
   }
   if (name !== undefined) pool.rename(name);
-  if (times.length > 0) pool.setTimes(Object.fromEntries(times), now);
+  if (action.uid !== undefined) pool.setUid(action.uid);
+  const allDay = starts === undefined ? {} : { allDay: starts === null ? null : (action.allDay ?? null) };
+  if (times.length > 0) pool.setTimes({ ...Object.fromEntries(times), ...allDay }, now);
   if (action.reentry !== undefined) pool.setReentry(action.reentry);
   if (action.keep !== undefined) pool.setKeep(action.keep);
   if (capacity !== undefined) pool.resize(capacity);
   if ((categories ?? prices ?? quotas ?? idChecks) !== undefined) pool.setCategories([...categoriesById.values()]);
   return null;
+}
+
+/** Finds another event with the action's calendar entry. This check keeps two kiosks that import at once from adding a game twice. */
+function findCalendarTwin(pools: readonly Pool[], action: EventCommand['action']): Pool | undefined {
+  const uid = action.kind === 'create' ? action.event.uid : action.kind === 'change' ? action.uid : undefined;
+  return uid === undefined ? undefined : pools.find(({ spec }) => spec.uid === uid && spec.id !== action.event);
 }
 
 function endsBeforeStart({ starts, ends }: Pick<EventChange, 'starts' | 'ends'>): boolean {

@@ -140,6 +140,7 @@ export const commands: Catalogue['commands'] = {
   eventCreated: (event, details) => `Veranstaltung ${event} angelegt: ${details}`,
   eventChanged: (event, details) => `Veranstaltung ${event} geändert: ${details}`,
   name: (name) => `Name ${name}`,
+  linked: 'mit einem Kalender verknüpft',
   starts: (time) => (time === null ? 'ohne Termin' : `beginnt ${time}`),
   ends: (time) => (time === null ? 'endet nach drei Stunden' : `endet ${time}`),
   salesEnd: (time) => (time === null ? 'Verkauf bis zum Ende' : `Verkauf bis ${time}`),

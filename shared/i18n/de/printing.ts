@@ -118,6 +118,7 @@ export const paper: Catalogue['paper'] = {
   sale: 'Verkauf',
   kiosk: 'Kiosk',
   open: 'Ohne Termin',
+  timeTba: 'Zeit offen',
   receipt: 'Beleg',
   total: 'Summe',
   tickets: (numbers, n) => (n === 1 ? `Ticket ${numbers}` : `Tickets ${numbers}`),

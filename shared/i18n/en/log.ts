@@ -140,6 +140,7 @@ export const commands = {
   eventCreated: (event: string, details: string) => `Event ${event} created: ${details}`,
   eventChanged: (event: string, details: string) => `Event ${event} changed: ${details}`,
   name: (name: string) => `name ${name}`,
+  linked: 'linked to a calendar',
   starts: (time: string | null) => (time === null ? 'no date' : `starts ${time}`),
   ends: (time: string | null) => (time === null ? 'ends after three hours' : `ends ${time}`),
   salesEnd: (time: string | null) => (time === null ? 'on sale until it ends' : `sales end ${time}`),

@@ -114,6 +114,7 @@ export const paper = {
   sale: 'Sale',
   kiosk: 'Kiosk',
   open: 'Any day',
+  timeTba: 'Time TBA',
   receipt: 'Receipt',
   total: 'Total',
   tickets: (numbers: string, n: number) => (n === 1 ? `Ticket ${numbers}` : `Tickets ${numbers}`),

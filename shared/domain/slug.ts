@@ -1,4 +1,4 @@
-import { NAME_ID_PATTERN } from '../../shared/constants';
+import { NAME_ID_PATTERN } from '../constants';
 
 const SLUG_LENGTH_MAX = 40;
 

@@ -1,0 +1,177 @@
+import { runInNewContext } from 'node:vm';
+import { parseLine } from '../../shared/api/commandLine';
+import type { Request } from '../../shared/api/requests';
+import type { Refusal, Response } from '../../shared/api/responses';
+import { CALENDAR_TIMEOUT_MS, type Calendar, type CalendarEntry } from '../../shared/calendar/entry';
+import type { Venue } from '../../shared/calendar/games';
+import {
+  canImport,
+  checkRoom,
+  type Game,
+  isAlreadyImported,
+  isSuggested,
+  matchesFilter,
+  planImport,
+  toImportAction,
+} from '../../shared/calendar/plan';
+import { readCalendar } from '../../shared/calendar/read';
+import { formatStart } from '../../shared/commands/event';
+import { ParseError, parseRequestOptions } from '../../shared/commands/parsing';
+import { quote } from '../../shared/commands/typedText';
+import type { EventState } from '../../shared/domain/events';
+import { AppError, appError, toMessageFields } from '../../shared/i18n/messages';
+import { resolveUserPath } from '../site/folders';
+import { readCalendarFile } from '../storage/calendarFile';
+
+/** The options that are passed on to `event create`. */
+const TEMPLATE_OPTIONS = ['capacity', 'price', 'quota', 'check-id', 'reentry', 'keep'];
+const FLAGS = ['moves', 'all', 'dry-run'];
+const OPTIONS = ['match', 'place', ...TEMPLATE_OPTIONS, ...FLAGS, 'timeout', 'clerk'];
+
+/** An entry of the calendar, and what became of it. */
+interface GameReport extends CalendarEntry {
+  readonly status: Game['status'];
+  readonly venue: Venue;
+  /** The id that the event has, or would get. */
+  readonly event?: string;
+  /** For `moved`: the event's start before the import. */
+  readonly from?: Pick<EventState, 'starts' | 'allDay'>;
+  /** How many tickets of an existing event are sold. */
+  readonly sold?: number;
+  /** For `new`: the id of an event that was typed by hand and might be this game. */
+  readonly similar?: string;
+  /** `chosen` means that the game is still to be imported: this is a dry run, or the import stopped at an error. */
+  outcome: 'imported' | 'chosen' | 'skipped';
+}
+
+interface ImportReport {
+  readonly op: 'event';
+  readonly dryRun: boolean;
+  /** The entries that pass the filters. */
+  readonly games: readonly GameReport[];
+  /** The ids of upcoming imported events that the file lacks. */
+  readonly missing: readonly string[];
+  readonly unreadable: number;
+}
+
+/** An import that stops half way yields the refusal together with the report. */
+export type ImportResponse = ({ readonly ok: true } & ImportReport) | (Refusal & Partial<ImportReport>);
+
+type Execute = (request: Request) => Promise<Response>;
+
+/** Runs `event import`, given the text after these two words. It reads the file here, and sends one `event` request for each game. */
+export async function importEvents(text: string, execute: Execute): Promise<ImportResponse> {
+  try {
+    return await runImport(parseArguments(text), execute);
+  } catch (error) {
+    if (error instanceof AppError) return { ok: false, op: 'event', reason: 'bad_request', ...toMessageFields(error.said) };
+    if (error instanceof ParseError) return { ok: false, op: 'event', reason: 'bad_request', message: error.message };
+    throw error;
+  }
+}
+
+async function runImport({ file, options }: ReturnType<typeof parseArguments>, execute: Execute): Promise<ImportResponse> {
+  const requestOptions = parseRequestOptions(options);
+  const [site, shown] = await Promise.all([execute({ op: 'status' }), execute({ op: 'show', last: 1 })]);
+  if (!site.ok || site.op !== 'status') return { ...(site as Refusal), op: 'event' };
+  if (!shown.ok || shown.op !== 'show') return { ...(shown as Refusal), op: 'event' };
+  const { events } = shown.state;
+  const template = parseTemplate(options, site.currency);
+  const { entries, unreadable } = readInTime(await readCalendarFile(resolveUserPath(file)), site.timeZone);
+  const plan = planImport(entries, events, site, Date.now());
+  const filter = { text: options.get('match') ?? '', place: options.get('place') ?? '' };
+  const games = plan.games.filter((game) => matchesFilter(game, filter));
+  const chosen = games.filter(
+    (game) => canImport(game) && (isSuggested(game, filter) || options.has(game.status === 'moved' ? 'moves' : 'all')),
+  );
+  const reports = new Map(games.map((game) => [game, reportGame(game, chosen.includes(game))]));
+  const dryRun = options.has('dry-run');
+  const report = { op: 'event', dryRun, games: [...reports.values()], missing: plan.missing.map(({ id }) => id), unreadable } as const;
+  const noRoom = checkRoom(chosen, events);
+  if (noRoom !== null) return { ok: false, reason: 'not_allowed', ...toMessageFields(noRoom), ...report };
+  if (dryRun) return { ok: true, ...report };
+  if (template === null && chosen.some(({ status }) => status === 'new'))
+    throw new ParseError('say how many tickets the new events have, and what they cost: --capacity N --price CATEGORY=MONEY,...');
+  for (const game of chosen) {
+    const response = await execute({ op: 'event', action: toImportAction(game, template, site.timeZone), ...requestOptions });
+    if (!response.ok && !isAlreadyImported(response)) return { ...response, ...report };
+    Object.assign(reports.get(game)!, response.ok ? { outcome: 'imported' } : { outcome: 'skipped', status: 'unchanged' });
+  }
+  return { ok: true, ...report };
+}
+
+/** Parses the file and the options. Each takes all the text up to the next option, so it may contain spaces. @throws ParseError */
+function parseArguments(text: string): { file: string; options: ReadonlyMap<string, string> } {
+  const unquote = (value: string) => value.trim().replace(/^(["'])(.*)\1$/, '$2');
+  const [file = '', ...parts] = ` ${text}`.split(/\s--/).map(unquote);
+  if (file === '') throw new ParseError('say which calendar: event import <file>');
+  const options = new Map<string, string>();
+  for (const part of parts) {
+    const [option = '', value = ''] = part.split(/[\s=](.*)/s);
+    if (!OPTIONS.includes(option))
+      throw new ParseError(`there is no option ${quote(`--${option}`)} here; options: --${OPTIONS.join(' --')}`);
+    if (options.has(option)) throw new ParseError(`--${option} is given twice`);
+    if (FLAGS.includes(option) !== (value === '')) throw new ParseError(`--${option} ${value === '' ? 'needs a' : 'takes no'} value`);
+    options.set(option, unquote(value));
+  }
+  return { file, options };
+}
+
+/** Returns the settings of new events, or null unless both the capacity and the prices are given. @throws ParseError */
+function parseTemplate(options: ReadonlyMap<string, string>, currency: string) {
+  if (!options.has('capacity') || !options.has('price')) return null;
+  const words = TEMPLATE_OPTIONS.flatMap((option) => (options.has(option) ? `--${option} ${options.get(option)}` : []));
+  const parsed = parseLine(`event create template ${words.join(' ')}`, currency)!;
+  if (!parsed.ok) throw new ParseError(parsed.message);
+  return parsed.request.op === 'event' && parsed.request.action.kind === 'create' ? parsed.request.action.event : null;
+}
+
+/** Like `readCalendar`, but gives up after `timeoutMs`. `node:vm` serves only to interrupt the call. @throws AppError */
+export function readInTime(bytes: Uint8Array, timeZone: string, timeoutMs = CALENDAR_TIMEOUT_MS): Calendar {
+  try {
+    return runInNewContext('read()', { read: () => readCalendar(bytes, timeZone, Date.now()) }, { timeout: timeoutMs });
+  } catch (error) {
+    throw (error as NodeJS.ErrnoException).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT' ? appError('calendar_too_slow') : error;
+  }
+}
+
+function reportGame(game: Game, isChosen: boolean): GameReport {
+  const report = { ...game.entry, status: game.status, venue: game.venue, outcome: isChosen ? 'chosen' : 'skipped' } as const;
+  if (game.status === 'new') return { ...report, event: game.id, ...(game.similar ? { similar: game.similar.id } : {}) };
+  if (game.event === undefined) return report;
+  const { id, sold, starts, allDay } = game.event;
+  return { ...report, event: id, sold, ...(game.status === 'moved' ? { from: { starts, allDay } } : {}) };
+}
+
+/** Formats a response as text: a line for each game that is not past, a summary, and the error if there was one. */
+export function formatImport(response: ImportResponse): string {
+  const { games, missing = [], unreadable = 0, dryRun } = response;
+  const error = response.ok ? [] : [`event: ${response.reason}: ${response.message}`];
+  if (games === undefined) return error.join('');
+  const lines = games
+    .filter(({ status }) => status !== 'past')
+    .map((game) => {
+      const note = explainGame(game);
+      const columns = [game.outcome.padEnd(8), game.status.padEnd(9), formatStart(game).padEnd(25), game.name];
+      return `${columns.join('  ')}${game.place && ` (${game.place})`}${note && `: ${note}`}`;
+    });
+  const count = (isCounted: (game: GameReport) => boolean) => games.filter(isCounted).length;
+  const done = (status: Game['status']) => count((game) => game.status === status && game.outcome === (dryRun ? 'chosen' : 'imported'));
+  const skipped = count(({ outcome, status }) => outcome === 'skipped' && status !== 'past' && status !== 'unchanged');
+  return [
+    ...lines,
+    ...(missing.length === 0 ? [] : [`imported earlier, but not in this file: ${missing.join(', ')}`]),
+    `${dryRun ? 'dry run, nothing was changed: ' : ''}${done('new')} new, ${done('moved')} moved, ${done('typed')} linked, ` +
+      `${count(({ status }) => status === 'unchanged')} unchanged, ${skipped} skipped, ${count(({ status }) => status === 'past')} past` +
+      (unreadable === 0 ? '' : `, ${unreadable} unreadable`),
+    ...error,
+  ].join('\n');
+}
+
+function explainGame({ status, venue, event, from, sold, similar, outcome }: GameReport): string {
+  const soldText = sold ? `, with ${sold} sold` : '';
+  if (from !== undefined) return `${event} from ${formatStart(from)}${soldText}${outcome === 'skipped' ? '; --moves applies this' : ''}`;
+  if (status === 'cancelled') return event === undefined ? '' : `${event} was left as it is${soldText}; see event cancel`;
+  if (status !== 'new' || outcome !== 'skipped') return event ?? '';
+  return `${similar === undefined ? (venue === 'away' ? 'away' : 'not at the usual place') : `may be ${similar}`}; --all takes it`;
+}

@@ -1,0 +1,12 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
+import { findCalendars } from './findCalendars';
+
+it('finds the calendars at the top of a drive, and no other files', async () => {
+  const media = tempPath('media');
+  await mkdir(path.join(media, 'STICK', 'folder.ics'), { recursive: true });
+  for (const name of ['Season.ICS', '._Season.ICS', 'notes.txt']) await writeFile(path.join(media, 'STICK', name), '');
+  expect(await findCalendars([media], tempPath('none'))).toMatchObject([{ name: 'Season.ICS', folder: 'STICK' }]);
+});

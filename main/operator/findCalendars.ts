@@ -1,0 +1,24 @@
+import { lstat } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import type { CalendarFile } from '../../shared/calendar/entry';
+import { listFolder, listMountPoints, mediaFolders, nameDrive, tryOnDrive } from './drives';
+
+/** The maximum number of calendars that are listed per folder. */
+const FILES_MAX = 50;
+
+/** Finds the `.ics` files at the top of the drives that are plugged in and in the Downloads folder, newest first. Links are left out. */
+export async function findCalendars(media = mediaFolders(), downloads = path.join(os.homedir(), 'Downloads')): Promise<CalendarFile[]> {
+  const findIn = async (folder: string) => {
+    // On a USB stick, macOS keeps the attributes of each file in a second one, with `._` before its name.
+    const names = (await listFolder(folder)).filter((name) => /^[^.].*\.(ics|ical)$/i.test(name)).slice(0, FILES_MAX);
+    const stats = await Promise.all(names.map((name) => tryOnDrive(lstat(path.join(folder, name)))));
+    return names.flatMap((name, index) =>
+      stats[index]?.isFile()
+        ? { path: path.join(folder, name), name, folder: nameDrive(folder), at: Math.round(stats[index].mtimeMs) }
+        : [],
+    );
+  };
+  const found = await Promise.all([...(await listMountPoints(media)), downloads].map(findIn));
+  return found.flat().sort((a, b) => b.at - a.at);
+}

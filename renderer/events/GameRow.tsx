@@ -1,0 +1,43 @@
+import { canImport, type Game } from '../../shared/calendar/plan';
+import { messages } from '../messages';
+import { formatStart } from '../ui/format';
+
+interface GameRowProps {
+  readonly game: Game;
+  readonly timeZone: string;
+  readonly checked: boolean;
+  readonly onChecked: (checked: boolean) => void;
+}
+
+/** An entry of the calendar in the checklist, with what importing it would do. */
+export function GameRow({ game, timeZone, checked, onChecked }: GameRowProps) {
+  const { entry, status, venue } = game;
+  const texts = messages.calendar;
+  const isNotHome = status === 'new' && venue !== 'home';
+  const tone = isNotHome ? 'closed' : CHIP_TONES[status];
+  const warning = describeWarning(game, timeZone);
+  const ownName = status === 'new' ? undefined : game.event?.name;
+  return (
+    <li>
+      <label className={`check game ${canImport(game) ? '' : 'game-fixed'}`}>
+        <input type="checkbox" checked={checked} disabled={!canImport(game)} onChange={({ target }) => onChecked(target.checked)} />
+        <span className="row-text">
+          <strong>{entry.name}</strong>
+          <span>{[formatStart(entry, timeZone), entry.place].filter(Boolean).join(' · ')}</span>
+          {ownName !== undefined && ownName !== entry.name && <span>{texts.listedAs(ownName)}</span>}
+          {warning !== null && <em className="game-warning">{warning}</em>}
+        </span>
+        <span className={`chip chip-${tone}`}>{isNotHome ? texts.venues[venue] : texts.statuses[status]}</span>
+      </label>
+    </li>
+  );
+}
+
+const CHIP_TONES = { new: 'member', typed: 'member', moved: 'low', cancelled: 'removed', unchanged: 'closed', past: 'closed' } as const;
+
+function describeWarning(game: Game, timeZone: string): string | null {
+  const texts = messages.calendar;
+  if (game.status === 'new') return game.similar ? texts.similar(game.similar.name, formatStart(game.similar, timeZone)) : null;
+  if (game.status === 'moved') return texts.movedFrom(formatStart(game.event, timeZone), game.event.sold);
+  return game.status === 'cancelled' && game.event !== undefined && !game.event.cancelled ? texts.notCancelled(game.event.sold) : null;
+}

@@ -1,0 +1,219 @@
+import { CircleCheck } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import type { KioskView } from '../../shared/api/service';
+import type { Calendar } from '../../shared/calendar/entry';
+import { countTexts } from '../../shared/calendar/games';
+import {
+  canImport,
+  checkRoom,
+  type Game,
+  isAlreadyImported,
+  isSuggested,
+  matchesFilter,
+  planImport,
+  toImportAction,
+} from '../../shared/calendar/plan';
+import { siteTime } from '../api/clock';
+import { toEventAction } from '../features/eventForm';
+import { ALL } from '../features/filters';
+import { useAction } from '../features/useAction';
+import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { ErrorLine, inputError, messageError } from '../ui/errors';
+import { SelectField, TextField } from '../ui/fields';
+import { capitalize, formatStart } from '../ui/format';
+import { ScrollRegion, StatusLine } from '../ui/layout';
+import { CalendarChooser } from './CalendarChooser';
+import { GameRow } from './GameRow';
+import { createNewEventForm, TicketFields } from './TicketFields';
+
+/** Imports events from a calendar: choose a file, tick the games, and give the capacity and prices once. */
+export function ImportDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
+  const [calendar, setCalendar] = useState<Calendar | null>(null);
+  return (
+    <Dialog title={messages.calendar.title} className="import-dialog" onClose={onClose}>
+      {calendar === null ? (
+        <CalendarChooser timeZone={view.site.timeZone} onRead={setCalendar} />
+      ) : (
+        <ImportSteps calendar={calendar} view={view} onClose={onClose} />
+      )}
+    </Dialog>
+  );
+}
+
+/** An import that has begun. */
+interface Progress {
+  readonly games: readonly Game[];
+  /** How many of `games` have been dealt with, and which of those this import has changed. */
+  readonly position: number;
+  readonly imported: readonly Game[];
+}
+
+function ImportSteps({ calendar, view: { events, site }, onClose }: { calendar: Calendar; view: KioskView; onClose: () => void }) {
+  const texts = messages.calendar;
+  const plan = useMemo(() => planImport(calendar.entries, events, site, siteTime()), [calendar, events, site]);
+  const [filter, setFilter] = useState({ text: '', place: ALL });
+  /** The ticks that the manager has set or removed, by UID. */
+  const [ticks, setTicks] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const [isConfirming, setIsConfirming] = useState(false);
+  const [form, setForm] = useState(() => createNewEventForm(events, site));
+  const [progress, setProgress] = useState<Progress | null>(null);
+  const { run, error, setError, dialog } = useAction(onClose);
+
+  const upcoming = plan.games.filter(({ status }) => status !== 'past');
+  const passesFilter = (game: Game) =>
+    matchesFilter(game, { text: filter.text, place: '' }) && (filter.place === ALL || game.entry.place === filter.place);
+  // A game that was ticked by hand stays in the list under any filter, so that nothing is imported unseen.
+  const listed = upcoming.filter((game) => ticks.get(game.entry.uid) || passesFilter(game)).sort((a, b) => rank(a) - rank(b));
+  const isChosen = (game: Game) => canImport(game) && (ticks.get(game.entry.uid) ?? isSuggested(game, filter));
+  const chosen = listed.filter(isChosen);
+  const hasNew = chosen.some(({ status }) => status === 'new');
+  const tick = (games: readonly Game[], checked: boolean) =>
+    setTicks(new Map([...ticks, ...games.map(({ entry }) => [entry.uid, checked] as const)]));
+
+  const startImport = async () => {
+    const result = toEventAction({ ...form, name: texts.title }, null, [], site);
+    if (hasNew && !result.ok) return setError(inputError(() => messages.events.inputErrors[result.error]));
+    const noRoom = checkRoom(chosen, events);
+    if (noRoom !== null) return setError(messageError(noRoom));
+    const template = result.ok && result.action?.kind === 'create' ? result.action.event : null;
+    let imported: readonly Game[] = [];
+    for (const [position, game] of chosen.entries()) {
+      setProgress({ games: chosen, position, imported });
+      const response = await run({ op: 'event', action: toImportAction(game, template, site.timeZone) });
+      if (response === null || !(response.ok || isAlreadyImported(response))) return;
+      setError(null);
+      if (response.ok) imported = [...imported, game];
+    }
+    setProgress({ games: chosen, position: chosen.length, imported });
+  };
+
+  if (progress !== null) {
+    const { games, position, imported } = progress;
+    const isDone = position === games.length;
+    return (
+      <>
+        {isDone ? (
+          <StatusLine tone="good" icon={CircleCheck}>
+            <span>{texts.done(summarize(imported), games.length - imported.length)}</span>
+          </StatusLine>
+        ) : (
+          <StatusLine>{(error === null ? texts.progress : texts.stopped)(position, games.length)}</StatusLine>
+        )}
+        {isDone && <GameTable games={imported} timeZone={site.timeZone} />}
+        <ErrorLine error={error} />
+        <DialogActions
+          key={String(isDone)}
+          focusClose={isDone}
+          close={isDone ? messages.common.done : messages.common.close}
+          confirm={error === null ? undefined : texts.back}
+          onConfirm={() => setProgress(null)}
+        />
+        {dialog}
+      </>
+    );
+  }
+
+  if (isConfirming) {
+    const soldCount = chosen.reduce((sum, game) => sum + (game.status === 'moved' ? game.event.sold : 0), 0);
+    return (
+      <>
+        <DialogForm onSubmit={startImport}>
+          <p className="semibold">{capitalize(summarize(chosen))}</p>
+          {soldCount > 0 && <p className="dialog-warning">{texts.soldWarning(soldCount)}</p>}
+          {hasNew && <p className="hint">{texts.templateHint}</p>}
+          {hasNew && <TicketFields form={form} currency={site.currency} onChange={(patch) => setForm({ ...form, ...patch })} />}
+          <GameTable games={chosen} timeZone={site.timeZone} />
+        </DialogForm>
+        <ErrorLine error={error} />
+        <DialogActions key="confirm" confirm={texts.confirm} disabled={chosen.length === 0}>
+          <Button onClick={() => setIsConfirming(false)}>{texts.back}</Button>
+        </DialogActions>
+      </>
+    );
+  }
+
+  const placeCounts = countTexts(upcoming.map(({ entry }) => entry.place).filter(Boolean));
+  const newGames = listed.filter(({ status }) => status === 'new');
+  const areAllTicked = newGames.every(isChosen);
+  const notes = [
+    plan.games.length > upcoming.length && texts.pastLeftOut(plan.games.length - upcoming.length),
+    calendar.unreadable > 0 && texts.unreadable(calendar.unreadable),
+    plan.missing.length > 0 && texts.missing(plan.missing.map(({ name }) => name).join(', ')),
+  ].filter(Boolean);
+  return (
+    <>
+      <div className="import-filters">
+        <TextField
+          label={texts.search}
+          placeholder={texts.searchHint}
+          value={filter.text}
+          onValue={(text) => setFilter({ ...filter, text })}
+        />
+        <SelectField
+          label={texts.place}
+          value={filter.place}
+          options={[
+            { value: ALL, label: texts.allPlaces },
+            ...placeCounts.map(([place, count]) => ({ value: place, label: `${place} (${count})` })),
+          ]}
+          onChange={(place) => setFilter({ ...filter, place })}
+        />
+        <Button disabled={newGames.length === 0} onClick={() => tick(newGames, !areAllTicked)}>
+          {areAllTicked && newGames.length > 0 ? texts.tickNone : texts.tickAll}
+        </Button>
+      </div>
+      <ScrollRegion className="scroll stack import-games" aria-label={texts.games}>
+        <ul className="stack">
+          {listed.map((game) => (
+            <GameRow
+              key={game.entry.uid}
+              game={game}
+              timeZone={site.timeZone}
+              checked={isChosen(game)}
+              onChecked={(checked) => tick([game], checked)}
+            />
+          ))}
+        </ul>
+        {listed.length === 0 && <p className="empty">{upcoming.length === 0 ? texts.allPast : messages.events.noMatch}</p>}
+        {notes.length > 0 && <p className="hint">{notes.join(' ')}</p>}
+      </ScrollRegion>
+      <DialogActions confirm={messages.flows.next} disabled={chosen.length === 0} onConfirm={() => setIsConfirming(true)}>
+        <p className="import-summary semibold" role="status">
+          {capitalize(summarize(chosen))}
+        </p>
+      </DialogActions>
+    </>
+  );
+}
+
+/** Orders the checklist: first what has happened to existing events, then new games, and last what needs nothing. */
+function rank(game: Game): number {
+  if (game.status === 'moved' || (game.status === 'cancelled' && game.event !== undefined && !game.event.cancelled)) return 0;
+  return game.status === 'unchanged' ? 2 : 1;
+}
+
+function summarize(games: readonly Game[]): string {
+  const parts = (['new', 'moved', 'typed'] as const).flatMap((status) => {
+    const count = games.filter((game) => game.status === status).length;
+    return count === 0 ? [] : messages.calendar.counts[status](count);
+  });
+  return parts.join(', ') || messages.calendar.nothing;
+}
+
+function GameTable({ games, timeZone }: { games: readonly Game[]; timeZone: string }) {
+  return (
+    <ScrollRegion className="scroll" aria-label={messages.calendar.games}>
+      <ul className="import-result">
+        {games.map(({ entry, status }) => (
+          <li key={entry.uid}>
+            <span className="hint numeric">{formatStart(entry, timeZone)}</span>
+            <span className="fill">{entry.name}</span>
+            <span className="hint">{messages.calendar.statuses[status]}</span>
+          </li>
+        ))}
+      </ul>
+    </ScrollRegion>
+  );
+}

@@ -1,0 +1,129 @@
+import { Plus, X } from 'lucide-react';
+import type { EventState } from '../../shared/domain/events';
+import { sortByDate } from '../../shared/domain/eventTimes';
+import type { Locality } from '../../shared/domain/site';
+import { siteTime } from '../api/clock';
+import { CATEGORIES_MAX, type CategoryForm, type EventForm, formFromTemplate, toEventForm } from '../features/eventForm';
+import { messages } from '../messages';
+import { Button, IconButton } from '../ui/Button';
+import { Checkbox, TextField } from '../ui/fields';
+import { usesDecimalComma } from '../ui/format';
+
+/** Returns the form of a new event, with the capacity and prices of the next one. */
+export function createNewEventForm(events: readonly EventState[], site: Locality): EventForm {
+  return formFromTemplate(toEventForm(sortByDate(events, siteTime())[0] ?? null, site, usesDecimalComma()));
+}
+
+interface TicketFieldsProps {
+  readonly form: EventForm;
+  readonly currency: string;
+  /** How many tickets are sold already. */
+  readonly sold?: number | undefined;
+  readonly onChange: (patch: Partial<EventForm>) => void;
+}
+
+/** The fields for an event's tickets: how many there are, what they cost, and how they are sold and admitted. */
+export function TicketFields({ form, currency, sold = 0, onChange }: TicketFieldsProps) {
+  const setCategory = (key: number, patch: Partial<CategoryForm>) =>
+    onChange({ categories: form.categories.map((category) => (category.key === key ? { ...category, ...patch } : category)) });
+  return (
+    <>
+      <div className="form-pair event-pair">
+        <TextField
+          label={messages.events.capacity}
+          inputMode="numeric"
+          value={form.capacity}
+          onValue={(capacity) => onChange({ capacity })}
+        />
+        <Checkbox label={messages.events.reentry} checked={form.reentry} onChecked={(reentry) => onChange({ reentry })} />
+      </div>
+      {sold > 0 && <p className="hint">{messages.events.soldHint(sold)}</p>}
+      <fieldset className="stack">
+        <legend className="visually-hidden">{messages.events.categories(currency)}</legend>
+        <div className="category-row category-head label" aria-hidden="true">
+          <span>{messages.events.category}</span>
+          <span>{messages.events.priceIn(currency)}</span>
+          <span>{messages.events.quota}</span>
+        </div>
+        {form.categories.map((category, index) => (
+          <div key={category.key} className="category-row">
+            <input
+              aria-label={messages.events.categoryName(index + 1)}
+              placeholder={messages.events.categoryHint}
+              autoComplete="off"
+              maxLength={80}
+              autoCapitalize="words"
+              value={category.name}
+              onChange={(changeEvent) => setCategory(category.key, { name: changeEvent.target.value })}
+            />
+            <input
+              aria-label={messages.events.categoryPrice(index + 1)}
+              className="category-price numeric"
+              placeholder={messages.sell.price}
+              inputMode="decimal"
+              autoComplete="off"
+              value={category.price}
+              onChange={(changeEvent) => setCategory(category.key, { price: changeEvent.target.value })}
+            />
+            <input
+              aria-label={messages.events.categoryQuota(index + 1)}
+              placeholder={messages.events.quotaHint}
+              className="category-price numeric"
+              inputMode="numeric"
+              autoComplete="off"
+              value={category.quota}
+              onChange={(changeEvent) => setCategory(category.key, { quota: changeEvent.target.value })}
+            />
+            <label className="check">
+              <input
+                type="checkbox"
+                aria-label={messages.events.categoryCheckId(index + 1)}
+                checked={category.checkId === true}
+                onChange={({ target }) => setCategory(category.key, { checkId: target.checked })}
+              />
+              {messages.events.checkId}
+            </label>
+            <IconButton
+              icon={X}
+              kind="quiet"
+              disabled={form.categories.length === 1}
+              label={messages.events.removeCategory(index + 1)}
+              onClick={() => onChange({ categories: form.categories.filter(({ key }) => key !== category.key) })}
+            />
+          </div>
+        ))}
+        {form.categories.length < CATEGORIES_MAX && (
+          <Button
+            className="category-add"
+            icon={Plus}
+            onClick={() =>
+              onChange({
+                categories: [
+                  ...form.categories,
+                  { id: null, key: Math.max(...form.categories.map(({ key }) => key)) + 1, name: '', price: '', quota: '' },
+                ],
+              })
+            }
+          >
+            {messages.events.addCategory}
+          </Button>
+        )}
+      </fieldset>
+      <label className="event-keep">
+        <span>{messages.reserve.keep.before}</span>
+        <input
+          inputMode="numeric"
+          autoComplete="off"
+          placeholder="0"
+          value={form.keep}
+          onChange={(changeEvent) => onChange({ keep: changeEvent.target.value })}
+        />
+        <span>
+          {messages.reserve.keep.after}
+          <br />
+          <span className="hint">{messages.reserve.keep.hint}</span>
+        </span>
+      </label>
+    </>
+  );
+}

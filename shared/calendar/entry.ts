@@ -1,0 +1,45 @@
+// This file must not import ical.js, because the page and the kiosk load it at start-up.
+
+/** The size of the largest calendar file that is read. */
+export const CALENDAR_MEGABYTES_MAX = 5;
+export const CALENDAR_BYTES_MAX = CALENDAR_MEGABYTES_MAX * 1024 * 1024;
+/** How long reading a calendar may take. ical.js never returns from some recurrence rules, so its caller must be able to stop it. */
+export const CALENDAR_TIMEOUT_MS = 10_000;
+
+/** One game or performance in a calendar. */
+export interface CalendarEntry {
+  /** Identifies the entry in later versions of the calendar. It is unique within the file. */
+  readonly uid: string;
+  readonly name: string;
+  /** Empty if the calendar names no place. */
+  readonly place: string;
+  /** In ISO 8601 with the site's offset, so that its first ten characters are the day at the site. */
+  readonly starts: string;
+  readonly ends?: string;
+  /** Set if the time is to be announced. */
+  readonly allDay?: true;
+  /** Set if the calendar says that the game is cancelled or postponed. */
+  readonly cancelled?: true;
+}
+
+export interface Calendar {
+  /** The entries, by their start. */
+  readonly entries: readonly CalendarEntry[];
+  /** How many entries were left out because they have no name or no valid date. */
+  readonly unreadable: number;
+}
+
+/** A calendar file on a drive of the kiosk's machine. */
+export interface CalendarFile {
+  readonly path: string;
+  readonly name: string;
+  /** The name of the drive or folder. */
+  readonly folder: string;
+  /** When the file was last changed, in ms since 1970. */
+  readonly at: number;
+}
+
+/** Returns how the made-up `uid` of an entry with this name begins. An entry gets one if it has no UID of its own. */
+export function madeUpUidPrefix(name: string): string {
+  return `~${name}/`;
+}

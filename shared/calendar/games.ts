@@ -1,0 +1,60 @@
+import type { CalendarEntry } from './entry';
+
+/** Where a game is played. `elsewhere` is neutral ground, or any other place than the usual one. */
+export type Venue = 'home' | 'away' | 'elsewhere';
+
+/** Splits a text into words without case, accents and apostrophes. */
+export function toWords(text: string): string[] {
+  const plain = text.normalize('NFKD').replace(/[\p{M}'’]/gu, '');
+  return plain.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+}
+
+/** Reports whether each word of `query` begins a word of `text`. So "men's" finds "Men's Soccer", but not "Women's Soccer". */
+export function matchesWords(text: string, query: string): boolean {
+  const words = toWords(text);
+  return toWords(query).every((wanted) => words.some((word) => word.startsWith(wanted)));
+}
+
+/** Splits "A vs B" or "A at B" into its teams, without ranks and remarks such as " - Senior Night". Returns null for any other name. */
+export function splitTeams(name: string): { readonly first: string; readonly second: string; readonly isAt: boolean } | null {
+  const plain = name.replace(/\(.*?\)|(#|No\. ?)\d+/g, ' ');
+  const match = /(?:^|\s)(?:(?:vs?\.?|versus|gegen)\s|(at\s|@))/i.exec(plain);
+  if (match === null) return null;
+  const second = plain.slice(match.index + match[0].length).split(/\s[-–|@]\s|\sat\s|[:,]/)[0]!;
+  return { first: plain.slice(0, match.index).trim(), second: second.trim(), isAt: match[1] !== undefined };
+}
+
+/**
+ * Tells where each game is played, as far as a calendar shows it. "At" means away, except in feeds that write "Visitor at Us". "Vs" is
+ * also used on neutral ground, so it means home only at the site's place or, if no entry names that, in the most frequent town.
+ */
+export function findVenues(entries: readonly CalendarEntry[], sitePlace: string): Venue[] {
+  const teams = entries.map(({ name }) => splitTeams(name));
+  const ownTeam = findMostFrequent(teams.flatMap((pair) => (pair === null ? [] : [pair.first, pair.second])));
+  const ownGames = teams.filter((pair) => pair?.first === ownTeam || pair?.second === ownTeam);
+  const hasOwnTeam = ownGames.length > Math.max(2, teams.length / 2);
+  const isHost = teams.map((pair) => hasOwnTeam && pair?.isAt === true && pair.second === ownTeam);
+  const namesSite = (text: string) => toWords(sitePlace).length > 0 && matchesWords(text, sitePlace);
+  const isAway = entries.map(({ name }, index) => {
+    const pair = teams[index];
+    return /[[(]away[\])]/i.test(name) || (pair?.isAt === true && !isHost[index] && !namesSite(pair.second));
+  });
+  const isAtSite = entries.map(({ place }, index) => !isAway[index] && namesSite(place));
+  const towns = entries.map(({ place }) => toWords(place.split(/[,/]/)[0]!).join(' '));
+  const homeTown = findMostFrequent(towns.filter((_, index) => !isAway[index]));
+  const isHome = [isAtSite, isHost].find((flags) => flags.includes(true)) ?? towns.map((town) => town === homeTown);
+  return entries.map((_, index) => (isAway[index] ? 'away' : isHome[index] ? 'home' : 'elsewhere'));
+}
+
+/** Counts how often each text occurs, and lists the most frequent one first. */
+export function countTexts(texts: readonly string[]): [text: string, count: number][] {
+  const counts = new Map<string, number>();
+  for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return [...counts].sort((a, b) => b[1] - a[1]);
+}
+
+/** Returns the most frequent text, or null if there is a tie. */
+function findMostFrequent(texts: readonly string[]): string | null {
+  const [first, second] = countTexts(texts);
+  return first === undefined || first[1] === second?.[1] ? null : first[0];
+}

@@ -1,0 +1,172 @@
+import type { EventAction } from '../commands/event';
+import { MAX_EVENTS } from '../constants';
+import { toDateInput, toLocalIso } from '../domain/day';
+import type { EventState } from '../domain/events';
+import { isOver } from '../domain/eventTimes';
+import type { EventSpec, Locality } from '../domain/site';
+import { makeSlug } from '../domain/slug';
+import { type LocalizedMessage, localized } from '../i18n/messages';
+import { type CalendarEntry, madeUpUidPrefix } from './entry';
+import { findVenues, matchesWords, splitTeams, toWords, type Venue } from './games';
+
+/** How many characters of a new event's id come from its name. Its month and day follow. A longer id makes a larger QR code. */
+const ID_NAME_LENGTH_MAX = 12;
+
+/** What importing an entry would do. */
+export type Game = { readonly entry: CalendarEntry; readonly venue: Venue } & (
+  | {
+      readonly status: 'new';
+      /** The id that the event will get. */
+      readonly id: string;
+      /** An event that was typed by hand and might be this game, although its name or its day differs. */
+      readonly similar?: EventState;
+    }
+  /** `typed`: the event exists at this time, but is not linked to the entry yet. `moved`: the calendar has another time for it. */
+  | { readonly status: 'typed' | 'moved' | 'unchanged'; readonly event: EventState }
+  /** Nothing is done for these. In particular, an import never cancels an event. */
+  | { readonly status: 'cancelled' | 'past'; readonly event?: EventState | undefined }
+);
+
+export interface Plan {
+  readonly games: readonly Game[];
+  /** The upcoming imported events that the file lacks. It is empty if the file has none of the site's events, and so is another calendar. */
+  readonly missing: readonly EventState[];
+}
+
+/** The settings that all new events of an import share. */
+export type EventTemplate = Pick<EventSpec, 'capacity' | 'categories' | 'reentry' | 'keep'>;
+
+/** The words that a game's name and its place must contain. An empty text filters nothing out. */
+export interface GameFilter {
+  readonly text: string;
+  readonly place: string;
+}
+
+/** Compares a calendar with the site's events at `now`, in ms since 1970. */
+export function planImport(entries: readonly CalendarEntry[], events: readonly EventState[], site: Locality, now: number): Plan {
+  const venues = findVenues(entries, site.place);
+  const matches = matchEvents(entries, venues, events, site.timeZone, now);
+  const matched = new Set(matches.values());
+  const unmatched = events.filter((event) => !matched.has(event) && !event.cancelled && !isOver(event, now));
+  const typed = unmatched.filter(({ uid }) => uid === undefined);
+  const ids = events.map(({ id }) => id);
+  const games = entries.map((entry, index): Game => {
+    const event = matches.get(entry);
+    const game = { entry, venue: venues[index]! };
+    if (isOver(entry, now) && (event === undefined || isOver(event, now))) return { ...game, status: 'past', event };
+    if (entry.cancelled) return { ...game, status: 'cancelled', event };
+    if (event === undefined) {
+      // Ids are given in the calendar's order, whatever is chosen, so that two kiosks give the same id to the same game.
+      const name = makeSlug(splitTeams(entry.name)?.second ?? entry.name, [], 'event').slice(0, ID_NAME_LENGTH_MAX);
+      const id = makeSlug(`${name} ${entry.starts.slice(5, 10)}`, ids, 'event');
+      ids.push(id);
+      const similar = typed.find((other) => measureGap(entry, other) === 0 || (game.venue !== 'away' && namesOpponent(other, entry)));
+      return { ...game, status: 'new', id, ...(similar === undefined ? {} : { similar }) };
+    }
+    if (event.cancelled) return { ...game, status: 'unchanged', event };
+    // An entry without a time does not take away a time that a manager has entered for that day.
+    const isSameTime = entry.allDay ? isSameDay(entry, event, site.timeZone) : !event.allDay && measureGap(entry, event) === 0;
+    return { ...game, status: !isSameTime ? 'moved' : event.uid === entry.uid ? 'unchanged' : 'typed', event };
+  });
+  const isKnownCalendar = [...matches].some(([entry, event]) => entry.uid === event.uid);
+  return { games, missing: isKnownCalendar ? unmatched.filter(({ uid }) => uid !== undefined) : [] };
+}
+
+/** Finds the event of each entry: by its UID, or else by its name and day. Each event belongs to at most one entry. */
+function matchEvents(
+  entries: readonly CalendarEntry[],
+  venues: readonly Venue[],
+  events: readonly EventState[],
+  timeZone: string,
+  now: number,
+): Map<CalendarEntry, EventState> {
+  const entriesByUid = new Map(entries.map((entry) => [entry.uid, entry]));
+  const matches = new Map<CalendarEntry, EventState>();
+  const unlinked: EventState[] = [];
+  for (const event of events) {
+    const entry = entriesByUid.get(event.uid ?? '');
+    if (entry !== undefined) matches.set(entry, event);
+    else if (!isOver(event, now)) unlinked.push(event);
+  }
+  const candidates = unlinked.flatMap((event) => {
+    const day = event.starts === undefined ? null : toDateInput(Date.parse(event.starts), timeZone);
+    return entries.flatMap((entry, index) => {
+      const isOnDay = day !== null && entry.starts.startsWith(day);
+      // A made-up UID changes with the day, so the name alone has to find a game that has moved.
+      const hadName = event.uid?.startsWith(madeUpUidPrefix(entry.name)) === true && !isOver(entry, now);
+      const isTyped = () => event.uid === undefined && venues[index] !== 'away' && namesOpponent(event, entry);
+      const isMatch = hadName || (isOnDay && (event.name === entry.name || isTyped()));
+      return isMatch ? [{ entry, event, gap: measureGap(entry, event), isElsewhere: Number(venues[index] !== 'home') }] : [];
+    });
+  });
+  // The nearest time wins, which tells the games of a double-header apart.
+  const taken = new Set<EventState>();
+  for (const { entry, event } of candidates.sort((a, b) => a.gap - b.gap || a.isElsewhere - b.isElsewhere)) {
+    if (matches.has(entry) || taken.has(event)) continue;
+    matches.set(entry, event);
+    taken.add(event);
+  }
+  return matches;
+}
+
+/** Returns how far apart the starts are, in ms. */
+function measureGap(entry: CalendarEntry, { starts }: EventState): number {
+  return starts === undefined ? Number.MAX_SAFE_INTEGER : Math.abs(Date.parse(entry.starts) - Date.parse(starts));
+}
+
+function isSameDay(entry: CalendarEntry, { starts }: EventState, timeZone: string): boolean {
+  return starts !== undefined && entry.starts.startsWith(toDateInput(Date.parse(starts), timeZone));
+}
+
+/** Reports whether an event's name has the entry's visiting team or, if the entry is no game, its whole name. */
+function namesOpponent(event: EventState, { name }: CalendarEntry): boolean {
+  const teams = splitTeams(name);
+  const opponent = teams === null ? name : teams.isAt ? teams.first : teams.second;
+  return toWords(opponent).length > 0 && matchesWords(event.name, opponent);
+}
+
+export function matchesFilter({ entry }: Game, { text, place }: GameFilter): boolean {
+  return matchesWords(entry.name, text) && matchesWords(entry.place, place);
+}
+
+/** Reports whether importing a game would change anything. */
+export function canImport({ status }: Game): boolean {
+  return status === 'new' || status === 'typed' || status === 'moved';
+}
+
+/** Reports whether a game is imported unless the user says otherwise. Filtering by a place says that games at that place are wanted. */
+export function isSuggested(game: Game, { place }: GameFilter): boolean {
+  if (game.status === 'typed') return true;
+  return game.status === 'new' && game.similar === undefined && (game.venue === 'home' || (game.venue === 'elsewhere' && place !== ''));
+}
+
+/** Returns why the site has no room for the new ones among these games, or null if it has. */
+export function checkRoom(games: readonly Game[], events: readonly EventState[]): LocalizedMessage | null {
+  const room = MAX_EVENTS - events.length;
+  return games.filter(({ status }) => status === 'new').length > room ? localized('calendar_no_room', room) : null;
+}
+
+/**
+ * Returns the action that imports a game. Of an existing event, it changes only the times.
+ * @throws Error if `canImport` is false for the game, or if the game is new and `template` is null
+ */
+export function toImportAction(game: Game, template: EventTemplate | null, timeZone: string): EventAction {
+  const { place: _, cancelled: __, ...entry } = game.entry;
+  const { uid, starts, ends, allDay } = entry;
+  if (game.status === 'new' && template !== null) return { kind: 'create', event: { ...template, ...entry, id: game.id } };
+  if (game.status === 'typed') return { kind: 'change', event: game.event.id, uid };
+  if (game.status !== 'moved') throw new Error(`${entry.name} can't be imported`);
+  const { event } = game;
+  // Other times keep their distance from the start. That distance means nothing if only one of the two starts has a time of day.
+  const shift = (time: string | undefined) =>
+    time === undefined || event.starts === undefined || event.allDay !== allDay
+      ? null
+      : toLocalIso(Date.parse(time) + Date.parse(starts) - Date.parse(event.starts), timeZone);
+  const times = { starts, ...(allDay ? { allDay } : {}), ends: ends ?? shift(event.ends), salesEnd: shift(event.salesEnd) };
+  return { kind: 'change', event: event.id, uid, ...times };
+}
+
+/** Reports whether a refusal only says that the game is there already, because another kiosk has just imported it. */
+export function isAlreadyImported({ said }: { readonly said?: LocalizedMessage }): boolean {
+  return said?.code === 'event_imported';
+}

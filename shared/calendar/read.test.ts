@@ -1,0 +1,131 @@
+import { describe, expect, it } from 'vitest';
+import { describeError } from '../i18n/messages';
+import { buildCalendar, buildGame } from '../testing/calendar';
+import { CALENDAR_BYTES_MAX } from './entry';
+import { readCalendar } from './read';
+
+const NOW = Date.parse('2027-01-01T12:00:00Z');
+const readBytes = (bytes: Uint8Array) => readCalendar(bytes, 'America/Los_Angeles', NOW);
+const read = (...lines: string[]) => readBytes(buildCalendar(...lines)).entries;
+const START = ':20270109T030000Z';
+
+const defineZone = (tzid: string) =>
+  `BEGIN:VTIMEZONE\nTZID:${tzid}\nBEGIN:STANDARD\nDTSTART:16011104T020000\nRRULE:FREQ=YEARLY;BYDAY=1SU;BYMONTH=11\nTZOFFSETFROM:-0400\n` +
+  'TZOFFSETTO:-0500\nEND:STANDARD\nBEGIN:DAYLIGHT\nDTSTART:16010311T020000\nRRULE:FREQ=YEARLY;BYDAY=2SU;BYMONTH=3\nTZOFFSETFROM:-0500\n' +
+  'TZOFFSETTO:-0400\nEND:DAYLIGHT\nEND:VTIMEZONE';
+
+describe('times', () => {
+  it.each([
+    ['UTC', ':20270710T020000Z', ''],
+    ['a floating time', ':20270709T190000', ''],
+    ['X-WR-TIMEZONE', ':20270709T210000', 'X-WR-TIMEZONE:America/Chicago'],
+    ['an IANA zone', ';TZID=Europe/Berlin:20270710T040000', ''],
+    ['a prefixed IANA zone', ';TZID=/mozilla.org/20050126_1/America/Denver:20270709T200000', ''],
+    ['a Windows zone', ';TZID="Eastern Standard Time":20270709T220000', ''],
+    ['a zone of its own', ';TZID=Campus:20270709T220000', defineZone('Campus')],
+    ['its own rules for EST', ';TZID=EST:20270709T220000', defineZone('EST')],
+  ])('converts %s to the time at the site', (_, start, header) => {
+    const times = { starts: '2027-07-09T19:00:00-07:00', ends: '2027-07-09T21:30:00-07:00' };
+    expect(read(header, buildGame('a', 'A', start, 'DURATION:PT2H30M'))).toMatchObject([times]);
+  });
+
+  it.each([
+    [';VALUE=DATE:20270109', 'DTEND;VALUE=DATE:20270110'],
+    [';VALUE=DATE:20270109', 'DTEND;VALUE=DATE:20270109'],
+    [':20270109', ''],
+    [':20270109T000000', 'DTEND:20270110T000000'],
+    [':20270109T080000Z', 'DURATION:PT3H\nDESCRIPTION:Time TBA'],
+  ])('reads %s with %j as a day without a time', (start, end) => {
+    expect(read('X-WR-TIMEZONE:US/Pacific', buildGame('a', 'A', start, end))).toEqual([
+      { uid: 'a', name: 'A', place: '', starts: '2027-01-09T00:00:00-08:00', allDay: true },
+    ]);
+  });
+
+  it('keeps the end of a tournament, and drops an end that is not after the start', () => {
+    const entries = read(buildGame('a', 'A', START, `DTEND${START}`), buildGame('b', 'B', ';VALUE=DATE:20270313', 'DURATION:P3D'));
+    expect(entries.map(({ ends }) => ends)).toEqual([undefined, '2027-03-16T00:00:00-07:00']);
+  });
+
+  it('expands a series across a clock change, with its exceptions', () => {
+    const zoned = (time: string) => `;TZID=America/Los_Angeles:2027${time}00`;
+    const entries = read(
+      buildGame('s', 'Show', zoned('0305T1900'), 'RRULE:FREQ=WEEKLY;UNTIL=20270403T015959Z', `EXDATE${zoned('0312T1900')}`),
+      buildGame('s', 'Show', zoned('0327T1400'), 'RECURRENCE-ID:20270327T020000Z'),
+    );
+    expect(entries.map(({ uid, starts }) => `${uid} ${starts}`)).toEqual([
+      's/2027-03-05 2027-03-05T19:00:00-08:00',
+      's/2027-03-19 2027-03-19T19:00:00-07:00',
+      's/2027-03-26 2027-03-27T14:00:00-07:00',
+    ]);
+  });
+
+  it('reads a year of an endless series', () => {
+    expect(read(buildGame('s', 'Show', ':20100105T190000', 'RRULE:FREQ=WEEKLY'))).toHaveLength(52);
+  });
+});
+
+describe('texts', () => {
+  it.each([
+    ['[W] Soccer  vs A\\, B; C', 'Soccer vs A, B; C'],
+    ['Texas A&amp;M vs San Jos&eacute; &#8211; Mary&#x27;s &c;', "Texas A&M vs San José – Mary's &c;"],
+    ['A\u001b[2J\\nB\nan unfolded line', 'A [2J B'],
+    [`${'x'.repeat(118)}😀 and more`, `${'x'.repeat(118)}…`],
+  ])('cleans the name %j', (summary, name) => {
+    expect(read(buildGame('a', summary, START))).toMatchObject([{ name }]);
+  });
+
+  it('reads a fold inside a character, a byte order mark, bare line feeds, and the encodings of Windows', () => {
+    const text = buildCalendar(buildGame('a', 'José', START)).toString();
+    const folded = Buffer.from(Buffer.from(text).toString('latin1').replace('\xc3', '\xc3\r\n '), 'latin1');
+    const marked = `\ufeff${text.replaceAll('\r', '')}`;
+    for (const bytes of [folded, Buffer.from(marked), Buffer.from(marked, 'utf16le'), Buffer.from(text, 'latin1')])
+      expect(readBytes(bytes).entries).toMatchObject([{ name: 'José' }]);
+  });
+
+  it.each([
+    ['A vs B', 'STATUS:CANCELLED', true],
+    ['CANCELLED: A vs B', '', true],
+    ['A vs B (Postponed)', '', true],
+    ['A vs B', 'DESCRIPTION:A vs B\\, Canceled', true],
+    ['A vs B', 'DESCRIPTION:Cancelled if it rains', undefined],
+  ])('tells whether %j with %j is called off', (name, line, cancelled) => {
+    expect(read(buildGame('a', name, START, line)).map((entry) => [entry.name, entry.cancelled])).toEqual([['A vs B', cancelled]]);
+  });
+});
+
+it('gives each game one uid, even if the file repeats or omits them', () => {
+  const entries = read(
+    ...[1, 2].map(() => buildGame('twice', 'A', START)),
+    buildGame('revised', 'B', ':20270110T030000Z', 'SEQUENCE:2'),
+    buildGame('revised', 'B', START, 'SEQUENCE:1'),
+    ...['11', '12'].map((day) => buildGame('shared', 'C', `:202701${day}T190000`)),
+    ...['13', '16'].map((hour) => buildGame('', 'D', `:20270113T${hour}0000`)),
+  );
+  expect(entries.map(({ uid }) => uid).join(' ')).toBe('twice revised ~C/2027-01-11/1 ~C/2027-01-12/1 ~D/2027-01-13/1 ~D/2027-01-13/2');
+  expect(entries[1]!.starts).toBe('2027-01-09T19:00:00-08:00');
+});
+
+it('counts the entries that it can’t read, and reads the others', () => {
+  const games = [
+    buildGame('a', 'A', ':20270230T190000'),
+    buildGame('b', '', START),
+    buildGame('c', 'C', ':soon'),
+    buildGame('d', 'D', START),
+  ];
+  expect(readBytes(buildCalendar(...games))).toMatchObject({ entries: [{ uid: 'd' }], unreadable: 3 });
+});
+
+const WHOLE_FILE = buildCalendar(buildGame('a', 'A', START), buildGame('b', 'B', START)).toString();
+it.each([
+  ['calendar_empty', ''],
+  ['calendar_empty', buildCalendar()],
+  ['calendar_is_web_page', '<!DOCTYPE html><html>BEGIN:VCALENDAR'],
+  ['not_a_calendar', 'Date,Opponent\n'],
+  ['calendar_damaged', WHOLE_FILE.slice(0, WHOLE_FILE.lastIndexOf('BEGIN'))],
+  ['calendar_damaged', WHOLE_FILE.replace('END:VEVENT', '')],
+  ['calendar_too_large', Buffer.alloc(CALENDAR_BYTES_MAX + 1)],
+  ['calendar_too_long', buildCalendar(buildGame('a', 'A', START, 'RRULE:FREQ=MINUTELY'))],
+  ['calendar_zone', buildCalendar(buildGame('a', 'A', ';TZID=Olympus:20270109T190000'))],
+])('refuses bad file %#: %s', async (code, contents) => {
+  expect(await (async () => readBytes(Buffer.from(contents)))().catch(describeError)).toMatchObject({ code });
+});

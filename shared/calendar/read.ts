@@ -1,0 +1,283 @@
+import ICAL from 'ical.js';
+import { EVENT_NAME_LENGTH_MAX, UID_LENGTH_MAX } from '../constants';
+import { toLocalIso, toWallClock, wallTimeToEpoch } from '../domain/day';
+import { AppError, appError } from '../i18n/messages';
+import { CALENDAR_BYTES_MAX, CALENDAR_MEGABYTES_MAX, type Calendar, type CalendarEntry, madeUpUidPrefix } from './entry';
+import { findTimeZone } from './timeZones';
+
+const DAY_MS = 86_400_000;
+const ENTRIES_MAX = 5_000;
+/** A series without an end is read this far ahead. */
+const HORIZON_MS = 366 * DAY_MS;
+
+/** The result that athletics feeds put before a game once it is played: won, lost, tied, or none. */
+const RESULT_MARK = /^\[[WLTDN]\]\s*/;
+const CALLED_OFF = '(?:cancell?ed|postponed|abgesagt)';
+const CALLED_OFF_IN_NAME = new RegExp(`^[[(*]*${CALLED_OFF}\\b[\\])*:\\s–-]*|[\\s,–-]+[[(*]*${CALLED_OFF}[\\])*]*$`, 'i');
+/** Matches a line or a last item of a description that says nothing else. "Cancelled if it rains" is no cancellation. */
+const CALLED_OFF_IN_DESCRIPTION = new RegExp(`(?:^|,) *${CALLED_OFF} *$`, 'im');
+const ENTITIES = new Map(
+  Object.entries({
+    amp: '&',
+    lt: '<',
+    gt: '>',
+    quot: '"',
+    apos: "'",
+    nbsp: ' ',
+    ndash: '–',
+    mdash: '—',
+    lsquo: '‘',
+    rsquo: '’',
+    ldquo: '“',
+    rdquo: '”',
+    szlig: 'ß',
+    reg: '®',
+  }),
+);
+/** The combining marks of entities such as `&eacute;`. */
+const ACCENTS = new Map(
+  Object.entries({ grave: '\u0300', acute: '\u0301', circ: '\u0302', tilde: '\u0303', uml: '\u0308', cedil: '\u0327' }),
+);
+
+/** A date or time as the calendar gives it. */
+interface Stamp {
+  /** The wall-clock time, as in `toWallClock`. */
+  readonly wall: number;
+  readonly isDate: boolean;
+  /** Converts a wall-clock time in this stamp's time zone to ms since 1970. */
+  readonly toEpoch: (wall: number) => number;
+}
+
+/**
+ * Reads an iCalendar file. A hostile file can keep this function busy for ever, so stop it after `CALENDAR_TIMEOUT_MS`, and never call it
+ * on the kiosk's thread.
+ * @param timeZone the site's time zone
+ * @param now in ms since 1970; a series is read from this day on
+ * @throws AppError if the file is not a complete calendar with at least one entry, or is too large
+ */
+export function readCalendar(bytes: Uint8Array, timeZone: string, now: number): Calendar {
+  if (bytes.length > CALENDAR_BYTES_MAX) throw appError('calendar_too_large', CALENDAR_MEGABYTES_MAX);
+  const entries: CalendarEntry[] = [];
+  let unreadable = 0;
+  for (const calendar of parseCalendars(decodeText(bytes))) {
+    const reader = new EntryReader(calendar, timeZone, now);
+    for (const event of reader.events) {
+      try {
+        for (const entry of reader.read(event)) {
+          if (entries.push(entry) > ENTRIES_MAX) throw appError('calendar_too_long', ENTRIES_MAX);
+        }
+      } catch (error) {
+        if (error instanceof AppError) throw error;
+        unreadable += 1;
+      }
+    }
+  }
+  if (entries.length === 0) throw appError('calendar_empty');
+  return { entries: makeUidsUnique(entries.sort((a, b) => Date.parse(a.starts) - Date.parse(b.starts))), unreadable };
+}
+
+/** Decodes a file. Folded lines are joined first, because a fold may lie inside a UTF-8 character. */
+function decodeText(bytes: Uint8Array): string {
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder('utf-16le').decode(bytes).replace(/\r?\n[ \t]/g, '');
+  const [tab, lineFeed, carriageReturn, space] = [9, 10, 13, 32];
+  const isFold = (index: number) => bytes[index] === lineFeed && (bytes[index + 1] === space || bytes[index + 1] === tab);
+  const unfolded = bytes.filter((byte, index) => !(isFold(index) || isFold(index - 1) || (byte === carriageReturn && isFold(index + 1))));
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(unfolded);
+  } catch {
+    return new TextDecoder('windows-1252').decode(unfolded);
+  }
+}
+
+function parseCalendars(text: string): ICAL.Component[] {
+  if (text.trim() === '') throw appError('calendar_empty');
+  if (!/^\s*BEGIN:VCALENDAR/i.test(text)) throw appError(/^\s*</.test(text) ? 'calendar_is_web_page' : 'not_a_calendar');
+  // Some feeds break a description across lines without folding it. ical.js would refuse the whole file for such a line.
+  const lines = text.split(/[\r\n]+/).flatMap((line) => (/^[\w-]+(:|;[\w-]+=.*:)/.test(line.trim()) ? line.trim() : []));
+  if (lines.at(-1)?.toUpperCase() !== 'END:VCALENDAR') throw appError('calendar_damaged');
+  try {
+    const parsed = ICAL.parse(lines.join('\r\n'));
+    return (typeof parsed[0] === 'string' ? [parsed] : parsed).map((calendar: unknown[]) => new ICAL.Component(calendar));
+  } catch {
+    throw appError('calendar_damaged');
+  }
+}
+
+/** Converts the VEVENTs of one VCALENDAR to entries. */
+class EntryReader {
+  readonly events: readonly ICAL.Component[];
+  /** The VEVENTs that each replace one date of a series, by UID. */
+  private readonly exceptions = new Map<string, ICAL.Component[]>();
+  private readonly zones = new Map<string, Stamp['toEpoch']>();
+  /** The time zone of times that name none. */
+  private readonly defaultZone: string;
+
+  constructor(
+    private readonly calendar: ICAL.Component,
+    private readonly siteZone: string,
+    private readonly now: number,
+  ) {
+    this.defaultZone = findTimeZone(readText(calendar, 'x-wr-timezone')) ?? siteZone;
+    // A file may hold several revisions of an event. Only the latest counts.
+    const all = calendar.getAllSubcomponents('vevent').map((event) => ({
+      event,
+      key: ['uid', 'recurrence-id'].map((name) => readText(event, name)).join(),
+      name: readName(event),
+      sequence: Number(readText(event, 'sequence')) || 0,
+    }));
+    const latest = new Map([...all].sort((a, b) => a.sequence - b.sequence).map((revision) => [revision.key, revision]));
+    this.events = all
+      .filter(({ key, name, sequence }) => key === ',' || sequence === latest.get(key)!.sequence || name !== latest.get(key)!.name)
+      .map(({ event }) => event);
+    for (const event of this.events.filter((candidate) => candidate.hasProperty('recurrence-id')))
+      this.exceptions.set(readText(event, 'uid'), [...(this.exceptions.get(readText(event, 'uid')) ?? []), event]);
+  }
+
+  /** Yields an entry for each date of an event. Throws a plain Error if the event is unreadable, and AppError if the whole file is. */
+  *read(event: ICAL.Component): Generator<CalendarEntry> {
+    const [start] = this.readStamps(event, 'dtstart');
+    const name = readName(event);
+    if (start === undefined || name === '') throw new Error('an event needs a name and a start');
+    // A week without a game is listed like a game.
+    if (/\b(vs\.?|at) bye( week)?$/i.test(name)) return;
+    const uid = readText(event, 'uid');
+    const description = readRawValue(event, 'description');
+    const isCancelled =
+      /^cancell?ed$/i.test(readText(event, 'status')) ||
+      CALLED_OFF_IN_NAME.test(readSummary(event)) ||
+      CALLED_OFF_IN_DESCRIPTION.test(description);
+    const details = { name, place: shorten(readText(event, 'location')), ...(isCancelled ? { cancelled: true as const } : {}) };
+    const lengthMs = this.readLength(event, start);
+    const saysTba = /\bTB[AD]\b/.test(`${name} ${description}`);
+    const [replaced] = this.readStamps(event, 'recurrence-id');
+    const isSeries = replaced === undefined && (event.hasProperty('rrule') || event.hasProperty('rdate'));
+    for (const date of isSeries ? this.expandSeries(event, start) : [start]) {
+      const dateInSeries = isSeries ? date : replaced;
+      const suffix = dateInSeries === undefined || uid === '' ? '' : `/${this.toSiteDay(dateInSeries)}`;
+      yield { uid: uid + suffix, ...details, ...this.toTimes(date, lengthMs, saysTba) };
+    }
+  }
+
+  /** Yields the dates of a series from today on, without those that are excluded or replaced. */
+  private *expandSeries(event: ICAL.Component, start: Stamp): Generator<Stamp> {
+    const replaced = (this.exceptions.get(readText(event, 'uid')) ?? []).flatMap((other) => this.readStamps(other, 'recurrence-id'));
+    const excluded = new Set([...this.readStamps(event, 'exdate'), ...replaced].map((stamp) => this.toSiteDay(stamp)));
+    const isWanted = (date: Stamp) => date.wall > this.now - 2 * DAY_MS && !excluded.has(this.toSiteDay(date));
+    yield* [start, ...this.readStamps(event, 'rdate')].filter(isWanted);
+    const rule = event.getFirstPropertyValue('rrule');
+    if (!(rule instanceof ICAL.Recur)) return;
+    // ical.js gets only wall-clock times, so it can't compare them with an end in UTC.
+    const until = rule.until && this.toStamp(rule.until.toString(), start.toEpoch);
+    const last = until ? until.toEpoch(until.wall + (until.isDate ? DAY_MS - 1 : 0)) : rule.count ? Infinity : this.now + HORIZON_MS;
+    rule.until = null;
+    const iterator = rule.iterator(toIcalTime(start.wall));
+    for (let next = iterator.next(); next; next = iterator.next()) {
+      const date = { ...start, wall: next.toUnixTime() * 1_000 };
+      if (date.wall > last - DAY_MS && date.toEpoch(date.wall) > last) return;
+      if (date.wall > start.wall && isWanted(date)) yield date;
+    }
+  }
+
+  /** Returns how long an event lasts, in ms, or 0 if it does not say. */
+  private readLength(event: ICAL.Component, start: Stamp): number {
+    const [end] = this.readStamps(event, 'dtend');
+    if (end !== undefined) return start.isDate ? end.wall - start.wall : end.toEpoch(end.wall) - start.toEpoch(start.wall);
+    const duration = readText(event, 'duration');
+    return /^\+?P.*\d/.test(duration) ? ICAL.Duration.fromString(duration).toSeconds() * 1_000 : 0;
+  }
+
+  private toTimes(start: Stamp, lengthMs: number, saysTba: boolean): Pick<CalendarEntry, 'starts' | 'ends' | 'allDay'> {
+    const format = (at: number) => toLocalIso(at, this.siteZone);
+    const at = start.toEpoch(start.wall);
+    const hasEnd = lengthMs >= 60_000 && lengthMs <= HORIZON_MS;
+    const midnight = start.isDate ? start.wall : toWallClock(at, this.siteZone);
+    const days = Math.round(lengthMs / DAY_MS);
+    // Some calendars give a day without a time as midnight.
+    const isAllDay = midnight % DAY_MS === 0 && (start.isDate || saysTba || !hasEnd || days >= 1);
+    if (!isAllDay) return { starts: format(at), ...(hasEnd ? { ends: format(at + lengthMs) } : {}) };
+    const formatDay = (day: number) => format(wallTimeToEpoch(midnight + day * DAY_MS, this.siteZone));
+    return { starts: formatDay(0), allDay: true, ...(hasEnd && days > 1 ? { ends: formatDay(days) } : {}) };
+  }
+
+  private toSiteDay({ wall, isDate, toEpoch }: Stamp): string {
+    return new Date(isDate ? wall : toWallClock(toEpoch(wall), this.siteZone)).toISOString().slice(0, 10);
+  }
+
+  private readStamps(event: ICAL.Component, name: string): Stamp[] {
+    return event.getAllProperties(name).flatMap((property) => {
+      const [, { tzid }, , ...values] = property.toJSON();
+      return values.map((value: unknown) => this.toStamp(String(value), this.findZone(tzid)));
+    });
+  }
+
+  /** Parses a time in ical.js's notation. Unlike ical.js, it accepts a date that is not marked as one, and refuses February 30. */
+  private toStamp(text: string, toEpoch: Stamp['toEpoch']): Stamp {
+    const [, date, time, utc] = /^(2\d{3}-\d\d-\d\d|19\d\d-\d\d-\d\d)(?:T(\d\d:\d\d):\d{0,2}(Z)?)?/.exec(text) ?? [];
+    const wall = Date.parse(`${date}T${time ?? '00:00'}:00Z`);
+    if (new Date(wall).toISOString().slice(0, 10) !== date) throw new Error('no such date');
+    return { wall, isDate: time === undefined, toEpoch: utc === undefined ? toEpoch : (utcTime) => utcTime };
+  }
+
+  private findZone(tzid = this.defaultZone): Stamp['toEpoch'] {
+    if (!this.zones.has(tzid)) {
+      const own = this.calendar.getTimeZoneByID(tzid);
+      // A file's own rules count, except for a zone such as America/Denver: for that one, they are often incomplete or out of date.
+      const known = own && !tzid.includes('/') ? null : findTimeZone(tzid);
+      if (known === null && !own) throw appError('calendar_zone', shorten(cleanText(tzid)));
+      this.zones.set(tzid, (wall) => (known === null ? wall - own.utcOffset(toIcalTime(wall)) * 1_000 : wallTimeToEpoch(wall, known)));
+    }
+    return this.zones.get(tzid)!;
+  }
+}
+
+function toIcalTime(wall: number): ICAL.Time {
+  return ICAL.Time.fromDateTimeString(new Date(wall).toISOString().slice(0, 19));
+}
+
+function readRawValue(component: ICAL.Component, name: string): string {
+  return String(component.getFirstProperty(name)?.toJSON()[3] ?? '');
+}
+
+function readText(component: ICAL.Component, name: string): string {
+  return cleanText(readRawValue(component, name));
+}
+
+function readSummary(event: ICAL.Component): string {
+  return readText(event, 'summary').replace(RESULT_MARK, '');
+}
+
+function readName(event: ICAL.Component): string {
+  return shorten(readSummary(event).replace(CALLED_OFF_IN_NAME, ''));
+}
+
+/** Decodes HTML entities, which feeds copy from their web pages, and replaces control characters and runs of white space by one space. */
+function cleanText(text: string): string {
+  const decode = (entity: string, name: string) => {
+    const code = name.startsWith('#') ? Number(name.replace('#', '0')) : 0;
+    if (code > 0 && code <= 0x10ffff) return String.fromCodePoint(code);
+    const accent = ACCENTS.get(name.slice(1));
+    return accent === undefined ? (ENTITIES.get(name) ?? entity) : name.charAt(0) + accent;
+  };
+  return text
+    .replace(/&(?:amp;)?(#?\w{1,8});/g, decode)
+    .replace(/[\s\p{Cc}\p{Cs}\p{Bidi_Control}]+/gu, ' ')
+    .normalize()
+    .trim();
+}
+
+function shorten(text: string): string {
+  return text.length <= EVENT_NAME_LENGTH_MAX ? text : `${text.slice(0, EVENT_NAME_LENGTH_MAX - 1).replace(/\p{Cs}$/u, '')}…`;
+}
+
+/** Drops entries that are listed twice. An entry whose UID is missing, shared or too long gets one that is made of its name and day. */
+function makeUidsUnique(entries: readonly CalendarEntry[]): CalendarEntry[] {
+  const distinct = [...new Map(entries.map((entry) => [`${entry.uid} ${entry.name} ${entry.starts}`, entry])).values()];
+  const counts = new Map<string, number>();
+  const count = (uid: string) => counts.set(uid, (counts.get(uid) ?? 0) + 1).get(uid);
+  for (const { uid } of distinct) count(uid);
+  return distinct.map((entry) => {
+    if (counts.get(entry.uid) === 1 && entry.uid !== '' && entry.uid.length <= UID_LENGTH_MAX) return entry;
+    const nameAndDay = madeUpUidPrefix(entry.name) + entry.starts.slice(0, 10);
+    return { ...entry, uid: `${nameAndDay}/${count(nameAndDay)}` };
+  });
+}
