@@ -5,6 +5,7 @@ import { encodeTicket } from '../main/kiosk/testing/codes';
 import { verifyCode } from '../main/signing/code';
 import { Keyring } from '../main/site/keyring';
 import { listPins } from '../shared/domain/site';
+import { buildCalendar, buildGame } from '../shared/testing/calendar';
 import { expect, onlyInElectron, test } from './harness/cluster';
 import { call, execute, executeOk, saveSettings } from './helpers/api';
 import {
@@ -465,4 +466,26 @@ test('events are created, changed and closed, but never reduced below the sold t
   await sell(page, 1);
   await expect(resultPanel(page)).toContainText('Everybody No. 1-2');
   await expect(resultPanel(page)).toContainText('Child No. 7');
+
+  await goToScreen(page, 'Events');
+  const chooseCalendar = async (...games: string[]) => {
+    await press(page, 'Import calendar');
+    await dialog.locator('[type=file]').setInputFiles({ name: 'a.ics', mimeType: 'text/calendar', buffer: buildCalendar(...games) });
+  };
+  await chooseCalendar();
+  await expect(dialog.getByRole('alert')).toContainText('This file has no events');
+  await press(page, 'Cancel');
+  const awayGame = buildGame('b', 'Soccer at Reno', ':20900110T190000');
+  await chooseCalendar(buildGame('a', 'Soccer vs Davis', ';VALUE=DATE:20900109'), awayGame);
+  await press(page, 'Continue');
+  await dialog.getByLabel('Total tickets').fill('40');
+  await press(page, 'Import');
+  await expect(dialog).toContainText('Import finished: 1 new event.');
+  await press(page, 'Done');
+  await expect(page.getByTestId('event-davis-01-09')).toContainText(/Jan 9, 2090, time TBA.*40 left/);
+  await chooseCalendar(buildGame('a', 'Soccer vs Davis', ':20900108T190000'), awayGame);
+  await expect(dialog.getByRole('button', { name: 'Continue' })).toBeDisabled();
+  await dialog.getByRole('checkbox', { name: /Moved from Mon, Jan 9/ }).check();
+  await press(page, 'Continue', 'Import', 'Done');
+  await expect(page.getByTestId('event-davis-01-09')).toContainText(/Jan 8, 2090, 7:00\sPM/);
 });

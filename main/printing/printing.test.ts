@@ -262,6 +262,13 @@ describe('a receipt', () => {
     expect(text).toContain(expected);
   });
 
+  it('gives no time, like the ticket, if that is to be announced', () => {
+    const sale = { ...SALE, items: [{ ...ITEM, starts: '2026-11-28T00:00:00-08:00', allDay: true as const }] };
+    const ticket = extractText(renderTicketPreviews(sale, DEPS)[0]!.svg).join(' ');
+    expect(ticket).toContain('Sat, Nov 28, 2026 Time TBA');
+    expect(readSlip(layOutReceipt(sale, 0, DEPS))).toMatch(/Sat, Nov 28, 2026(?!\W+12:00)/);
+  });
+
   it('says that an event is cancelled', () => {
     expect(readSlip(layOutReceipt({ ...SALE, items: [{ ...ITEM, cancelled: true }] }, 0, DEPS))).toContain('This event is cancelled.');
   });

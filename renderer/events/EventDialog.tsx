@@ -71,46 +71,56 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
   };
 
   return (
-    <Dialog title={event === null ? messages.events.create : messages.common.editThis(event.name)} onClose={onClose}>
+    <Dialog
+      className="event-dialog"
+      title={event === null ? messages.events.create : messages.common.editThis(event.name)}
+      onClose={onClose}
+    >
       <DialogForm className="event-form" onSubmit={submit}>
-        <TextField
-          label={messages.common.name}
-          autoCapitalize="words"
-          maxLength={120}
-          value={form.name}
-          onValue={(value) => update({ name: value })}
-        />
-        <div className="form-pair">
-          {form.allDay ? (
-            <DateField
-              type="date"
-              label={messages.events.times.starts}
-              timeZone={timeZone}
-              value={day}
-              onValue={(value) => update({ starts: value && `${value}T00:00` })}
-            />
-          ) : (
-            renderTimeField('starts')
-          )}
-          <Checkbox
-            label={messages.events.allDay}
-            checked={form.allDay === true}
-            onChecked={(allDay) =>
-              update({ allDay, starts: day && `${day}T${allDay ? '00:00' : USUAL_START}`, ...(allDay ? { ends: '', salesEnd: '' } : {}) })
-            }
+        <div className="stack-wide">
+          <TextField
+            label={messages.common.name}
+            autoCapitalize="words"
+            maxLength={120}
+            value={form.name}
+            onValue={(value) => update({ name: value })}
           />
+          <div className="form-pair">
+            {form.allDay ? (
+              <DateField
+                type="date"
+                label={messages.events.times.starts}
+                timeZone={timeZone}
+                value={day}
+                onValue={(value) => update({ starts: value && `${value}T00:00` })}
+              />
+            ) : (
+              renderTimeField('starts')
+            )}
+            <Checkbox
+              label={messages.events.allDay}
+              checked={form.allDay === true}
+              onChecked={(allDay) =>
+                update({ allDay, starts: day && `${day}T${allDay ? '00:00' : USUAL_START}`, ...(allDay ? { ends: '', salesEnd: '' } : {}) })
+              }
+            />
+          </div>
         </div>
-        <TicketFields form={form} currency={currency} sold={event?.sold} onChange={update} />
-        <div className="form-pair">
-          {renderTimeField('ends')}
-          {renderTimeField('salesEnd')}
+        <div className="stack-wide event-tickets">
+          <TicketFields form={form} currency={currency} sold={event?.sold} onChange={update} />
         </div>
-        <p className="hint">{form.allDay ? messages.events.allDayHint : messages.events.timesHint(timeZone)}</p>
-        {event !== null && event.cancelled !== true && (
-          <Button icon={CalendarX} className="event-cancel" onClick={() => onCancel(event)}>
-            {messages.events.cancelEvent}
-          </Button>
-        )}
+        <div className="stack-wide">
+          <div className="form-pair">
+            {renderTimeField('ends')}
+            {renderTimeField('salesEnd')}
+          </div>
+          <p className="hint">{form.allDay ? messages.events.allDayHint : messages.events.timesHint(timeZone)}</p>
+          {event !== null && event.cancelled !== true && (
+            <Button icon={CalendarX} className="event-cancel" onClick={() => onCancel(event)}>
+              {messages.events.cancelEvent}
+            </Button>
+          )}
+        </div>
       </DialogForm>
       <ErrorLine error={error} />
       <DialogActions confirm={messages.common.save} disabled={busy}>

@@ -55,6 +55,18 @@ export function EventsScreen({ view }: { view: KioskView }) {
   return (
     <div className="page events-page">
       <PageHeader title={messages.events.title}>
+        {events.length > SHORT_LIST_MAX && (
+          <span className="search-box events-search">
+            <Search aria-hidden="true" />
+            <input
+              aria-label={messages.events.search}
+              placeholder={messages.events.search}
+              autoComplete="off"
+              value={query}
+              onChange={({ target }) => setQuery(target.value)}
+            />
+          </span>
+        )}
         <Button icon={CalendarArrowDown} onClick={() => setIsImporting(true)}>
           {messages.calendar.open}
         </Button>
@@ -63,18 +75,6 @@ export function EventsScreen({ view }: { view: KioskView }) {
         </Button>
       </PageHeader>
       {view.events.length === 0 && <EmptyState title={messages.sell.noEvents} hint={messages.events.noneHint} />}
-      {events.length > SHORT_LIST_MAX && (
-        <span className="search-box events-search">
-          <Search aria-hidden="true" />
-          <input
-            aria-label={messages.events.search}
-            placeholder={messages.events.search}
-            autoComplete="off"
-            value={query}
-            onChange={({ target }) => setQuery(target.value)}
-          />
-        </span>
-      )}
       {events.length > 0 && foundEvents.length === 0 && <p className="empty">{messages.events.noMatch}</p>}
       {[...new Set(months)].map((month) => (
         <section key={month} className="stack">
@@ -159,7 +159,7 @@ function EventCard({ event, phase, view: { site }, onEdit, onClose, onOpen }: Ev
   ];
   const closedPhase = phase === 'doors_open' || phase === 'started' ? 'upcoming' : phase;
   return (
-    <li className={`event-card event-${stock}`} data-testid={`event-${event.id}`} data-open={event.open}>
+    <li className={`event-card event-${stock}`} data-testid={`event-${event.id}`} data-open={event.open} data-phase={phase}>
       <div className="event-card-date flex-column">
         {date === null ? (
           <CalendarDays aria-hidden="true" />

@@ -1,5 +1,5 @@
 import { CircleCheck } from 'lucide-react';
-import { useMemo, useState } from 'react';
+import { type MouseEvent, useMemo, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { Calendar } from '../../shared/calendar/entry';
 import { countTexts } from '../../shared/calendar/games';
@@ -36,10 +36,19 @@ export function ImportDialog({ view, onClose }: { view: KioskView; onClose: () =
       {calendar === null ? (
         <CalendarChooser timeZone={view.site.timeZone} onRead={setCalendar} />
       ) : (
-        <ImportSteps calendar={calendar} view={view} onClose={onClose} />
+        <div className="import-steps" onClickCapture={ignoreSecondTap}>
+          <ImportSteps calendar={calendar} view={view} onClose={onClose} />
+        </div>
       )}
     </Dialog>
   );
+}
+
+/** Keeps a double tap from pressing the next step's button, which appears under the finger. */
+function ignoreSecondTap(event: MouseEvent): void {
+  if (event.detail < 2 || (event.target as Element).closest('.dialog-actions') === null) return;
+  event.preventDefault();
+  event.stopPropagation();
 }
 
 /** An import that has begun. */

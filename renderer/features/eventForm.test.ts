@@ -42,6 +42,16 @@ describe('the form of an event', () => {
       expect(submitPrice(text, currency)).toEqual({ ok: false, error: 'price' });
   });
 
+  it('sends the start together with whether its time is to be announced', () => {
+    const starts = '2026-11-28T00:00:00-08:00';
+    expect(submitChange({ allDay: true, starts: '2026-11-28T00:00' })).toMatchObject({ action: { starts, allDay: true } });
+    const withoutTime = { ...event, starts, allDay: true as const };
+    const submit = (patch: Partial<EventForm>) =>
+      toEventAction({ ...toEventForm(withoutTime, SITE, false), ...patch }, withoutTime, [], SITE);
+    expect(submit({})).toEqual({ ok: true, action: null });
+    expect(submit({ allDay: false })).toEqual({ ok: true, action: { kind: 'change', event: 'match', starts } });
+  });
+
   it('names the number to keep only if it changes, because older kiosks don’t know it', () => {
     expect(submitChange({ keep: '0' })).toEqual({ ok: true, action: null });
     expect(submitChange({ keep: ' 10 ' })).toMatchObject({ action: { keep: 10 } });
