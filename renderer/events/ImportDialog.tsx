@@ -1,5 +1,5 @@
 import { CircleCheck } from 'lucide-react';
-import { type MouseEvent, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { Calendar } from '../../shared/calendar/entry';
 import { countTexts } from '../../shared/calendar/games';
@@ -14,7 +14,7 @@ import {
   toImportAction,
 } from '../../shared/calendar/plan';
 import { siteTime } from '../api/clock';
-import { toEventAction } from '../features/eventForm';
+import { describeFormError, toEventAction } from '../features/eventForm';
 import { ALL } from '../features/filters';
 import { useAction } from '../features/useAction';
 import { messages } from '../messages';
@@ -31,24 +31,12 @@ import { createNewEventForm, TicketFields } from './TicketFields';
 /** Imports events from a calendar: choose a file, tick the games, and give the capacity and prices once. */
 export function ImportDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
   const [calendar, setCalendar] = useState<Calendar | null>(null);
+  if (calendar !== null) return <ImportSteps calendar={calendar} view={view} onClose={onClose} />;
   return (
-    <Dialog title={messages.calendar.title} className="import-dialog" onClose={onClose}>
-      {calendar === null ? (
-        <CalendarChooser timeZone={view.site.timeZone} onRead={setCalendar} />
-      ) : (
-        <div className="import-steps" onClickCapture={ignoreSecondTap}>
-          <ImportSteps calendar={calendar} view={view} onClose={onClose} />
-        </div>
-      )}
+    <Dialog title={messages.calendar.title} onClose={onClose}>
+      <CalendarChooser timeZone={view.site.timeZone} onRead={setCalendar} />
     </Dialog>
   );
-}
-
-/** Keeps a double tap from pressing the next step's button, which appears under the finger. */
-function ignoreSecondTap(event: MouseEvent): void {
-  if (event.detail < 2 || (event.target as Element).closest('.dialog-actions') === null) return;
-  event.preventDefault();
-  event.stopPropagation();
 }
 
 /** An import that has begun. */
@@ -59,6 +47,7 @@ interface Progress {
   readonly imported: readonly Game[];
 }
 
+/** Each step is a dialog of its own, so that a double tap can't press the next step's button (see input/touch.ts). */
 function ImportSteps({ calendar, view: { events, site }, onClose }: { calendar: Calendar; view: KioskView; onClose: () => void }) {
   const texts = messages.calendar;
   const plan = useMemo(() => planImport(calendar.entries, events, site, siteTime()), [calendar, events, site]);
@@ -83,7 +72,7 @@ function ImportSteps({ calendar, view: { events, site }, onClose }: { calendar: 
 
   const startImport = async () => {
     const result = toEventAction({ ...form, name: texts.title }, null, [], site);
-    if (hasNew && !result.ok) return setError(inputError(() => messages.events.inputErrors[result.error]));
+    if (hasNew && !result.ok) return setError(inputError(() => describeFormError(result.error, site.currency)));
     const noRoom = checkRoom(chosen, events);
     if (noRoom !== null) return setError(messageError(noRoom));
     const template = result.ok && result.action?.kind === 'create' ? result.action.event : null;
@@ -102,7 +91,7 @@ function ImportSteps({ calendar, view: { events, site }, onClose }: { calendar: 
     const { games, position, imported } = progress;
     const isDone = position === games.length;
     return (
-      <>
+      <Dialog key="progress" title={texts.title} onClose={onClose}>
         {isDone ? (
           <StatusLine tone="good" icon={CircleCheck}>
             <span>{texts.done(summarize(imported), games.length - imported.length)}</span>
@@ -113,21 +102,20 @@ function ImportSteps({ calendar, view: { events, site }, onClose }: { calendar: 
         {isDone && <GameTable games={imported} timeZone={site.timeZone} />}
         <ErrorLine error={error} />
         <DialogActions
-          key={String(isDone)}
           focusClose={isDone}
           close={isDone ? messages.common.done : messages.common.close}
           confirm={error === null ? undefined : texts.back}
           onConfirm={() => setProgress(null)}
         />
         {dialog}
-      </>
+      </Dialog>
     );
   }
 
   if (isConfirming) {
     const soldCount = chosen.reduce((sum, game) => sum + (game.status === 'moved' ? game.event.sold : 0), 0);
     return (
-      <>
+      <Dialog key="confirm" title={texts.title} onClose={onClose}>
         <DialogForm onSubmit={startImport}>
           <p className="semibold">{capitalize(summarize(chosen))}</p>
           {soldCount > 0 && <p className="dialog-warning">{texts.soldWarning(soldCount)}</p>}
@@ -136,10 +124,10 @@ function ImportSteps({ calendar, view: { events, site }, onClose }: { calendar: 
           <GameTable games={chosen} timeZone={site.timeZone} />
         </DialogForm>
         <ErrorLine error={error} />
-        <DialogActions key="confirm" confirm={texts.confirm} disabled={chosen.length === 0}>
+        <DialogActions focusClose confirm={texts.confirm} disabled={chosen.length === 0}>
           <Button onClick={() => setIsConfirming(false)}>{texts.back}</Button>
         </DialogActions>
-      </>
+      </Dialog>
     );
   }
 
@@ -152,7 +140,7 @@ function ImportSteps({ calendar, view: { events, site }, onClose }: { calendar: 
     plan.missing.length > 0 && texts.missing(plan.missing.map(({ name }) => name).join(', ')),
   ].filter(Boolean);
   return (
-    <>
+    <Dialog key="games" className="import-dialog" title={texts.title} onClose={onClose}>
       <div className="import-filters">
         <TextField
           label={texts.search}
@@ -188,12 +176,12 @@ function ImportSteps({ calendar, view: { events, site }, onClose }: { calendar: 
         {listed.length === 0 && <p className="empty">{upcoming.length === 0 ? texts.allPast : messages.events.noMatch}</p>}
         {notes.length > 0 && <p className="hint">{notes.join(' ')}</p>}
       </ScrollRegion>
-      <DialogActions confirm={messages.flows.next} disabled={chosen.length === 0} onConfirm={() => setIsConfirming(true)}>
+      <DialogActions focusClose confirm={messages.flows.next} disabled={chosen.length === 0} onConfirm={() => setIsConfirming(true)}>
         <p className="import-summary semibold" role="status">
           {capitalize(summarize(chosen))}
         </p>
       </DialogActions>
-    </>
+    </Dialog>
   );
 }
 
