@@ -22,7 +22,7 @@ const TEXT_SETTINGS: Record<string, number> = {
 };
 const PREFIXES: Record<number, string> = { 16: 'DLE', 27: 'ESC', 28: 'FS', 29: 'GS' };
 /** DLE EOT n, DLE ENQ n, DLE DC4 1 m t (pulse) and DLE DC4 8 (clear the buffers), in hex. */
-const REAL_TIME = /(10040[1-4]|10050[12]|1014010[01]0[1-8]|10140801031401060208)$/;
+const REAL_TIME = /10040[1-4]|10050[12]|1014010[01]0[1-8]|10140801031401060208/g;
 
 export interface PrinterModel {
   /** The printable width: 576 dots on 80 mm paper (the default), 384 on 58 mm. */
@@ -205,7 +205,7 @@ export class ReceiptPrinter {
     if (!chunk) return false;
     this.buffer = Buffer.concat([this.buffer, chunk]);
     const commands = findRealTimeCommands(this.lastBytes, chunk);
-    this.lastBytes = (this.lastBytes + chunk.toString('hex')).slice(-20);
+    this.lastBytes = (this.lastBytes + chunk.subarray(-10).toString('hex')).slice(-20);
     for (const { command, rest } of commands) this.executeRealTime(command, rest);
     return true;
   }
@@ -361,14 +361,10 @@ const bits = (condition: boolean, mask: number) => (condition ? mask : 0);
 
 /** Finds the real-time commands that end in `bytes`, each with the bytes after it. `before` is what preceded `bytes`, in hex. */
 function findRealTimeCommands(before: string, bytes: Buffer): { command: string; rest: Buffer }[] {
-  const hex = before + bytes.toString('hex');
-  const found = [];
-  for (const [index, byte] of bytes.entries()) {
-    const end = before.length + 2 * (index + 1);
-    const command = byte >= 1 && byte <= 8 && REAL_TIME.exec(hex.slice(Math.max(0, end - 20), end))?.[0];
-    if (command) found.push({ command, rest: bytes.subarray(index + 1) });
-  }
-  return found;
+  return [...(before + bytes.toString('hex')).matchAll(REAL_TIME)].flatMap(({ 0: command, index }) => {
+    const end = index + command.length - before.length;
+    return index % 2 === 0 && end > 0 ? [{ command, rest: bytes.subarray(end / 2) }] : [];
+  });
 }
 
 /** Draws a piece as a PNG, with the 4 mm on either side that the print head can't reach. */
