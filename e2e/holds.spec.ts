@@ -1,5 +1,6 @@
 import { expect, test } from './harness/cluster';
-import { eventTile, goToScreen, openKioskWithShift } from './helpers/clerk';
+import { execute } from './helpers/api';
+import { eventTile, goToScreen, openKioskWithShift, press } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
 
 test.use({ site: ['--event', 'match=5:1200'] });
@@ -17,7 +18,7 @@ test('held tickets are sold to whoever they are held for', async ({ soloSite }) 
   await auditScreen(page, 'hold');
   await dialog.getByRole('button', { name: 'Hold', exact: true }).click();
   await expect(dialog).toBeHidden();
-  const row = page.locator('.open-row', { hasText: 'Smith' });
+  const row = page.locator('.hold', { hasText: 'Smith' });
   await expect(row).toContainText('5 tickets');
   await auditScreen(page, 'holds');
 
@@ -33,8 +34,17 @@ test('held tickets are sold to whoever they are held for', async ({ soloSite }) 
 
   await goToScreen(page, 'Holds');
   await expect(row).toContainText('3 tickets');
-  await row.getByRole('button', { name: 'Release the hold for Smith' }).click();
+  await page.getByLabel('Search by name').fill('Jones');
   await expect(row).toBeHidden();
+  await page.getByLabel('Search by name').fill('SMÍ');
+  await press(row, 'Release the hold for Smith', 'Undo the release for Smith');
+  await expect(row).toHaveText([/3 tickets.*Sell/]);
+  await press(row, 'Release the hold for Smith');
+  await expect(row).toContainText('Released');
+  expect(await execute(page, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ ok: true });
+  await press(row, 'Undo the release for Smith');
+  await expect(row.getByRole('alert')).toContainText('its tickets have been taken since. Only 2 left.');
+  await auditScreen(page, 'released');
   await goToScreen(page, 'Sell');
-  await expect(eventTile(page, 'match')).toContainText('3');
+  await expect(eventTile(page, 'match')).toContainText('2');
 });

@@ -143,9 +143,10 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
 
   await goToScreen(page, 'Holds');
   await button(page, 'Hold tickets').click();
-  await page.getByLabel('Name').fill('Smith');
-  await tapDuringStall(cluster, button(page, 'Hold'), page.locator('.open-row'));
-  await tapDuringStall(cluster, button(page, 'Release the hold for Smith'), page.locator('.empty'));
+  await dialog(page).getByLabel('Name').fill('Smith');
+  await tapDuringStall(cluster, button(page, 'Hold'), page.locator('.hold'));
+  await tapDuringStall(cluster, button(page, 'Release the hold for Smith'), button(page, 'Undo the release for Smith'));
+  await tapDuringStall(cluster, button(page, 'Undo the release for Smith'), button(page, 'Sell to Smith'));
 
   await goToScreen(page, 'Sell');
   await button(page, '2').click();

@@ -1,6 +1,7 @@
 import { listCountryZones } from '../../shared/domain/paper';
 import { makeSlug } from '../../shared/domain/slug';
 import type { Option } from '../ui/fields';
+import { matchesSearch } from '../ui/search';
 
 /**
  * The currencies in use (ISO 4217). Intl's own list is unsuitable, because it includes withdrawn currencies. The first two letters of a
@@ -46,6 +47,5 @@ export function listTimeZones(chosen: string): readonly Option[] {
 
 /** Returns the options whose label contains `search`, ignoring case and accents. */
 export function matchOptions(options: readonly Option[], search: string): readonly Option[] {
-  const simplify = (text: string) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase().trim();
-  return options.filter(({ label }) => simplify(label).includes(simplify(search)));
+  return options.filter(({ label }) => matchesSearch(label, search));
 }

@@ -1,11 +1,11 @@
-import { BookmarkPlus } from 'lucide-react';
+import { BookmarkPlus, BookmarkX, Search } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { HOLDER_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, parseTime, salesEndTime, sortByDate } from '../../shared/domain/eventTimes';
-import { siteTime } from '../api/clock';
+import { siteTime, useNow } from '../api/clock';
 import { canBeSold } from '../features/stock';
 import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
@@ -13,10 +13,11 @@ import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { ErrorLine } from '../ui/errors';
+import { type DisplayError, ErrorLine, inputError } from '../ui/errors';
 import { SelectField, TextField } from '../ui/fields';
-import { formatFullDate } from '../ui/format';
-import { EmptyState, PageHeader } from '../ui/layout';
+import { formatDeadline } from '../ui/format';
+import { EmptyState } from '../ui/layout';
+import { matchesSearch } from '../ui/search';
 
 interface HoldsScreenProps {
   readonly view: KioskView;
@@ -24,58 +25,158 @@ interface HoldsScreenProps {
   readonly onSell: (event: EventState, hold: Hold) => void;
 }
 
-/**
- * Lists the holds in the order in which they expire. The buttons ignore the second tap of a double tap, because another row may have moved
- * under the finger by then.
- */
+const CLOCK_INTERVAL_MS = 30_000;
+/** A hold that expires within this time is highlighted. */
+const EXPIRES_SOON_MS = 15 * 60_000;
+
+interface Row {
+  readonly event: string;
+  readonly hold: Hold;
+  /** A hold that was released here keeps its row until the clerk leaves the screen, so that the release can be undone. */
+  readonly isReleased: boolean;
+}
+
+/** Lists the holds by event, the next event first, and then by name. */
 export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
   const [dialogOpen, setDialogOpen] = useState(false);
-  const { run, error, dialog } = useAction();
-  const holds = view.events
-    .flatMap((event) => (event.holds ?? []).map((hold) => ({ event, hold })))
-    .sort((a, b) => parseTime(a.hold.until) - parseTime(b.hold.until));
+  const [search, setSearch] = useState('');
+  const [released, setReleased] = useState<readonly Row[]>([]);
+  /** The hold that the latest action was for. Its row shows the action's error. */
+  const [latestId, setLatestId] = useState<string | null>(null);
+  const { run, error, setError, dialog } = useAction();
+  const now = useNow(CLOCK_INTERVAL_MS);
+  const texts = messages.holds;
+
+  const release = async (row: Row) => {
+    setLatestId(row.hold.id);
+    const response = await run({ op: 'hold', action: { kind: 'release', hold: row.hold.id } });
+    if (response?.ok && response.op === 'hold')
+      setReleased((old) => [...old, { ...row, hold: { ...row.hold, n: response.n }, isReleased: true }]);
+  };
+  const undo = async (row: Row) => {
+    setLatestId(row.hold.id);
+    const { id, ...terms } = row.hold;
+    const response = await run({ op: 'hold', action: { kind: 'make', event: row.event, ...terms } });
+    if (response?.ok) setReleased((old) => old.filter(({ hold }) => hold.id !== id));
+    const remaining = response?.ok === false ? response.remaining : undefined;
+    if (remaining !== undefined) setError(inputError(() => messages.holds.gone(remaining)));
+  };
+
+  const allRows = view.events
+    .flatMap(({ id, holds = [] }) => holds.map((hold): Row => ({ event: id, hold, isReleased: false })))
+    .filter(({ hold }) => !released.some((other) => other.hold.id === hold.id))
+    .concat(released);
+  const rows = allRows
+    .filter(({ hold }) => matchesSearch(hold.for, search))
+    .sort((a, b) => a.hold.for.localeCompare(b.hold.for, messages.locale) || a.hold.id.localeCompare(b.hold.id));
+  const hasRow = rows.some(({ hold }) => hold.id === latestId);
   return (
-    <div className="page">
-      <PageHeader title={messages.holds.title}>
-        <Button kind="primary" icon={BookmarkPlus} onClick={() => setDialogOpen(true)}>
-          {messages.holds.make}
+    <div className="pane stack-wide">
+      <div className="page-head">
+        <h2>{texts.title}</h2>
+        <span className="search-box holds-search">
+          <Search aria-hidden="true" />
+          <input
+            aria-label={texts.search}
+            placeholder={texts.search}
+            autoComplete="off"
+            spellCheck={false}
+            value={search}
+            onFocus={({ target }) => target.select()}
+            onChange={({ target }) => setSearch(target.value)}
+          />
+        </span>
+        <Button kind="primary" className="holds-make" icon={BookmarkPlus} onClick={() => setDialogOpen(true)}>
+          {texts.make}
         </Button>
-      </PageHeader>
-      <ErrorLine error={error} />
-      {holds.length === 0 && <EmptyState title={messages.holds.none} hint={messages.holds.noneHint} />}
-      <ul>
-        {holds.map(({ event, hold }) => (
-          <li key={hold.id} className="open-row" data-testid={`hold-${hold.id}`}>
-            <div className="open-text">
-              <strong>{hold.for}</strong>
-              <span>
-                {[messages.common.tickets(hold.n), event.name, messages.holds.until(formatFullDate(hold.until, view.site.timeZone))].join(
-                  ' · ',
-                )}
-              </span>
-            </div>
-            <div className="open-actions">
-              <Button
-                aria-label={messages.holds.releaseOf(hold.for)}
-                onClick={ignoreDoubleTap(() => void run({ op: 'hold', action: { kind: 'release', hold: hold.id } }))}
-              >
-                {messages.holds.release}
-              </Button>
-              <Button
-                kind="primary"
-                aria-label={messages.holds.sellTo(hold.for)}
-                disabled={!event.open}
-                onClick={ignoreDoubleTap(() => onSell(event, hold))}
-              >
-                {messages.sell.sell}
-              </Button>
-            </div>
-          </li>
-        ))}
-      </ul>
+      </div>
+      <ErrorLine error={hasRow ? null : error} />
+      {allRows.length === 0 && <EmptyState title={texts.none} hint={texts.noneHint} />}
+      {allRows.length > 0 && rows.length === 0 && <EmptyState title={texts.noMatch(search.trim())} hint={texts.noMatchHint} />}
+      <div className="scroll stack-wide">
+        {sortByDate(view.events, now).map((event) => {
+          const eventRows = rows.filter((row) => row.event === event.id);
+          if (eventRows.length === 0) return null;
+          return (
+            <section key={event.id} className="stack">
+              <h3 className="holds-event flex-row">
+                {event.name}
+                <span className="quiet">{texts.total((event.holds ?? []).reduce((sum, { n }) => sum + n, 0))}</span>
+              </h3>
+              <ul className="stack">
+                {eventRows.map((row) => (
+                  <HoldRow
+                    key={row.hold.id}
+                    {...row}
+                    timeZone={view.site.timeZone}
+                    now={now}
+                    error={row.hold.id === latestId ? error : null}
+                    onRelease={() => void release(row)}
+                    onUndo={() => void undo(row)}
+                    onSell={event.open ? () => onSell(event, row.hold) : undefined}
+                  />
+                ))}
+              </ul>
+            </section>
+          );
+        })}
+      </div>
       {dialog}
       {dialogOpen && <HoldDialog view={view} onClose={() => setDialogOpen(false)} />}
     </div>
+  );
+}
+
+interface HoldRowProps extends Row {
+  readonly timeZone: string;
+  readonly now: number;
+  readonly error: DisplayError | null;
+  readonly onRelease: () => void;
+  readonly onUndo: () => void;
+  /** Undefined while the event is not on sale. */
+  readonly onSell: (() => void) | undefined;
+}
+
+/** The buttons ignore the second tap of a double tap, because another button may have moved under the finger by then. */
+function HoldRow({ hold, isReleased, timeZone, now, error, onRelease, onUndo, onSell }: HoldRowProps) {
+  const texts = messages.holds;
+  const until = parseTime(hold.until);
+  return (
+    <li className={isReleased ? 'hold card card-quiet' : 'hold card'}>
+      {!isReleased && (
+        <Button
+          kind="quiet"
+          className="hold-release"
+          icon={BookmarkX}
+          aria-label={texts.releaseOf(hold.for)}
+          onClick={ignoreDoubleTap(onRelease)}
+        >
+          {texts.release}
+        </Button>
+      )}
+      <div className="hold-name row-text" aria-live="polite">
+        <strong>{hold.for}</strong>
+        {isReleased && <span>{texts.released}</span>}
+      </div>
+      <div className="hold-tickets flex-column numeric">
+        <strong>{messages.common.tickets(hold.n)}</strong>
+        {!isReleased && (
+          <span className={until - now < EXPIRES_SOON_MS ? 'open-warning' : 'note'}>
+            {texts.until(formatDeadline(until, timeZone, now))}
+          </span>
+        )}
+      </div>
+      {isReleased ? (
+        <Button aria-label={texts.undoOf(hold.for)} onClick={ignoreDoubleTap(onUndo)}>
+          {texts.undo}
+        </Button>
+      ) : (
+        <Button kind="primary" aria-label={texts.sellTo(hold.for)} disabled={!onSell} onClick={onSell && ignoreDoubleTap(onSell)}>
+          {messages.sell.sell}
+        </Button>
+      )}
+      <ErrorLine error={error} />
+    </li>
   );
 }
 

@@ -101,6 +101,12 @@ export function formatTime(at: Date, timeZone: string): string {
   return dateFormat({ timeZone, hour: 'numeric', minute: '2-digit' }).format(at);
 }
 
+/** Formats a time of day, with its date unless that is the date of `now`. Both are in ms since 1970. */
+export function formatDeadline(at: number, timeZone: string, now: number): string {
+  const date = formatDate(at, timeZone) === formatDate(now, timeZone) ? {} : ({ day: 'numeric', month: 'short' } as const);
+  return dateFormat({ timeZone, ...date, hour: 'numeric', minute: '2-digit' }).format(at);
+}
+
 export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

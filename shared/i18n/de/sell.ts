@@ -2,7 +2,7 @@
 
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../constants';
 import type { Catalogue } from '../catalogue';
-import { saleCount } from './plurals';
+import { saleCount, ticketCount } from './plurals';
 
 export const sell: Catalogue['sell'] = {
   title: 'Tickets verkaufen',
@@ -133,6 +133,14 @@ export const holds: Catalogue['holds'] = {
   sellTo: (name) => `An ${name} verkaufen`,
   release: 'Freigeben',
   releaseOf: (name) => `Reservierung für ${name} freigeben`,
+  released: 'Freigegeben, wieder im Verkauf',
+  undo: 'Rückgängig',
+  undoOf: (name) => `Freigabe für ${name} rückgängig machen`,
+  gone: (left) => `Die Tickets sind inzwischen vergeben und können nicht wieder reserviert werden. Übrig: ${left}.`,
+  search: 'Name suchen',
+  noMatch: (search) => `Keine Reservierung für „${search}“`,
+  noMatchHint: 'Einen Teil des Namens versuchen. Abgelaufene Reservierungen stehen nicht mehr in der Liste.',
+  total: (n) => `${ticketCount(n)} reserviert`,
   cart: (name) => `Reserviert für ${name}`,
   count: (n) => `${n} reserviert`,
 };

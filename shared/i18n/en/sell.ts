@@ -1,7 +1,7 @@
 // Texts for selling: the Sell screen, payment, holds, and selling from a reserve while offline.
 
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../constants';
-import { saleCount } from './plurals';
+import { saleCount, ticketCount } from './plurals';
 
 export const sell = {
   title: 'Sell tickets',
@@ -133,6 +133,15 @@ export const holds = {
   sellTo: (name: string) => `Sell to ${name}`,
   release: 'Release',
   releaseOf: (name: string) => `Release the hold for ${name}`,
+  released: 'Released, and back on sale',
+  undo: 'Undo',
+  undoOf: (name: string) => `Undo the release for ${name}`,
+  gone: (left: number) =>
+    `The hold can’t be restored, because its tickets have been taken since. ${left === 0 ? 'None' : `Only ${left}`} left.`,
+  search: 'Search by name',
+  noMatch: (search: string) => `No hold for “${search}”`,
+  noMatchHint: 'Try a part of the name. A hold that has expired is no longer listed.',
+  total: (n: number) => `${ticketCount(n)} held`,
   cart: (name: string) => `Held for ${name}`,
   count: (n: string) => `${n} held`,
 };

@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { matchesSearch } from './search';
+
+it.each([
+  ['José García', ' garcia JOSE ', true],
+  ['Jose Garcia', 'garcí', true],
+  ['Müller', 'muller', true],
+  ['Müller', 'mueller', true],
+  ['O’Brien', "o'brien", true],
+  ['Łukasz Strauß', 'lukasz strauss', true],
+  ['王伟', '王', true],
+  ['王伟', '李', false],
+  ['Smith', '', true],
+  ['Ann Smith', 'bob smith', false],
+])('in "%s", a search for "%s" is %s', (text, search, isFound) => {
+  expect(matchesSearch(text, search)).toBe(isFound);
+});

@@ -1,0 +1,17 @@
+/** Letters that Unicode does not split into a plain letter and an accent. */
+const PLAIN_LETTERS: Readonly<Record<string, string>> = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ı: 'i' };
+
+function simplify(text: string): string {
+  return [...text.normalize('NFKD').toLowerCase()]
+    .map((letter) => PLAIN_LETTERS[letter] ?? letter)
+    .join('')
+    .replace(/[^\p{L}\p{N}\s]/gu, '');
+}
+
+/** Whether `text` contains every word of `search`, in any order. Case, accents and punctuation are ignored, and "ue" also finds "ü". */
+export function matchesSearch(text: string, search: string): boolean {
+  const spellings = simplify(`${text} ${text.normalize('NFD').replaceAll('\u0308', 'e')}`);
+  return simplify(search)
+    .split(/\s+/)
+    .every((word) => spellings.includes(word));
+}
