@@ -34,6 +34,11 @@ const ICONS: Readonly<Record<Screen, ReactNode>> = {
   console: <Terminal aria-hidden="true" />,
 };
 
+/** Makes a dialog focus this button when it opens. React's `autoFocus` acts too early, while the dialog is still closed. */
+function focusOnOpen(button: HTMLButtonElement | null): void {
+  button?.setAttribute('autofocus', '');
+}
+
 interface RailProps {
   readonly kiosk: number;
   readonly screens: readonly Screen[];
@@ -92,7 +97,13 @@ export function NavRail({ kiosk, screens, screen, onScreen, children }: RailProp
         <Dialog title={nav.manage} className="manage" finished onClose={() => setMenuOpen(false)}>
           <div className="menu">
             {menu.map((name) => (
-              <button key={name} type="button" className="menu-item flex-row" {...buttonProps(name)}>
+              <button
+                key={name}
+                ref={name === screen ? focusOnOpen : null}
+                type="button"
+                className="menu-item flex-row"
+                {...buttonProps(name)}
+              >
                 {ICONS[name]}
                 <span className="row-text">
                   <strong>{nav[name]}</strong>

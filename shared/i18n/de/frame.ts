@@ -44,7 +44,7 @@ export const nav: Catalogue['nav'] = {
     reports: 'Umsatz und Exporte',
     events: 'Termine und Preise',
     clerks: 'PINs und Rechte',
-    kiosks: 'Mitglieder, Sicherungen',
+    kiosks: 'Geräte, Sicherung',
     log: 'Alle Einträge',
     console: 'Befehle eingeben',
   },
