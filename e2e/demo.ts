@@ -27,7 +27,7 @@ export class Demo extends Cluster {
     await this.createFiles({ name: 'demo', kiosks: NEW_KIOSK, args: SEASON_ARGS });
     // With this flag, the windows start with a signed-in clerk and an open shift.
     await this.editSite((site) => ({ ...site, demo: true }));
-    await Promise.all(KIOSKS.map((id) => this.openInColumn(id)));
+    await Promise.all(KIOSKS.map((id) => this.openTiled(id)));
     await this.show('Three kiosks of one site. They sell from one pool, without a server.', ...KIOSKS);
 
     const firstTickets = await this.sell(1, 2);
@@ -64,11 +64,11 @@ export class Demo extends Cluster {
       survivor,
     );
 
-    await Promise.all([this.openInColumn(leader), this.openInColumn(third), page.getByText('1 sale reported').waitFor({ timeout: 0 })]);
+    await Promise.all([this.openTiled(leader), this.openTiled(third), page.getByText('1 sale reported').waitFor({ timeout: 0 })]);
     const rejoinCaption = `Kiosks ${leader} and ${third} are back and have caught up. Kiosk ${survivor} has reported the sale that it made alone.`;
     await this.show(rejoinCaption, survivor, leader);
 
-    await this.openInColumn(NEW_KIOSK, 1);
+    await this.openTiled(NEW_KIOSK);
     await goToScreen(page, 'Kiosks');
     await press(page, `Add kiosk ${NEW_KIOSK}`);
     await expect(page.getByTestId(`kiosk-${NEW_KIOSK}`)).toHaveAttribute('data-standing', 'member');
@@ -82,8 +82,8 @@ export class Demo extends Cluster {
     await this.show('Every kiosk has the same log of all sales.', third);
   }
 
-  private async openInColumn(id: number, column = id): Promise<void> {
-    await this.open(id, [`--window-column=${column}/${KIOSKS.length}`]);
+  private async openTiled(id: number): Promise<void> {
+    await this.open(id, [`--window-tile=${id}`]);
     await this.waitUntilSelling(id);
   }
 

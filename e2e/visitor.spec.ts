@@ -3,10 +3,12 @@ import { once } from 'node:events';
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test as base, chromium, type Page } from '@playwright/test';
+import { computeTileBounds } from '../main/window/layout';
 import { startDisplay, windowEnvironment } from '../scripts/start/display.mjs';
 import { expect, onlyInElectron, SEASON_ARGS, START_TIMEOUT_MS } from './harness/cluster';
 import { ROOT } from './harness/process';
 import { Site } from './harness/site';
+import { Animation } from './helpers/animation';
 import { execute } from './helpers/api';
 import { resultPanel, sell } from './helpers/clerk';
 import { checkThemes, expectCleanLayout } from './helpers/looks';
@@ -58,44 +60,41 @@ function demoButton(page: Page, name: string) {
   return page.getByRole('complementary').getByRole('button', { name: new RegExp(`^${name}`) });
 }
 
-/** Checks that the windows are side by side on the desktop, and that each shows all its tabs and demo buttons. */
-async function expectSideBySide(pages: readonly Page[], width: number, zoom: number): Promise<void> {
+/**
+ * Checks that each window has its tile of the desktop, and shows all its tabs, demo buttons and keys at the given zoom factor.
+ * @param pages the windows of kiosks 1, 2 and so on
+ */
+async function expectTiled(pages: readonly Page[], width: number, height: number, zoom: number): Promise<void> {
   for (const [index, page] of pages.entries()) {
+    const isHalf = index >= 3 || index + 3 < pages.length;
+    const bounds = computeTileBounds({ x: 0, y: 0, width, height }, index + 1, isHalf);
     await expect
-      .poll(() => page.evaluate(() => [screenX, outerWidth, devicePixelRatio]))
-      .toEqual([index * width, width, expect.closeTo(zoom)]);
-    for (const button of await page.locator('.tab, .demo-bar button').all()) await expect(button).toBeInViewport({ ratio: 0.99 });
-    await expectCleanLayout(page, `window ${index + 1}`);
+      .poll(() => page.evaluate(() => ({ x: screenX, y: screenY, width: outerWidth, height: outerHeight, zoom: devicePixelRatio })))
+      .toEqual({ ...bounds, zoom: expect.closeTo(zoom, 1) });
+    for (const button of await page.locator('.tab, .demo-bar button, .key, .categories button, .sell-button').all())
+      await expect(button).toBeInViewport({ ratio: 0.99 });
+    // A half window is meant for a mouse, so the rules for touch targets don't apply to it.
+    if (!isHalf) await expectCleanLayout(page, `window ${index + 1}`);
   }
 }
 
-async function savePicture(pages: readonly Page[], file: string): Promise<void> {
-  const shots: string[] = [];
-  // Playwright's own screenshots ignore the zoom.
-  for (const page of pages) shots.push((await (await page.context().newCDPSession(page)).send('Page.captureScreenshot')).data);
-  const picture = await pages[0]!.evaluate(async (encodedImages) => {
-    const images = encodedImages.map((shot) => Object.assign(new Image(), { src: `data:image/png;base64,${shot}` }));
-    await Promise.all(images.map((image) => image.decode()));
-    const gap = 8;
-    const { width, height } = images[0]!;
-    const canvas = Object.assign(document.createElement('canvas'), { width: images.length * (width + gap) - gap, height });
-    for (const [index, image] of images.entries()) canvas.getContext('2d')!.drawImage(image, index * (width + gap), 0);
-    return canvas.toDataURL().split(',')[1]!;
-  }, shots);
-  await writeFile(file, picture, 'base64');
-}
-
 test(
-  'a visitor buys, prints, shows, crashes and unplugs the leader, and adds a kiosk, without a terminal',
+  'a visitor buys, prints, shows, crashes and unplugs the leader, and grows to five, without a terminal',
   ELECTRON_ONLY,
   async ({ windowOf }, info) => {
     const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
     const [buyPage, logPage, kiosksPage] = pages;
-    await expectSideBySide(pages, 455, 0.81);
+    await expectTiled(pages, 1366, 768, 0.81);
+    const activity = kiosksPage.getByRole('region', { name: 'Latest activity' });
+    await execute(logPage, { op: 'change', change: 'leader', kiosk: 2 });
+    await expect(activity).toContainText('Kiosk 2 leads');
+    const animation = new Animation();
+    await animation.addFrame('Three kiosks sell from one pool of tickets, without a server.', 2.5, pages);
 
     await sell(buyPage, 2);
     await expect(logPage.locator('.log-row').first()).toContainText('Buy 2 × UCSB v UCLA, Adult');
     await expect(logPage.locator('.log-state')).toContainText('1,198 of 1,200 left');
+    await animation.addFrame('Kiosk 1 sells two tickets.', 2, pages);
     const dialog = buyPage.getByRole('dialog');
     const printButton = dialog.getByRole('button', { name: 'Print', exact: true });
     const printBox = await printButton.boundingBox();
@@ -110,13 +109,11 @@ test(
     await expect(nextEvent).toHaveAttribute('aria-pressed', 'true');
     await buyPage.locator('.event').first().click();
     await expect(resultPanel(buyPage).getByRole('img')).toHaveAccessibleName('Kiosks that agree: 3 of 3');
-    await savePicture(pages, info.outputPath('start.png'));
+    await animation.addFrame('The sale is in the log of every kiosk.', 2, [logPage, buyPage, kiosksPage]);
     await checkThemes(kiosksPage, 'the demo');
 
-    const activity = kiosksPage.getByRole('region', { name: 'Latest activity' });
-    await execute(logPage, { op: 'change', change: 'leader', kiosk: 2 });
-    await expect(activity).toContainText('Kiosk 2 leads');
     await demoButton(logPage, 'Crash').click();
+    await animation.addFrame('Now the leader, kiosk 2, crashes.', 2, [logPage, buyPage, kiosksPage]);
     await checkThemes(logPage, 'crash');
     // The click may throw, because the page dies before it can acknowledge it.
     await logPage
@@ -124,23 +121,43 @@ test(
       .click()
       .catch(() => undefined);
     await expect(activity).toContainText(/Kiosk [13] leads.*Lost contact with kiosk 2/);
+    await animation.addFrame('Kiosk 2 is gone. The other two elect a new leader …', 2.5, [kiosksPage, buyPage]);
     await sell(buyPage, 1);
     await expect(resultPanel(buyPage)).toContainText('Ticket 3');
+    await animation.addFrame('… and go on selling. No ticket is sold twice.', 2.5, [buyPage, kiosksPage]);
     const laterButton = dialog.getByRole('button', { name: 'Later' });
     await laterButton.click();
     await demoButton(kiosksPage, 'Restart').click();
     const restartedPage = await windowOf(2);
     await expect(restartedPage.locator('.log-state')).toContainText('1,197 of 1,200 left');
+    const windows = [buyPage, restartedPage, kiosksPage];
+    await animation.addFrame('Kiosk 2 restarts and catches up.', 2, [restartedPage, buyPage, kiosksPage]);
+
+    for (const kiosk of [4, 5]) {
+      const addButton = kiosksPage.getByRole('button', { name: `Add kiosk ${kiosk}` });
+      await expect(addButton).toBeInViewport({ ratio: 0.99 });
+      await addButton.click();
+      await expect(activity).toContainText(`Kiosk ${kiosk} joined`, { timeout: START_TIMEOUT_MS });
+      windows.push(await windowOf(kiosk));
+      await animation.addFrame(`Kiosk ${kiosk} joins, and selling never stops.`, 2, windows.toReversed());
+    }
+    await expectTiled(windows, 1366, 768, 0.81);
+    await expect(restartedPage.locator('.log-fold').first()).toHaveText(/^\d+ no-ops fill slots \d+ to \d+$/);
+    const fifthPage = windows[4]!;
+    await sell(fifthPage, 1);
+    await expect(resultPanel(fifthPage)).toContainText('Ticket 4');
+    await fifthPage.getByRole('button', { name: 'Later' }).click();
+    await animation.addFrame('Five kiosks, one pool: kiosk 5 sells the next ticket.', 3.5, windows.toReversed());
+    await animation.save(info.outputPath('demo.gif'));
 
     await execute(restartedPage, { op: 'change', change: 'leader', kiosk: 1 });
     await demoButton(buyPage, 'Unplug').click();
-    await expect(restartedPage.getByTestId('majority-bar')).toContainText(/2 of 3.*[23] leads/);
+    await expect(restartedPage.getByTestId('majority-bar')).toContainText(/4 of 5.*[2-5] leads/);
     await expect(buyPage.locator('.event').first()).toContainText('Cut off, no reserve');
     await nextEvent.click();
     await sell(buyPage, 1);
     await expect(resultPanel(buyPage)).toContainText('not yet reported');
     await laterButton.click();
-    await savePicture([buyPage, restartedPage, kiosksPage], info.outputPath('unplugged.png'));
     await demoButton(buyPage, 'Crash').click();
     await expect(dialog).toContainText('it will be plugged in again');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
@@ -150,16 +167,6 @@ test(
     expect(toastBox.y + toastBox.height).toBeLessThan((await demoButton(buyPage, 'Restart').boundingBox())!.y);
     await demoButton(buyPage, 'Plug in').click();
     await expect(restartedPage.locator('.log-row').filter({ hasText: /sale [\d.]+ reported/ })).toBeVisible();
-
-    const addButton = kiosksPage.getByRole('button', { name: 'Add kiosk 4' });
-    await expect(addButton).toBeInViewport({ ratio: 0.99 });
-    await addButton.click();
-    await expect(activity).toContainText('Kiosk 4 joined', { timeout: START_TIMEOUT_MS });
-    const fourthPage = await windowOf(4);
-    await sell(fourthPage, 1);
-    await expect(resultPanel(fourthPage)).toContainText('Ticket 4');
-    await demoButton(kiosksPage, 'Show').click();
-    await expect(kiosksPage.locator('.log-fold').first()).toHaveText(/^\d+ no-ops fill slots \d+ to \d+$/);
   },
 );
 
@@ -169,6 +176,6 @@ test.describe(() => {
     const pages = await Promise.all([1, 2, 3].map(windowOf));
     await pages[0]!.reload();
     await expect(demoButton(pages[0]!, 'Buy')).toBeVisible();
-    await expectSideBySide(pages, 1280, 1.6);
+    await expectTiled(pages, 3840, 2160, 1.6);
   });
 });

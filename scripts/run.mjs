@@ -7,7 +7,7 @@ import { hasDisplay } from './setup/libraries.mjs';
 import { builtProgramPath, resolveFromInitCwd } from './setup/paths.mjs';
 import { exitWithError, log } from './setup/report.mjs';
 import { setup } from './setup.mjs';
-import { DEMO_KIOSKS, demoFolder, homeFolder } from './start/demo.mjs';
+import { demoFolder, homeFolder } from './start/demo.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 import { electronCommand, forwardErrors, pictureFile } from './start/electron.mjs';
 
@@ -36,8 +36,8 @@ async function runWithWindow(kiosk, siteFile) {
   if (display !== null) log(`There is no display, so the window is on a virtual one. Its current picture is ${picture}`);
   const { command, args: electronArgs } = electronCommand();
   // A restarted kiosk of the demo site gets its old window position beside the others.
-  const columnArgs = path.dirname(siteFile) === demoFolder() ? [`--window-column=${kiosk}/${DEMO_KIOSKS.length}`] : [];
-  const child = spawn(command, [...columnArgs, ...(display === null ? [] : [`--picture=${picture}`]), ...electronArgs, ...args], {
+  const tileArgs = path.dirname(siteFile) === demoFolder() ? [`--window-tile=${kiosk}`] : [];
+  const child = spawn(command, [...tileArgs, ...(display === null ? [] : [`--picture=${picture}`]), ...electronArgs, ...args], {
     stdio: ['inherit', 'inherit', 'pipe'],
     env: windowEnvironment(display),
   });

@@ -37,8 +37,6 @@ npm run dist                  make installers
 const READY_TIMEOUT_MS = 60_000;
 const STOP_TIMEOUT_MS = 6_000;
 const PICTURE_TIMEOUT_MS = 20_000;
-/** The values of `--window-column` that place a window on top of the left, middle and right window. See main/window/layout.ts. */
-const UPPER_COLUMNS = [4, 5, 6];
 
 /**
  * @typedef {ReturnType<typeof launch>} Kiosk
@@ -62,27 +60,21 @@ async function confirmReset() {
 
 /**
  * @param {number} id
- * @param {number} column
  * @param {string} site
  * @param {import('./start/display.mjs').Display | null} display
  */
-function launch(id, column, site, display) {
+function launch(id, site, display) {
   const { command, args } = electronCommand();
   const pictureArgs = display === null ? [] : [`--picture=${pictureFile(site, id)}`];
   // Each kiosk gets its own process group, so that Ctrl-C only reaches this script, which then shuts down the kiosks.
-  const child = spawn(
-    command,
-    ['--demo', `--window-column=${column}/${DEMO_KIOSKS.length}`, ...pictureArgs, ...args, String(id), '--site', site],
-    {
-      env: windowEnvironment(display),
-      stdio: ['ignore', 'pipe', 'pipe'],
-      detached: process.platform !== 'win32',
-    },
-  );
+  const child = spawn(command, ['--demo', `--window-tile=${id}`, ...pictureArgs, ...args, String(id), '--site', site], {
+    env: windowEnvironment(display),
+    stdio: ['ignore', 'pipe', 'pipe'],
+    detached: process.platform !== 'win32',
+  });
   forwardErrors(child, `[kiosk ${id}] `);
   return {
     id,
-    column,
     child,
     ready: waitForReady(id, child),
     /** @type {Promise<Exit>} */
@@ -125,19 +117,6 @@ function waitForReady(id, child) {
 /** @param {Kiosk[]} kiosks */
 function filterRunning(kiosks) {
   return kiosks.filter(({ child }) => isRunning(child));
-}
-
-/**
- * Chooses the screen column for a kiosk's window. Kiosks 1 to 3 have a column each. Any other kiosk is placed on top of one of them,
- * but not on top of the window that started it.
- * @param {number} id
- * @param {Kiosk} requester
- * @param {Kiosk[]} kiosks
- */
-function chooseColumn(id, requester, kiosks) {
-  if (DEMO_KIOSKS.includes(id)) return id;
-  const usedColumns = [requester.column + DEMO_KIOSKS.length, ...filterRunning(kiosks).map(({ column }) => column)];
-  return UPPER_COLUMNS.find((column) => !usedColumns.includes(column)) ?? requester.column;
 }
 
 /**
@@ -253,18 +232,15 @@ async function main() {
   const kiosks = [];
   /** @type {Promise<void> | null} */
   let shutdown = null;
-  /**
-   * @param {number} id
-   * @param {number} column
-   */
-  const open = (id, column) => {
-    const kiosk = launch(id, column, site, display);
+  /** @param {number} id */
+  const open = (id) => {
+    const kiosk = launch(id, site, display);
     kiosks.push(kiosk);
     // A window asks for another kiosk with the line "start 4".
     readLines({ input: kiosk.child.stdout }).on('line', (line) => {
       const requestedId = ALL_KIOSKS.find((other) => line === `start ${other}`);
       if (requestedId === undefined || shutdown !== null || filterRunning(kiosks).some((other) => other.id === requestedId)) return;
-      open(requestedId, chooseColumn(requestedId, kiosk, kiosks));
+      open(requestedId);
     });
     kiosk.ready.then(
       async () => {
@@ -279,7 +255,7 @@ async function main() {
       },
     );
   };
-  for (const id of DEMO_KIOSKS) open(id, id);
+  for (const id of DEMO_KIOSKS) open(id);
   const stopAll = () => {
     shutdown ??= (async () => {
       log('\nStopping the kiosks ...');

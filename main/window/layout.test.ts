@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { columnBounds, computeZoomFactor } from './layout';
+import { computeTileBounds, computeTileZoomFactor, computeZoomFactor } from './layout';
 
 it.each([
   [1024, 600, 1],
@@ -14,8 +14,23 @@ it.each([
   expect(computeZoomFactor({ width, height })).toBeCloseTo(zoom);
 });
 
-it('three windows share a small screen without overlap, and a fourth lies on the first', () => {
-  const screen = { x: 0, y: 30, width: 1366, height: 738 };
-  expect([1, 2, 3].map((column) => columnBounds(screen, column, 3))).toEqual([0, 455, 910].map((x) => ({ ...screen, x, width: 455 })));
-  expect(columnBounds(screen, 4, 3)).toEqual({ x: 0, y: 104, width: 455, height: 664 });
+it('a fourth and a fifth window take the lower halves of the first two columns', () => {
+  const screen = { x: 70, y: 32, width: 1296, height: 736 };
+  expect([1, 2, 3, 4, 5].map((tile) => computeTileBounds(screen, tile, tile < 3, { top: 37, border: 1 }))).toEqual([
+    { x: 71, y: 69, width: 430, height: 330 },
+    { x: 503, y: 69, width: 430, height: 330 },
+    { x: 935, y: 69, width: 430, height: 698 },
+    { x: 71, y: 437, width: 430, height: 330 },
+    { x: 503, y: 437, width: 430, height: 330 },
+  ]);
+});
+
+it.each([
+  [453, 690, 0.8],
+  [453, 326, 0.81],
+  [638, 482, 1],
+  [851, 662, 1.14],
+  [1366, 700, 1],
+])('a demo window of %i x %i has the zoom factor %f', (width, height, zoom) => {
+  expect(computeTileZoomFactor({ width, height })).toBeCloseTo(zoom);
 });

@@ -5,17 +5,19 @@ import { app, BrowserWindow, Menu, workArea } from './electron';
 import { exitApp, exitWithError } from './exit';
 import { IpcServer } from './ipc/server';
 import { enterKioskMode } from './kioskMode';
-import { columnBounds, computeZoomFactor } from './layout';
+import { computeTileZoomFactor, computeZoomFactor } from './layout';
 import { PAGE_URL } from './pages';
 import { keepPageLoaded } from './pageWatchdog';
 import { claimProfile } from './profile';
 import { buildOutputPath, setupSession } from './protocol';
 import { PAGE_PREFERENCES } from './security';
 import { handOverToSystemd, isSupervised, restartArguments } from './setup/supervisor';
+import { keepTiled } from './tiles';
 import type { WindowSpec } from './windowSpec';
 
 const DEFAULT_SIZE = { width: 1280, height: 800 };
 const SMALLEST_SIZE = { minWidth: 400, minHeight: 480 };
+const SMALLEST_TILE = { minWidth: 360, minHeight: 280 };
 
 /** A kiosk's window. It opens before the kiosk runs, and stays open if the kiosk can't start. */
 export interface KioskWindow {
@@ -63,7 +65,7 @@ export async function openWindow({ folder, title, locked }: WindowSpec): Promise
   Menu.setApplicationMenu(null);
   await app.whenReady();
   setupSession();
-  const window = createBrowserWindow(title, locked, () => kioskWindow.mayClose);
+  const window = createBrowserWindow({ folder, title, locked }, () => kioskWindow.mayClose);
   const kioskWindow: KioskWindow = { window, folder, ipc: new IpcServer(window), mayClose: false, stop: () => exitApp(0), failure: null };
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => kioskWindow.stop());
   // If the user launches the same kiosk a second time, bring this window to the front.
@@ -80,20 +82,21 @@ export async function openWindow({ folder, title, locked }: WindowSpec): Promise
  * Creates the window and loads the page. Unless `mayClose` returns true, closing the window kills the process at once, so that someone
  * trying the demo can simulate a power cut. A window in kiosk mode (`locked`) refuses to close instead.
  */
-function createBrowserWindow(title: string, locked: boolean, mayClose: () => boolean): BrowserWindow {
+function createBrowserWindow({ folder, title, locked }: WindowSpec, mayClose: () => boolean): BrowserWindow {
+  const tile = numberSwitch('window-tile');
   const screen = workArea();
   const window = new BrowserWindow({
     width: numberSwitch('window-width') ?? Math.min(DEFAULT_SIZE.width, screen.width),
     height: numberSwitch('window-height') ?? Math.min(DEFAULT_SIZE.height, screen.height),
-    ...SMALLEST_SIZE,
-    ...requestedBounds(),
+    ...(tile === undefined ? SMALLEST_SIZE : SMALLEST_TILE),
     title,
     show: false,
     autoHideMenuBar: true,
     backgroundColor: '#10231b',
     webPreferences: { ...PAGE_PREFERENCES, preload: buildOutputPath('preload', 'index.cjs') },
   });
-  showZoomed(window);
+  if (tile !== undefined) keepTiled(window, tile, screen, path.dirname(folder));
+  showZoomed(window, tile === undefined ? computeZoomFactor : computeTileZoomFactor);
   window.on('page-title-updated', (event) => event.preventDefault());
   window.on('close', (event) => {
     if (mayClose()) return;
@@ -105,27 +108,21 @@ function createBrowserWindow(title: string, locked: boolean, mayClose: () => boo
 }
 
 /** Shows a window once its page is painted, and keeps the page zoomed to fit. */
-export function showZoomed(window: BrowserWindow): void {
+export function showZoomed(window: BrowserWindow, computeZoom = computeZoomFactor): void {
   const updateZoom = () => {
     // A minimised window has no size on Windows.
-    if (!window.isMinimized()) window.webContents.setZoomFactor(computeZoomFactor(window.getContentBounds()));
+    if (!window.isDestroyed() && !window.isMinimized()) window.webContents.setZoomFactor(computeZoom(window.getContentBounds()));
   };
   // Zoom only after the first paint, or `ready-to-show` may never fire (Electron issue 51972). The zoom factor survives a reload.
   window.once('ready-to-show', () => {
     window.show();
     updateZoom();
-    window.on('resize', updateZoom);
+    // On Linux, the content still has its old size while this event is handled.
+    window.on('resize', () => setImmediate(updateZoom));
   });
 }
 
 function numberSwitch(name: string): number | undefined {
   const value = switchValue(name);
   return /^-?\d+$/.test(value) ? Number(value) : undefined;
-}
-
-/** Returns the window bounds that a switch such as `--window-column=2/3` asks for. Without such a switch, it sets no bounds. */
-function requestedBounds() {
-  const [, column, columnCount] = /^(\d+)\/(\d+)$/.exec(switchValue('window-column')) ?? [];
-  if (column === undefined || columnCount === undefined) return {};
-  return columnBounds(workArea(), Number(column), Number(columnCount));
 }

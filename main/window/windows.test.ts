@@ -88,13 +88,14 @@ it('every window has the common web preferences and the preload script; a hidden
 });
 
 describe("the kiosk's window", () => {
-  it('is zoomed only once it is shown', async () => {
+  it('is zoomed only once it is shown, and again when its content has a new size', async () => {
     await openWindow(WINDOW_SPEC);
     const window = Object.assign(electronState.windows[0]!, { getContentBounds: () => ({ width: 2880, height: 1620 }) });
     Object.assign(window.webContents, { setZoomFactor: (factor: number) => window.calls.push(`zoom ${factor}`) });
     window.webContents.emit('dom-ready');
     for (const event of ['resize', 'ready-to-show', 'resize']) window.emit(event);
-    expect(window.calls).toEqual(['show', 'zoom 2', 'zoom 2']);
+    window.getContentBounds = () => ({ width: 1440, height: 810 });
+    await expect.poll(() => window.calls).toEqual(['show', 'zoom 2', 'zoom 1']);
   });
 
   it('answers only its own page: no other window, no frame inside it, no other address', async () => {

@@ -79,7 +79,7 @@ function Step({ icon: Icon, name, hint, current = false, onClick }: StepProps) {
         <Icon aria-hidden="true" />
         {name}
       </strong>
-      {hint}
+      <span>{hint}</span>
     </button>
   );
 }

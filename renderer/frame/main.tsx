@@ -33,6 +33,7 @@ import '../kiosks/kiosks.css';
 import '../ready/ready.css';
 import '../log/log.css';
 import '../console/console.css';
+import './compact.css';
 import './print.css';
 
 /** If the kiosk has not responded after this time, for example because it is reading a long log, the page shows a notice. */

@@ -1,0 +1,79 @@
+import { writeFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import type { Page } from '@playwright/test';
+import { PNG } from 'pngjs';
+
+type Palette = number[][];
+/** The part of gifenc that is used here. The package has no types. */
+const { GIFEncoder, quantize, applyPalette } = createRequire(import.meta.url)('gifenc') as {
+  GIFEncoder(): {
+    writeFrame(pixels: Uint8Array, width: number, height: number, options: object): void;
+    finish(): void;
+    bytes(): Uint8Array;
+  };
+  quantize(rgba: Uint8Array, colourCount: number): Palette;
+  applyPalette(rgba: Uint8Array, palette: Palette): Uint8Array;
+};
+
+/** The palette index of a pixel that is the same as in the previous frame. */
+const UNCHANGED = 255;
+
+/** Records the README's animation, a captioned frame at a time. It does nothing unless `npm run pictures` runs the test. */
+export class Animation {
+  private readonly frames: { image: PNG; seconds: number }[] = [];
+  private readonly isRecording = process.env.QK_PICTURES !== undefined;
+
+  /** Adds a picture of the windows at their places on the desktop. The first window is outlined. */
+  async addFrame(caption: string, seconds: number, pages: readonly Page[]): Promise<void> {
+    if (!this.isRecording) return;
+    // A kiosk's view reaches its page up to a second late, and the picture should show all windows in the same state.
+    await pages[0]!.waitForTimeout(1_200);
+    const windows = await Promise.all(pages.map(captureWindow));
+    const image = await pages[0]!.evaluate(drawDesktop, { caption, windows });
+    this.frames.push({ image: PNG.sync.read(Buffer.from(image, 'base64')), seconds });
+  }
+
+  /** Writes the frames as a GIF that loops. */
+  async save(file: string): Promise<void> {
+    if (!this.isRecording) return;
+    const palette = quantize(new Uint8Array(Buffer.concat(this.frames.map(({ image }) => image.data))), UNCHANGED);
+    const gif = GIFEncoder();
+    let previous: Uint8Array | undefined;
+    for (const { image, seconds } of this.frames) {
+      const pixels = applyPalette(new Uint8Array(image.data), palette);
+      const changes = pixels.map((colour, index) => (colour === previous?.[index] ? UNCHANGED : colour));
+      // Disposal method 1 leaves a frame in place under the next one.
+      const options = { palette, delay: seconds * 1_000, transparent: true, transparentIndex: UNCHANGED, dispose: 1 };
+      gif.writeFrame(changes, image.width, image.height, options);
+      previous = pixels;
+    }
+    gif.finish();
+    await writeFile(file, gif.bytes());
+  }
+}
+
+async function captureWindow(page: Page) {
+  // Playwright's own screenshots ignore the zoom.
+  const { data } = await (await page.context().newCDPSession(page)).send('Page.captureScreenshot');
+  return { data, ...(await page.evaluate(() => ({ x: screenX, y: screenY }))) };
+}
+
+/** Runs in a page, for the sake of its font. Returns a PNG in base64. */
+async function drawDesktop({ caption, windows }: { caption: string; windows: { data: string; x: number; y: number }[] }): Promise<string> {
+  // The caption also takes the room of the upper title bars.
+  const captionPx = 44;
+  const canvas = Object.assign(document.createElement('canvas'), { width: screen.width, height: screen.height + captionPx });
+  const context = canvas.getContext('2d')!;
+  context.fillStyle = '#14181c';
+  context.fillRect(0, 0, canvas.width, canvas.height);
+  Object.assign(context, { fillStyle: '#ffffff', font: '700 38px "Inter Variable"', textAlign: 'center' });
+  context.fillText(caption, canvas.width / 2, 54);
+  for (const [index, { data, x, y }] of [...windows.entries()].reverse()) {
+    const image = Object.assign(new Image(), { src: `data:image/png;base64,${data}` });
+    await image.decode();
+    context.drawImage(image, x, y + captionPx);
+    Object.assign(context, { strokeStyle: '#ffb000', lineWidth: 6 });
+    if (index === 0) context.strokeRect(x + 1, y + captionPx - 1, image.width - 2, image.height);
+  }
+  return canvas.toDataURL().split(',')[1]!;
+}

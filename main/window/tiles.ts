@@ -1,0 +1,47 @@
+import { readFileSync, watch } from 'node:fs';
+import path from 'node:path';
+import type { BrowserWindow, Rectangle } from 'electron';
+import { log } from '../kiosk/failStop';
+import { writeDurably } from '../storage/files';
+import { COLUMN_COUNT, computeTileBounds } from './layout';
+
+/** A window manager may place a window a little differently than it was asked to. A larger difference, in pixels, is the user's doing. */
+const PLACEMENT_TOLERANCE_PX = 48;
+
+type TiledWindow = Pick<BrowserWindow, 'getBounds' | 'setBounds' | 'isDestroyed'>;
+
+/**
+ * Gives a demo window its tile of the screen, and halves it when the window below it opens. It stays halved if that window closes, so that
+ * a crashed kiosk finds its place free. A window that the user has moved, resized or maximised is left alone.
+ *
+ * The windows are separate processes, and may be unplugged. So each announces itself with a file in `folder`, which they all share.
+ */
+export function keepTiled(window: TiledWindow, tile: number, screen: Rectangle, folder: string): void {
+  const pidFile = (other: number) => path.join(folder, `window-${other}.pid`);
+  const fullBounds = computeTileBounds(screen, tile, false);
+  const halve = () => window.setBounds(computeTileBounds(screen, tile, true));
+  window.setBounds(fullBounds);
+  if (tile > COLUMN_COUNT) {
+    writeDurably(pidFile(tile), String(process.pid)).catch((error: Error) => log(`could not make room for the window: ${error.message}`));
+    return;
+  }
+  const isLowerOpen = () => isProcessRunning(pidFile(tile + COLUMN_COUNT));
+  const watcher = watch(folder, { persistent: false }, () => {
+    if (!window.isDestroyed() && isLowerOpen() && isNear(window.getBounds(), fullBounds)) halve();
+  });
+  watcher.on('error', () => watcher.close());
+  if (isLowerOpen()) halve();
+}
+
+function isNear(a: Rectangle, b: Rectangle): boolean {
+  return (['x', 'y', 'width', 'height'] as const).every((key) => Math.abs(a[key] - b[key]) <= PLACEMENT_TOLERANCE_PX);
+}
+
+function isProcessRunning(pidFile: string): boolean {
+  try {
+    // Signal 0 only checks that the process exists.
+    return process.kill(Number(readFileSync(pidFile, 'utf8')), 0);
+  } catch {
+    return false;
+  }
+}
