@@ -1,17 +1,22 @@
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readdirSync } from 'node:fs';
 import path from 'node:path';
+import { parseOptions } from './setup/options.mjs';
 import { PLAYWRIGHT, ROOT } from './setup/paths.mjs';
-import { exitWithError, log } from './setup/report.mjs';
+import { exitWithError, log, SetupError } from './setup/report.mjs';
 import { setup } from './setup.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 
-/** The pictures that `npm run pictures` updates in docs/pictures, keyed by the title of the end-to-end test that takes them. */
+const HELP = `npm run pictures                update all pictures in docs/pictures
+npm run pictures -- demo.gif    update only these, for example the animation of the README
+`;
+
+/** The pictures in docs/pictures, keyed by the title of the end-to-end test that takes them. A name without an extension is a PNG. */
 const PICTURES_BY_TEST = {
   'axe finds nothing on any screen': ['sell', 'sales', 'reports', 'events', 'kiosks', 'log'],
   'an evening with': ['print', 'refunds', 'gate', 'shift'],
   'held tickets are sold': ['holds'],
-  'a visitor buys': ['start'],
+  'a visitor buys': ['demo.gif'],
   'a finger is enough': ['keyboard'],
   'from the first start': ['first-screen', 'create', 'recovery-sheet', 'add-kiosk', 'join', 'backups', 'ready', 'stolen', 'restore'].map(
     (name) => `install-${name}`,
@@ -19,28 +24,32 @@ const PICTURES_BY_TEST = {
 };
 
 async function main() {
+  const { positionals: wanted } = parseOptions('npm run pictures', HELP, { options: {}, allowPositionals: true });
+  const pictures = Object.entries(PICTURES_BY_TEST)
+    .flatMap(([testTitle, names]) => names.map((name) => ({ testTitle, file: path.extname(name) ? name : `${name}.png` })))
+    .filter(({ file }) => wanted.length === 0 || wanted.includes(file));
+  const unknown = wanted.find((name) => !pictures.some(({ file }) => file === name));
+  if (unknown !== undefined) throw new SetupError(`no test takes the picture ${unknown}`);
   await setup({ window: true, virtualDisplay: true });
   const display = await startDisplay();
   const resultsFolder = path.join(ROOT, 'test-results', 'e2e');
   try {
-    execFileSync(process.execPath, [PLAYWRIGHT, 'test', '-g', Object.keys(PICTURES_BY_TEST).join('|')], {
+    execFileSync(process.execPath, [PLAYWRIGHT, 'test', '-g', pictures.map(({ testTitle }) => testTitle).join('|')], {
       cwd: ROOT,
       stdio: 'inherit',
-      env: windowEnvironment(display),
+      env: { ...windowEnvironment(display), QK_PICTURES: '1' },
     });
   } finally {
     await display.stop();
   }
   const target = path.join(ROOT, 'docs', 'pictures');
   mkdirSync(target, { recursive: true });
-  for (const [testTitle, names] of Object.entries(PICTURES_BY_TEST)) {
+  for (const { testTitle, file } of pictures) {
     // Playwright names each result folder after the spec file, followed by the test's title.
     const folder = readdirSync(resultsFolder).find((name) => name.includes(`-${testTitle.replaceAll(' ', '-').slice(0, 8)}`));
     if (folder === undefined) throw new Error(`no pictures of the test "${testTitle} ..." in ${resultsFolder}`);
-    for (const name of names) {
-      copyFileSync(path.join(resultsFolder, folder, `${name}.png`), path.join(target, `${name}.png`));
-      log(path.join('docs', 'pictures', `${name}.png`));
-    }
+    copyFileSync(path.join(resultsFolder, folder, file), path.join(target, file));
+    log(path.join('docs', 'pictures', file));
   }
 }
 
