@@ -127,7 +127,7 @@ async function fillRefundDialog(page: Page): Promise<Locator> {
 test('the actions of the counter and the gate', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
   const text = (content: string) => page.getByText(content).first();
-  const refundNotice = (amount: string) => page.getByTestId('delayed-action').filter({ hasText: `Give back ${amount}` });
+  const refundNotice = (amount: string) => page.getByTestId('delayed-action').filter({ hasText: `Give back in cash ${amount}` });
   const report = (content: string) => page.getByTestId('shift-report').filter({ hasText: content });
   await button(page, 'Create a manager').click();
   await page.getByLabel('Name').fill('Maria');
@@ -321,7 +321,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   for (const kiosk of [2, 3]) cluster.signal(kiosk, 'SIGCONT');
   ({ page } = await cluster.open(1));
   await signIn(page, 'Ann', '1111');
-  await expect(page.getByTestId('delayed-action')).toContainText('Give back $36.00');
+  await expect(page.getByTestId('delayed-action')).toContainText('Give back in cash $36.00');
   await auditScreen(page, 'outcome');
   expect(await call(page, 'shiftReport', 1)).toMatchObject({ expected: 15_000 });
   await button(page, 'OK').click();

@@ -1,7 +1,8 @@
 import { expect, test } from './harness/cluster';
 import { call, executeOk } from './helpers/api';
-import { eventTile, goToScreen, openKioskWithShift, refund, resize, selectSale, sell } from './helpers/clerk';
+import { eventTile, goToScreen, openKioskWithShift, press, refund, resize, selectSale, sell } from './helpers/clerk';
 import { auditScreen, checkThemes, expectCleanLayout } from './helpers/looks';
+import { readText, scanCodes } from './helpers/paper';
 
 test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
 
@@ -16,7 +17,7 @@ test('single tickets are refunded, and a used one only by a manager', async ({ s
 
   await details.getByRole('button', { name: 'Refund', exact: true }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('Refund $36.00');
+  await expect(dialog).toContainText('Give back in cash $36.00');
   await expect(dialog).toContainText('One of these tickets was used.');
   await dialog.getByRole('button', { name: 'Wrong tickets' }).click();
   await auditScreen(page, 'void');
@@ -24,9 +25,9 @@ test('single tickets are refunded, and a used one only by a manager', async ({ s
   await expect(dialog.getByRole('button', { name: 'Refund 0 tickets' })).toBeDisabled();
   await dialog.getByRole('button', { name: 'All 3 tickets' }).click();
   await dialog.getByRole('button', { name: /^2 · / }).click();
-  await expect(dialog).toContainText('Refund $12.00');
+  await expect(dialog).toContainText('Give back in cash $12.00');
   await dialog.getByRole('button', { name: 'Refund 1 ticket' }).click();
-  await expect(page.getByTestId('toast')).toContainText('Give back $12.00 in cash.');
+  await expect(page.getByTestId('toast')).toContainText('Give back in cash $12.00');
   await expect(details).toContainText('No. 2 refunded');
   await expect(details).toHaveAttribute('data-status', 'live');
 
@@ -39,6 +40,42 @@ test('single tickets are refunded, and a used one only by a manager', async ({ s
   await expect(page.getByTestId('shift-report')).toContainText('Expected in the drawer$100.00');
 });
 
+test('a lost ticket is replaced, and only scans of current codes select tickets for a refund', async ({ soloSite }) => {
+  const { page } = await openKioskWithShift(soloSite);
+  await executeOk(page, { op: 'buy', items: [{ event: 'match', n: 4 }] });
+  const details = await selectSale(page);
+  const sale = (await details.getAttribute('data-sale'))!;
+  const [lost = '', second = '', third = ''] = (await call(page, 'tickets', sale)).map(({ code }) => code);
+  const scan = (code: string) => page.keyboard.type(`${code}\n`);
+  const dialog = page.getByRole('dialog');
+  await press(details, 'Replace');
+  await press(dialog, /^1 · /, 'Replace and print 1 ticket');
+  await expect.poll(async () => (await call(page, 'sale', sale))!.items[0]!.confirmed).toEqual([true, false, false, false]);
+  const pdf = (await call(page, 'printQueue')).jobs[0]!.file!;
+  expect(await readText(pdf)).toContain('REPLACEMENT 1');
+  const [replacement = ''] = await scanCodes(pdf);
+
+  await scan(lost);
+  await expect(details.getByRole('status')).toContainText('ticket 1 was replaced');
+  await scan(second);
+  await expect(details).toContainText('No. 2 scanned');
+  await press(details, 'Refund');
+  await expect(dialog).toContainText('Give back in cash $12.00');
+  await expect(dialog).toContainText('The scanned code is no longer valid');
+  await scan(third);
+  await expect(dialog).toContainText('Give back in cash $24.00');
+  await press(dialog, /^1 · /);
+  await expect(dialog).toContainText('Refund only against the new ticket');
+  await press(dialog, /^1 · /, 'Wrong tickets', 'Refund 2 tickets');
+  await expect(details).toContainText('No. 2-3 refunded');
+
+  await goToScreen(page, 'Gate');
+  await scan(lost);
+  await expect(page.getByTestId('verdict')).toContainText(/Replaced .* at kiosk 1 by Maria/);
+  await scan(replacement);
+  await expect(page.getByTestId('verdict')).toContainText('Checked in');
+});
+
 test('a sale that was changed while its refund was open refunds nothing until the clerk has seen the new amount', async ({ soloSite }) => {
   const { page } = await openKioskWithShift(soloSite);
   await executeOk(page, { op: 'buy', id: 'two', items: [{ event: 'match', n: 2 }] });
@@ -46,13 +83,13 @@ test('a sale that was changed while its refund was open refunds nothing until th
   await details.getByRole('button', { name: 'Refund', exact: true }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Wrong tickets' }).click();
-  await expect(dialog).toContainText('Refund $24.00 (Cash)');
+  await expect(dialog).toContainText('Give back in cash $24.00');
   // Change the payment while the dialog is open, as another kiosk would.
   const sale = (await details.getAttribute('data-sale'))!;
   await executeOk(page, { op: 'payment', sale, payment: { kind: 'card' } });
   await dialog.getByRole('button', { name: 'Refund the sale' }).click();
   await expect(dialog.getByRole('alert')).toContainText('was changed meanwhile');
-  await expect(dialog).toContainText('Refund $24.00 (Card)');
+  await expect(dialog).toContainText('Refund at the card terminal $24.00');
   await expect(details).toHaveAttribute('data-status', 'live');
   await dialog.getByRole('button', { name: 'Refund the sale' }).click();
   await expect(details).toHaveAttribute('data-status', 'void');

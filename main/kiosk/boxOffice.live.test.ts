@@ -101,6 +101,19 @@ describe('with the command-line client', () => {
     expect(await run('reprint 900.1')).toMatchObject({ ok: false, reason: 'unknown_sale' });
   });
 
+  it('a replaced code is refused with the time of its replacement, also after a restart', async () => {
+    const sale = String((await run('buy 2 gala --id 1')).sale);
+    const secret = await readSaleSecret(site, 1, '1');
+    const [lostCode = '', keptCode = ''] = await Promise.all([1, 2].map((number) => encodeTicket('gala', number, sale, secret)));
+    const response = await run(`replace ${sale} --ticket 1 --id lost`);
+    expect(response).toMatchObject({ ok: true, tickets: [1], notQueued: true });
+    await site.kill(1);
+    await site.start(1);
+    await expect.poll(() => run(`replace ${sale} --ticket 1 --id lost`)).toEqual(response);
+    await expectRefused(lostCode, { reason: 'replaced', message: expect.stringMatching(/was replaced, at kiosk 1 on .*\d{4}/) });
+    expect(await run(`admit ${keptCode}`)).toMatchObject({ ok: true });
+  });
+
   it('currency, time zone and place are those of the log, whatever the site file says', async () => {
     const purchase = await run('buy 1 gala --id 1');
     const code = await encodeTicket('gala', 1, String(purchase.sale), await readSaleSecret(site, 1, '1'));

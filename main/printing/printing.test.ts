@@ -106,6 +106,14 @@ describe('a ticket', () => {
     expect(readSlip(makeTicket())).not.toContain('show your ID');
   });
 
+  it('says on every print of a new code which replacement it is, and which of them are copies', () => {
+    const replacements = [1, 3].map((copy) => ({ event: 'ucla', number: 4, copy, slot: 9, at: 0, kiosk: 1, clerk: 'ann' }));
+    const read = (number: number, copy: number) => extractText(drawSlip(makeTicket({ sale: { ...SALE, replacements }, number, copy })));
+    expect(read(4, 3)).toContain('REPLACEMENT 2');
+    expect(read(4, 4)).toContain('REPLACEMENT 2 · COPY 4');
+    expect(read(5, 0).join()).not.toContain('REPLACEMENT');
+  });
+
   it('admits nobody to a cancelled event', () => {
     const text = readSlip(makeTicket({ item: { ...ITEM, cancelled: true }, copy: 1 }));
     expect(text).toContain('CANCELLED');

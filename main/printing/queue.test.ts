@@ -249,6 +249,26 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     expect(log.item.printed).toEqual([1, 0]);
   });
 
+  const replaceFirstTicket = () => {
+    log.sale = { ...log.sale, replacements: [{ event: 'match', number: 1, copy: 1, slot: 9, at: 0, kiosk: 2, clerk: 'bob' }] };
+  };
+
+  it('prints nothing for a claim from before a replacement', async () => {
+    log.beforeNextRequest = replaceFirstTicket;
+    await add();
+    await waitForStates('unknown');
+    expect(sentDocuments).toEqual(['ticket 2 copy 0']);
+  });
+
+  it('no longer asks about a page with an old code', async () => {
+    await add();
+    await waitForStates('unknown', 'unknown');
+    replaceFirstTicket();
+    queue.wake();
+    await waitForStates('unknown');
+    expect(jobs().map(describeTickets)).toEqual(['ticket 2 copy 0']);
+  });
+
   it('asks the clerk about each page, also after a restart, and never assumes that it was printed', async () => {
     await add();
     await waitForStates('unknown', 'unknown');

@@ -1,4 +1,5 @@
 import type { SaleView } from '../../shared/api/service';
+import { findReplacements, isReplacementPrint } from '../../shared/domain/sales';
 import { CATALOGUES } from '../../shared/i18n';
 import { formatDate, formatPrice, formatSeller, formatTime, type PrintContext } from './format';
 import { BOLD, beside, gap, MARGIN, paragraph, row, rule, type Slip, stack, stamp, WIDTH } from './slip';
@@ -20,7 +21,13 @@ export function layOutTicket({ sale, item, number, code, copy }: TicketContent, 
   const { site } = context;
   const texts = CATALOGUES[context.language].paper;
   const invalidMark = item.cancelled ? texts.cancelled : sale.status === 'live' ? null : texts.void;
-  const mark = invalidMark ?? (copy === 0 ? null : texts.copy(copy));
+  const ticket = { event: item.event, number, copy };
+  const replacementCount = findReplacements(sale, ticket).length;
+  const marks = [
+    ...(replacementCount > 0 ? [texts.replacement(replacementCount)] : []),
+    ...(copy > 0 && !isReplacementPrint(sale, ticket) ? [texts.copy(copy)] : []),
+  ];
+  const mark = invalidMark ?? (marks.join(' · ') || null);
   const details = { ...BOLD, size: 33, maxHeight: 72 };
   const qrCode = drawQrCode(code);
   const width = WIDTH - MARGIN - qrCode.side;

@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { CsvFile, ExportQuery, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { SaleView } from '../../shared/api/service';
+import { findReplacements } from '../../shared/domain/sales';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import type { Locality } from '../../shared/domain/site';
 import { CATALOGUES } from '../../shared/i18n';
@@ -13,7 +14,7 @@ type CsvTexts = Catalogue['csv'];
 
 const SALE_COLUMNS = [
   ...(['sale', 'time', 'kiosk', 'clerk', 'shift', 'status', 'payment', 'event', 'eventName', 'category', 'tickets', 'numbers'] as const),
-  ...(['price', 'amount', 'requestId', 'undoneAt', 'undoneBy', 'allowedBy', 'reason', 'manual'] as const),
+  ...(['price', 'amount', 'requestId', 'undoneAt', 'undoneBy', 'allowedBy', 'reason', 'replaced', 'manual'] as const),
 ] as const;
 
 const REPORT_COLUMNS = [
@@ -115,6 +116,7 @@ function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
         { id: reversal?.clerk ?? '' },
         { id: reversal?.approver ?? '' },
         reversal?.reason ?? '',
+        { id: formatTicketRanges(tickets.filter((number) => findReplacements(sale, { event: item.event, number }).length > 0)) },
         { id: formatTicketRanges(tickets.filter((number) => item.manual?.includes(number))) },
       ]);
   });

@@ -6,7 +6,7 @@ import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { localized } from '../../shared/i18n/messages';
 import { handleRefunds } from '../requests/handlers/refunds';
 import { Tickets } from '../tickets';
-import { batch, bootstrap, buy, event, PIN } from '../tickets/fixtures';
+import { applyOne, batch, bootstrap, buy, event, PIN } from '../tickets/fixtures';
 import { Rows } from '../tickets/rows';
 import { exportCsv } from './exports';
 import { HourBuckets } from './hours';
@@ -475,7 +475,7 @@ describe('reports', () => {
       '1,1,1,ann,1970-01-01 00:00:01,1970-01-01 00:00:06,100.00,24.00,24.00,0,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,24.00,0.00,0.00,0.00',
     );
     expect((await exportCsv({ what: 'sales', query: {} }, 'en', deps)).text.split('\r\n')[1]).toBe(
-      `\t4.1,1970-01-01 00:00:03,1,ann,1,refunded,card,match,Event match,Adult,2,\t3-4,12.00,24.00,r4,1970-01-01 00:00:04,ann,eve,"'=late, ""rain""",`,
+      `\t4.1,1970-01-01 00:00:03,1,ann,1,refunded,card,match,Event match,Adult,2,\t3-4,12.00,24.00,r4,1970-01-01 00:00:04,ann,eve,"'=late, ""rain""",,`,
     );
   });
 
@@ -512,9 +512,9 @@ describe('reports', () => {
     expect(sales).toMatchObject({ name: 'ucsb-sales.csv', rows: 4 });
     const lines = sales.text.split('\r\n');
     expect(lines[1]).toBe(
-      '\t3.1,1970-01-01 00:00:00,1,ann,,refunded,card,gala,Event gala,Adult,2,\t3-4,12.00,24.00,r3,1970-01-01 01:00:00,max,,,',
+      '\t3.1,1970-01-01 00:00:00,1,ann,,refunded,card,gala,Event gala,Adult,2,\t3-4,12.00,24.00,r3,1970-01-01 01:00:00,max,,,,',
     );
-    expect(lines[4]).toBe('\t2.1,1970-01-01 00:00:00,1,ann,,live,card,match,Event match,Child,1,\t1,5.00,5.00,r2,,,,,');
+    expect(lines[4]).toBe('\t2.1,1970-01-01 00:00:00,1,ann,,live,card,match,Event match,Child,1,\t1,5.00,5.00,r2,,,,,,');
     const report = await exportCsv({ what: 'report', query: {} }, 'en', deps);
     expect(report.text.split('\r\n').slice(1)).toEqual([
       'total,,,2,6,58.00,1,3,29.00',
@@ -538,11 +538,27 @@ describe('reports', () => {
     ]);
     expect(await exportCsv({ what: 'shifts' }, 'en', deps)).toMatchObject({ rows: 0 });
     const germanLines = (await exportCsv({ what: 'sales', query: {} }, 'de', deps)).text.split('\r\n');
-    expect(germanLines[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund;manuell eingelassen$/);
+    expect(germanLines[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund;Ersetzte Nummern;manuell eingelassen$/);
     expect(germanLines[1]).toContain(';erstattet;Karte;gala;Event gala;Adult;2;\t3-4;12,00;24,00;r3;');
     const germanReport = (await exportCsv({ what: 'report', query: {} }, 'de', deps)).text;
     expect(germanReport).toContain('\r\nSumme;;;2;6;58,00;1;3;29,00\r\n');
     expect(germanReport).toMatch(/\r\nZahlungsart;card;Karte;/);
     expect((await exportCsv({ what: 'shifts' }, 'de', deps)).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
   });
+});
+
+it('finds a replaced ticket by its old and its new code, says which one it is, and lists it in the export', async () => {
+  const tickets = createTickets();
+  applyOne(tickets, { ...buy('sale', '2 match'), secret: 7 });
+  const fields = { requestId: 'lost', kiosk: 1, clerk: 'ann', issued: 0, at: 0, seed: '0'.repeat(32) };
+  applyOne(tickets, { op: 'replace', ...fields, sale: '2.1', tickets: [{ event: 'match', number: 1 }] });
+  const secrets = [...tickets.ticketSecrets({ sale: '2.1', event: 'match', number: 1 }), 8];
+  const pages = await Promise.all(secrets.map((secret) => searchSales({ text: `code 2.1 ${secret}`, limit: 1 }, searchDeps(tickets))));
+  expect(pages.map(({ sales, scanned }) => [sales.length, scanned?.generation])).toEqual([
+    [1, 0],
+    [1, 1],
+    [0, undefined],
+  ]);
+  const [header, row] = (await exportCsv({ what: 'sales', query: {} }, 'en', exportDeps(tickets))).text.split('\r\n');
+  expect(row!.split(',')[header!.split(',').indexOf('replaced numbers')]).toContain('1');
 });

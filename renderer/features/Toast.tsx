@@ -1,5 +1,5 @@
 import { ExternalLink } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { isValidElement, type ReactElement, useRef, useState } from 'react';
 import { call } from '../api/call';
 import { windowMode } from '../api/queries';
 import { isRepeatedTap } from '../input/touch';
@@ -9,14 +9,14 @@ import { useLayoutEffect } from '../ui/effects';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
 
 interface ToastMessage {
-  readonly content: string | DisplayError;
+  readonly content: string | ReactElement | DisplayError;
   readonly file: string | undefined;
 }
 
 let showToast: ((outcome: ToastMessage) => void) | null = null;
 
 /** Shows the outcome of an action until the next tap. If the path of a saved `file` is given, the toast gets an Open button. */
-export function toast(content: string | DisplayError, file?: string): void {
+export function toast(content: ToastMessage['content'], file?: string): void {
   showToast?.({ content, file });
 }
 
@@ -38,11 +38,12 @@ export function Toast() {
     };
   }, [outcome]);
   const { content = '', file } = outcome ?? {};
+  const isGood = typeof content === 'string' || isValidElement(content);
   return (
     <div aria-live="polite">
       <div ref={popover} className="toast not-printed" popover="manual">
-        <p className={`job ${typeof content === 'string' ? 'job-good' : 'job-bad'}`}>
-          <span data-testid="toast">{typeof content === 'string' ? content : <ErrorText error={content} />}</span>
+        <p className={`job ${isGood ? 'job-good' : 'job-bad'}`}>
+          <span data-testid="toast">{isGood ? content : <ErrorText error={content as DisplayError} />}</span>
           {file !== undefined && <OpenButton file={file} onError={(error) => toast(toDisplayError(error))} />}
         </p>
       </div>

@@ -24,6 +24,7 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
   const total = sale.reversals.reduce((sum, refund) => sum - refund.total, sale.total);
   const tickets = items.flatMap((item) => item.tickets);
   const hasPrintClaims = sale.items.some((item) => item.printed.some((claims) => claims > 0));
+  const warning = sale.replacements === undefined ? messages.openSales.unfinished : messages.replacing.unprinted;
   return (
     <li className="open-row" data-testid="unprinted-sale">
       <div className="open-text">
@@ -32,7 +33,7 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
           {saleText(sale.sale, items, tickets)} · {formatMoney(total, view.site.currency)}
         </span>
         {away && <span className="open-warning">{messages.print.away}</span>}
-        {hasPrintClaims && <span className="open-warning">{messages.openSales.unfinished}</span>}
+        {hasPrintClaims && <span className="open-warning">{warning}</span>}
         <span className="quiet">
           {formatTimestamp(sale.at, view.site.timeZone)} · {sale.clerk} · {messages.common.kiosk(sale.kiosk)}
         </span>

@@ -1,18 +1,22 @@
-import { useState } from 'react';
+import { useRef, useState } from 'react';
+import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { REASON_LENGTH_MAX } from '../../shared/constants';
 import { computeRefund } from '../../shared/domain/takings';
 import { localized } from '../../shared/i18n/messages';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
+import { call } from '../api/call';
+import { useDialogScan } from '../input/useScan';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { ErrorLine, messageError } from '../ui/errors';
+import { ErrorLine, inputError, messageError, toDisplayError } from '../ui/errors';
 import { TextField } from '../ui/fields';
-import { formatMoney } from '../ui/format';
+import { formatTimestamp } from '../ui/format';
+import { RefundDue, toastRefund } from './LargeAmount';
 import { OfflineDialog } from './OfflineDialog';
 import { isOffline } from './offline';
-import { spansSeveralEvents } from './orderText';
-import { toast } from './Toast';
+import { filterSelected, findInvalidation, listValidTickets, TicketChoice, type TicketSelection, ticketKey } from './TicketChoice';
 import { useAction } from './useAction';
 
 const REASONS = ['changed', 'wrong', 'payment', 'duplicate'] as const;
@@ -25,32 +29,39 @@ interface VoidDialogProps {
   readonly reason?: string;
   /** If set, only this event's tickets are selected initially. */
   readonly event?: string;
+  /** The tickets of the sale that the clerk has scanned. If there are any, only those with a current code are selected initially. */
+  readonly scans?: readonly ScannedTicket[];
   readonly onClose: () => void;
 }
 
-function refundMethodText(cash: number, card: number, currency: string): string {
-  if (cash > 0 && card > 0) return messages.payment.parts(formatMoney(cash, currency), formatMoney(card, currency));
-  return messages.payment.kinds[card > 0 ? 'card' : 'cash'];
-}
-
-/** Returns the text that confirms a refund and says how much to pay back in cash and by card. */
-export function refundedText(cash: number, card: number, currency: string): string {
-  return [
-    messages.voiding.done,
-    ...(cash > 0 ? [messages.voiding.giveBack(formatMoney(cash, currency))] : []),
-    ...(card > 0 ? [messages.result.backByCard(formatMoney(card, currency))] : []),
-  ].join(' ');
-}
-
 /** Refunds a sale or some of its tickets. Asks for a reason, and for a manager's PIN if the clerk lacks the permission. */
-export function VoidDialog({ sale, view, reason: initialReason = '', event: initialEvent, onClose }: VoidDialogProps) {
+export function VoidDialog({ sale, view, reason: initialReason = '', event, scans: initialScans = [], onClose }: VoidDialogProps) {
   const [reason, setReason] = useState(initialReason);
-  const tickets = refundableTickets(sale);
-  const [excludedKeys, setExcludedKeys] = useState<ReadonlySet<string>>(
-    () => new Set(initialEvent === undefined ? [] : tickets.filter(({ event }) => event !== initialEvent).map(({ key }) => key)),
-  );
+  const tickets = listValidTickets(sale);
+  const [scans, setScans] = useState(initialScans);
+  const listCurrentKeys = (list: readonly ScannedTicket[]) => list.filter((scan) => !findInvalidation(sale, scan)).map(ticketKey);
+  const [choice, setChoice] = useState<TicketSelection>(() => {
+    if (scans.length > 0) return listCurrentKeys(scans);
+    const eventTickets = tickets.filter((ticket) => ticket.event === (event ?? ticket.event));
+    return eventTickets.length === tickets.length ? 'all' : eventTickets.map(ticketKey);
+  });
   const { run, busy, error, setError, dialog } = useAction(onClose);
-  const selection = tickets.filter(({ key }) => !excludedKeys.has(key));
+  /** The keys that were selected for the clerk, which the first scan replaces instead of adding to them. */
+  const defaultChoice = useRef(scans.length === 0 ? choice : null).current;
+  const addScan = async (text: string) => {
+    const { scanned } = await call('search', { text, limit: 1 });
+    if (scanned?.sale !== sale.sale) return setError(inputError(() => messages.voiding.otherSale(sale.sale)));
+    const isValid = tickets.some((ticket) => ticketKey(ticket) === ticketKey(scanned));
+    setError(isValid ? null : messageError(localized('ticket_refunded', sale.sale)));
+    setScans((old) => [...old, scanned]);
+    setChoice((old) => [...(old === 'all' || old === defaultChoice ? [] : old), ...listCurrentKeys([scanned])]);
+  };
+  useDialogScan((text) => busy || void addScan(text).catch((cause) => setError(toDisplayError(cause))));
+  const selection = filterSelected(tickets, choice);
+  // Whoever has found a replaced ticket must not get its money, so warn unless the clerk has scanned the new code.
+  const unproven = selection
+    .filter((ticket) => !listCurrentKeys(scans).includes(ticketKey(ticket)))
+    .flatMap(({ replacement }) => replacement ?? []);
   const total = selection.reduce((sum, { price }) => sum + price, 0);
   const refundableCents = tickets.reduce((sum, { price }) => sum + price, 0);
   const { cash, card } = computeRefund(sale.payment, refundableCents, refundableCents - total, view.site.currency);
@@ -75,19 +86,28 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event: init
     });
     if (!response?.ok) return;
     onClose();
-    toast(refundedText(cash, card, view.site.currency));
+    toastRefund({ cash, card }, view.site.currency);
   };
   if (isOffline(view) && !busy && error === null) return <OfflineDialog title={messages.voiding.title(sale.sale)} onClose={onClose} />;
   return (
-    <Dialog title={messages.voiding.title(sale.sale)} onClose={onClose}>
-      <p>
-        {total > 0 &&
-          `${messages.voiding.refund(formatMoney(cash + card, view.site.currency), refundMethodText(cash, card, view.site.currency))} `}
-        {usedCount === 0 && messages.voiding.text}
-      </p>
-      {usedCount > 0 && <p className="dialog-warning">{messages.voiding.used(usedCount)}</p>}
+    <Dialog className="refund-dialog" title={messages.voiding.title(sale.sale)} onClose={onClose}>
+      <div className="refund-summary flex-column">
+        <RefundDue refund={{ cash, card }} currency={view.site.currency} />
+        <OldCodeWarning sale={sale} scans={scans} view={view} />
+        {unproven.length > 0 && (
+          <p className="dialog-warning">
+            {messages.voiding.replaced(formatTicketRanges(unproven.map(({ number }) => number)), unproven.length)}
+          </p>
+        )}
+        {usedCount > 0 ? (
+          <p className="dialog-warning">{messages.voiding.used(usedCount)}</p>
+        ) : (
+          <p className="hint">{messages.voiding.text}</p>
+        )}
+        <ErrorLine error={error ?? (tickets.length === 0 && !busy ? messageError(localized('already_void', sale.sale)) : null)} />
+      </div>
       <DialogForm onSubmit={submit}>
-        {tickets.length > 1 && <TicketChoice tickets={tickets} excludedKeys={excludedKeys} onChange={setExcludedKeys} />}
+        <TicketChoice label={messages.voiding.tickets} tickets={tickets} selection={choice} onChange={setChoice} />
         <fieldset className="options">
           <legend className="label">{messages.common.reason}</legend>
           {REASONS.map((key) => {
@@ -100,7 +120,6 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event: init
           })}
         </fieldset>
         <TextField label={messages.voiding.otherReason} maxLength={REASON_LENGTH_MAX} value={reason} onValue={setReason} />
-        <ErrorLine error={error ?? (tickets.length === 0 && !busy ? messageError(localized('already_void', sale.sale)) : null)} />
       </DialogForm>
       <DialogActions
         close={messages.voiding.keep}
@@ -113,52 +132,13 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event: init
   );
 }
 
-interface RefundableTicket {
-  readonly key: string;
-  readonly event: string;
-  readonly number: number;
-  readonly price: number;
-  readonly used: boolean;
-  /** The ticket's label, for example "2 · Child". */
-  readonly text: string;
-}
-
-function refundableTickets({ items }: SaleView): readonly RefundableTicket[] {
-  return items.flatMap(({ event, eventName, categoryName, price, tickets, states }) =>
-    tickets.flatMap((number, index) => {
-      if (states[index] === 'void') return [];
-      const text = [number, ...(spansSeveralEvents(items) ? [eventName] : []), categoryName].join(' · ');
-      return [{ key: `${event} ${number}`, event, number, price, used: states[index] === 'used', text }];
-    }),
-  );
-}
-
-interface TicketChoiceProps {
-  readonly tickets: readonly RefundableTicket[];
-  /** The keys of the tickets that the clerk has left out of the refund. */
-  readonly excludedKeys: ReadonlySet<string>;
-  readonly onChange: (excludedKeys: ReadonlySet<string>) => void;
-}
-
-function TicketChoice({ tickets, excludedKeys, onChange }: TicketChoiceProps) {
-  // If all tickets are selected, a tap selects only the tapped one. So start from a state in which all tickets are excluded.
-  const baseKeys = excludedKeys.size === 0 ? tickets.map(({ key }) => key) : [...excludedKeys];
-  const toggle = (key: string) =>
-    onChange(new Set(baseKeys.includes(key) ? baseKeys.filter((other) => other !== key) : [...baseKeys, key]));
+/** Warns if one of the scanned codes has been replaced, and says when. */
+export function OldCodeWarning({ sale, scans, view }: { sale: SaleView; scans: readonly ScannedTicket[]; view: KioskView }) {
+  const replacement = scans.flatMap((scan) => findInvalidation(sale, scan) ?? []).at(-1);
+  if (replacement === undefined) return null;
   return (
-    <fieldset className="options" data-testid="void-tickets">
-      <legend className="label">{messages.voiding.tickets}</legend>
-      <ToggleButton
-        on={excludedKeys.size === 0}
-        onClick={() => onChange(new Set(excludedKeys.size === 0 ? tickets.map(({ key }) => key) : []))}
-      >
-        {messages.voiding.all(tickets.length)}
-      </ToggleButton>
-      {tickets.map(({ key, text, used }) => (
-        <ToggleButton key={key} on={excludedKeys.size > 0 && !excludedKeys.has(key)} onClick={() => toggle(key)}>
-          {used ? `${text} · ${messages.voiding.wasUsed}` : text}
-        </ToggleButton>
-      ))}
-    </fieldset>
+    <p className="dialog-warning" role="status">
+      {messages.sales.oldCode(replacement.number, formatTimestamp(replacement.at, view.site.timeZone))}
+    </p>
   );
 }

@@ -5,10 +5,15 @@ describe('the text of an order', () => {
   it('isolates right-to-left names from the numbers next to them', () => {
     expect(lineText(2, 'Match', 'Adult')).toBe('2 × Match, Adult');
     expect(lineText(2, 'كأس 2026', 'طفل')).toBe('2 × \u2068كأس 2026\u2069, \u2068طفل\u2069');
-    const items = [{ eventName: 'גביע', categoryName: 'Adult', tickets: [1, 2] }];
-    expect(soldItemsText([...items, { eventName: 'Match', categoryName: 'Child', tickets: [7] }])).toBe(
+    const items = [{ event: 'cup', eventName: 'גביע', categoryName: 'Adult', tickets: [1, 2] }];
+    expect(soldItemsText([...items, { event: 'match', eventName: 'Match', categoryName: 'Child', tickets: [7] }])).toBe(
       '2 × \u2068גביע\u2069, Adult + 1 × Match, Child',
     );
+  });
+
+  it('names an event once, however many categories it has', () => {
+    const item = (categoryName: string, ...tickets: number[]) => ({ event: 'match', eventName: 'Match', categoryName, tickets });
+    expect(soldItemsText([item('Adult', 1, 2), item('Child', 3)])).toBe('3 × Match (2 × Adult + 1 × Child)');
   });
 
   it('has the ticket numbers, unless they are from several events', () => {

@@ -1,3 +1,4 @@
+import type { SaleView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
@@ -27,11 +28,46 @@ export function orderText(
   );
 }
 
-/** Describes the items of a sale, in the same form as `orderText`. */
-export function soldItemsText(
-  items: readonly { readonly eventName: string; readonly categoryName: string; readonly tickets: readonly number[] }[],
-): string {
-  return messages.openSales.what(items.map(({ eventName, categoryName, tickets }) => lineText(tickets.length, eventName, categoryName)));
+type NamedItem = Pick<SaleView['items'][number], 'event' | 'eventName' | 'categoryName' | 'tickets'>;
+
+/** Groups a list by event, in the order in which the events first appear. */
+export function groupByEvent<T extends { readonly event: string }>(list: readonly T[]): readonly (readonly T[])[] {
+  return [...new Set(list.map(({ event }) => event))].map((event) => list.filter((other) => other.event === event));
+}
+
+/** Describes a sale by its events, each named once, for example "3 × Match + 1 × Final". */
+export function soldEventsText(items: readonly NamedItem[]): string {
+  const lines = groupByEvent(items).map((group) => countText(group, group[0]!.eventName));
+  return messages.openSales.what(lines);
+}
+
+/** Describes a sale by its categories, for example "2 × Adult + 1 × Child". */
+export function soldCategoriesText(items: readonly NamedItem[]): string {
+  const names = [...new Set(items.map(({ categoryName }) => categoryName))];
+  return messages.openSales.what(
+    names.map((name) =>
+      countText(
+        items.filter(({ categoryName }) => categoryName === name),
+        name,
+      ),
+    ),
+  );
+}
+
+/** Describes the items of a sale in one line, for example "2 × Match, Adult" or "3 × Match (2 × Adult + 1 × Child)". */
+export function soldItemsText(items: readonly NamedItem[]): string {
+  const lines = groupByEvent(items).map((group) => {
+    const { tickets, eventName, categoryName } = group[0]!;
+    return group.length === 1
+      ? lineText(tickets.length, eventName, categoryName)
+      : `${soldEventsText(group)} (${soldCategoriesText(group)})`;
+  });
+  return messages.openSales.what(lines);
+}
+
+/** Formats the number of tickets in some items and a name, for example "2 × Adult". */
+export function countText(items: readonly Pick<NamedItem, 'tickets'>[], name: string): string {
+  return `${items.flatMap(({ tickets }) => tickets).length} × ${isolateBidi(name)}`;
 }
 
 /** Describes a sale with its ticket numbers, or with a count if it spans several events, whose numbers may overlap. */

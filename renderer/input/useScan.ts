@@ -14,16 +14,27 @@ interface ScanOptions {
 }
 
 let screen: (ScanOptions & { readonly onCode: (code: string) => void }) | null = null;
+let dialogHandler: ((code: string) => void) | null = null;
 
 /**
- * Calls `onCode` with the text of each scan, wherever the focus is. The text need not be a ticket code. Scans are ignored while a dialog is
- * open.
+ * Calls `onCode` with the text of each scan, wherever the focus is. The text need not be a ticket code. While a dialog is open, scans are
+ * ignored unless it uses `useDialogScan`.
  */
 export function useScan(onCode: (code: string) => void, options: ScanOptions = {}): void {
   useEffect(() => {
     screen = { ...options, onCode };
     return () => {
       screen = null;
+    };
+  });
+}
+
+/** Like `useScan`, for a dialog that takes scans. */
+export function useDialogScan(onCode: (code: string) => void): void {
+  useEffect(() => {
+    dialogHandler = onCode;
+    return () => {
+      dialogHandler = null;
     };
   });
 }
@@ -88,10 +99,11 @@ function isDialogOpen(): boolean {
 }
 
 async function deliver({ us, local }: Reading): Promise<void> {
-  if (screen === null || isDialogOpen()) return screen?.onIgnored?.();
+  const findHandler = () => (isDialogOpen() ? dialogHandler : (screen?.onCode ?? null));
+  if (findHandler() === null) return screen?.onIgnored?.();
   // If the two layouts give different codes, the signature tells which is right.
   const verification = us === local ? null : await send({ op: 'verify', code: local });
-  screen?.onCode(verification === null || (!verification.ok && verification.reason === 'bad_code') ? us : local);
+  findHandler()?.(verification === null || (!verification.ok && verification.reason === 'bad_code') ? us : local);
 }
 
 /** Returns the value of a field, or null if the element is not a field. */

@@ -4,11 +4,11 @@ import type { ActionView } from '../../shared/api/actions';
 import type { KioskView } from '../../shared/api/service';
 import { useSaleView } from '../api/queries';
 import { describeCommand } from '../features/commandText';
+import { RefundDue } from '../features/LargeAmount';
 import { isOffline } from '../features/offline';
 import { findName, saleText } from '../features/orderText';
 import { UnprintedRow } from '../features/UnprintedRow';
 import { acknowledge, checkingText, useAction } from '../features/useAction';
-import { refundedText } from '../features/VoidDialog';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -138,7 +138,13 @@ function outcomeText({ response, cancelling }: ActionView, currency: string): Re
       return `${saleText(sale, items, tickets)} · ${formatMoney(total, currency)} ${messages.payment.kinds[payment.kind]}${changeText}`;
     }
     case 'void':
-      return <strong>{refundedText(response.refund.cash, response.refund.card, currency)}</strong>;
+      return (
+        <span className="refund-row flex-column">
+          <RefundDue refund={response.refund} currency={currency} />
+        </span>
+      );
+    case 'replace':
+      return response.notQueued ? messages.replacing.notQueued : messages.replacing.queued;
     case 'admit':
       return (
         messages.gate.marked(messages.gate.done[response.action], response.manual) +

@@ -10,6 +10,8 @@ import {
   type PrintJobView,
   type PrintQueueView,
 } from '../../shared/api/printing';
+import type { SaleView } from '../../shared/api/service';
+import { isReplacementPrint } from '../../shared/domain/sales';
 import { call } from '../api/call';
 import { useRoute } from '../api/queries';
 import { usePaperOptions } from '../features/paperOptions';
@@ -115,7 +117,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
       <p className="dialog-sub numeric">
         {tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refundedCount)}
       </p>
-      <CopyWarning tickets={selection} seller={saleView?.kiosk} quiet={isFinished || stage === 'look'} />
+      <CopyWarning tickets={selection} sale={saleView ?? null} quiet={isFinished || stage === 'look'} />
       <Previews
         tickets={tickets}
         frozenSvgs={frozenSvgs}
@@ -186,9 +188,10 @@ function selectedTickets(tickets: readonly TicketDocument[], overrides: Readonly
   return tickets.filter((ticket) => overrides.get(ticketKey(ticket)) ?? (allPrinted || !ticket.onPaper));
 }
 
-function CopyWarning({ tickets, seller, quiet }: { tickets: readonly TicketDocument[]; seller: number | undefined; quiet: boolean }) {
+function CopyWarning({ tickets, sale, quiet }: { tickets: readonly TicketDocument[]; sale: SaleView | null; quiet: boolean }) {
   const kiosk = useContext(KioskIdContext);
-  const copies = tickets.filter(({ copy }) => copy > 0);
+  const seller = sale?.kiosk;
+  const copies = tickets.filter((ticket) => ticket.copy > 0 && !isReplacementPrint(sale ?? {}, ticket));
   if (quiet || copies.length === 0) return null;
   if (seller !== undefined && copies.some(({ lacksOriginal }) => lacksOriginal))
     return <p className="dialog-warning">{seller === kiosk ? messages.print.originalsLost : messages.print.copiesOnly(seller)}</p>;

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { isInProgress, needsClerk, type PrintDecision, type PrinterView, type PrintJobView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
+import { isReplacementPrint } from '../../shared/domain/sales';
 import { formatReportTitle } from '../../shared/i18n/shiftText';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
@@ -55,7 +56,9 @@ interface PrintJobRowProps {
 export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
   const [error, setError] = useState<DisplayError | null>(null);
   const [refundOpen, setRefundOpen] = useState(false);
-  const sale = useSaleView(refundOpen ? job.sale : null);
+  const copyNumber = Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
+  const sale = useSaleView(refundOpen || copyNumber > 0 ? job.sale : null);
+  const isReplacement = job.tickets.some((ticket) => isReplacementPrint(sale ?? {}, ticket));
   const showError = (error: unknown) => setError(toDisplayError(error));
   const decide = async (decision: PrintDecision) => {
     try {
@@ -67,7 +70,6 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
   };
   const problem = findJobError(job, printers);
   const printer = findPrinterName(job.printer, printers);
-  const copyNumber = Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
   const claimed = job.tickets.some((ticket) => ticket.copy !== null);
   return (
     <li className={`open-row print-row print-row-${job.state}`} data-testid="print-row" data-state={job.state}>
@@ -79,7 +81,7 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
             : job.kind === 'receipt'
               ? messages.print.receipt
               : ticketsText(job)}
-          {copyNumber > 0 && ` · ${messages.print.copy(copyNumber)}`}
+          {copyNumber > 0 && ` · ${isReplacement ? messages.replacing.replacement : messages.print.copy(copyNumber)}`}
         </strong>
         <span>
           {job.report ? printer : messages.print.of(job.sale, printer)} · {formatTimestamp(job.at, view.site.timeZone)}
@@ -100,7 +102,9 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
         {job.file !== null && <OpenButton file={job.file} onError={showError} />}
         <JobActions job={job} claimed={claimed} onDecision={(decision) => void decide(decision)} onVoid={() => setRefundOpen(true)} />
       </div>
-      {sale !== null && <VoidDialog sale={sale} view={view} reason={messages.print.voidReason} onClose={() => setRefundOpen(false)} />}
+      {refundOpen && sale !== null && (
+        <VoidDialog sale={sale} view={view} reason={messages.print.voidReason} onClose={() => setRefundOpen(false)} />
+      )}
     </li>
   );
 }

@@ -1,30 +1,35 @@
-import { Ban, Printer } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { type ComponentProps, type ReactNode, useState } from 'react';
+import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
+import { findReplacements } from '../../shared/domain/sales';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline } from '../features/offline';
-import { findName, lineText } from '../features/orderText';
+import { countText, findName, groupByEvent } from '../features/orderText';
+import { findInvalidation } from '../features/TicketChoice';
 import { useAction } from '../features/useAction';
-import { VoidDialog } from '../features/VoidDialog';
+import { OldCodeWarning, VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
+import { ReplaceDialog } from './ReplaceDialog';
 
 interface SaleDetailsProps {
   readonly sale: SaleView;
+  /** The tickets of the sale that the clerk has scanned. */
+  readonly scans: readonly ScannedTicket[];
   readonly view: KioskView;
   readonly onPrint: (sale: string) => void;
 }
 
-export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
-  const [refundOpen, setRefundOpen] = useState(false);
-  const [correctionOpen, setCorrectionOpen] = useState(false);
+export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
+  const [dialog, setDialog] = useState<'refund' | 'replace' | 'correct' | null>(null);
+  const dialogProps = { sale, view, onClose: () => setDialog(null) };
   const { currency, timeZone } = view.site;
   const clerkName = (id: string) => findName(view.session.clerks, id);
-  const { payment, reversals } = sale;
+  const { payment, reversals, replacements = [] } = sale;
   return (
     <article className="details-card flex-column" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
       <header className="details-head flex-row">
@@ -33,76 +38,134 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
         </h3>
         <span className={`chip ${sale.status === 'live' ? 'chip-member' : 'chip-removed'}`}>{messages.sales.statuses[sale.status]}</span>
       </header>
-      <ul className="details-items stack">
-        {sale.items.map((item) => {
-          const printCount = Math.max(...item.printed);
-          return (
-            <li key={`${item.event}/${item.category}`}>
-              <strong>{lineText(item.tickets.length, item.eventName, item.categoryName)}</strong>
-              <span className="hint">
-                {messages.sales.tickets(formatTicketRanges(item.tickets), item.tickets.length)} · {messages.sales.printed(printCount)}
-                {(['used', 'void'] as const).map((state) => {
-                  const numbers = item.tickets.filter((_, index) => item.states[index] === state);
-                  return numbers.length === 0
-                    ? ''
-                    : ` · ${messages.result.numbers(formatTicketRanges(numbers))} ${messages.sales.states[state]}`;
-                })}
-                {item.manual && ` · ${messages.result.numbers(formatTicketRanges(item.manual))} ${messages.gate.admittedManually}`}
-              </span>
-              <strong className="details-amount numeric">{formatMoney(item.price * item.tickets.length, currency)}</strong>
-            </li>
-          );
-        })}
-      </ul>
-      <dl className="facts">
-        <Fact label={messages.sales.payment}>
-          {payment.kind === 'split'
-            ? messages.payment.parts(formatMoney(payment.given, currency), formatMoney(sale.total - payment.given, currency))
-            : messages.payment.kinds[payment.kind]}
-          {payment.kind === 'cash' &&
-            payment.change > 0 &&
-            ` · ${messages.payment.both(formatMoney(payment.given, currency), formatMoney(payment.change, currency))}`}
-          {payment.rounding !== 0 && ` · ${messages.shift.rounding} ${formatMoney(payment.rounding, currency)}`}
-        </Fact>
-        <Fact label={messages.sales.when}>{formatTimestamp(sale.at, timeZone)}</Fact>
-        <Fact label={messages.sales.clerk}>{clerkName(sale.clerk)}</Fact>
-        <Fact label={messages.sales.kiosk}>{messages.common.kiosk(sale.kiosk)}</Fact>
-        {sale.unreported && (
-          <Fact label={messages.sales.status} wide>
-            {messages.reserve.unreported}
+      <OldCodeWarning sale={sale} scans={scans} view={view} />
+      {groupByEvent(sale.items).map((items) => (
+        <section key={items[0]!.event} className="details-event">
+          <h4>{items[0]!.eventName}</h4>
+          <ul className="details-items">
+            {items.map((item) => (
+              <ItemRow key={item.tickets[0]} sale={sale} item={item} scans={scans} currency={currency} />
+            ))}
+          </ul>
+        </section>
+      ))}
+      <section>
+        <dl className="facts">
+          <Fact label={messages.sales.payment} wide>
+            {payment.kind === 'split'
+              ? messages.payment.parts(formatMoney(payment.given, currency), formatMoney(sale.total - payment.given, currency))
+              : messages.payment.kinds[payment.kind]}
+            {payment.kind === 'cash' &&
+              payment.change > 0 &&
+              ` · ${messages.payment.both(formatMoney(payment.given, currency), formatMoney(payment.change, currency))}`}
+            {payment.rounding !== 0 && ` · ${messages.shift.rounding} ${formatMoney(payment.rounding, currency)}`}
+            {sale.status === 'live' && sale.total > 0 && <Button onClick={() => setDialog('correct')}>{messages.sales.correct}</Button>}
           </Fact>
-        )}
-        {reversals.map(({ slot, at, clerk, kiosk, approver, reason, total, items }) => (
-          <Fact key={slot} label={messages.reports.back} wide>
-            {[
-              messages.sales.tickets(
-                formatTicketRanges(items.flatMap(({ tickets }) => tickets)),
-                items.flatMap(({ tickets }) => tickets).length,
-              ),
-              formatMoney(total, currency),
-              formatTimestamp(at, timeZone),
-              clerkName(clerk),
-              messages.common.kiosk(kiosk),
-              ...(approver === null ? [] : [messages.sales.approver(clerkName(approver))]),
-              ...(reason === null ? [] : [reason]),
-            ].join(' · ')}
+          <Fact label={messages.sales.when}>{formatTimestamp(sale.at, timeZone)}</Fact>
+          <Fact label={messages.sales.clerk}>
+            {clerkName(sale.clerk)} · {messages.common.kiosk(sale.kiosk)}
           </Fact>
-        ))}
-      </dl>
+          {sale.unreported && (
+            <Fact label={messages.sales.status} wide>
+              {messages.reserve.unreported}
+            </Fact>
+          )}
+          {reversals.map(({ slot, at, clerk, kiosk, approver, reason, total, items }) => (
+            <Fact key={slot} label={messages.reports.back} wide>
+              {[
+                messages.sales.tickets(
+                  formatTicketRanges(items.flatMap(({ tickets }) => tickets)),
+                  items.flatMap(({ tickets }) => tickets).length,
+                ),
+                formatMoney(total, currency),
+                formatTimestamp(at, timeZone),
+                clerkName(clerk),
+                messages.common.kiosk(kiosk),
+                ...(approver === null ? [] : [messages.sales.approver(clerkName(approver))]),
+                ...(reason === null ? [] : [reason]),
+              ].join(' · ')}
+            </Fact>
+          ))}
+          {[...new Map(replacements.map((replacement) => [replacement.slot, replacement])).values()].map(({ slot, at, clerk, kiosk }) => {
+            const numbers = replacements.filter((other) => other.slot === slot).map(({ number }) => number);
+            return (
+              <Fact key={slot} label={messages.replacing.replaced} wide>
+                {[
+                  messages.sales.tickets(formatTicketRanges(numbers), numbers.length),
+                  formatTimestamp(at, timeZone),
+                  clerkName(clerk),
+                  messages.common.kiosk(kiosk),
+                ].join(' · ')}
+              </Fact>
+            );
+          })}
+        </dl>
+      </section>
       {sale.status === 'live' && (
         <div className="details-actions cluster">
-          <Button kind="primary" icon={Printer} onClick={() => onPrint(sale.sale)}>
-            {messages.common.print}
-          </Button>
-          <Button icon={Ban} onClick={() => setRefundOpen(true)}>
-            {messages.common.refund}
-          </Button>
-          {sale.total > 0 && <Button onClick={() => setCorrectionOpen(true)}>{messages.sales.correct}</Button>}
+          <SaleAction kind="primary" label={messages.common.print} use={messages.sales.uses.print} onClick={() => onPrint(sale.sale)} />
+          <SaleAction label={messages.replacing.replace} use={messages.sales.uses.replace} onClick={() => setDialog('replace')} />
+          <SaleAction label={messages.common.refund} use={messages.sales.uses.refund} onClick={() => setDialog('refund')} />
         </div>
       )}
-      {correctionOpen && <CorrectPaymentDialog sale={sale} view={view} onClose={() => setCorrectionOpen(false)} />}
-      {refundOpen && <VoidDialog sale={sale} view={view} onClose={() => setRefundOpen(false)} />}
+      {dialog === 'correct' && <CorrectPaymentDialog {...dialogProps} />}
+      {dialog === 'replace' && <ReplaceDialog {...dialogProps} />}
+      {dialog === 'refund' && <VoidDialog {...dialogProps} scans={scans} />}
     </article>
+  );
+}
+
+/** A button with a second line that says what it is for. */
+function SaleAction({ label, use, ...props }: ComponentProps<typeof Button> & { label: string; use: string }) {
+  return (
+    <Button aria-description={use} {...props}>
+      {label}
+      <small aria-hidden="true">{use}</small>
+    </Button>
+  );
+}
+
+interface ItemRowProps extends Pick<SaleDetailsProps, 'sale' | 'scans'> {
+  readonly item: SaleView['items'][number];
+  readonly currency: string;
+}
+
+/** Shows the tickets of one category, with a label for those that are scanned, used, refunded or replaced. */
+function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
+  const { event, tickets, states } = item;
+  const isReplaced = (number: number) => findReplacements(sale, { event, number }).length > 0;
+  // The claims of a replaced ticket are for several codes, and include an original that may never have been printed.
+  const printText = tickets.some(isReplaced) ? '' : ` · ${messages.sales.printed(Math.max(...item.printed))}`;
+  const labels = [
+    [
+      'scanned',
+      'chip-scanned',
+      tickets.filter((number) => scans.some((scan) => scan.event === event && scan.number === number && !findInvalidation(sale, scan))),
+    ],
+    ['used', 'chip-closed', tickets.filter((_, index) => states[index] === 'used').filter((number) => !item.manual?.includes(number))],
+    ['manual', 'chip-closed', item.manual ?? []],
+    ['replaced', 'chip-low', tickets.filter(isReplaced)],
+    ['void', 'chip-removed', tickets.filter((_, index) => states[index] === 'void')],
+  ] as const;
+  return (
+    <li>
+      <strong>{countText([item], item.categoryName)}</strong>
+      <strong className="numeric">{formatMoney(item.price * tickets.length, currency)}</strong>
+      <span className="cluster">
+        <span className="hint">
+          {messages.result.numbers(formatTicketRanges(tickets))}
+          {printText}
+        </span>
+        {labels.map(
+          ([state, className, numbers]) =>
+            numbers.length > 0 && (
+              <span key={state} className={`chip ${className}`}>
+                {messages.result.numbers(formatTicketRanges(numbers))} {messages.sales.states[state]}
+              </span>
+            ),
+        )}
+      </span>
+    </li>
   );
 }
 

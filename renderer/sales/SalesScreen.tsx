@@ -1,6 +1,7 @@
 import { Search as SearchIcon, SlidersHorizontal, X } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
+import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
 import { siteTime } from '../api/clock';
@@ -17,7 +18,7 @@ import {
   Picker,
   resolvePeriod,
 } from '../features/filters';
-import { saleText, soldItemsText } from '../features/orderText';
+import { saleText, soldCategoriesText, soldEventsText } from '../features/orderText';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
@@ -54,6 +55,8 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const [filters, setFilters] = useState(NO_FILTERS);
   const [isExpanded, setExpanded] = useState(false);
   const [selection, setSelection] = useState<SaleSelection | null>(null);
+  /** The tickets that the clerk has scanned one after another. They all belong to one sale. */
+  const [scans, setScans] = useState<readonly ScannedTicket[]>([]);
   const field = useRef<HTMLInputElement>(null);
   useScannerField(field);
   const filter = useMemo(() => toSearchFilter(filters, view.site.timeZone), [filters, view.site.timeZone]);
@@ -75,10 +78,19 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
     />
   );
   useScan((text) => update({ text }));
+  const { scanned } = search;
   const onlyMatch = singleMatch(results, filters.text);
   useEffect(() => {
-    if (onlyMatch !== null) setSelection({ sale: onlyMatch, text: filters.text });
-  }, [onlyMatch, filters.text]);
+    if (onlyMatch === null) return;
+    // Once a code has found its sale, the search field shows the sale's number instead.
+    setSelection({ sale: onlyMatch, text: scanned === null ? filters.text : scanned.sale });
+    setScans((old) => [...old.filter(({ sale }) => sale === onlyMatch.sale), ...(scanned === null ? [] : [scanned])]);
+    if (scanned !== null) setFilters((old) => ({ ...old, text: scanned.sale }));
+  }, [onlyMatch, scanned, filters.text]);
+  const reset = () => {
+    setFilters(NO_FILTERS);
+    setScans([]);
+  };
 
   return (
     <div className="page sales">
@@ -103,7 +115,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
               />
             </span>
           </label>
-          {filters !== NO_FILTERS && <IconButton icon={X} label={messages.sales.reset} onClick={() => setFilters(NO_FILTERS)} />}
+          {filters !== NO_FILTERS && <IconButton icon={X} label={messages.sales.reset} onClick={reset} />}
         </div>
         <Picker
           label={messages.sales.period}
@@ -146,7 +158,10 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
                 sale={sale}
                 view={view}
                 selected={sale.sale === selectedSale?.sale}
-                onChoose={() => setSelection({ sale, text: filters.text })}
+                onChoose={() => {
+                  setSelection({ sale, text: filters.text });
+                  setScans((old) => old.filter((scan) => scan.sale === sale.sale));
+                }}
               />
             ))}
           </ul>
@@ -163,7 +178,13 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
               {hasAccess(view.session, ['reports']) && <CsvButton query={{ what: 'sales', query: filter }} />}
             </div>
           ) : (
-            <SaleDetails key={selectedSale.sale} sale={selectedSale} view={view} onPrint={onPrint} />
+            <SaleDetails
+              key={selectedSale.sale}
+              sale={selectedSale}
+              scans={scans.filter(({ sale }) => sale === selectedSale.sale)}
+              view={view}
+              onPrint={onPrint}
+            />
           )}
         </section>
       </div>
@@ -198,9 +219,10 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
     <li>
       <button type="button" className={`row-button flex-row row-${sale.status}`} aria-pressed={selected} onClick={onChoose}>
         <span className="row-text">
-          <strong className="clamp">{soldItemsText(sale.items)}</strong>
-          <span>
-            {saleText(sale.sale, sale.items, tickets)} · {formatTimestamp(sale.at, view.site.timeZone)}
+          <strong className="clamp">{soldEventsText(sale.items)}</strong>
+          <span className="row-categories">{sale.items.length === 1 ? sale.items[0]!.categoryName : soldCategoriesText(sale.items)}</span>
+          <span className="row-facts">
+            <span>{saleText(sale.sale, sale.items, tickets)}</span> <span>{formatTimestamp(sale.at, view.site.timeZone)}</span>
           </span>
           {sale.unreported && <span className="row-unreported">{messages.reserve.unreported}</span>}
         </span>

@@ -48,6 +48,8 @@ export function useSearch(filter: SearchFilter) {
     sales: data?.sales ?? null,
     /** True once the results are those of the current filter. */
     settled: currentResult !== null,
+    /** The ticket whose code is the search text, or null. */
+    scanned: currentResult?.scanned ?? null,
     more: data?.next != null,
     error: error ?? olderPage.error,
     loadMore: () =>
@@ -58,15 +60,16 @@ export function useSearch(filter: SearchFilter) {
 }
 
 /** Fetches the first page, or all pages up to the end of the list. */
-async function fetchSales(filter: SearchFilter, end: ListEnd | null): Promise<Pick<SearchPage, 'sales' | 'next'>> {
+async function fetchSales(filter: SearchFilter, end: ListEnd | null): Promise<SearchPage> {
   const query = { ...filter, until: end?.until, limit: PAGE_SIZE };
-  let { sales, next } = await call('search', query);
+  const firstPage = await call('search', query);
+  let { sales, next } = firstPage;
   while (end !== null && next !== null && next > end.until && sales.length < end.rowCount + EXTRA_ROWS_MAX) {
     const page = await call('search', { ...query, before: next });
     sales = [...sales, ...page.sales];
     next = page.next;
   }
-  return { sales, next };
+  return { ...firstPage, sales, next };
 }
 
 export interface SaleSelection {

@@ -4,6 +4,7 @@ import type { PendingSale } from '../../shared/api/till';
 import { computeRefund, computeTakings } from '../../shared/domain/takings';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { AgreementDots } from '../features/AgreementDots';
+import { LargeAmount, RefundDue } from '../features/LargeAmount';
 import { isOffline, localTicketsLeft } from '../features/offline';
 import { orderText } from '../features/orderText';
 import type { PrintProgress } from '../features/printStage';
@@ -17,9 +18,6 @@ import { formatMoney } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { type Cart, countTickets } from './cart';
 import { reducedOffer, type SaleState } from './useSale';
-
-/** Amounts with more characters than this are shown in a smaller font. */
-const LONG_AMOUNT_LENGTH = 7;
 
 interface ResultPanelProps {
   readonly state: SaleState;
@@ -121,7 +119,7 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
       return (
         <>
           <ResultHeading icon={CircleCheckBig} title={messages.result.sold} />
-          {change > 0 && <CashAmount label={messages.result.changeDue} amount={formatMoney(change, currency)} />}
+          {change > 0 && <LargeAmount testId="change-due" label={messages.result.changeDue} amount={formatMoney(change, currency)} />}
           <ScrollRegion className="result-details flex-column">
             <p className="result-total numeric">
               {formatMoney(sold.total, currency)} <span className="result-kind">{messages.payment.kinds[kind]}</span>
@@ -163,12 +161,10 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
     }
     case 'undone': {
       const { payment, total, sale } = state.sold;
-      const { cash, card } = computeRefund(payment, total, 0, currency);
       return (
         <>
           <ResultHeading icon={Undo2} title={messages.result.undone} />
-          {props.undoneHere && cash > 0 && <CashAmount label={messages.result.giveBack} amount={formatMoney(cash, currency)} />}
-          {props.undoneHere && card > 0 && <p>{messages.result.backByCard(formatMoney(card, currency))}</p>}
+          {props.undoneHere && total > 0 && <RefundDue refund={computeRefund(payment, total, 0, currency)} currency={currency} />}
           <p>{messages.result.undoneText}</p>
           <p className="result-id">{messages.result.sale(sale)}</p>
         </>
@@ -213,15 +209,6 @@ function ResultHeading({ icon: Icon, title }: { icon: typeof Hourglass; title: s
       <Icon aria-hidden="true" className="result-icon" />
       {title}
     </h2>
-  );
-}
-
-function CashAmount({ label, amount }: { label: string; amount: string }) {
-  return (
-    <p className="result-change flex-column" data-testid="change-due" data-long={amount.length > LONG_AMOUNT_LENGTH}>
-      <span>{label}</span>
-      <strong>{amount}</strong>
-    </p>
   );
 }
 

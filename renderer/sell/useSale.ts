@@ -7,12 +7,12 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import type { EventState } from '../../shared/domain/events';
 import { invariant } from '../../shared/invariant';
 import { useSaleView } from '../api/queries';
+import { toastRefund } from '../features/LargeAmount';
 import { replicationState } from '../features/members';
 import { isOffline } from '../features/offline';
 import { playSound } from '../features/sound';
 import { toast } from '../features/Toast';
 import { newRequestId, useAction } from '../features/useAction';
-import { refundedText } from '../features/VoidDialog';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { refusalError } from '../ui/errors';
@@ -192,7 +192,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
       const response = await refund.run({ op: 'void', sale, undo: true });
       if (!response?.ok || response.op !== 'void') return response?.ok === false && response.reason !== 'already_void';
       setUndoneSaleId(sale);
-      if (visibleSaleId.current !== sale) toast(refundedText(response.refund.cash, response.refund.card, view.site.currency));
+      if (visibleSaleId.current !== sale) toastRefund(response.refund, view.site.currency);
       return false;
     },
   };

@@ -38,6 +38,14 @@ export function findReplacements(
   return replacements.filter((other) => other.event === event && other.number === number);
 }
 
+/** Reports whether a print with this copy number is the first with a new code. It is then not marked as a copy. */
+export function isReplacementPrint(
+  sale: { readonly replacements?: readonly ReplacementView[] },
+  ticket: { readonly event: string; readonly number: number; readonly copy: number | null },
+): boolean {
+  return findReplacements(sale, ticket).some(({ copy }) => copy === ticket.copy);
+}
+
 /** Returns the items, and all of their ticket numbers as one list. */
 export function withTickets(items: readonly SoldItem[]) {
   return { tickets: items.flatMap(({ tickets }) => tickets), items };

@@ -108,6 +108,7 @@ export const print: Catalogue['print'] = {
 export const paper: Catalogue['paper'] = {
   locale: 'de-DE',
   admit: 'Eine Person',
+  replacement: (n) => `Ersatz ${n}`,
   copy: (n) => `Kopie ${n}`,
   showId: 'Bitte am Einlass Ausweis zeigen.',
   void: 'Ungültig',

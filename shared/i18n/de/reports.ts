@@ -101,6 +101,7 @@ export const csv: Catalogue['csv'] = {
     requestId: 'Anfragekennung',
     undoneAt: 'storniert am',
     undoneBy: 'storniert von',
+    replaced: 'Ersetzte Nummern',
     allowedBy: 'genehmigt von',
     reason: 'Grund',
     manual: 'manuell eingelassen',

@@ -27,7 +27,9 @@ export const sales: Catalogue['sales'] = {
   choose: 'Einen Verkauf wählen oder ein Ticket scannen.',
   tickets: (numbers, n) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
   printed: (times) => (times === 0 ? 'nicht gedruckt' : times === 1 ? 'gedruckt' : `${times}-mal gedruckt`),
-  states: { good: 'gültig', used: 'entwertet', void: 'erstattet' },
+  states: { manual: 'manuell eingelassen', scanned: 'gescannt', used: 'entwertet', replaced: 'ersetzt', void: 'erstattet' },
+  oldCode: (number, at) => `Der gescannte Code gilt nicht mehr: Ticket ${number} wurde am ${at} ersetzt. Nur das neue Ticket zählt.`,
+  uses: { print: 'Code bleibt', replace: 'bei Verlust', refund: 'Geld zurück' },
   partly: (n) => `${n} erstattet`,
   approver: (name) => `genehmigt von ${name}`,
 };
@@ -43,7 +45,13 @@ export const refunds: Catalogue['refunds'] = {
 
 export const voiding: Catalogue['voiding'] = {
   title: (sale) => `Verkauf ${sale} erstatten?`,
-  refund: (amount, kind) => `${amount} erstatten (${kind}).`,
+  inCash: 'Bar auszahlen',
+  byCard: 'Am Terminal erstatten',
+  alsoByCard: (amount) => `und ${amount} am Terminal`,
+  nothing: 'Nichts auszuzahlen',
+  otherSale: (sale) => `Dieses Ticket gehört nicht zu Verkauf ${sale}.`,
+  replaced: (numbers, n) =>
+    `${n === 1 ? `Ticket ${numbers} wurde` : `Tickets ${numbers} wurden`} ersetzt. Nur gegen das neue Ticket erstatten und es zur Sicherheit scannen.`,
   text: 'Die Tickets werden ungültig und gehen zurück in den Verkauf.',
   reasons: {
     changed: 'Kundenwunsch',
@@ -52,11 +60,9 @@ export const voiding: Catalogue['voiding'] = {
     duplicate: 'Aus Versehen doppelt verkauft',
   },
   otherReason: 'Anderer Grund',
-  tickets: 'Zu erstattende Tickets',
+  tickets: 'Tickets antippen oder scannen',
   all: (n) => `Alle ${n} Tickets`,
   done: 'Erstattung gebucht.',
-  giveBack: (amount) => `${amount} bar auszahlen.`,
-  wasUsed: 'entwertet',
   used: (n) =>
     n === 1
       ? 'Eines dieser Tickets ist entwertet. Die Leitung muss die Erstattung genehmigen, und der Platz bleibt belegt.'
@@ -64,6 +70,20 @@ export const voiding: Catalogue['voiding'] = {
   keep: 'Nicht erstatten',
   do: 'Verkauf erstatten',
   some: (n) => `${ticketCount(n)} erstatten`,
+};
+
+export const replacing: Catalogue['replacing'] = {
+  replace: 'Ersetzen',
+  replaced: 'Ersetzt',
+  title: (sale) => `Tickets von Verkauf ${sale} ersetzen?`,
+  text: 'Jedes gewählte Ticket wird mit einem neuen Code gedruckt, und der Einlass weist das alte samt Kopien ab. Prüfen Sie, ob die Person es gekauft hat. Für ein beschädigtes Ticket genügt Drucken.',
+  tickets: 'Verlorene oder gestohlene Tickets',
+  do: (n) => (n === 0 ? 'Ersetzen und drucken' : `${ticketCount(n)} ersetzen und drucken`),
+  done: (numbers, n) => (n === 1 ? `Ticket ${numbers} hat einen neuen Code.` : `Tickets ${numbers} haben neue Codes.`),
+  replacement: 'Ersatz',
+  unprinted: 'Ein Ticket dieses Verkaufs wurde ersetzt. Drucken Sie, was fehlt, denn der alte Code gilt nicht mehr.',
+  queued: 'Der Ersatz steht in der Druckwarteschlange.',
+  notQueued: 'Der Ersatz muss noch gedruckt werden.',
 };
 
 export const gate: Catalogue['gate'] = {
@@ -104,7 +124,6 @@ export const gate: Catalogue['gate'] = {
   undoEarlierText: (at, kiosk, clerk) =>
     `Dieses Ticket wurde am ${at} an Kiosk ${kiosk} von ${clerk} entwertet. Nehmen Sie das nur zurück, wenn niemand eingelassen wurde, denn das Ticket wird wieder gültig.`,
   marked: (text, isManual = false) => (isManual ? `${text} (manuell)` : text),
-  admittedManually: 'manuell eingelassen',
   notInside: 'Nicht eingelassen',
   good: 'Ticket gültig',
   signatureOnly: 'Ticket echt',

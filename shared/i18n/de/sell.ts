@@ -116,8 +116,6 @@ export const result: Catalogue['result'] = {
   reprint: 'Nachdruck',
   undo: 'Storno',
   undone: 'Storniert',
-  giveBack: 'Auszahlen',
-  backByCard: (amount) => `${amount} am Terminal erstatten.`,
   undoneText: 'Gedruckte Tickets einziehen. Sie sind nicht mehr gültig.',
 };
 

@@ -104,6 +104,7 @@ export const print = {
 export const paper = {
   locale: 'en-US',
   admit: 'Admit one',
+  replacement: (n: number) => `Replacement ${n}`,
   copy: (n: number) => `Copy ${n}`,
   showId: 'Please show your ID at the gate.',
   void: 'Void',

@@ -100,6 +100,7 @@ export const csv = {
     requestId: 'request id',
     undoneAt: 'undone at',
     undoneBy: 'undone by',
+    replaced: 'replaced numbers',
     allowedBy: 'approved by',
     reason: 'reason',
     manual: 'admitted manually',

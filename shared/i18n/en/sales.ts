@@ -26,7 +26,10 @@ export const sales = {
   choose: 'Select a sale or scan a ticket.',
   tickets: (numbers: string, n: number) => `${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
   printed: (times: number) => (times === 0 ? 'not printed' : times === 1 ? 'printed' : `printed ${times} times`),
-  states: { good: 'valid', used: 'used', void: 'refunded' },
+  states: { manual: 'admitted manually', scanned: 'scanned', used: 'used', replaced: 'replaced', void: 'refunded' },
+  oldCode: (number: number, at: string) =>
+    `The scanned code is no longer valid: ticket ${number} was replaced ${at}. Only the new ticket counts.`,
+  uses: { print: 'same code', replace: 'lost ticket', refund: 'money back' },
   partly: (n: number) => `${n} refunded`,
   approver: (name: string) => `approved by ${name}`,
 };
@@ -42,7 +45,13 @@ export const refunds = {
 
 export const voiding = {
   title: (sale: string) => `Refund sale ${sale}?`,
-  refund: (amount: string, kind: string) => `Refund ${amount} (${kind}).`,
+  inCash: 'Give back in cash',
+  byCard: 'Refund at the card terminal',
+  alsoByCard: (amount: string) => `and ${amount} at the card terminal`,
+  nothing: 'Nothing to give back',
+  otherSale: (sale: string) => `That ticket is not part of sale ${sale}.`,
+  replaced: (numbers: string, n: number) =>
+    `${n === 1 ? `Ticket ${numbers} was` : `Tickets ${numbers} were`} replaced. Refund only against the new ticket, and scan it to be sure.`,
   text: 'The tickets become invalid and go back on sale.',
   reasons: {
     changed: 'Customer changed their mind',
@@ -51,11 +60,9 @@ export const voiding = {
     duplicate: 'Sold twice by mistake',
   },
   otherReason: 'Other reason',
-  tickets: 'Tickets to refund',
+  tickets: 'Tickets to refund: tap or scan them',
   all: (n: number) => `All ${n} tickets`,
   done: 'Refund recorded.',
-  giveBack: (amount: string) => `Give back ${amount} in cash.`,
-  wasUsed: 'used',
   used: (n: number) =>
     n === 1
       ? 'One of these tickets was used. A manager must approve the refund, and the place stays taken.'
@@ -63,6 +70,20 @@ export const voiding = {
   keep: 'Keep the sale',
   do: 'Refund the sale',
   some: (n: number) => `Refund ${ticketCount(n)}`,
+};
+
+export const replacing = {
+  replace: 'Replace',
+  replaced: 'Replaced',
+  title: (sale: string) => `Replace tickets of sale ${sale}?`,
+  text: 'Each chosen ticket is printed with a new code, and the gate refuses the old one and its copies. Make sure that this is the buyer. For a damaged ticket, Print is enough.',
+  tickets: 'Lost or stolen tickets',
+  do: (n: number) => (n === 0 ? 'Replace and print' : `Replace and print ${ticketCount(n)}`),
+  done: (numbers: string, n: number) => (n === 1 ? `Ticket ${numbers} has a new code.` : `Tickets ${numbers} have new codes.`),
+  replacement: 'Replacement',
+  unprinted: 'A ticket of this sale was replaced. Print what is missing, because the old code no longer works.',
+  queued: 'The replacement is in the print queue.',
+  notQueued: 'The replacement still has to be printed.',
 };
 
 export const gate = {
@@ -103,7 +124,6 @@ export const gate = {
     `This ticket was checked in ${at} at kiosk ${kiosk} by ${clerk}. Undo that only if nobody went in, because the ticket becomes valid again.`,
   /** Marks a text about a ticket that was admitted by its number. */
   marked: (text: string, isManual = false) => (isManual ? `${text} (manual)` : text),
-  admittedManually: 'admitted manually',
   notInside: 'Not checked in',
   good: 'Valid ticket',
   signatureOnly: 'Genuine ticket',

@@ -116,8 +116,6 @@ export const result = {
   reprint: 'Reprint',
   undo: 'Undo',
   undone: 'Undone',
-  giveBack: 'Refund due',
-  backByCard: (amount: string) => `Refund ${amount} at the card terminal.`,
   undoneText: 'The tickets are no longer valid. Take back any that were printed.',
 };
 

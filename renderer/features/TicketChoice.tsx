@@ -1,0 +1,83 @@
+import type { ScannedTicket } from '../../shared/api/reports';
+import type { SaleView } from '../../shared/api/service';
+import { findReplacements, type ReplacementView } from '../../shared/domain/sales';
+import { messages } from '../messages';
+import { ToggleButton } from '../ui/Button';
+import { groupByEvent } from './orderText';
+
+/** A ticket that has not been refunded. */
+export interface ValidTicket {
+  readonly event: string;
+  readonly eventName: string;
+  readonly number: number;
+  readonly categoryName: string;
+  readonly price: number;
+  readonly used: boolean;
+  /** The ticket's last replacement, if it has had any. */
+  readonly replacement: ReplacementView | undefined;
+}
+
+/** The keys of the tickets that a clerk has chosen one by one, or `all`. */
+export type TicketSelection = readonly string[] | 'all';
+
+export function ticketKey({ event, number }: { readonly event: string; readonly number: number }): string {
+  return `${event}/${number}`;
+}
+
+export function listValidTickets(sale: SaleView): readonly ValidTicket[] {
+  return sale.items.flatMap(({ event, eventName, categoryName, price, tickets, states }) =>
+    tickets.flatMap((number, index) => {
+      if (states[index] === 'void') return [];
+      const replacement = findReplacements(sale, { event, number }).at(-1);
+      return [{ event, eventName, number, categoryName, price, used: states[index] === 'used', replacement }];
+    }),
+  );
+}
+
+export function filterSelected(tickets: readonly ValidTicket[], selection: TicketSelection): readonly ValidTicket[] {
+  return selection === 'all' ? tickets : tickets.filter((ticket) => selection.includes(ticketKey(ticket)));
+}
+
+/** Returns the replacement that made a scanned code invalid, or undefined if the code is the ticket's current one. */
+export function findInvalidation(sale: SaleView, scan: ScannedTicket): ReplacementView | undefined {
+  return findReplacements(sale, scan)[scan.generation];
+}
+
+interface TicketChoiceProps {
+  readonly label: string;
+  readonly tickets: readonly ValidTicket[];
+  readonly selection: TicketSelection;
+  readonly onChange: (selection: TicketSelection) => void;
+}
+
+/** Lets a clerk choose among the tickets of a sale. While all of them are selected, a tap selects only the tapped one. */
+export function TicketChoice({ label, tickets, selection, onChange }: TicketChoiceProps) {
+  const keys = selection !== 'all' ? selection : tickets.length === 1 ? tickets.map(ticketKey) : [];
+  const toggle = (key: string) => onChange(keys.includes(key) ? keys.filter((other) => other !== key) : [...keys, key]);
+  const events = groupByEvent(tickets);
+  return (
+    <section>
+      <fieldset className="options ticket-choice">
+        <legend className="label">{label}</legend>
+        {tickets.length > 1 && (
+          <ToggleButton on={selection === 'all'} onClick={() => onChange(selection === 'all' ? [] : 'all')}>
+            {messages.voiding.all(tickets.length)}
+          </ToggleButton>
+        )}
+        {events.flatMap((group) => [
+          events.length > 1 && (
+            <p key={group[0]!.event} className="ticket-event">
+              {group[0]!.eventName}
+            </p>
+          ),
+          ...group.map((ticket) => (
+            <ToggleButton key={ticketKey(ticket)} on={keys.includes(ticketKey(ticket))} onClick={() => toggle(ticketKey(ticket))}>
+              {ticket.number} · {ticket.categoryName}{' '}
+              {(ticket.used || ticket.replacement) && <small>{messages.sales.states[ticket.used ? 'used' : 'replaced']}</small>}
+            </ToggleButton>
+          )),
+        ])}
+      </fieldset>
+    </section>
+  );
+}

@@ -1,0 +1,40 @@
+import { useState } from 'react';
+import type { KioskView, SaleView } from '../../shared/api/service';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
+import { OfflineDialog } from '../features/OfflineDialog';
+import { isOffline } from '../features/offline';
+import { filterSelected, listValidTickets, TicketChoice, type TicketSelection } from '../features/TicketChoice';
+import { toast } from '../features/Toast';
+import { useAction } from '../features/useAction';
+import { messages } from '../messages';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { ErrorLine } from '../ui/errors';
+
+/** Gives lost tickets new codes, and prints them. A scan selects nothing here, because a ticket that can be scanned is not the lost one. */
+export function ReplaceDialog({ sale, view, onClose }: { sale: SaleView; view: KioskView; onClose: () => void }) {
+  const tickets = listValidTickets(sale);
+  const [selection, setSelection] = useState<TicketSelection>(tickets.length === 1 ? 'all' : []);
+  const { run, busy, error, dialog } = useAction(onClose);
+  const lostTickets = filterSelected(tickets, selection).map(({ event, number }) => ({ event, number }));
+  const submit = async () => {
+    if (lostTickets.length === 0 || busy) return;
+    const response = await run({ op: 'replace', sale: sale.sale, tickets: lostTickets });
+    if (!response?.ok || response.op !== 'replace') return;
+    onClose();
+    const done = messages.replacing.done(formatTicketRanges(response.tickets), response.tickets.length);
+    toast(`${done} ${response.notQueued ? messages.replacing.notQueued : messages.replacing.queued}`);
+  };
+  const title = messages.replacing.title(sale.sale);
+  if (isOffline(view) && !busy && error === null) return <OfflineDialog title={title} onClose={onClose} />;
+  return (
+    <Dialog title={title} onClose={onClose}>
+      <p>{messages.replacing.text}</p>
+      <DialogForm onSubmit={submit}>
+        <TicketChoice label={messages.replacing.tickets} tickets={tickets} selection={selection} onChange={setSelection} />
+      </DialogForm>
+      <ErrorLine error={error} />
+      <DialogActions confirm={messages.replacing.do(lostTickets.length)} disabled={busy || lostTickets.length === 0} />
+      {dialog}
+    </Dialog>
+  );
+}
