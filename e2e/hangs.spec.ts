@@ -93,7 +93,7 @@ test('the kiosk ends within 10 s although a print and all its child processes ha
   await sell(page, 1);
   await expect(async () => pause(await pagePid(app, false))).toPass();
   await page.getByRole('dialog').getByRole('button', { name: 'Print', exact: true }).click();
-  await expect(page.getByRole('dialog')).toContainText('0 of 1 printed');
+  await expect(page.getByRole('dialog')).toContainText('Creating the PDF');
   for (const pid of await descendants(child.pid!)) pause(pid);
   child.kill('SIGTERM');
   const [status, signal] = await once(child, 'exit', { signal: AbortSignal.timeout(RECOVERY_TIMEOUT_MS) });

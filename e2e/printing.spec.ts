@@ -1,8 +1,10 @@
 import type { Page } from '@playwright/test';
 import type { TestCupsServer } from '../main/printing/testing/cups';
+import { ReceiptPrinter } from '../main/printing/testing/receiptPrinter';
+import type { PageRequest } from '../shared/api/requests';
 import { type Cluster, expect, test } from './harness/cluster';
 import { call, execute } from './helpers/api';
-import { eventTile, goToScreen, openSoloKiosk, printDialog, resultPanel, sell } from './helpers/clerk';
+import { eventTile, goToScreen, openSoloKiosk, press, printDialog, resultPanel, sell } from './helpers/clerk';
 import { readPrintedTickets } from './helpers/paper';
 
 /** Tests printing on an unreliable printer: the clerk's answers to failed jobs, the order of the listed jobs, and double taps. */
@@ -115,8 +117,8 @@ test('the Printing screen lists questions first, then printers, jobs in progress
         row.getAttribute('data-testid') === 'printer' ? 'printer' : (/Tickets? ([\d–-]+)/.exec(row.textContent ?? '')?.[1] ?? ''),
       ),
     );
-  // Each page has its own row. Unfinished pages are listed in ticket order, and finished pages newest first.
-  await expect.poll(readRows).toEqual(['4', '5', '6', 'printer', 'printer', '7', '8', '9', '10', '3', '2', '1']);
+  // Each doubtful page has its own row, and the other pages of an order share one. Finished orders are listed newest first.
+  await expect.poll(readRows).toEqual(['4', '5', '6', 'printer', 'printer', '7-10', '2-3', '1']);
   await cups.setMode('ok');
   await expect(page.getByText('In progress')).toBeHidden();
   expect(await readPrinted(cups)).toEqual(['1', '10', '2', '3', '7', '8', '9']);
@@ -168,4 +170,34 @@ test('a ticket that was refunded meanwhile is not printed, and the others are', 
   await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
   await expect(printDialog(page)).toContainText('2 tickets · 1 refunded');
   expect(await readPrinted(cups)).toEqual(['2', '3']);
+});
+
+test('a receipt printer is added in the window, and its drawer opens once for each movement of cash', async ({ soloSite }) => {
+  const printer = await ReceiptPrinter.start();
+  const { page } = await openSoloKiosk(soloSite);
+  await goToScreen(page, 'Printing');
+  await press(page, 'Add a receipt printer');
+  await page.getByLabel('IP address').fill(`127.0.0.1:${printer.port}`);
+  await press(page, 'Save and test', 'Done');
+  await expect(page.getByTestId('printer').first()).toContainText(/Ready.*Selected.*Confirms every ticket/);
+  /** Returns how often the drawer opens for a request. It opens before the next page, so a test page marks the end. */
+  const countPulses = async (request: PageRequest) => {
+    const before = printer.pulses;
+    expect(await call(page, 'execute', request)).toMatchObject({ ok: true });
+    await call(page, 'acknowledge', (request as { id: string }).id);
+    await call(page, 'testReceiptPrinter', { name: (await call(page, 'printQueue')).choice.printer!, language: 'en' });
+    return printer.pulses - before;
+  };
+  const cashSale: PageRequest = { op: 'buy', id: 'cash', items: [{ n: 1 }], payment: { kind: 'cash', given: 2_000 } };
+  expect(await countPulses(cashSale)).toBe(1);
+  expect(await countPulses(cashSale)).toBe(0);
+  expect(await countPulses({ op: 'buy', id: 'card', items: [{ n: 1 }], payment: { kind: 'card' } })).toBe(0);
+  const [byCard, inCash] = (await call(page, 'search', { limit: 2 })).sales;
+  expect(await countPulses({ op: 'void', id: 'card-back', sale: byCard!.sale })).toBe(0);
+  expect(await countPulses({ op: 'void', id: 'cash-back', sale: inCash!.sale })).toBe(1);
+  expect(await countPulses({ op: 'shift', id: 'open', action: { kind: 'open', float: 0 } })).toBe(1);
+  expect(await countPulses({ op: 'shift', id: 'open', action: { kind: 'open', float: 0 } })).toBe(0);
+  await press(page, 'Edit Receipt printer', 'Remove', 'Remove');
+  await expect(page.getByTestId('printer').filter({ hasText: 'Receipt printer' })).toBeHidden();
+  await printer.close();
 });

@@ -259,7 +259,7 @@ test('printed tickets are readable, and their code is signed by the site', async
   for (const part of ['ADMIT ONE', 'Adult', '$12.00', 'Kiosk 1']) expect(ticketText).toContain(part);
   // The dialog still shows what was printed, not the next copy.
   const readPreview = async () => decodeURIComponent((await dialog.getByAltText('Ticket 1', { exact: true }).getAttribute('src')) ?? '');
-  await expect(dialog.getByText('Printed', { exact: true })).toHaveCount(3);
+  await expect(dialog.locator('.preview-mark')).toHaveText(Array(3).fill('Saved as PDF'));
   expect(await readPreview()).not.toContain('COPY');
   const saleFields = { ok: true, event: 'match', sale: expect.stringMatching(/^\d+\.1$/), secret: expect.any(Number), signer: 1 };
   const expected = [1, 2, 3].map((number) => ({ ...saleFields, number }));

@@ -167,7 +167,7 @@ test('S23: unprinted tickets are offered again after a power cut, and the log of
   await expect(rows.first()).toContainText('Buy 1 × match, Adult → sale');
   await expect(rows.last()).toContainText('Site opened by kiosks 1 2 3');
   await printOriginals(page);
-  await expect(rows.first()).toContainText('printed');
+  await expect(rows.first()).toContainText('issued');
   await press(rows.filter({ hasText: 'Buy 2 × match, Adult' }), /Print sale/);
   await expect(printDialog(otherPage).getByRole('img')).toHaveCount(2);
   await expect(printDialog(otherPage)).toContainText('They will be marked COPY 1');
@@ -175,7 +175,7 @@ test('S23: unprinted tickets are offered again after a power cut, and the log of
   for (const copies of ['originals', 'copies'])
     await expect(rows.filter({ hasText: new RegExp(`Print 2 tickets of sale \\d+\\.1 → ${copies}`) })).toHaveCount(1);
   // The log confirms the print only once: printing copies adds no second confirmation.
-  await expect(rows.filter({ hasText: /2 tickets of sale \d+\.1 printed/ })).toHaveCount(1);
+  await expect(rows.filter({ hasText: /2 tickets of sale \d+\.1 issued/ })).toHaveCount(1);
 });
 
 test('S23: a failed print is offered again, also after a power cut, and is no copy if no paper came out', async ({ cluster }) => {

@@ -20,7 +20,7 @@ export async function writePdf(folder: string, job: PrintJob, pdf: Uint8Array): 
     await writeDurably(file, pdf);
     return { ok: true, file };
   } catch (error) {
-    return { ok: false, detail: `${folder} (${(error as NodeJS.ErrnoException).code ?? String(error)})` };
+    return { ok: false, detail: (error as NodeJS.ErrnoException).code ?? String(error) };
   }
 }
 

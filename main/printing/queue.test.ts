@@ -669,7 +669,7 @@ describe('the print queue with a real CUPS', () => {
     await open();
     await add(null);
     await waitForStates('failed');
-    expect(jobs()[0]).toMatchObject({ reason: 'not_written', detail: expect.stringContaining('tickets') });
+    expect(jobs()[0]).toMatchObject({ reason: 'not_written', detail: expect.stringMatching(/^E[A-Z]+$/) });
     // Nothing was written, so the next print is still the original.
     await rm(tempPath('tickets'));
     await queue.decide(jobs()[0]!.id, 'copy');

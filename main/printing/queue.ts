@@ -297,7 +297,8 @@ export class PrintQueue {
       else if (job.state === 'queued' && tickets.length < job.tickets.length) await this.jobs.update(job, { tickets });
     }
     const confirmedJobs = this.jobs.inState('done').filter((job) => !this.confirmations.isPending(job));
-    for (const job of confirmedJobs.slice(0, -DONE_JOBS_LISTED)) await this.remove(job);
+    // The newest order is kept whole, because the clerk is watching its count.
+    for (const job of confirmedJobs.slice(0, -DONE_JOBS_LISTED)) if (job.sale !== this.recentSales.at(-1)) await this.remove(job);
   }
 
   /** Sends each printer as many pages as it can take. */

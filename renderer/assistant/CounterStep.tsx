@@ -1,13 +1,17 @@
 import { useQuery } from '@tanstack/react-query';
+import { Plus, Printer } from 'lucide-react';
 import { useState } from 'react';
 import type { MachineChoices, SiteTemplate } from '../../shared/api/assistant';
-import type { PrinterView } from '../../shared/api/printing';
+import { isPrinterUsable, type PrinterView } from '../../shared/api/printing';
+import { isReceiptPrinter, type ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
 import { chooseSheet, type Sheet } from '../../shared/domain/paper';
 import { routeQuery, useCall } from '../api/queries';
 import { listPaperOptions } from '../features/paperOptions';
+import { ReceiptPrinterDialog } from '../features/ReceiptPrinterDialog';
 import { messages, useLanguage } from '../messages';
 import { Button, ToggleButton } from '../ui/Button';
 import { Checkbox, SegmentedControl } from '../ui/fields';
+import { StatusLine } from '../ui/layout';
 import { Step, type StepProps } from './Step';
 
 const POLL_MS = 2_000;
@@ -17,6 +21,7 @@ interface Counter {
   readonly choices: MachineChoices;
   readonly printers: readonly PrinterView[];
   readonly sheet: Sheet;
+  readonly refresh: () => void;
   readonly update: (change: Partial<MachineChoices>) => void;
 }
 
@@ -27,12 +32,16 @@ interface Counter {
  */
 export function useCounter(template: SiteTemplate | null, site: { readonly timeZone: string } | null = template): Counter {
   const language = useLanguage();
-  const printers = useQuery({ ...routeQuery('setupPrinters'), refetchInterval: POLL_MS }).data ?? [];
+  const { data: printers = [], refetch } = useQuery({ ...routeQuery('setupPrinters'), refetchInterval: POLL_MS });
   const [changes, setChanges] = useState<Partial<MachineChoices>>({});
   const { kioskMode = true, printsAtOnce = true, startAtLogin = true } = template?.counter ?? {};
   const printer = printers.find(({ isDefault }) => isDefault)?.name ?? null;
+  const choices: MachineChoices = { kioskMode, printsAtOnce, startAtLogin, language, printer, paper: 'roll80', ...changes };
+  const { receipt } = printers.find(({ name }) => name === choices.printer) ?? {};
+  const isRemoved = isReceiptPrinter(choices.printer) && receipt === undefined;
   return {
-    choices: { kioskMode, printsAtOnce, startAtLogin, language, printer, paper: 'roll80', ...changes },
+    choices: { ...choices, printer: isRemoved ? printer : choices.printer, paper: receipt?.paper ?? choices.paper },
+    refresh: () => void refetch(),
     printers,
     sheet: chooseSheet(site ?? new Intl.DateTimeFormat().resolvedOptions()),
     update: (change) => setChanges({ ...changes, ...change }),
@@ -41,7 +50,10 @@ export function useCounter(template: SiteTemplate | null, site: { readonly timeZ
 
 /** Asks for the printer and the counter settings. */
 export function CounterStep({ counter, error, ...step }: Omit<StepProps, 'title' | 'children'> & { counter: Counter }) {
-  const { choices, printers, sheet, update } = counter;
+  const { choices, printers, sheet, refresh, update } = counter;
+  /** The receipt printer whose dialog is open. Null stands for a new one. */
+  const [edited, setEdited] = useState<ReceiptPrinterSettings | null>();
+  const selected = printers.find(({ name }) => name === choices.printer);
   const testPrint = useCall('testPrint');
   const texts = messages.assistant;
   const options = [...printers.filter(({ name }) => name !== null), { name: null, label: messages.print.folder }];
@@ -50,35 +62,60 @@ export function CounterStep({ counter, error, ...step }: Omit<StepProps, 'title'
     testPrint.reset();
   };
   return (
-    <Step {...step} title={texts.counterTitle} error={error ?? testPrint.error}>
-      <fieldset className="options">
-        <legend className="label">{texts.printer}</legend>
-        {options.map(({ name, label }) => (
-          <ToggleButton key={name ?? ''} on={name === choices.printer} onClick={() => selectPrinter(name)}>
-            {label}
-          </ToggleButton>
-        ))}
-      </fieldset>
-      {options.length === 1 && <p className="hint">{texts.noPrinter}</p>}
-      {choices.printer !== null && (
-        <>
+    <>
+      <Step {...step} title={texts.counterTitle} error={error ?? testPrint.error}>
+        <fieldset className="options">
+          <legend className="label">{texts.printer}</legend>
+          {options.map(({ name, label }) => (
+            <ToggleButton key={name ?? ''} on={name === choices.printer} onClick={() => selectPrinter(name)}>
+              {label}
+            </ToggleButton>
+          ))}
+          <Button icon={Plus} onClick={() => setEdited(null)}>
+            {messages.receiptPrinter.add}
+          </Button>
+        </fieldset>
+        {options.length === 1 && <p className="hint">{texts.noPrinter}</p>}
+        {selected?.receipt !== undefined && (
           <div className="form-pair">
-            <SegmentedControl
-              label={messages.print.paper}
-              value={choices.paper}
-              options={listPaperOptions(sheet)}
-              onChange={(paper) => update({ paper })}
-            />
-            <Button disabled={testPrint.isPending} onClick={() => testPrint.mutate({ ...choices, sheet })}>
-              {testPrint.isPending ? texts.printing : texts.testPrint}
-            </Button>
+            <StatusLine tone={isPrinterUsable(selected.state) ? 'good' : 'waits'} icon={Printer}>
+              <span>
+                {messages.print.printerStates[selected.state]} · {messages.print.papers[selected.receipt.paper]}
+              </span>
+            </StatusLine>
+            <Button onClick={() => setEdited(selected.receipt)}>{messages.common.edit}</Button>
           </div>
-          <p role="status">{testPrint.isSuccess ? texts.tested : ''}</p>
-        </>
+        )}
+        {choices.printer !== null && selected?.receipt === undefined && (
+          <>
+            <div className="form-pair">
+              <SegmentedControl
+                label={messages.print.paper}
+                value={choices.paper}
+                options={listPaperOptions(sheet)}
+                onChange={(paper) => update({ paper })}
+              />
+              <Button disabled={testPrint.isPending} onClick={() => testPrint.mutate({ ...choices, sheet })}>
+                {testPrint.isPending ? texts.printing : texts.testPrint}
+              </Button>
+            </div>
+            <p role="status">{testPrint.isSuccess ? texts.tested : ''}</p>
+          </>
+        )}
+        {SETTINGS.map((name) => (
+          <Checkbox key={name} label={texts[name]} checked={choices[name]} onChecked={(checked) => update({ [name]: checked })} />
+        ))}
+      </Step>
+      {edited !== undefined && (
+        <ReceiptPrinterDialog
+          printer={edited}
+          onTested={selectPrinter}
+          onClose={() => {
+            setEdited(undefined);
+            refresh();
+          }}
+        />
       )}
-      {SETTINGS.map((name) => (
-        <Checkbox key={name} label={texts[name]} checked={choices[name]} onChecked={(checked) => update({ [name]: checked })} />
-      ))}
-    </Step>
+    </>
   );
 }

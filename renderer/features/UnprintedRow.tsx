@@ -4,7 +4,7 @@ import { useRoute } from '../api/queries';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { formatMoney, formatTimestamp } from '../ui/format';
-import { saleText, soldItemsText } from './orderText';
+import { findName, saleText, soldItemsText } from './orderText';
 
 interface UnprintedRowProps {
   readonly id: string;
@@ -35,7 +35,7 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
         {away && <span className="open-warning">{messages.print.away}</span>}
         {hasPrintClaims && <span className="open-warning">{warning}</span>}
         <span className="quiet">
-          {formatTimestamp(sale.at, view.site.timeZone)} · {sale.clerk} · {messages.common.kiosk(sale.kiosk)}
+          {formatTimestamp(sale.at, view.site.timeZone)} · {findName(view.session.clerks, sale.clerk)} · {messages.common.kiosk(sale.kiosk)}
         </span>
       </div>
       <div className="open-actions">

@@ -14,6 +14,8 @@ describe('the common state of print jobs', () => {
     ['all are done', [job('done'), job('done')], 2, 'printed'],
     ['all were seen to elsewhere', [], 2, 'printed'],
     ['one failed', [job('done'), job('failed', 'aborted'), job('queued')], 3, 'trouble'],
+    ['a proof is lost, and others are still to come', [job('unknown', 'no_proof'), job('queued')], 2, 'under_way'],
+    ['a proof is lost, and the others are out', [job('unknown', 'no_proof'), job('done')], 2, 'trouble'],
     ['one is not known at a spooler that knows its jobs', [job('unknown', 'vanished')], 1, 'trouble'],
     ['some are with a printer that tells nothing, and others wait', [job('unknown', 'not_told'), job('queued')], 2, 'under_way'],
     ['all that is left is with such a printer', [job('done'), job('unknown', 'not_told')], 2, 'look'],
@@ -38,12 +40,24 @@ describe('a page that may have been printed', () => {
   });
 });
 
-it('a sale is printed once each of its tickets has come out, and a copy does not count twice', () => {
-  const ticketJob = (number: number, state = 'done') =>
-    ({ state, file: null, tickets: [{ event: 'match', number }] }) as unknown as PrintJobView;
-  expect(printProgress([ticketJob(1), ticketJob(2)], 2, false)).toBe('printed');
-  expect(printProgress([{ ...ticketJob(1), file: 'tickets.pdf' }], 1, false)).toBe('savedPdf');
-  expect(printProgress([ticketJob(1), ticketJob(1)], 2, false)).toBe('notPrinted');
-  expect(printProgress([ticketJob(1), ticketJob(2, 'printing')], 2, true)).toBe('printing');
-  expect(printProgress([ticketJob(1, 'failed'), ticketJob(2, 'printing')], 2, true)).toBe('notPrinted');
+describe('the progress of a sale of two tickets', () => {
+  const ticket = (number: number, change: Partial<PrintJobView> = {}) => ({
+    ...job('done'),
+    tickets: [{ event: 'match', number, copy: 0 }],
+    ...change,
+  });
+  const proven = (number: number) => ticket(number, { isProven: true });
+  const printers = [{ name: 'till', label: '', isDefault: false, state: 'out_of_paper', detail: null }] as const;
+  it.each([
+    ['the printer has confirmed both', [proven(1), proven(2)], false, 'printed'],
+    ['one has no proof, though the log has both', [proven(1), ticket(2)], true, 'sent'],
+    ['both are in a file', [ticket(1, { printer: null }), ticket(2, { printer: null })], true, 'savedPdf'],
+    ['another kiosk has seen to them, and this one to the receipt', [{ ...proven(1), kind: 'receipt' }], true, 'issued'],
+    ['a copy does not count twice', [proven(1), proven(1)], false, 'printing'],
+    ['a proof is lost', [proven(1), ticket(2, { state: 'unknown', reason: 'no_proof' })], false, 'unknown'],
+    ['one has failed', [ticket(1, { state: 'failed' }), ticket(2, { state: 'printing' })], false, 'notPrinted'],
+    ['the paper has run out', [proven(1), ticket(2, { state: 'submitted', printer: 'till' })], false, 'out_of_paper'],
+  ] as const)('%s', (_, jobs, isIssued, progress) => {
+    expect(printProgress(jobs, printers, { ticketCount: 2, isIssued, isPrinting: true })).toBe(progress);
+  });
 });

@@ -1,4 +1,13 @@
-import { isInProgress, needsClerk, type PrintJobView, type PrintReason } from '../../shared/api/printing';
+import {
+  isInProgress,
+  isPrinterUsable,
+  needsClerk,
+  type PrinterState,
+  type PrinterView,
+  type PrintJobView,
+  type PrintReason,
+} from '../../shared/api/printing';
+import { messages } from '../messages';
 
 /** The stage of a print request. `look` means that the printer does not report results, so the clerk has to check the pages. */
 export type PrintStage = 'ready' | 'under_way' | 'look' | 'printed' | 'trouble';
@@ -11,28 +20,72 @@ export type PrintStage = 'ready' | 'under_way' | 'look' | 'printed' | 'trouble';
 export function printStage(jobs: readonly PrintJobView[], jobCount: number): PrintStage {
   if (jobCount === 0) return 'ready';
   const blockedJobs = jobs.filter(needsClerk);
-  if (blockedJobs.some(({ reason }) => reason !== 'not_told')) return 'trouble';
+  // A ticket whose proof is lost does not stop the others, so the clerk is asked about it when they are out.
+  if (blockedJobs.some(({ reason }) => reason !== 'not_told' && reason !== 'no_proof')) return 'trouble';
   if (jobs.some(isInProgress)) return 'under_way';
+  if (blockedJobs.some(({ reason }) => reason === 'no_proof')) return 'trouble';
   return blockedJobs.length > 0 ? 'look' : 'printed';
 }
 
 /** The reasons that leave a job's outcome uncertain: it reached the printer, but may or may not have been printed. */
-const UNCERTAIN_REASONS: readonly (PrintReason | null)[] = ['cancelled', 'aborted', 'vanished', 'not_told'];
+const UNCERTAIN_REASONS: readonly (PrintReason | null)[] = ['cancelled', 'aborted', 'vanished', 'not_told', 'no_proof'];
 
 /** Whether a job may have been printed, which only the clerk can confirm. */
 export function mayHavePrinted(job: PrintJobView): boolean {
   return needsClerk(job) && UNCERTAIN_REASONS.includes(job.reason);
 }
 
-export type PrintProgress = 'notPrinted' | 'printing' | 'printed' | 'savedPdf';
+/** What is known of finished tickets. `issued` means that only the log knows of them, which does not record where they went. */
+export type PrintOutcome = 'printed' | 'sent' | 'savedPdf' | 'issued';
+
+/** Returns what may be said about the finished jobs among these. This is the only place that decides on the word "Printed". */
+export function findOutcome(jobs: readonly PrintJobView[]): PrintOutcome {
+  const doneJobs = jobs.filter(({ state }) => state === 'done');
+  const paperJobs = doneJobs.filter(({ printer }) => printer !== null);
+  if (paperJobs.length === 0) return doneJobs.length === 0 ? 'issued' : 'savedPdf';
+  return paperJobs.every(({ isProven }) => isProven) ? 'printed' : 'sent';
+}
+
+export type PrintProgress = PrintOutcome | 'notPrinted' | 'printing' | 'waiting' | 'unknown';
+
+interface SaleProgress {
+  readonly ticketCount: number;
+  /** Whether the log says that all tickets have been issued. */
+  readonly isIssued: boolean;
+  readonly isPrinting: boolean;
+}
 
 /**
- * Returns the print progress of a sale of `n` tickets. It is based on this kiosk's print jobs rather than on the log, which does not
- * advance without a majority.
+ * Returns the print progress of a sale, or the state of the printer that holds it up. Its jobs come before the log, which does not advance
+ * without a majority.
  */
-export function printProgress(jobs: readonly PrintJobView[], n: number, inProgress: boolean): PrintProgress {
-  const printedTickets = jobs.flatMap(({ state, tickets }) => (state === 'done' ? tickets : []));
-  if (new Set(printedTickets.map(({ event, number }) => `${event}/${number}`)).size >= n)
-    return jobs.some(({ state, file }) => state === 'done' && file === null) ? 'printed' : 'savedPdf';
-  return inProgress && !jobs.some(needsClerk) ? 'printing' : 'notPrinted';
+export function printProgress(
+  saleJobs: readonly PrintJobView[],
+  printers: readonly PrinterView[],
+  { ticketCount, isIssued, isPrinting }: SaleProgress,
+): PrintProgress | PrinterState {
+  const jobs = saleJobs.filter(({ kind }) => kind === 'tickets');
+  const doneTickets = jobs.flatMap(({ state, tickets }) => (state === 'done' ? tickets : []));
+  if (isIssued || new Set(doneTickets.map(({ event, number }) => `${event}/${number}`)).size >= ticketCount) return findOutcome(jobs);
+  const [blockingPrinter] = jobs.flatMap((job) => findBlockingPrinter(job, printers) ?? []);
+  if (blockingPrinter !== undefined) return blockingPrinter.state;
+  if (jobs.some(needsClerk)) return jobs.filter(needsClerk).every(mayHavePrinted) ? 'unknown' : 'notPrinted';
+  return isPrinting ? 'printing' : 'notPrinted';
+}
+
+/** Returns the printer of a job that is held up by that printer's state. */
+export function findBlockingPrinter(job: PrintJobView, printers: readonly PrinterView[]): PrinterView | undefined {
+  return isInProgress(job) ? printers.find(({ name, state }) => name === job.printer && !isPrinterUsable(state)) : undefined;
+}
+
+export function givesProof(printer: PrinterView | undefined): boolean {
+  return (printer?.receipt?.proof ?? 'none') !== 'none';
+}
+
+export function printerName({ name, label }: Pick<PrinterView, 'name' | 'label'>): string {
+  return name === null ? messages.print.folder : label;
+}
+
+export function printerRemedy({ state, receipt }: PrinterView): string {
+  return state === 'unreachable' && receipt !== undefined ? messages.receiptPrinter.unreachable : messages.print.remedies[state];
 }

@@ -41,6 +41,7 @@ import {
   type NoticeItem,
   offlineTitle,
   openSalesNotices,
+  printerNotices,
   problemsFirst,
   stateNotices,
   unprintableNotices,
@@ -224,6 +225,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
       screens.includes('kiosks') && findBlockedReason(view, membershipChange) === null ? readmit : null,
       setFlow,
     ),
+    ...printerNotices(queue, () => setScreen('printing')),
     ...reports,
     ...unprintableNotices(view, queue?.blockedSales ?? 0),
     ...openSalesNotices(openSales),
@@ -252,7 +254,15 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
                   view={view}
                   order={order}
                   sale={sale}
-                  printing={sale.state.kind === 'sold' ? printProgress(jobs, sale.state.sold.tickets.length, isPrinting) : 'notPrinted'}
+                  printing={
+                    sale.state.kind === 'sold'
+                      ? printProgress(jobs, queue?.printers ?? [], {
+                          ticketCount: sale.state.sold.tickets.length,
+                          isIssued: sale.state.printed,
+                          isPrinting,
+                        })
+                      : 'notPrinted'
+                  }
                   onPrint={onPrint}
                 />
               ) : (

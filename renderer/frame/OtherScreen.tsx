@@ -54,7 +54,7 @@ export function OtherScreen({
 }: OtherScreenProps) {
   switch (screen) {
     case 'ready':
-      return <ReadyScreen view={view} onBack={() => onScreen('kiosks')} />;
+      return <ReadyScreen view={view} onBack={() => onScreen('kiosks')} onPrinters={() => onScreen('printing')} />;
     case 'holds':
       return <HoldsScreen view={view} onSell={onSell} />;
     case 'sales':

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { BACKUP_OLD_MS } from '../../shared/api/backups';
+import { isInProgress, isPrinterUsable, type PrintQueueView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import type { LocalReserveView, Note } from '../../shared/domain/reserves';
@@ -8,6 +9,7 @@ import { describeNote } from '../../shared/i18n/reserveText';
 import { findNewestBackup } from '../../shared/readiness/checks';
 import { notesToShow } from '../features/notes';
 import { isGateConflict, isOffline, lacksReserve, localTicketsLeft } from '../features/offline';
+import { printerRemedy } from '../features/printStage';
 import { type Flow, findFlowFor, findRemedy, offerText } from '../kiosks/flows/flow';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
@@ -155,6 +157,23 @@ function offlineNotice(view: KioskView): NoticeItem {
 export function unprintableNotices(view: KioskView, saleCount: number): readonly NoticeItem[] {
   if (saleCount === 0 || !isOffline(view)) return [];
   return [{ id: 'unprintable', kind: 'waiting', title: messages.reserve.unprintable(saleCount), text: messages.reserve.unprintableText }];
+}
+
+/** Returns a notice for each printer that can't print, if it is the selected one or jobs are waiting for it. */
+export function printerNotices(queue: PrintQueueView | null, showPrinters: () => void): readonly NoticeItem[] {
+  if (queue === null) return [];
+  const isNeeded = (name: string | null) =>
+    name === queue.choice.printer || queue.jobs.some((job) => job.printer === name && isInProgress(job));
+  return queue.printers
+    .filter(({ name, state }) => !isPrinterUsable(state) && isNeeded(name))
+    .map((printer) => ({
+      id: 'printer-fault',
+      key: `printer ${printer.name}`,
+      kind: 'problem',
+      title: messages.print.fault(messages.print.printerStates[printer.state], printer.label),
+      text: printerRemedy(printer),
+      action: { label: messages.print.printers, run: showPrinters },
+    }));
 }
 
 /** Formats the notes about reported offline sales as sentences. Notes with the same cause, such as a price change, are merged into one. */

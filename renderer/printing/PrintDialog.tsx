@@ -1,9 +1,10 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { CircleAlert, CircleCheckBig, Eye, Hourglass, Printer as PrinterIcon, Receipt } from 'lucide-react';
+import { CircleAlert, CircleCheckBig, Eye, Hourglass, Printer as PrinterIcon, Receipt, Send } from 'lucide-react';
 import { useContext, useMemo, useRef, useState } from 'react';
 import type { TicketDocument } from '../../shared/api/ipc';
 import {
   isInProgress,
+  isPrinterUsable,
   needsClerk,
   type PrintChoice,
   type PrinterView,
@@ -15,7 +16,7 @@ import { isReplacementPrint } from '../../shared/domain/sales';
 import { call } from '../api/call';
 import { useRoute } from '../api/queries';
 import { usePaperOptions } from '../features/paperOptions';
-import { mayHavePrinted, type PrintStage, printStage } from '../features/printStage';
+import { findOutcome, givesProof, mayHavePrinted, type PrintStage, printerName, printStage } from '../features/printStage';
 import { OpenButton } from '../features/Toast';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -24,7 +25,7 @@ import { useLayoutEffect } from '../ui/effects';
 import { type DisplayError, ErrorText, KioskIdContext, toDisplayError } from '../ui/errors';
 import { SelectField } from '../ui/fields';
 import { ScrollRegion, StatusLine } from '../ui/layout';
-import { findJobError, findPrinterName, printerName } from './PrintJobRow';
+import { describeJobs, findJobError, findPrinterName, toPrinterError } from './PrintJobRow';
 
 /** The value of the "PDF to a folder" option in the printer list. It can't clash with a printer, whose name is never empty. */
 const PDF_FOLDER_OPTION = '';
@@ -47,6 +48,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const [choice, setChoice] = useState<PrintChoice | null>(null);
   const { printer, paper } = choice !== null && queue.printers.some(({ name }) => name === choice.printer) ? choice : queue.choice;
   const paperOptions = usePaperOptions();
+  const printerView = queue.printers.find(({ name }) => name === printer);
   const [jobIds, setJobIds] = useState<readonly string[]>([]);
   /** The previews as they were when Print was tapped. Fresh ones would already show the next copy number. */
   const [frozenSvgs, setFrozenSvgs] = useState<ReadonlyMap<string, string>>(new Map());
@@ -75,7 +77,10 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
     mainButton.current?.focus();
   }, [tickets === null, stage]);
 
-  const selection = useMemo(() => selectedTickets(tickets ?? [], overrides), [tickets, overrides]);
+  const saleJobs = queue.jobs.filter((job) => job.sale === sale);
+  // An earlier job says little by itself, because its ticket may have been replaced since.
+  const recentJobs = saleJobs.filter((job) => isInProgress(job) || jobIds.includes(job.id));
+  const selection = selectedTickets(tickets ?? [], recentJobs, overrides);
   const submitJobs = async (content: { readonly receipt: true } | { readonly tickets: { event: string; number: number }[] }) => {
     if (isSubmitting.current) return;
     isSubmitting.current = true;
@@ -117,16 +122,19 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
       <p className="dialog-sub numeric">
         {tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refundedCount)}
       </p>
-      <CopyWarning tickets={selection} sale={saleView ?? null} quiet={isFinished || stage === 'look'} />
+      <CopyWarning tickets={selection} sale={saleView ?? null} quiet={isFinished || stage === 'look' || needsConfirmation} />
       <Previews
         tickets={tickets}
         frozenSvgs={frozenSvgs}
         selection={selection}
         failed={error !== null}
         marksPrinted={!isWaitingForMajority}
+        findJobs={(ticket) =>
+          (ticket.onPaper ? saleJobs : recentJobs).filter((job) => job.tickets.map(ticketKey).includes(ticketKey(ticket)))
+        }
         onToggle={(ticket, selected) => setOverrides(new Map([...overrides, [ticketKey(ticket), selected]]))}
       />
-      <JobLine jobs={jobs} stage={stage} queue={queue} error={error} onError={showError} />
+      <JobLine jobs={jobs} stage={stage} queue={queue} selectedPrinter={printerView} error={error} onError={showError} />
       <div className="print-actions">
         <SelectField
           label={messages.print.printer}
@@ -134,12 +142,14 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
           options={queue.printers.map(toPrinterOption)}
           onChange={(name) => setChoice({ printer: name === PDF_FOLDER_OPTION ? null : name, paper })}
         />
-        <SelectField
-          label={messages.print.paper}
-          value={paper}
-          options={paperOptions}
-          onChange={(next) => setChoice({ printer, paper: next })}
-        />
+        {printerView?.receipt === undefined && (
+          <SelectField
+            label={messages.print.paper}
+            value={paper}
+            options={paperOptions}
+            onChange={(next) => setChoice({ printer, paper: next })}
+          />
+        )}
         {!needsConfirmation && (
           <Button icon={Receipt} disabled={tickets === null || isPrintingReceipt} onClick={() => void submitJobs({ receipt: true })}>
             {receiptCount === 0 ? messages.print.receipt : messages.print.receiptCopy(receiptCount)}
@@ -175,17 +185,24 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
 
 function toPrinterOption(printer: PrinterView) {
   const { name, state } = printer;
-  const problem = state === 'ready' || state === 'untold' ? '' : ` (${messages.print.printerStates[state]})`;
+  const problem = isPrinterUsable(state) ? '' : ` (${messages.print.printerStates[state]})`;
   return { value: name ?? PDF_FOLDER_OPTION, label: printerName(printer) + problem };
 }
 
 /**
- * Returns the selected tickets. By default these are the unprinted tickets, or all tickets if every one has been printed. `overrides` has
- * the clerk's own choices.
+ * Returns the selected tickets. By default these are the ones that are neither printed nor on their way, or all tickets if there are none
+ * of those. `overrides` has the clerk's own choices.
  */
-function selectedTickets(tickets: readonly TicketDocument[], overrides: ReadonlyMap<string, boolean>): readonly TicketDocument[] {
-  const allPrinted = tickets.every(({ onPaper }) => onPaper);
-  return tickets.filter((ticket) => overrides.get(ticketKey(ticket)) ?? (allPrinted || !ticket.onPaper));
+function selectedTickets(
+  tickets: readonly TicketDocument[],
+  jobs: readonly PrintJobView[],
+  overrides: ReadonlyMap<string, boolean>,
+): readonly TicketDocument[] {
+  // The log hears of a printed ticket a little later than the queue does.
+  const keys = new Set(jobs.flatMap((job) => (needsClerk(job) ? [] : job.tickets.map(ticketKey))));
+  const isOpen = (ticket: TicketDocument) => !ticket.onPaper && !keys.has(ticketKey(ticket));
+  const hasOpenTickets = tickets.some(isOpen);
+  return tickets.filter((ticket) => overrides.get(ticketKey(ticket)) ?? (!hasOpenTickets || isOpen(ticket)));
 }
 
 function CopyWarning({ tickets, sale, quiet }: { tickets: readonly TicketDocument[]; sale: SaleView | null; quiet: boolean }) {
@@ -210,10 +227,11 @@ interface PreviewsProps {
    * suggest that the job is done.
    */
   readonly marksPrinted: boolean;
+  readonly findJobs: (ticket: TicketDocument) => readonly PrintJobView[];
   readonly onToggle: (ticket: TicketDocument, selected: boolean) => void;
 }
 
-function Previews({ tickets, frozenSvgs, selection, failed, marksPrinted, onToggle }: PreviewsProps) {
+function Previews({ tickets, frozenSvgs, selection, failed, marksPrinted, findJobs, onToggle }: PreviewsProps) {
   // Memoize the image URLs, because a sale can have a hundred previews.
   const images = useMemo(
     () =>
@@ -230,6 +248,7 @@ function Previews({ tickets, frozenSvgs, selection, failed, marksPrinted, onTogg
       ) : (
         images.map(({ ticket, src }) => {
           const selected = selection.includes(ticket);
+          const outcome = findOutcome(findJobs(ticket));
           return (
             <button
               key={ticketKey(ticket)}
@@ -240,7 +259,9 @@ function Previews({ tickets, frozenSvgs, selection, failed, marksPrinted, onTogg
               onClick={() => onToggle(ticket, !selected)}
             >
               <img alt={messages.print.preview(ticket.number)} src={src} />
-              {marksPrinted && ticket.onPaper && <span className="preview-mark">{messages.print.onPaper}</span>}
+              {marksPrinted && (ticket.onPaper || outcome !== 'issued') && (
+                <span className="preview-mark">{messages.print.progresses[outcome]}</span>
+              )}
             </button>
           );
         })
@@ -253,22 +274,33 @@ interface JobLineProps {
   readonly jobs: readonly PrintJobView[];
   readonly stage: PrintStage;
   readonly queue: PrintQueueView;
+  readonly selectedPrinter: PrinterView | undefined;
   readonly error: DisplayError | null;
   readonly onError: (error: unknown) => void;
 }
 
-function JobLine({ jobs, stage, queue, error, onError }: JobLineProps) {
+function JobLine({ jobs, stage, queue, selectedPrinter, error, onError }: JobLineProps) {
   const blockedJob = stage === 'look' || stage === 'under_way' ? undefined : jobs.find(needsClerk);
   const problem = error ?? (blockedJob === undefined ? null : findJobError(blockedJob, queue.printers));
   if (problem !== null) {
     return (
       <StatusLine tone="bad" icon={CircleAlert} data-testid="print-job" data-stage={stage}>
-        <ErrorText error={problem} />
+        <span>
+          {error === null && blockedJob !== undefined && jobs.length > 1 && <strong>{describeJobs(jobs.filter(needsClerk))}: </strong>}
+          <ErrorText error={problem} />
+        </span>
       </StatusLine>
     );
   }
   const [first] = jobs;
-  if (first === undefined) return null;
+  if (first === undefined) {
+    if (selectedPrinter === undefined || isPrinterUsable(selectedPrinter.state)) return null;
+    return (
+      <StatusLine tone="waits" icon={CircleAlert}>
+        <ErrorText error={toPrinterError(selectedPrinter)} />
+      </StatusLine>
+    );
+  }
   const printer = findPrinterName(first.printer, queue.printers);
   const countTickets = (list: readonly PrintJobView[]) => list.reduce((sum, { tickets }) => sum + tickets.length, 0);
   if (stage === 'look') {
@@ -284,21 +316,33 @@ function JobLine({ jobs, stage, queue, error, onError }: JobLineProps) {
     );
   }
   if (stage === 'printed') {
-    const text = first.file !== null ? messages.print.savedPdf : messages.print.sent(printer, countTickets(jobs));
+    const outcome = findOutcome(jobs);
+    const what = first.kind === 'receipt' ? messages.print.receipt : messages.common.tickets(countTickets(jobs));
+    const text = outcome === 'printed' || outcome === 'sent' ? messages.print[outcome](what, printer) : messages.print.progresses[outcome];
     return (
-      <StatusLine tone="good" icon={CircleCheckBig} data-testid="print-job" data-stage={stage}>
-        <span>{first.kind === 'receipt' && first.file === null ? messages.print.receiptDone : text}</span>
+      <StatusLine tone="good" icon={outcome === 'sent' ? Send : CircleCheckBig} data-testid="print-job" data-stage={stage}>
+        <span>{text}</span>
         {first.file !== null && <OpenButton file={first.file} onError={onError} />}
       </StatusLine>
     );
   }
-  const waitReason = jobs.map((job) => findJobError(job, queue.printers)).find((cause) => cause !== null);
-  const printedCount = countTickets(jobs.filter(({ state }) => state === 'done'));
+  const waitReason = jobs
+    .filter(isInProgress)
+    .map((job) => findJobError(job, queue.printers))
+    .find((cause) => cause !== null);
+  const doneCount = countTickets(jobs.filter(({ state }) => state === 'done'));
+  const countText = givesProof(queue.printers.find(({ name }) => name === first.printer))
+    ? messages.print.printedCount
+    : messages.print.sentCount;
   return (
     <StatusLine tone={waitReason === undefined ? undefined : 'waits'} icon={Hourglass} data-testid="print-job" data-stage={stage}>
       {waitReason === undefined ? (
         <span>
-          {first.kind === 'receipt' ? messages.print.printing : messages.print.progress(printedCount, countTickets(jobs), printer)}
+          {first.printer === null
+            ? messages.print.makingPdf
+            : first.kind === 'receipt'
+              ? messages.print.progresses.printing
+              : countText(doneCount, countTickets(jobs), printer)}
         </span>
       ) : (
         <ErrorText error={waitReason} />

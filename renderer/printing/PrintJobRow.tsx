@@ -1,5 +1,14 @@
+import { CircleCheck, CircleHelp, CircleX, FileText, Hourglass, Send } from 'lucide-react';
 import { useState } from 'react';
-import { isInProgress, needsClerk, type PrintDecision, type PrinterView, type PrintJobView } from '../../shared/api/printing';
+import {
+  isInProgress,
+  needsClerk,
+  type PrintDecision,
+  type PrinterView,
+  type PrintJobView,
+  type PrintQueueView,
+} from '../../shared/api/printing';
+import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
 import type { KioskView } from '../../shared/api/service';
 import { isReplacementPrint } from '../../shared/domain/sales';
 import { formatReportTitle } from '../../shared/i18n/shiftText';
@@ -7,22 +16,31 @@ import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
 import { useSaleView } from '../api/queries';
 import { spansSeveralEvents } from '../features/orderText';
+import { findBlockingPrinter, findOutcome, mayHavePrinted, type PrintProgress, printerName, printerRemedy } from '../features/printStage';
 import { OpenButton } from '../features/Toast';
 import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
-import { formatTimestamp } from '../ui/format';
+import { formatTime } from '../ui/format';
 
-export function printerName({ name, label }: Pick<PrinterView, 'name' | 'label'>): string {
-  return name === null ? messages.print.folder : label;
-}
+const ICONS = {
+  printed: CircleCheck,
+  sent: Send,
+  savedPdf: FileText,
+  issued: CircleCheck,
+  notPrinted: CircleX,
+  printing: Hourglass,
+  waiting: Hourglass,
+  unknown: CircleHelp,
+} as const;
 
 export function findPrinterName(name: string | null, printers: readonly PrinterView[]): string {
-  return printerName(printers.find((printer) => printer.name === name) ?? { name, label: name ?? '' });
+  const label = isReceiptPrinter(name) ? messages.receiptPrinter.defaultLabel : (name ?? '');
+  return printerName(printers.find((printer) => printer.name === name) ?? { name, label });
 }
 
-/** Returns a job's detail: a translated message, the spooler's own text or, for a PDF file, its path and an error code. */
+/** Returns a job's detail: a translated message, the spooler's own text or, for a PDF file, an error code. */
 function detailText({ reason, detail }: PrintJobView): string {
   if (detail === null) return '';
   if (typeof detail === 'object') return messages.formatMessage(detail);
@@ -35,63 +53,93 @@ export function findJobError(job: PrintJobView, printers: readonly PrinterView[]
   // Waiting for the network is not a failure, so it has no code to quote to support.
   if (reason !== null)
     return { code: reason === 'no_majority' ? null : reason, format: () => messages.print.reasons[reason](detailText(job)) };
-  const printer = printers.find(({ name }) => name === job.printer);
-  if (!isInProgress(job) || printer === undefined || printer.state === 'ready' || printer.state === 'untold') return null;
-  const { state } = printer;
-  return { code: state, format: () => `${messages.print.printerStates[state]}. ${messages.print.remedies[state]}` };
+  const printer = findBlockingPrinter(job, printers);
+  return printer === undefined ? null : toPrinterError(printer);
 }
 
-/** Describes the tickets of a job by their numbers, or by their count if they are for several events. */
-function ticketsText({ tickets }: PrintJobView): string {
+export function toPrinterError(printer: PrinterView): DisplayError {
+  return { code: null, format: () => `${messages.print.printerStates[printer.state]}. ${printerRemedy(printer)}` };
+}
+
+/** Describes the tickets of some jobs by their numbers, or by their count if they are for several events. */
+export function describeJobs(jobs: readonly PrintJobView[]): string {
+  const tickets = jobs.flatMap((job) => job.tickets);
+  const report = jobs[0]?.report;
+  if (report !== undefined) return formatReportTitle(report.shift, report.z, messages);
+  if (tickets.length === 0) return messages.print.receipt;
   if (spansSeveralEvents(tickets)) return messages.common.tickets(tickets.length);
-  return messages.print.jobTickets(formatTicketRanges(tickets.map(({ number }) => number)), tickets.length);
+  return messages.print.jobTickets(formatTicketRanges(tickets.map(({ number }) => number).sort((a, b) => a - b)), tickets.length);
+}
+
+const findCopyNumber = (job: PrintJobView) => Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
+
+/** Joins the jobs of an order that have fared alike into one row. A page that may have been printed needs a decision of its own. */
+export function groupJobs(jobs: readonly PrintJobView[]): readonly (readonly PrintJobView[])[] {
+  const groups = new Map<string, PrintJobView[]>();
+  for (const job of jobs) {
+    const fate = isInProgress(job) ? [] : [job.reason, job.isProven, job.file, findCopyNumber(job)];
+    const key = mayHavePrinted(job) || job.kind === 'report' ? job.id : JSON.stringify([job.sale, job.kind, job.printer, fate]);
+    groups.set(key, [...(groups.get(key) ?? []), job]);
+  }
+  return [...groups.values()];
 }
 
 interface PrintJobRowProps {
-  readonly job: PrintJobView;
+  /** One of the groups that `groupJobs` returns. */
+  readonly jobs: readonly PrintJobView[];
   readonly view: KioskView;
-  readonly printers: readonly PrinterView[];
+  readonly queue: PrintQueueView;
 }
 
-export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
+export function PrintJobRow({ jobs, view, queue: { printers, choice } }: PrintJobRowProps) {
+  const job = jobs[0]!;
   const [error, setError] = useState<DisplayError | null>(null);
   const [refundOpen, setRefundOpen] = useState(false);
-  const copyNumber = Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
+  const copyNumber = findCopyNumber(job);
   const sale = useSaleView(refundOpen || copyNumber > 0 ? job.sale : null);
   const isReplacement = job.tickets.some((ticket) => isReplacementPrint(sale ?? {}, ticket));
   const showError = (error: unknown) => setError(toDisplayError(error));
-  const decide = async (decision: PrintDecision) => {
-    try {
-      await call('printDecision', { id: job.id, decision });
-      setError(null);
-    } catch (failure) {
-      showError(failure);
-    }
+  const decideAll = (list: readonly PrintJobView[], decision: PrintDecision) => {
+    setError(null);
+    return Promise.all(list.map(({ id }) => call('printDecision', { id, decision })));
+  };
+  const button = (decision: PrintDecision, label: string, kind?: 'primary') => (
+    <Button kind={kind} onClick={() => void decideAll(jobs, decision).catch(showError)}>
+      {label}
+    </Button>
+  );
+  const queuedJobs = jobs.filter(({ state }) => state === 'queued');
+  const moveToSelectedPrinter = async () => {
+    await decideAll(queuedJobs, 'drop');
+    const tickets = queuedJobs.flatMap((queued) => queued.tickets).map(({ event, number }) => ({ event, number }));
+    await call('print', { sale: job.sale, ...choice, ...(job.kind === 'receipt' ? { receipt: true } : { tickets }) });
   };
   const problem = findJobError(job, printers);
-  const printer = findPrinterName(job.printer, printers);
-  const claimed = job.tickets.some((ticket) => ticket.copy !== null);
+  const progress = findRowProgress(job, problem !== null);
+  const Icon = ICONS[progress];
+  const isClaimed = job.tickets.some(({ copy }) => copy !== null);
+  const tickets = jobs.flatMap((each) => each.tickets);
+  const event = spansSeveralEvents(tickets) ? undefined : view.events.find(({ id }) => id === tickets[0]?.event);
   return (
-    <li className={`open-row print-row print-row-${job.state}`} data-testid="print-row" data-state={job.state}>
+    <li className="print-row" data-testid="print-row" data-state={job.state} data-progress={progress}>
+      <Icon aria-hidden="true" />
       <div className="open-text">
         <strong>
-          {job.state === 'done' && job.file !== null ? messages.print.savedPdf : messages.print.states[job.state]} ·{' '}
-          {job.report
-            ? formatReportTitle(job.report.shift, job.report.z, messages)
-            : job.kind === 'receipt'
-              ? messages.print.receipt
-              : ticketsText(job)}
-          {copyNumber > 0 && ` · ${isReplacement ? messages.replacing.replacement : messages.print.copy(copyNumber)}`}
+          {describeJobs(jobs)}
+          {copyNumber > 0 && ` · ${isReplacement ? messages.replacing.replacement : messages.print.copy(copyNumber)}`} ·{' '}
+          <span className="print-row-state">{messages.print.progresses[progress]}</span>
         </strong>
-        <span>
-          {job.report ? printer : messages.print.of(job.sale, printer)} · {formatTimestamp(job.at, view.site.timeZone)}
+        <span className="print-row-facts">
+          {[
+            event?.name,
+            job.kind !== 'report' && messages.result.sale(job.sale),
+            progress !== 'savedPdf' && findPrinterName(job.printer, printers),
+            formatTime(new Date(job.at), view.site.timeZone),
+          ]
+            .filter(Boolean)
+            .join(' · ')}
         </span>
-        {problem !== null && (
-          <span className="open-warning">
-            <ErrorText error={problem} />
-          </span>
-        )}
-        {job.file !== null && <span className="quiet">{messages.exports.saved(job.file)}</span>}
+        {problem !== null && <ErrorText error={problem} />}
         {error !== null && (
           <span className="open-warning" role="alert">
             <ErrorText error={error} />
@@ -100,7 +148,23 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
       </div>
       <div className="open-actions">
         {job.file !== null && <OpenButton file={job.file} onError={showError} />}
-        <JobActions job={job} claimed={claimed} onDecision={(decision) => void decide(decision)} onVoid={() => setRefundOpen(true)} />
+        {queuedJobs.length > 0 && job.kind !== 'report' && job.printer !== choice.printer && (
+          <Button kind="primary" onClick={() => void moveToSelectedPrinter().catch(showError)}>
+            {messages.print.move}
+          </Button>
+        )}
+        {isInProgress(job) && (job.printer !== null || job.state === 'queued') && button('drop', messages.print.cancelJob)}
+        {needsClerk(job) && (
+          <>
+            {button('copy', isClaimed ? messages.print.printCopy : messages.print.printAgain, 'primary')}
+            {isClaimed && button('printed', messages.print.alreadyPrinted)}
+            {job.kind !== 'tickets' ? (
+              button('drop', messages.print.drop)
+            ) : (
+              <Button onClick={() => setRefundOpen(true)}>{messages.common.refund}</Button>
+            )}
+          </>
+        )}
       </div>
       {refundOpen && sale !== null && (
         <VoidDialog sale={sale} view={view} reason={messages.print.voidReason} onClose={() => setRefundOpen(false)} />
@@ -109,28 +173,8 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
   );
 }
 
-interface JobActionsProps {
-  readonly job: PrintJobView;
-  /** True if the log has already assigned a copy number to one of the job's tickets. */
-  readonly claimed: boolean;
-  readonly onDecision: (decision: PrintDecision) => void;
-  readonly onVoid: () => void;
-}
-
-function JobActions({ job, claimed, onDecision, onVoid }: JobActionsProps) {
-  const actionButton = (decision: PrintDecision, label: string, primary = false) => (
-    <Button kind={primary ? 'primary' : undefined} onClick={() => onDecision(decision)}>
-      {label}
-    </Button>
-  );
-  if (job.state === 'queued') return actionButton('drop', messages.print.drop);
-  if (isInProgress(job)) return job.printer === null ? null : actionButton('drop', messages.print.cancelJob);
-  if (!needsClerk(job)) return null;
-  return (
-    <>
-      {actionButton('copy', claimed ? messages.print.printCopy : messages.print.printAgain, true)}
-      {claimed && actionButton('printed', messages.print.alreadyPrinted)}
-      {job.kind !== 'tickets' ? actionButton('drop', messages.print.drop) : <Button onClick={onVoid}>{messages.common.refund}</Button>}
-    </>
-  );
+function findRowProgress(job: PrintJobView, hasProblem: boolean): PrintProgress {
+  if (isInProgress(job)) return hasProblem || job.state === 'queued' ? 'waiting' : 'printing';
+  if (needsClerk(job)) return mayHavePrinted(job) ? 'unknown' : 'notPrinted';
+  return findOutcome([job]);
 }

@@ -6,7 +6,8 @@ import { queryClient } from '../api/queries';
 import { messages } from '../messages';
 import { PrintingScreen } from './PrintingScreen';
 
-vi.mock('./PrintJobRow', () => ({ PrintJobRow: () => <li data-job="" /> }));
+vi.mock('./PrintJobRow', () => ({ PrintJobRow: () => <li data-job="" />, groupJobs: (jobs: unknown[]) => jobs.map((job) => [job]) }));
+vi.mock('./Printers', () => ({ Printers: () => null }));
 
 it('draws 50 rows of each list, and counts the other jobs of the whole queue', () => {
   const jobs = Array.from({ length: 120 }, (_, id) => ({ id, state: id % 2 === 0 ? 'queued' : 'failed' }));

@@ -1,4 +1,5 @@
-import { ArrowLeft, CircleCheck, Hand, OctagonAlert, Power, TriangleAlert } from 'lucide-react';
+import { ArrowLeft, CircleCheck, Hand, OctagonAlert, Power, Printer, TriangleAlert } from 'lucide-react';
+import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import type { Check } from '../../shared/domain/findings';
 import { assessReadiness, type KioskReadiness } from '../../shared/readiness/readiness';
@@ -13,7 +14,7 @@ const AGE_INTERVAL_MS = 5_000;
 const ICONS = { good: CircleCheck, warning: TriangleAlert, bad: OctagonAlert } as const;
 
 /** "Ready for tonight?": one verdict for the site, and the checks of every kiosk. */
-export function ReadyScreen({ view, onBack }: { view: KioskView; onBack: () => void }) {
+export function ReadyScreen({ view, onBack, onPrinters }: { view: KioskView; onBack: () => void; onPrinters: () => void }) {
   const texts = messages.ready;
   const { state, faultCount, site, kiosks } = assessReadiness(view, useNow(AGE_INTERVAL_MS), messages);
   const Icon = ICONS[state];
@@ -37,14 +38,14 @@ export function ReadyScreen({ view, onBack }: { view: KioskView; onBack: () => v
       <LeftOpenShifts view={view} />
       <ul className="ready-kiosks">
         {kiosks.map((kiosk) => (
-          <KioskChecks key={kiosk.kiosk.id} {...kiosk} />
+          <KioskChecks key={kiosk.kiosk.id} {...kiosk} onPrinters={hasAccess(view.session, PRINT_ACCESS) ? onPrinters : null} />
         ))}
       </ul>
     </ScrollRegion>
   );
 }
 
-function KioskChecks({ kiosk, state, checks, switchOff }: KioskReadiness) {
+function KioskChecks({ kiosk, state, checks, switchOff, onPrinters }: KioskReadiness & { onPrinters: (() => void) | null }) {
   const texts = messages.ready;
   const lastKnown = checks.filter(({ isLastKnown }) => isLastKnown);
   const canSwitchOff = switchOff.kind === 'yes';
@@ -63,6 +64,11 @@ function KioskChecks({ kiosk, state, checks, switchOff }: KioskReadiness) {
         {kiosk.self && <span className="note">{texts.here}</span>}
       </div>
       <CheckList checks={checks.filter(({ isLastKnown }) => !isLastKnown)} />
+      {kiosk.self && onPrinters !== null && checks.some((check) => check.name === 'printer' && check.state !== 'good') && (
+        <Button icon={Printer} onClick={onPrinters}>
+          {texts.printer.setUp}
+        </Button>
+      )}
       {lastKnown.length > 0 && (
         <div className="ready-last-known">
           <h4 className="label">{texts.lastKnown}</h4>

@@ -1,4 +1,5 @@
 import { CircleCheckBig, CircleX, Hourglass, Undo2 } from 'lucide-react';
+import type { PrinterState } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { PendingSale } from '../../shared/api/till';
 import { computeRefund, computeTakings } from '../../shared/domain/takings';
@@ -24,7 +25,7 @@ interface ResultPanelProps {
   /** The ids of the kiosks that are known to have the sale in their log. */
   readonly agreed: readonly number[];
   readonly view: KioskView;
-  readonly printing: PrintProgress;
+  readonly printing: PrintProgress | PrinterState;
   /** True if the sale was undone at this kiosk, whose clerk must then return the money. */
   readonly undoneHere: boolean;
   /** True if the clerk began the next order before seeing this result. */
@@ -113,7 +114,8 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
       );
     case 'sold': {
       const { sold } = state;
-      const progress = state.printed && props.printing !== 'savedPdf' ? 'printed' : props.printing;
+      const progress = props.printing;
+      const { progresses, printerStates } = messages.print;
       const { change, kind } = sold.payment;
       const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);
       return (
@@ -148,9 +150,11 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
             {!sold.unreported && <AgreementDots kiosks={view.kiosks} slot={sold.slot} agreed={props.agreed} />}
           </p>
           <div className="result-actions">
-            <span className="result-printed">{messages.result[progress]}</span>
+            <span className="result-printed" data-fault={progress === 'unknown' || progress in printerStates}>
+              {{ ...progresses, ...printerStates }[progress]}
+            </span>
             <Button onClick={ignoreDoubleTap(() => props.onPrint(sold.sale))}>
-              {progress === 'notPrinted' ? messages.common.print : messages.result.reprint}
+              {progress === 'notPrinted' || progress === 'unknown' ? messages.common.print : messages.result.reprint}
             </Button>
             <Button onClick={ignoreDoubleTap(() => (offline ? toast(inputError(() => messages.reserve.notNow)) : props.onUndo(sold.sale)))}>
               {messages.result.undo}

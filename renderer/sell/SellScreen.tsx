@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react';
+import type { PrinterState } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import { useSaleView } from '../api/queries';
@@ -34,7 +35,7 @@ interface SellScreenProps {
   readonly view: KioskView;
   readonly order: OrderEditor;
   readonly sale: Sale;
-  readonly printing: PrintProgress;
+  readonly printing: PrintProgress | PrinterState;
   readonly onPrint: (sale: string) => void;
 }
 

@@ -1,6 +1,7 @@
 import { type FormEvent, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { BlindShiftReport, ShiftView } from '../../shared/domain/shifts';
+import { notify } from '../api/call';
 import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline, mightBeOffline } from '../features/offline';
 import { useAction } from '../features/useAction';
@@ -8,6 +9,7 @@ import { isRepeatedTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
+import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { formatMoney } from '../ui/format';
 import { CashCount, type Counts, sumCounts } from './CashCount';
@@ -30,6 +32,10 @@ export function CountDialog({ shift, isOtherClerk, view, onClose }: CountDialogP
   const [isConfirming, setConfirming] = useState(false);
   const totalCents = sumCounts(counts, currency);
   const { run, busy, error, dialog } = useAction(onClose);
+  const [opensDrawer] = useState(shift.kiosk === view.kiosk.id && shift.closed === null && !isOffline(view));
+  useEffect(() => {
+    if (opensDrawer) notify('openDrawer');
+  }, [opensDrawer]);
   const alreadyClosed = shift.closed !== null && !busy;
   const isDisabled = busy || alreadyClosed || totalCents === null;
   const closeShift = async () => {

@@ -25,8 +25,8 @@ export interface ConfirmResult extends AppliedResult<'confirm'> {
 }
 
 /**
- * Records whether tickets were actually printed. Once they are confirmed as printed, no other kiosk offers to print them. If printing
- * failed, their print claims are released, so that the next print is not marked as a copy. Only the print queue issues this command.
+ * Records that tickets were issued: printed, sent to a printer that gives no proof, or saved as a PDF. No other kiosk then offers to print
+ * them. If printing failed, it releases their print claims instead, so that the next print is no copy. Only the print queue sends it.
  */
 export const confirm = {
   op: 'confirm',
@@ -44,6 +44,6 @@ export const confirm = {
       ...(missing && { missing: true }),
     }),
     result: ({ sale }: ConfirmResult) => ({ sale }),
-    commandText: ({ sale, n, receipt, missing }) => `${missing ? 'not ' : ''}printed ${receipt ? 'receipt' : n} of ${sale}`,
+    commandText: ({ sale, n, receipt, missing }) => `${missing ? 'not printed' : 'issued'} ${receipt ? 'receipt' : n} of ${sale}`,
   }),
 } as const satisfies LoggedDefinition;

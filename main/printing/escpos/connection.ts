@@ -41,6 +41,8 @@ export interface PrinterMemory {
   waiting: Page[];
   /** Whether a page may have been broken off, so that the printer is in the middle of an image and half a ticket hangs from it. */
   isInterrupted: boolean;
+  /** Whether the printer is known to answer requests for its state. */
+  answersPolls: boolean;
 }
 
 export type BandEncoder = (dots: Uint8Array, width: number) => Uint8Array | Promise<Uint8Array>;
@@ -63,7 +65,6 @@ export class Connection {
   private inFlight: PageInFlight | null = null;
   /** Undefined until the printer has reported its state. */
   private fault: escpos.Fault | null | undefined;
-  private answersPolls: boolean;
   private reportsChanges = false;
   /** Whether the printer may have unread data. A printer with a fault stops reading, so a poll behind that data gets no answer. */
   private hasBacklog = true;
@@ -79,7 +80,6 @@ export class Connection {
     private readonly onChange: () => void,
   ) {
     const { settings, isInterrupted } = printer;
-    this.answersPolls = settings.reportsStatus;
     this.settleTicks = settings.proof === 'status' ? FIRST_SETTLE_TICKS : 0;
     link.on('data', (chunk: Buffer) => {
       for (const response of this.reader.read(chunk)) this.onResponse(response);
@@ -92,25 +92,20 @@ export class Connection {
     if (settings.proof === 'status') this.write(escpos.ASK_PAPER);
     if (isInterrupted) this.write(escpos.CUT);
     this.write(escpos.ASK_STATE);
-    if (!this.answersPolls) this.sendNext();
+    if (!this.printer.answersPolls) this.sendNext();
   }
 
   get state(): PrinterState {
-    if (!this.isSilent) return this.fault === undefined ? (this.answersPolls ? 'unreachable' : 'untold') : (this.fault ?? 'ready');
+    if (!this.isSilent) return this.fault === undefined ? (this.printer.answersPolls ? 'unreachable' : 'untold') : (this.fault ?? 'ready');
     if (this.fault && this.hasBacklog) return this.fault;
     // A printer that does not report changes by itself falls silent when its paper runs out in the middle of a page.
     return this.inFlight !== null && !this.reportsChanges ? 'faulty' : 'unreachable';
   }
 
-  /** Whether the printer is known to answer requests for its status. */
-  get reportsStatus(): boolean {
-    return this.answersPolls;
-  }
-
   /** Begins the next page or pulse if possible. It asks the printer first, so that nothing is sent into a cable that was just pulled. */
   wake(): void {
     if (this.inFlight !== null) return;
-    if (this.answersPolls) this.write(escpos.ASK_STATE);
+    if (this.printer.answersPolls) this.write(escpos.ASK_STATE);
     else this.sendNext();
   }
 
@@ -137,7 +132,7 @@ export class Connection {
   }
 
   private get isSilent(): boolean {
-    return this.answersPolls && this.silentTicks >= SILENT_TICKS;
+    return this.printer.answersPolls && this.silentTicks >= SILENT_TICKS;
   }
 
   private write(...commands: readonly Uint8Array[]): void {
@@ -167,7 +162,7 @@ export class Connection {
     if (response.kind === 'state') {
       this.fault = response.fault;
       if (response.isAutomatic) this.reportsChanges = true;
-      else this.answersPolls = true;
+      else this.printer.answersPolls = true;
       if (inFlight !== null) return;
       if (response.fault === null) this.hasBacklog = false;
       this.sendNext();
@@ -209,7 +204,10 @@ export class Connection {
     if (isTest) this.write(escpos.LINE_FEED, escpos.askForId(inFlight.id), escpos.LINE_FEED);
     for (let start = 0; start < dots.length && this.inFlight === inFlight; start += bandBytes) {
       // A poll behind each band shows that the printer is alive while it works through a long page.
-      this.write(await this.encodeBand(dots.slice(start, start + bandBytes), width), ...(this.answersPolls ? [escpos.ASK_STATE] : []));
+      this.write(
+        await this.encodeBand(dots.slice(start, start + bandBytes), width),
+        ...(this.printer.answersPolls ? [escpos.ASK_STATE] : []),
+      );
     }
     if (this.inFlight !== inFlight) return;
     // Most narrow printers have no cutter.

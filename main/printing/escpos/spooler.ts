@@ -164,7 +164,7 @@ export class ReceiptSpooler implements Spooler {
       this.events.off('change', onChange);
       this.withdraw(printer, [page]);
     });
-    await this.changes.run(() => this.store(printer, { proof, reportsStatus: printer.connection?.reportsStatus ?? false }));
+    await this.changes.run(() => this.store(printer, { proof, reportsStatus: printer.answersPolls }));
     return proof;
   }
 
@@ -202,7 +202,16 @@ export class ReceiptSpooler implements Spooler {
 
   private start(settings: ReceiptPrinterSettings, isInterrupted: boolean): void {
     const failure = 'unreachable';
-    const printer: Printer = { settings, waiting: [], isInterrupted, link: null, connection: null, failure, lastState: failure };
+    const printer: Printer = {
+      settings,
+      waiting: [],
+      isInterrupted,
+      answersPolls: settings.reportsStatus,
+      link: null,
+      connection: null,
+      failure,
+      lastState: failure,
+    };
     this.byName.set(settings.name, printer);
     this.connect(printer);
     this.events.emit('change');

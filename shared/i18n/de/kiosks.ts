@@ -84,7 +84,7 @@ export const assistant: Catalogue['assistant'] = {
   },
 
   counterTitle: 'Drucker und Schalter',
-  noPrinter: 'Kein Drucker gefunden. Schließen Sie jetzt oder später einen an.',
+  noPrinter: 'Kein Drucker gefunden. Schließen Sie jetzt oder später einen an, oder fügen Sie einen Bondrucker hinzu.',
   printer: 'Ticketdrucker',
   testPrint: 'Testseite drucken',
   printing: 'Wird gesendet …',

@@ -73,7 +73,9 @@ export const ready: Catalogue['ready'] = {
   printer: {
     noWindow: 'Nicht nötig: läuft ohne Bildschirm',
     folder: 'Kein Drucker: Tickets werden als PDF gespeichert',
-    folderRemedy: 'Um auf Papier zu drucken, wählen Sie an diesem Kiosk unter „Drucken“ einen Drucker.',
+    folderRemedy:
+      'Um auf Papier zu drucken, wählen Sie an diesem Kiosk unter „Drucken“ einen Drucker oder fügen Sie einen Bondrucker hinzu.',
+    setUp: 'Drucker einrichten',
   },
   reserve: {
     holds: (n) => `${ticketCount(n)} für den Verkauf ohne Netz`,

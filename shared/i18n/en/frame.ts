@@ -103,7 +103,7 @@ export const openSales = {
     n === 1 ? '1 sale from an unreachable kiosk is not printed' : `${unprintedCount(n)} sales from unreachable kiosks are not printed`,
   elsewhereTitle: 'Sold at unreachable kiosks, not printed',
   look: 'View',
-  none: 'All done: nothing is pending, and all tickets are printed.',
+  none: 'All done: nothing is pending, and no ticket is waiting to be printed.',
   unprintedTitle: 'Sold, not printed yet',
   cancellingText: 'This continues automatically. Until the other kiosks have answered, the sale may still count.',
   voidedText: (id: string) => `It was sold as sale ${id} and refunded later. Its tickets are on sale again.`,

@@ -76,7 +76,7 @@ export const assistant = {
   },
 
   counterTitle: 'Printer and counter',
-  noPrinter: 'No printer found. Plug one in, now or later.',
+  noPrinter: 'No printer found. Plug one in or add a receipt printer, now or later.',
   printer: 'Ticket printer',
   testPrint: 'Print a test page',
   printing: 'Sending …',

@@ -71,7 +71,8 @@ export const ready = {
   printer: {
     noWindow: 'None needed: it runs without a screen',
     folder: 'No printer: tickets are saved as PDF files',
-    folderRemedy: 'To print on paper, choose a printer on that kiosk’s Printing screen.',
+    folderRemedy: 'To print on paper, choose a printer or add a receipt printer on that kiosk’s Printing screen.',
+    setUp: 'Set up the printer',
   },
   reserve: {
     holds: (n: number) => `${ticketCount(n)} to sell if it is cut off`,

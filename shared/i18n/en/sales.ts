@@ -25,7 +25,8 @@ export const sales = {
   details: 'Selected sale',
   choose: 'Select a sale or scan a ticket.',
   tickets: (numbers: string, n: number) => `${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
-  printed: (times: number) => (times === 0 ? 'not printed' : times === 1 ? 'printed' : `printed ${times} times`),
+  printed: (times: number) => (times === 0 ? 'not printed' : times === 1 ? 'issued' : `issued ${times} times`),
+  unfinished: 'printing not finished',
   states: { manual: 'admitted manually', scanned: 'scanned', used: 'used', replaced: 'replaced', void: 'refunded' },
   oldCode: (number: number, at: string) =>
     `The scanned code is no longer valid: ticket ${number} was replaced ${at}. Only the new ticket counts.`,

@@ -1,0 +1,133 @@
+import { CircleCheck, CircleHelp, FileText, Plus, Printer, TriangleAlert } from 'lucide-react';
+import { useState } from 'react';
+import { hasAccess } from '../../shared/api/access';
+import { isPrinterUsable, type PrintChoice, type PrinterView, type PrintQueueView } from '../../shared/api/printing';
+import type { ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
+import type { SessionView } from '../../shared/api/session';
+import { useCall } from '../api/queries';
+import { usePaperOptions } from '../features/paperOptions';
+import { givesProof, printerName, printerRemedy } from '../features/printStage';
+import { ReceiptPrinterDialog, TestResult } from '../features/ReceiptPrinterDialog';
+import { messages, useLanguage } from '../messages';
+import { Button } from '../ui/Button';
+import { ErrorLine } from '../ui/errors';
+import { SegmentedControl } from '../ui/fields';
+
+/** Lists the printers with their states. A clerk selects and tests them, and a manager adds and edits receipt printers. */
+export function Printers({ queue: { printers, choice }, session }: { queue: PrintQueueView; session: SessionView }) {
+  const choose = useCall('printChoice');
+  /** The printer whose dialog is open. Null stands for a new one. */
+  const [edited, setEdited] = useState<ReceiptPrinterSettings | null>();
+  const mayEdit = hasAccess(session, ['kiosks']);
+  return (
+    <section className="printers stack" aria-labelledby="printers-title">
+      <h3 id="printers-title">{messages.print.printers}</h3>
+      <ul className="printer-list">
+        {printers.map((printer) => (
+          <PrinterCard
+            key={printer.name ?? ''}
+            printer={printer}
+            choice={choice}
+            onChoice={choose.mutate}
+            onEdit={mayEdit ? () => setEdited(printer.receipt) : null}
+            mayOpenDrawer={hasAccess(session, ['clerks'])}
+          />
+        ))}
+      </ul>
+      <ErrorLine error={choose.error} />
+      {mayEdit ? (
+        <Button icon={Plus} onClick={() => setEdited(null)}>
+          {messages.receiptPrinter.add}
+        </Button>
+      ) : (
+        <p className="hint">{messages.receiptPrinter.managerAdds}</p>
+      )}
+      {edited !== undefined && (
+        <ReceiptPrinterDialog
+          printer={edited}
+          onTested={(printer) => choose.mutate({ ...choice, printer })}
+          onClose={() => setEdited(undefined)}
+        />
+      )}
+    </section>
+  );
+}
+
+interface PrinterCardProps {
+  readonly printer: PrinterView;
+  readonly choice: PrintChoice;
+  readonly onChoice: (choice: PrintChoice) => void;
+  readonly onEdit: (() => void) | null;
+  readonly mayOpenDrawer: boolean;
+}
+
+function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: PrinterCardProps) {
+  const { name, state, detail, receipt } = printer;
+  const [test, openDrawer] = [useCall('testReceiptPrinter'), useCall('openDrawer')];
+  const language = useLanguage();
+  const paperOptions = usePaperOptions();
+  const texts = messages.receiptPrinter;
+  const isSelected = name === choice.printer;
+  const isUsable = isPrinterUsable(state);
+  const Icon = name === null ? FileText : Printer;
+  const StateIcon = state === 'ready' ? CircleCheck : isUsable ? CircleHelp : TriangleAlert;
+  const proof = receipt?.proof === null ? texts.untested : givesProof(printer) ? texts.confirms : texts.neverConfirms;
+  return (
+    <li className="printer card stack" data-testid="printer" data-state={state} data-selected={isSelected} data-usable={isUsable}>
+      <div className="printer-head">
+        <Icon aria-hidden="true" className="printer-icon" />
+        <div className="open-text">
+          <strong>{printerName(printer)}</strong>
+          <span className="printer-state flex-row">
+            <StateIcon aria-hidden="true" />
+            {messages.print.printerStates[state]}
+          </span>
+        </div>
+        <Button
+          kind={isSelected ? 'primary' : undefined}
+          aria-pressed={isSelected}
+          onClick={() => onChoice({ printer: name, paper: choice.paper })}
+        >
+          {isSelected ? messages.print.used : messages.print.use}
+        </Button>
+      </div>
+      {!isUsable && (
+        <p className="printer-remedy">
+          {printerRemedy(printer)} {detail !== null && messages.print.systemMessage(detail)}
+        </p>
+      )}
+      <p className="printer-facts">
+        {receipt !== undefined && (
+          <span>
+            {messages.print.papers[receipt.paper]} · {receipt.address.startsWith('/') ? texts.connections.usb : receipt.address}
+            {receipt.hasDrawer && ` · ${texts.drawer}`}
+          </span>
+        )}
+        <span>{name === null ? messages.print.folderHint : proof}</span>
+      </p>
+      {receipt === undefined ? (
+        isSelected && (
+          <SegmentedControl
+            label={messages.print.paper}
+            value={choice.paper}
+            options={paperOptions}
+            onChange={(paper) => onChoice({ printer: name, paper })}
+          />
+        )
+      ) : (
+        <div className="printer-actions">
+          <Button disabled={test.isPending || !isUsable} onClick={() => test.mutate({ name: receipt.name, language })}>
+            {texts.test}
+          </Button>
+          {isSelected && receipt.hasDrawer && mayOpenDrawer && <Button onClick={() => openDrawer.mutate()}>{texts.openDrawer}</Button>}
+          {onEdit !== null && (
+            <Button aria-label={messages.common.editThis(receipt.label)} onClick={onEdit}>
+              {messages.common.edit}
+            </Button>
+          )}
+        </div>
+      )}
+      {isUsable && <TestResult test={test} />}
+    </li>
+  );
+}
