@@ -167,6 +167,10 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
   }
   for (const part of ['Console', 'Printing', 'CSV', 'Selling']) expect(text).not.toContain(part);
+  await execute(page, { op: 'shift', action: { kind: 'out', cents: 2_860, reason: 'Pizza' } });
+  await goToScreen(page, 'Shift');
+  await expect(page.getByTestId('shift-report')).toContainText('Pizza');
+  expect(await readText(await exportReport(page, 'PDF', /Saved as (.+x-report.+\.pdf)$/))).toMatch(/Pizza.*Pay out.*Maria/s);
 });
 
 test('a Z report never changes; later cancellations are listed below it', async ({ soloSite }) => {

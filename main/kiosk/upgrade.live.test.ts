@@ -119,6 +119,8 @@ describe('the kept release', () => {
     expect(log.slice(0, recordedResponses.show.log.length)).toMatchObject(recordedResponses.show.log);
     expect(state).toMatchObject({ events: recordedResponses.show.state.events, members: recordedResponses.show.state.members });
     expect(await site.ask(1, { op: 'refunds' })).toMatchObject(recordedResponses.refunds);
+    const movements = [{ reason: 'bank' }, { reason: 'change' }];
+    expect(await site.ask(1, { op: 'shifts', shift: 1 })).toMatchObject({ shifts: [{ movements, hasAllMovements: true }] });
     expect(await site.ask(2, { op: 'admit', code: recordedResponses.code, gate: 'match' })).toMatchObject({ ok: true });
     await site.askUntilOk(1, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'now' });
     // The kept data of 0.1.0 predate offline reserves, which can't be enabled until the third kiosk is known to support them.
