@@ -215,6 +215,9 @@ export function GateScreen({ view }: { view: KioskView }) {
                       <span>
                         {messages.gate.marked(verdictTitle(response), !response.ok && ticket.ticket !== undefined)}
                         {number !== undefined && ` · ${messages.result.numbers(String(number))}`}
+                        {'check' in response && response.check !== null && verdictTone(response) === 'good' && (
+                          <span className="gate-row-check">{messages.gate.checkId(response.check)}</span>
+                        )}
                       </span>
                       <span className="gate-time">{formatTime(new Date(at), view.site.timeZone)}</span>
                     </li>

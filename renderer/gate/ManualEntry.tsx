@@ -32,7 +32,10 @@ interface ManualEntryProps {
   readonly onChoose: (ticket: TicketInput, mode: Mode) => void;
 }
 
-/** A keypad for the number of a ticket whose code can't be scanned, and the tickets that match. It is no dialog, so scans still work. */
+/**
+ * A keypad for the number of a ticket whose code can't be scanned, and the tickets that match, valid ones first. It is not a dialog, so
+ * that scans still work.
+ */
 export function ManualEntry({ text, onText, mode, gate, view, onChoose }: ManualEntryProps) {
   const texts = messages.gate.manual;
   const ticket = parseNumber(text);
@@ -43,6 +46,7 @@ export function ManualEntry({ text, onText, mode, gate, view, onChoose }: Manual
   const noneHint = ticket?.sale === undefined ? texts.noneHint : texts.noSaleHint;
   return (
     <div className="gate-manual">
+      <h2 className="visually-hidden">{messages.gate.byNumber}</h2>
       <Keypad
         onDigit={(digit) => onText(text + digit)}
         onErase={() => onText(text.slice(0, -1))}
@@ -55,9 +59,11 @@ export function ManualEntry({ text, onText, mode, gate, view, onChoose }: Manual
           <>
             <p className="hint">{texts.compare}</p>
             <ul>
-              {tickets.map((found) => (
-                <TicketRow key={[found.sale, found.event, found.number, found.replacement].join()} {...{ found, mode, view, onChoose }} />
-              ))}
+              {tickets
+                .toSorted((a, b) => Number(a.refusal !== null) - Number(b.refusal !== null))
+                .map((found) => (
+                  <TicketRow key={[found.sale, found.event, found.number, found.replacement].join()} {...{ found, mode, view, onChoose }} />
+                ))}
             </ul>
           </>
         )}
@@ -83,6 +89,7 @@ function TicketRow({ found, mode, view, onChoose }: { readonly found: GateTicket
           <strong className="gate-ticket-mark">{replacement === 0 ? texts.original : texts.replacement(replacement)}</strong>
         )}
         {refusal !== null && <strong className="gate-ticket-refused">{refusalTitle(refusal)}</strong>}
+        {refusal === null && replacement === undefined && <strong className="gate-ticket-valid">{messages.gate.good}</strong>}
       </div>
       {refusal === null ? (
         <Button kind="primary" onClick={ignoreDoubleTap(() => onChoose({ ticket }, mode))}>
