@@ -229,4 +229,8 @@ async function checkGateVerdicts(page: Page, checkLayout: (name: string) => Prom
     await expect(page.getByTestId('verdict')).toHaveAttribute('data-tone', tone);
     await checkLayout(name);
   }
+  await page.getByRole('textbox').fill(sales[0]!.sale);
+  await page.keyboard.press('Enter');
+  await expect(page.getByTestId('gate-tickets')).toContainText('Already used');
+  await checkLayout('gate-manual');
 }

@@ -203,13 +203,16 @@ test('the screens say what an outage hides, and list the conflicts of an offline
 
   await test.step('the gate counts and undoes its own scans', async () => {
     await goToScreen(page, 'Gate');
-    for (const code of codes) await expect(await scan(page, code)).toContainText('Checked in');
+    await press(page, 'By number', ...sale);
+    await page.getByTestId('gate-tickets').getByRole('button', { name: 'Check in' }).first().click();
+    await expect(page.locator('.gate-row')).toContainText('Checked in (manual)');
+    await expect(await scan(page, codes[1]!)).toContainText('Checked in');
     await expect(inside).toContainText('2 inside');
     await expect(page.getByRole('heading', { name: 'Recent scans' })).toContainText('2 scans not yet reported');
     await press(page, 'Undo scan');
     await expect(inside).toContainText('1 inside');
     await auditSizes('offline gate');
-    for (const code of codes) await runClientCommand(cluster, 2, `admit ${code}`);
+    for (const ticket of [codes[0], `--sale ${sale} --ticket ${tickets[1]}`]) await runClientCommand(cluster, 2, `admit ${ticket}`);
   });
 
   await test.step('a conflict is a notice until it is dismissed, and stays under Gate and in the log', async () => {
@@ -232,6 +235,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     const { slot, commands } = log.find((entry) => entry.commands.some(({ op, result }) => op === 'admit' && !result.ok))!;
     if (commands.length > 1) await press(page, `All ${commands.length} commands in slot ${slot}`);
     await expect(page.locator('.log-bad', { hasText: 'conflict: already used' }).first()).toBeVisible();
+    expect(commands).toContainEqual(expect.objectContaining({ op: 'admit', manual: true }));
     await expect(page.getByText('conflict: not checked in')).toHaveCount(0);
     await expect(page.locator('.log-row', { hasText: 'offline:' })).toHaveCount(0);
     await auditSizes('log');

@@ -152,11 +152,11 @@ export function GateScreen({ view }: { view: KioskView }) {
           </span>
         </label>
         {isManual ? (
-          <Button icon={X} onClick={() => startOver(null)}>
+          <Button icon={X} onClick={ignoreDoubleTap(() => startOver(null))}>
             {messages.common.cancel}
           </Button>
         ) : text.trim() === '' ? (
-          <Button icon={Hash} onClick={() => startOver('')}>
+          <Button icon={Hash} onClick={ignoreDoubleTap(() => startOver(''))}>
             {messages.gate.byNumber}
           </Button>
         ) : (
@@ -195,7 +195,7 @@ export function GateScreen({ view }: { view: KioskView }) {
               <div className="gate-actions">
                 <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={undo} />
                 {lastManualSale !== undefined && (
-                  <Button icon={Users} onClick={() => startOver(lastManualSale)}>
+                  <Button icon={Users} onClick={ignoreDoubleTap(() => startOver(lastManualSale))}>
                     {messages.gate.restOfSale(lastManualSale)}
                   </Button>
                 )}
@@ -253,7 +253,8 @@ function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
       <Button
         icon={Undo2}
         disabled={busy || scan === undefined || !isUndoable(scan.response)}
-        onClick={() => scan && (checkIn === undefined ? onUndo(scan) : setScanToConfirm(scan))}
+        // This button appears where a ticket's Check in button was.
+        onClick={ignoreDoubleTap(() => scan && (checkIn === undefined ? onUndo(scan) : setScanToConfirm(scan)))}
       >
         {checkIn === undefined ? messages.gate.undo : messages.gate.undoEarlier}
       </Button>

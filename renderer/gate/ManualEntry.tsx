@@ -96,7 +96,7 @@ function TicketRow({ found, mode, view, onChoose }: { readonly found: GateTicket
           {messages.gate.modes[mode]}
         </Button>
       ) : (
-        mode !== 'out' && <Button onClick={() => onChoose({ ticket }, 'verify')}>{texts.why}</Button>
+        mode !== 'out' && <Button onClick={ignoreDoubleTap(() => onChoose({ ticket }, 'verify'))}>{texts.why}</Button>
       )}
     </li>
   );
