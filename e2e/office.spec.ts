@@ -470,6 +470,7 @@ test('events are created, changed and closed, but never reduced below the sold t
   await sell(page, 1);
   await expect(resultPanel(page)).toContainText('Everybody No. 1-2');
   await expect(resultPanel(page)).toContainText('Child No. 7');
+  await press(page, 'Later');
 
   await goToScreen(page, 'Events');
   const chooseCalendar = async (...games: string[]) => {

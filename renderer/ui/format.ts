@@ -66,7 +66,7 @@ export function formatEventDate(starts: string, timeZone: string, now: Date, all
   const at = new Date(starts);
   const formatYear = (date: Date) => dateFormat({ timeZone, year: 'numeric' }).format(date);
   const weekdayAndTime = allDay
-    ? `${dateFormat({ timeZone, weekday: 'short' }).format(at)} ${messages.events.tba}`
+    ? `${dateFormat({ timeZone, weekday: 'short' }).format(at)} · ${messages.events.tba}`
     : dateFormat({ timeZone, weekday: 'short', hour: 'numeric', minute: '2-digit' }).format(at);
   const formatShortMonth = (date: Date) => dateFormat({ timeZone, month: 'short' }).format(date);
   const formatDay = (date: Date) => dateFormat({ timeZone, day: 'numeric' }).format(date);

@@ -163,7 +163,7 @@ export function toImportAction(game: Game, template: EventTemplate | null, timeZ
       ? null
       : toLocalIso(Date.parse(time) + Date.parse(starts) - Date.parse(event.starts), timeZone);
   const times = { starts, ...(allDay ? { allDay } : {}), ends: ends ?? shift(event.ends), salesEnd: shift(event.salesEnd) };
-  return { kind: 'change', event: event.id, uid, ...times };
+  return { kind: 'change', event: event.id, ...(event.uid === uid ? {} : { uid }), ...times };
 }
 
 /** Reports whether a refusal only says that the game is there already, because another kiosk has just imported it. */

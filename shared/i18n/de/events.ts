@@ -11,7 +11,7 @@ export const events: Catalogue['events'] = {
   closed: (name) => `${name} ist geschlossen.`,
   cancelled: (name) => `${name} ist abgesagt. Was noch zu erstatten ist, steht unter „Verkäufe“.`,
   noneHint: 'Zum Anlegen „Neue Veranstaltung“ wählen oder die Saison aus einem Kalender importieren.',
-  search: 'Veranstaltung suchen',
+  search: 'Suchen',
   noMatch: 'Keine Treffer.',
   closeTitle: (name) => `Verkauf für ${name} stoppen?`,
   closeText: 'Der Verkauf endet an allen Kiosken. Verkaufte Tickets bleiben gültig. Die Veranstaltung kann wieder geöffnet werden.',
