@@ -68,7 +68,9 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
     return (
       <Dialog key="tested" title={label} onClose={onClose}>
         <TestResult test={test} />
-        <p>{texts.lookAtPage}</p>
+        <p>
+          {texts.lookAtPage} {test.data === 'none' && texts.noPage}
+        </p>
         <div className="dialog-actions">
           <Button onClick={() => test.reset()}>{messages.common.edit}</Button>
           <Button kind="primary" onClick={onClose}>

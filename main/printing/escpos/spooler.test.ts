@@ -240,6 +240,20 @@ describe('a receipt printer behind the print queue', () => {
     await other.close();
   });
 
+  it('does not call a ticket printed if the printer goes on answering, but never gives the proof', async () => {
+    const { printer, jobs, print, waitForJobs } = await setUp(1);
+    printer.model.answers = 'GS r';
+    await print();
+    await waitForJobs('unknown');
+    expect([jobs()[0]!.reason, readPaper(printer)]).toEqual(['no_proof', ['1']]);
+  });
+
+  it('finds out with the test page that it never answers', async () => {
+    const { printer, spooler } = await setUp(1, { answers: 'nothing' });
+    expect(await spooler.test(NAME, async () => draw(1, 0))).toBe('none');
+    expect([readPaper(printer), spooler.settings[0]!.reportsStatus]).toEqual([['1'], false]);
+  });
+
   it.runIf(process.platform === 'linux')('prints through a character device, with a terminal in place of a USB printer', async () => {
     // `script` makes a terminal, and connects its other end to the standard streams.
     const terminal = spawn('script', ['-qfc', 'stty raw -echo; tty; exec sleep 60', '/dev/null']);

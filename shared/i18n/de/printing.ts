@@ -128,8 +128,8 @@ export const receiptPrinter: Catalogue['receiptPrinter'] = {
   testing: 'Testseite wird gedruckt …',
   proven: 'Die Testseite wurde gedruckt. Dieser Drucker bestätigt jedes Ticket.',
   unproven: 'Die Testseite wurde gesendet, dieser Drucker bestätigt aber keinen Druck. Der Kiosk meldet daher „An Drucker gesendet“.',
-  lookAtPage:
-    'Bitte die Seite ansehen: Der Rahmen muss vollständig sein. Kam nichts heraus, die Adresse prüfen und ob ein anderer Kiosk den Drucker belegt.',
+  lookAtPage: 'Bitte die Seite ansehen: Der Rahmen muss vollständig sein. Sonst die andere Papierbreite wählen.',
+  noPage: 'Kam nichts heraus, die Adresse prüfen und ob ein anderer Kiosk den Drucker belegt.',
   confirms: 'Bestätigt jedes Ticket.',
   neverConfirms: 'Bestätigt keinen Druck.',
   untested: 'Noch nicht getestet. Bitte eine Testseite drucken.',

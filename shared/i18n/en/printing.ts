@@ -125,8 +125,8 @@ export const receiptPrinter = {
   testing: 'Printing a test page …',
   proven: 'The test page was printed. This printer confirms every ticket.',
   unproven: 'The test page was sent, but this printer does not confirm what it prints. The kiosk will say “Sent to the printer”.',
-  lookAtPage:
-    'Look at the page: its frame must be whole. If nothing came out, check the address, and that no other kiosk uses this printer.',
+  lookAtPage: 'Look at the page: its frame must be whole. If not, choose the other paper width.',
+  noPage: 'If nothing came out, check the address, and that no other kiosk uses this printer.',
   confirms: 'Confirms every ticket.',
   neverConfirms: 'Does not confirm what it prints.',
   untested: 'Not tested yet. Print a test page.',

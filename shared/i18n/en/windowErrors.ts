@@ -32,7 +32,7 @@ export const errors: Texts = {
   own_reserve_lost: (reserve) =>
     `this kiosk can't be sure what it has sold from its reserve, so the rest of it is out of sale; write off reserve ${reserve} here, under Kiosks`,
   refunded_in_part: (sale) => `some tickets of sale ${sale} were refunded already; refund the rest under Sales`,
-  printed: (sale) => `tickets or a receipt of sale ${sale} were printed, so it can only be refunded; do that under Sales`,
+  printed: (sale) => `tickets or a receipt of sale ${sale} were issued, so it can only be refunded; do that under Sales`,
   may_be_printed: (sale, kiosk) =>
     `kiosk ${kiosk} may have printed sale ${sale} offline; cancel it at that kiosk, or refund it under Sales`,
   no_member: (kiosk) => `kiosk ${kiosk} is not a member of this site; the members are listed under Kiosks`,
