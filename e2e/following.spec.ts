@@ -91,7 +91,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await soloSite.ask(1, { op: 'event', action: { kind: 'close', event: 'match' } });
   await goToScreen(page, 'Holds');
   await page.getByRole('button', { name: 'Hold tickets' }).click();
-  await page.getByLabel('Name').fill('Jones');
+  await page.getByRole('dialog').getByLabel('Name').fill('Jones');
   await soloSite.ask(1, { op: 'event', action: { kind: 'open', event: 'match' } });
   await expect(page.getByRole('button', { name: 'Hold', exact: true })).toBeEnabled();
   await changeEvent({ starts: '2090-06-15T12:00:00Z' });

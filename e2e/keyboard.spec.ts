@@ -85,7 +85,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
   await keys.expectFocus('Done');
   await submit();
-  await expect(resultPanel(page)).toContainText('Change$26.00');
+  await expect(resultPanel(page)).toContainText('Change $26.00');
   await keys.activate('Sales');
   await keys.activate(/^2 × match/);
   await keys.activate('Print');

@@ -195,6 +195,9 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await selectSale(page);
   await button(page, 'Change payment').click();
   await tapDuringStall(cluster, button(page, 'Cash'), page.locator('.fact', { hasText: 'Cash' }));
+  await button(page, 'Replace').click();
+  await button(page, /^1 · /).click();
+  await tapDuringStall(cluster, button(page, 'Replace and print 1 ticket'), text('Ticket 1 has a new code.'));
   await tapDuringStall(cluster, await fillRefundDialog(page), refundNotice('$36.00'));
 
   await goToScreen(page, 'Shift');

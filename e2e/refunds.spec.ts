@@ -70,6 +70,7 @@ test('a lost ticket is replaced, and only scans of current codes select tickets 
   await expect(details).toContainText('No. 2-3 refunded');
 
   await goToScreen(page, 'Gate');
+  await expect(page.getByTestId('verdict')).toBeVisible();
   await scan(lost);
   await expect(page.getByTestId('verdict')).toContainText(/Replaced .* at kiosk 1 by Maria/);
   await scan(replacement);

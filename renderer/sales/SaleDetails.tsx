@@ -118,7 +118,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
 /** A button with a second line that says what it is for. */
 function SaleAction({ label, use, ...props }: ComponentProps<typeof Button> & { label: string; use: string }) {
   return (
-    <Button aria-description={use} {...props}>
+    <Button aria-label={label} aria-description={use} {...props}>
       {label}
       <small aria-hidden="true">{use}</small>
     </Button>

@@ -214,6 +214,8 @@ interface SaleRowProps {
 
 function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
   const tickets = sale.items.flatMap((item) => item.tickets);
+  // Each fact wraps as a whole, so that a range of numbers is not split at its hyphen.
+  const facts = [...saleText(sale.sale, sale.items, tickets).split(' · '), formatTimestamp(sale.at, view.site.timeZone)];
   const refundedCount = sale.items.flatMap(({ states }) => states).filter((state) => state === 'void').length;
   return (
     <li>
@@ -222,7 +224,9 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
           <strong className="clamp">{soldEventsText(sale.items)}</strong>
           <span className="row-categories">{sale.items.length === 1 ? sale.items[0]!.categoryName : soldCategoriesText(sale.items)}</span>
           <span className="row-facts">
-            <span>{saleText(sale.sale, sale.items, tickets)}</span> <span>{formatTimestamp(sale.at, view.site.timeZone)}</span>
+            {facts.map((fact) => (
+              <span key={fact}>{fact} </span>
+            ))}
           </span>
           {sale.unreported && <span className="row-unreported">{messages.reserve.unreported}</span>}
         </span>
