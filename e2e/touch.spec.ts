@@ -13,7 +13,7 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
   const { app, page } = await openSoloKiosk(soloSite);
   await goToScreen(page, 'Holds');
   await tap(page.getByRole('button', { name: 'Hold tickets' }));
-  const nameField = page.getByLabel('Name');
+  const nameField = page.getByRole('dialog').getByLabel('Name');
   const holdButton = page.getByRole('button', { name: 'Hold', exact: true });
   await press(page, ...'Zox', 'Delete', 'àé', 'ë', 'Space', ...'Mc', 'Shift key', ...'Coy');
   await press(page, 'Space', 'M', 'àé', ...'üller-Pe', 'àé', ...'ña');
