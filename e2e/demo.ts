@@ -127,6 +127,9 @@ export class Demo extends Cluster {
     await this.pause(CLICK_PAUSE_MS);
     await press(page, 'Save');
     await goToScreen(page, 'Kiosks');
-    for (const kiosk of KIOSKS) await page.getByText(`Kiosk ${kiosk} holds ${RESERVE_SIZE} tickets`).scrollIntoViewIfNeeded();
+    await page
+      .getByText(`${event}: No.`)
+      .nth(KIOSKS.length - 1)
+      .scrollIntoViewIfNeeded();
   }
 }
