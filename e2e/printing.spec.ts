@@ -197,6 +197,17 @@ test('a receipt printer is added in the window, and its drawer opens once for ea
   expect(await countPulses({ op: 'void', id: 'cash-back', sale: inCash!.sale })).toBe(1);
   expect(await countPulses({ op: 'shift', id: 'open', action: { kind: 'open', float: 0 } })).toBe(1);
   expect(await countPulses({ op: 'shift', id: 'open', action: { kind: 'open', float: 0 } })).toBe(0);
+  // A report waits for paper as a ticket does, and is then one piece.
+  const piecesBefore = printer.pieces.length;
+  printer.setFault('paper', true);
+  await goToScreen(page, 'Shift');
+  await page.getByRole('button', { name: 'X report, shift 1' }).click();
+  await page.getByRole('button', { name: 'Print', exact: true }).click();
+  await expect(page.getByTestId('print-row')).toContainText(/X report.*Out of paper/);
+  printer.setFault('paper', false);
+  await expect(page.getByTestId('print-row')).toHaveAttribute('data-progress', 'printed');
+  expect(printer.pieces).toHaveLength(piecesBefore + 1);
+  await goToScreen(page, 'Printing');
   await press(page, 'Edit Receipt printer', 'Remove', 'Remove');
   await expect(page.getByTestId('printer').filter({ hasText: 'Receipt printer' })).toBeHidden();
   await printer.close();

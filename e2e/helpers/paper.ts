@@ -37,7 +37,8 @@ export async function readPrintedTickets(files: readonly string[]): Promise<read
 
 /** Parses the text of one ticket. The event's name is between the head and the date, and each number is below its label. */
 function readPage(file: string, text: string): PrintedTicket {
-  const [, copy = '0', eventName = ''] = /ADMIT ONE\n(?:COPY (\d+)\n)?(.+?)\n(?:Any day|\w{3}, \w{3} \d)/s.exec(text) ?? [];
+  const [, copy = '0', eventName = ''] =
+    /ADMIT ONE\n(?:REPLACEMENT(?: \d+)?(?: ·)?\s)?(?:COPY (\d+)\n)?(.+?)\n(?:Any day|\w{3}, \w{3} \d)/s.exec(text) ?? [];
   const [, number, sale, kiosk, clerk = ''] = /^TICKET NO\.\n(\d+)\nSALE\s(\S+)\nKiosk (\d+)(?: · (.+))?$/m.exec(text) ?? [];
   if (eventName === '' || sale === undefined) throw new Error(`no ticket is printed in ${file}:\n${text}`);
   return {

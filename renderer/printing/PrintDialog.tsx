@@ -15,6 +15,7 @@ import type { SaleView } from '../../shared/api/service';
 import { isReplacementPrint } from '../../shared/domain/sales';
 import { call } from '../api/call';
 import { useRoute } from '../api/queries';
+import { describeJobs, findJobError, findPrinterName, toPrinterError } from '../features/PrintJobRow';
 import { usePaperOptions } from '../features/paperOptions';
 import { findOutcome, givesProof, mayHavePrinted, type PrintStage, printerName, printStage } from '../features/printStage';
 import { OpenButton } from '../features/Toast';
@@ -25,7 +26,6 @@ import { useLayoutEffect } from '../ui/effects';
 import { type DisplayError, ErrorText, KioskIdContext, toDisplayError } from '../ui/errors';
 import { SelectField } from '../ui/fields';
 import { ScrollRegion, StatusLine } from '../ui/layout';
-import { describeJobs, findJobError, findPrinterName, toPrinterError } from './PrintJobRow';
 
 /** The value of the "PDF to a folder" option in the printer list. It can't clash with a printer, whose name is never empty. */
 const PDF_FOLDER_OPTION = '';

@@ -6,7 +6,10 @@ import { queryClient } from '../api/queries';
 import { messages } from '../messages';
 import { PrintingScreen } from './PrintingScreen';
 
-vi.mock('./PrintJobRow', () => ({ PrintJobRow: () => <li data-job="" />, groupJobs: (jobs: unknown[]) => jobs.map((job) => [job]) }));
+vi.mock('../features/PrintJobRow', () => ({
+  PrintJobRow: () => <li data-job="" />,
+  groupJobs: (jobs: unknown[]) => jobs.map((job) => [job]),
+}));
 vi.mock('./Printers', () => ({ Printers: () => null }));
 
 it('draws 50 rows of each list, and counts the other jobs of the whole queue', () => {

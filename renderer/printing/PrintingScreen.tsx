@@ -3,10 +3,10 @@ import type { ReactNode } from 'react';
 import type { RemoteSale } from '../../shared/api/ipc';
 import { isInProgress, JOBS_LISTED_MAX, needsClerk, type PrintQueueView } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
+import { groupJobs, PrintJobRow } from '../features/PrintJobRow';
 import { UnprintedRow } from '../features/UnprintedRow';
 import { messages } from '../messages';
 import { Printers } from './Printers';
-import { groupJobs, PrintJobRow } from './PrintJobRow';
 
 interface PrintingScreenProps {
   readonly view: KioskView;

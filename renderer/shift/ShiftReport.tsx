@@ -20,6 +20,7 @@ import { routeQuery } from '../api/queries';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { formatMoney, formatNumber, formatTimestamp } from '../ui/format';
+import { ReportPrintState } from './ReportPrinting';
 
 interface ShiftReportProps {
   readonly shift: Report | BlindShiftReport;
@@ -42,6 +43,7 @@ export function ShiftReport({ shift, view, children }: ShiftReportProps & { read
         </p>
         <div className="cluster not-printed">{children}</div>
       </header>
+      <ReportPrintState shift={shift} view={view} />
       {shift.closed === null && <UnreportedWarning shift={shift} view={view} />}
       {shift.totals === null ? (
         <>

@@ -14,6 +14,7 @@ import { ErrorLine } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
 import { EmptyState, PageHeader } from '../ui/layout';
 import { CountDialog } from './CountDialog';
+import { PrintReportButton } from './ReportPrinting';
 import { ShiftReport } from './ShiftReport';
 
 const SHIFTS_MAX = 50;
@@ -89,6 +90,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           )}
           {report !== null && !isCounting && (
             <ShiftReport shift={report} view={view}>
+              <PrintReportButton shift={report} view={view} />
               <PdfButton name={report.closed === null ? `x-report-shift-${report.shift}` : `z-report-${report.closed.z}`} />
             </ShiftReport>
           )}

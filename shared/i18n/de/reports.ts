@@ -36,6 +36,7 @@ export const shift: Catalogue['shift'] = {
   chooseHint: 'Einen Bericht aus der Liste wählen.',
   list: 'X- und Z-Berichte',
   moved: { in: (amount) => `${amount} eingelegt.`, out: (amount) => `${amount} entnommen.` },
+  queued: 'Der Bericht ist in der Druckwarteschlange.',
   listEmpty: 'Es wurde noch keine Schicht geöffnet.',
   count: {
     title: 'Kassenabschluss',

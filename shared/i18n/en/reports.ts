@@ -34,6 +34,7 @@ export const shift = {
   chooseHint: 'Choose a report from the list.',
   list: 'X and Z reports',
   moved: { in: (amount: string) => `${amount} paid in.`, out: (amount: string) => `${amount} paid out.` },
+  queued: 'The report is in the print queue.',
   listEmpty: 'No shifts yet.',
   count: {
     title: 'Count and close',

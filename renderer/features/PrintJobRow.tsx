@@ -15,14 +15,14 @@ import { formatReportTitle } from '../../shared/i18n/shiftText';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
 import { useSaleView } from '../api/queries';
-import { spansSeveralEvents } from '../features/orderText';
-import { findBlockingPrinter, findOutcome, mayHavePrinted, type PrintProgress, printerName, printerRemedy } from '../features/printStage';
-import { OpenButton } from '../features/Toast';
-import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
 import { formatTime } from '../ui/format';
+import { spansSeveralEvents } from './orderText';
+import { findBlockingPrinter, findOutcome, mayHavePrinted, type PrintProgress, printerName, printerRemedy } from './printStage';
+import { OpenButton } from './Toast';
+import { VoidDialog } from './VoidDialog';
 
 const ICONS = {
   printed: CircleCheck,
