@@ -35,6 +35,7 @@ describe('suggested amounts of cash', () => {
     expect(suggestCashAmounts(12_050, 'EUR', 4)).toEqual([12_500, 13_000, 14_000, 15_000]);
     expect(suggestCashAmounts(300, 'XTS', 2)).toEqual([500, 1000]);
     expect(suggestCashAmounts(12_000, 'KRW', 3)).toEqual([15_000, 20_000, 50_000]);
+    expect(suggestCashAmounts(6_000, 'CZK', 2)).toEqual([10_000, 20_000]);
     expect(suggestCashAmounts(2_500, 'KWD', 3)).toEqual([3_000, 5_000, 10_000]);
     expect(suggestCashAmounts(120_000, 'VND', 3)).toEqual([150_000, 200_000, 500_000]);
     expect(suggestCashAmounts(1200, 'JPY', 4)).toEqual([2000, 5000, 10_000]);

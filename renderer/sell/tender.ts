@@ -1,4 +1,5 @@
 import type { Till } from '../../shared/api/till';
+import { centsPerUnit } from '../../shared/domain/money';
 import type { Payment } from '../../shared/domain/payment';
 import { findDenominations } from '../features/denominations';
 
@@ -37,8 +38,9 @@ export function toTender(payment: Payment): Tender {
   return { kind: 'cash', given: payment.kind === 'cash' ? (payment.given ?? null) : null };
 }
 
-/** A note that is worth less than this part of the largest one is small change, such as a dollar bill. */
+/** A note below both limits is small change, such as a dollar bill: a fraction of the largest note, and a number of units. */
 const SMALL_NOTE_RATIO = 1 / 40;
+const SMALL_NOTE_UNITS = 5;
 
 /**
  * Returns the amounts that a customer is likely to hand over: the next multiples of each banknote. For 24.00: 25, 30, 40 and 50. If the
@@ -49,7 +51,7 @@ export function suggestCashAmounts(total: number, currency: string, limit: numbe
   const magnitude = 10 ** Math.max(2, Math.floor(Math.log10(total)));
   const notes = findDenominations(currency)?.notes ?? [10, 5, 1, 0.5].map((factor) => factor * magnitude);
   const amounts = notes
-    .filter((note) => note >= notes[0]! * SMALL_NOTE_RATIO)
+    .filter((note) => note >= Math.min(notes[0]! * SMALL_NOTE_RATIO, SMALL_NOTE_UNITS * centsPerUnit(currency)))
     .map((note) => Math.ceil(total / note) * note)
     .filter((sum) => sum > total);
   return [...new Set(amounts)].sort((a, b) => a - b).slice(0, limit);

@@ -1,3 +1,5 @@
+import { getNumberFormat } from '../i18n/formatters';
+
 /** The kinds of payment. Card payments use a separate terminal. `split` is partly cash and partly card. */
 export const PAYMENT_KINDS = ['cash', 'card', 'free', 'split'] as const;
 export type PaymentKind = (typeof PAYMENT_KINDS)[number];
@@ -66,14 +68,14 @@ export function formatPlainAmount(cents: number, currency: string): string {
 const GROUPED_DIGITS = /^[1-9]\d{0,2}([.,'’\s])(?:\d{2,3}\1)*\d{3}$/;
 
 /**
- * Parses an amount as people write it into cents: 28, 28.6, 28,6, 1,200.50, 1.200,50 or $28.60. Returns null if it is invalid or has too
- * many decimal places.
- * @param decimalComma whether the writer's language has a decimal comma. It decides only whether 1,200 or 1.200 is a thousand and two
- * hundred. The other one is refused, because it may be a slip of the finger. In a currency with three decimal places, both are 1.200.
+ * Parses an amount as people write it into cents: 28, 28.6, 28,6, 1,200.50, 1.200,50, 28,- or $28.60. Returns null if it is invalid or has
+ * too many decimal places.
+ * @param decimalComma whether the writer's language has a decimal comma. It only decides which of 1,200 and 1.200 means twelve hundred.
+ * The other is refused, because it may be a typo. In a currency with three decimal places, both mean one and two tenths.
  */
 export function parseMoney(text: string, currency: string, decimalComma = false): number | null {
   const places = decimalPlaces(currency);
-  const number = text.replace(new RegExp(`^\\s*(${currency}|\\p{Sc})|(${currency}|\\p{Sc})\\s*$`, 'iu'), '').trim();
+  const number = stripCurrency(text.normalize('NFKC').trim(), currency).replace(/(?<=\d[.,])[-–]+$/, '');
   const [, whole = '', separator, fraction = ''] = new RegExp(`^(.*?)(?:([.,])(\\d{0,${places}}))?$`, 's').exec(number)!;
   const [, groupSeparator] = GROUPED_DIGITS.exec(whole) ?? [];
   const digits = groupSeparator === undefined ? whole : whole.replaceAll(groupSeparator, '');
@@ -81,4 +83,16 @@ export function parseMoney(text: string, currency: string, decimalComma = false)
   if (groupSeparator !== undefined && groupSeparator === separator && places > 0) return null;
   const isSlip = places > 0 && !fraction && groupSeparator === (decimalComma ? ',' : '.') && whole.length === digits.length + 1;
   return isSlip ? null : Number(digits + fraction.padEnd(places, '0'));
+}
+
+/** Removes the currency's code or symbol from either end of an amount. Any other symbol stays, so that 50¢ is not read as $50. */
+function stripCurrency(text: string, currency: string): string {
+  if (/^[\d.,]*$/.test(text)) return text;
+  const symbols = (['code', 'symbol', 'narrowSymbol'] as const).map((currencyDisplay) => {
+    const parts = getNumberFormat('en', { style: 'currency', currency, currencyDisplay }).formatToParts(0);
+    return parts.find(({ type }) => type === 'currency')!.value.toUpperCase();
+  });
+  const upperText = text.toUpperCase();
+  const symbol = symbols.find((candidate) => upperText.startsWith(candidate) || upperText.endsWith(candidate));
+  return upperText.replace(symbol ?? '', '').trim();
 }
