@@ -104,6 +104,13 @@ describe('a first import', () => {
     expect(findEvent('game-8@athletics.example')).toMatchObject({ id: 'typed', name: 'UCSB v UC San Diego', capacity: 9 });
   });
 
+  it('knows the opponent in a feed that names the visitor first', async () => {
+    apply({ kind: 'create', event: { ...event('gala', 9), name: 'Wheaton alumni gala', starts: '2027-01-11T12:00:00-08:00' } });
+    const games = ['Babson vs. Wheaton (Mass.)', 'MIT vs. Wheaton (Mass.)', 'Wheaton (Mass.) at WPI'];
+    await importGames('', ...games.map((name, day) => buildGame(name, `(Men's Basketball) ${name}`, `:2027011${day}T190000`)));
+    expect(listIds()).toEqual(['gala', 'babson-01-10', 'mit-01-11']);
+  });
+
   it('changes nothing if the site has no room for all, or the file is bad', async () => {
     const series = buildGame('a', 'Show', ':20270109T190000', HOME, `RRULE:FREQ=DAILY;COUNT=${MAX_EVENTS}`);
     expect(await importGames('', series)).toMatchObject({ said: { code: 'calendar_no_room' } });

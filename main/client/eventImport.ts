@@ -51,7 +51,7 @@ interface ImportReport {
   readonly games: readonly GameReport[];
   /** The ids of upcoming imported events that the file lacks. */
   readonly missing: readonly string[];
-  readonly unreadable: number;
+  readonly unreadable: Calendar['unreadable'];
 }
 
 /** An import that stops half way yields the refusal together with the report. */
@@ -145,7 +145,7 @@ function reportGame(game: Game, isChosen: boolean): GameReport {
 
 /** Formats a response as text: a line for each game that is not past, a summary, and the error if there was one. */
 export function formatImport(response: ImportResponse): string {
-  const { games, missing = [], unreadable = 0, dryRun } = response;
+  const { games, missing = [], unreadable = [], dryRun } = response;
   const error = response.ok ? [] : [`event: ${response.reason}: ${response.message}`];
   if (games === undefined) return error.join('');
   const lines = games
@@ -160,10 +160,10 @@ export function formatImport(response: ImportResponse): string {
   const skipped = count(({ outcome, status }) => outcome === 'skipped' && status !== 'past' && status !== 'unchanged');
   return [
     ...lines,
+    ...unreadable.map((name) => `left out, because its name, date or time zone can't be read: ${name}`),
     ...(missing.length === 0 ? [] : [`imported earlier, but not in this file: ${missing.join(', ')}`]),
     `${dryRun ? 'dry run, nothing was changed: ' : ''}${done('new')} new, ${done('moved')} moved, ${done('typed')} linked, ` +
-      `${count(({ status }) => status === 'unchanged')} unchanged, ${skipped} skipped, ${count(({ status }) => status === 'past')} past` +
-      (unreadable === 0 ? '' : `, ${unreadable} unreadable`),
+      `${count(({ status }) => status === 'unchanged')} unchanged, ${skipped} skipped, ${count(({ status }) => status === 'past')} past`,
     ...error,
   ].join('\n');
 }

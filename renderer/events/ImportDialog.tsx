@@ -136,7 +136,7 @@ function ImportSteps({ calendar, view: { events, site }, onClose }: { calendar: 
   const areAllTicked = newGames.every(isChosen);
   const notes = [
     plan.games.length > upcoming.length && texts.pastLeftOut(plan.games.length - upcoming.length),
-    calendar.unreadable > 0 && texts.unreadable(calendar.unreadable),
+    calendar.unreadable.length > 0 && texts.unreadable(calendar.unreadable.join(', ')),
     plan.missing.length > 0 && texts.missing(plan.missing.map(({ name }) => name).join(', ')),
   ].filter(Boolean);
   return (

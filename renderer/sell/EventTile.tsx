@@ -13,15 +13,18 @@ import { tileWarning } from './sellCheck';
 interface EventTileProps {
   readonly event: EventState;
   readonly view: KioskView;
+  /** The beginning that many events' names share. It is hidden, so that there is room for what tells them apart. */
+  readonly sharedPrefix: string;
   readonly selected: boolean;
   readonly onSelect: () => void;
 }
 
 /** An event's button, styled as a ticket. The stub shows the date, and the body shows the name and the number of tickets left. */
-export function EventTile({ event, view, selected, onSelect }: EventTileProps) {
+export function EventTile({ event, view, sharedPrefix, selected, onSelect }: EventTileProps) {
   const reserveWarning = tileWarning(view, event);
   const stock = stockLevel(event);
   const phase = eventPhase(event, siteTime());
+  const prefix = event.name.startsWith(sharedPrefix) ? sharedPrefix : '';
   return (
     <button type="button" className={`event event-${stock}`} aria-pressed={selected} disabled={!canBeSold(event)} onClick={onSelect}>
       <Stub
@@ -30,7 +33,10 @@ export function EventTile({ event, view, selected, onSelect }: EventTileProps) {
         phaseLabel={phase === 'doors_open' || phase === 'started' ? messages.events.phases[phase] : null}
       />
       <span className="event-body flex-column">
-        <span className="event-name clamp">{event.name}</span>
+        <span className="event-name clamp">
+          {prefix !== '' && <span className="visually-hidden">{prefix}</span>}
+          {event.name.slice(prefix.length)}
+        </span>
         <span className="event-stock flex-row numeric">
           {(stock === 'sold_out' || stock === 'closed') && <CircleSlash aria-hidden="true" />}
           {stock === 'low' && <TriangleAlert aria-hidden="true" />}

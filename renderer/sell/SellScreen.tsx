@@ -1,6 +1,7 @@
-import { useRef, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import type { PrinterState } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
+import { findSchoolPrefix } from '../../shared/calendar/games';
 import type { EventState } from '../../shared/domain/events';
 import { useSaleView } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
@@ -50,6 +51,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   const { category, quantity, cart, hold } = order;
   const events = includeHeld(localEvents(view), hold?.id);
   const event = events.find(({ id }) => id === order.event?.id) ?? null;
+  const school = useMemo(() => findSchoolPrefix(view.events.map(({ name }) => name)), [view.events]);
   const total = totalPrice(cart);
   const { currency } = view.site;
   const disabledReason = sale.unseen
@@ -146,6 +148,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             key={other.id}
             event={other}
             view={view}
+            sharedPrefix={school}
             selected={other.id === event?.id}
             onSelect={() => order.chooseEvent(other.id)}
           />

@@ -25,8 +25,8 @@ export interface CalendarEntry {
 export interface Calendar {
   /** The entries, by their start. */
   readonly entries: readonly CalendarEntry[];
-  /** How many entries were left out because they have no name or no valid date. */
-  readonly unreadable: number;
+  /** The names of the entries that were left out because their name, date or time zone can't be read. A missing name is "?". */
+  readonly unreadable: readonly string[];
 }
 
 /** A calendar file on a drive of the kiosk's machine. */

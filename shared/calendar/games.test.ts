@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
-import { findVenues, matchesWords } from './games';
+import { findSchoolPrefix, guessFixtures, matchesWords } from './games';
 
 function listVenues(sitePlace: string, ...games: string[]): string {
   const entries = games.map((game) => ({ uid: game, starts: '', name: game.split('|')[0]!, place: game.split('|')[1] ?? '' }));
-  return findVenues(entries, sitePlace).join(' ');
+  return guessFixtures(entries, sitePlace)
+    .map(({ venue }) => venue)
+    .join(' ');
 }
 
 it('takes "vs" for home only at the site’s place, or else in the usual town', () => {
@@ -23,6 +25,17 @@ it('understands feeds that name the visitor first', () => {
   expect(listVenues('', '(Soccer) A at Us', '(Tennis) B at Us', '(Soccer) Us at C', '(Soccer) Us vs. D|Boston')).toBe(
     'home home away elsewhere',
   );
+});
+
+it.each([
+  ['UC Santa Barbara ', ["UC Santa Barbara Men's Soccer vs Cal Poly", "UC Santa Barbara Men's Soccer vs UCLA", 'Parking']],
+  ['University of Akron ', ['University of Akron Football vs Kent State', 'University of Akron Women’s Water Polo vs Toledo']],
+  ['', ["UCSB Men's Soccer vs Cal Poly", "UCSB Men's Soccer vs UCLA"]],
+  ['', ["Men's Swimming and Diving vs Cal Poly", "Men's Swimming and Diving vs Stanford"]],
+  ['', ["(Men's Basketball) Salve Regina vs. Wheaton", "(Men's Basketball) Pine Manor vs. Wheaton"]],
+  ['', ['Santa Barbara Symphony plays Mahler', 'Santa Barbara Symphony plays Brahms']],
+])('finds the school %j in long names of games', (school, names) => {
+  expect(findSchoolPrefix(names)).toBe(school);
 });
 
 it('finds words by their beginning, whatever their accents and apostrophes', () => {

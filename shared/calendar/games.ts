@@ -3,6 +3,16 @@ import type { CalendarEntry } from './entry';
 /** Where a game is played. `elsewhere` is neutral ground, or any other place than the usual one. */
 export type Venue = 'home' | 'away' | 'elsewhere';
 
+/** What a calendar shows about one of its games. */
+export interface Fixture {
+  readonly venue: Venue;
+  /** The other team or, if the entry is not a game, its whole name. */
+  readonly opponent: string;
+}
+
+/** A longer name may not fit on the smallest tile of the Sell screen. */
+const SHORT_NAME_LENGTH_MAX = 32;
+
 /** Splits a text into words without case, accents and apostrophes. */
 export function toWords(text: string): string[] {
   const plain = text.normalize('NFKD').replace(/[\p{M}'’]/gu, '');
@@ -16,7 +26,7 @@ export function matchesWords(text: string, query: string): boolean {
 }
 
 /** Splits "A vs B" or "A at B" into its teams, without ranks and remarks such as " - Senior Night". Returns null for any other name. */
-export function splitTeams(name: string): { readonly first: string; readonly second: string; readonly isAt: boolean } | null {
+function splitTeams(name: string): { readonly first: string; readonly second: string; readonly isAt: boolean } | null {
   const plain = name.replace(/\(.*?\)|(#|No\. ?)\d+/g, ' ');
   const match = /(?:^|\s)(?:(?:vs?\.?|versus|gegen)\s|(at\s|@))/i.exec(plain);
   if (match === null) return null;
@@ -25,15 +35,17 @@ export function splitTeams(name: string): { readonly first: string; readonly sec
 }
 
 /**
- * Tells where each game is played, as far as a calendar shows it. "At" means away, except in feeds that write "Visitor at Us". "Vs" is
- * also used on neutral ground, so it means home only at the site's place or, if no entry names that, in the most frequent town.
+ * Guesses where and against whom each game is played. "At" means away, except in feeds that write "Visitor at Us". "Vs" is also used on
+ * neutral ground, so it means home only at the site's place or, if no entry names that, in the most frequent town. Some feeds, such as
+ * those of PrestoSports, name the visitor first with "vs" too.
  */
-export function findVenues(entries: readonly CalendarEntry[], sitePlace: string): Venue[] {
+export function guessFixtures(entries: readonly CalendarEntry[], sitePlace: string): Fixture[] {
   const teams = entries.map(({ name }) => splitTeams(name));
   const ownTeam = findMostFrequent(teams.flatMap((pair) => (pair === null ? [] : [pair.first, pair.second])));
   const ownGames = teams.filter((pair) => pair?.first === ownTeam || pair?.second === ownTeam);
   const hasOwnTeam = ownGames.length > Math.max(2, teams.length / 2);
-  const isHost = teams.map((pair) => hasOwnTeam && pair?.isAt === true && pair.second === ownTeam);
+  const isOwnSecond = teams.map((pair) => hasOwnTeam && pair?.second === ownTeam);
+  const isHost = teams.map((pair, index) => pair?.isAt === true && isOwnSecond[index]!);
   const namesSite = (text: string) => toWords(sitePlace).length > 0 && matchesWords(text, sitePlace);
   const isAway = entries.map(({ name }, index) => {
     const pair = teams[index];
@@ -43,7 +55,25 @@ export function findVenues(entries: readonly CalendarEntry[], sitePlace: string)
   const towns = entries.map(({ place }) => toWords(place.split(/[,/]/)[0]!).join(' '));
   const homeTown = findMostFrequent(towns.filter((_, index) => !isAway[index]));
   const isHome = [isAtSite, isHost].find((flags) => flags.includes(true)) ?? towns.map((town) => town === homeTown);
-  return entries.map((_, index) => (isAway[index] ? 'away' : isHome[index] ? 'home' : 'elsewhere'));
+  return entries.map(({ name }, index) => {
+    const pair = teams[index];
+    const isVisitorFirst = isOwnSecond[index] || (pair?.isAt && !isAway[index]);
+    return {
+      venue: isAway[index] ? 'away' : isHome[index] ? 'home' : 'elsewhere',
+      opponent: (isVisitorFirst ? pair?.first : pair?.second) || name,
+    };
+  });
+}
+
+/**
+ * Returns the school with which long names of games begin, such as "UC Santa Barbara " in "UC Santa Barbara Men's Soccer vs Cal Poly". It
+ * is what most often precedes the sport, which is one word, or begins with "Men's" or "Women's". Returns '' if no two names share one.
+ */
+export function findSchoolPrefix(names: readonly string[]): string {
+  const longNames = [...new Set(names)].filter((name) => name.length > SHORT_NAME_LENGTH_MAX);
+  const schools = longNames.flatMap((name) => splitTeams(name)?.first.replace(/\b(wo)?men['’]?s .*|\S+$/i, '') || []);
+  const [school, count] = countTexts(schools)[0] ?? ['', 0];
+  return count > 1 ? school : '';
 }
 
 /** Counts how often each text occurs, and lists the most frequent one first. */

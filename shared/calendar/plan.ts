@@ -7,25 +7,25 @@ import type { EventSpec, Locality } from '../domain/site';
 import { makeSlug } from '../domain/slug';
 import { type LocalizedMessage, localized } from '../i18n/messages';
 import { type CalendarEntry, madeUpUidPrefix } from './entry';
-import { findVenues, matchesWords, splitTeams, toWords, type Venue } from './games';
+import { type Fixture, guessFixtures, matchesWords, toWords } from './games';
 
 /** How many characters of a new event's id come from its name. Its month and day follow. A longer id makes a larger QR code. */
 const ID_NAME_LENGTH_MAX = 12;
 
 /** What importing an entry would do. */
-export type Game = { readonly entry: CalendarEntry; readonly venue: Venue } & (
-  | {
-      readonly status: 'new';
-      /** The id that the event will get. */
-      readonly id: string;
-      /** An event that was typed by hand and might be this game, although its name or its day differs. */
-      readonly similar?: EventState;
-    }
-  /** `typed`: the event exists at this time, but is not linked to the entry yet. `moved`: the calendar has another time for it. */
-  | { readonly status: 'typed' | 'moved' | 'unchanged'; readonly event: EventState }
-  /** Nothing is done for these. In particular, an import never cancels an event. */
-  | { readonly status: 'cancelled' | 'past'; readonly event?: EventState | undefined }
-);
+export type Game = Fixture & { readonly entry: CalendarEntry } & (
+    | {
+        readonly status: 'new';
+        /** The id that the event will get. */
+        readonly id: string;
+        /** An event that was typed by hand and might be this game, although its name or its day differs. */
+        readonly similar?: EventState;
+      }
+    /** `typed`: the event exists at this time, but is not linked to the entry yet. `moved`: the calendar has another time for it. */
+    | { readonly status: 'typed' | 'moved' | 'unchanged'; readonly event: EventState }
+    /** Nothing is done for these. In particular, an import never cancels an event. */
+    | { readonly status: 'cancelled' | 'past'; readonly event?: EventState | undefined }
+  );
 
 export interface Plan {
   readonly games: readonly Game[];
@@ -44,23 +44,23 @@ export interface GameFilter {
 
 /** Compares a calendar with the site's events at `now`, in ms since 1970. */
 export function planImport(entries: readonly CalendarEntry[], events: readonly EventState[], site: Locality, now: number): Plan {
-  const venues = findVenues(entries, site.place);
-  const matches = matchEvents(entries, venues, events, site.timeZone, now);
+  const fixtures = guessFixtures(entries, site.place);
+  const matches = matchEvents(entries, fixtures, events, site.timeZone, now);
   const matched = new Set(matches.values());
   const unmatched = events.filter((event) => !matched.has(event) && !event.cancelled && !isOver(event, now));
   const typed = unmatched.filter(({ uid }) => uid === undefined);
   const ids = events.map(({ id }) => id);
   const games = entries.map((entry, index): Game => {
     const event = matches.get(entry);
-    const game = { entry, venue: venues[index]! };
+    const game = { entry, ...fixtures[index]! };
     if (isOver(entry, now) && (event === undefined || isOver(event, now))) return { ...game, status: 'past', event };
     if (entry.cancelled) return { ...game, status: 'cancelled', event };
     if (event === undefined) {
       // Ids are given in the calendar's order, whatever is chosen, so that two kiosks give the same id to the same game.
-      const name = makeSlug(splitTeams(entry.name)?.second ?? entry.name, [], 'event').slice(0, ID_NAME_LENGTH_MAX);
+      const name = makeSlug(game.opponent, [], 'event').slice(0, ID_NAME_LENGTH_MAX);
       const id = makeSlug(`${name} ${entry.starts.slice(5, 10)}`, ids, 'event');
       ids.push(id);
-      const similar = typed.find((other) => measureGap(entry, other) === 0 || (game.venue !== 'away' && namesOpponent(other, entry)));
+      const similar = typed.find((other) => measureGap(entry, other) === 0 || namesVisitor(other, game));
       return { ...game, status: 'new', id, ...(similar === undefined ? {} : { similar }) };
     }
     if (event.cancelled) return { ...game, status: 'unchanged', event };
@@ -75,7 +75,7 @@ export function planImport(entries: readonly CalendarEntry[], events: readonly E
 /** Finds the event of each entry: by its UID, or else by its name and day. Each event belongs to at most one entry. */
 function matchEvents(
   entries: readonly CalendarEntry[],
-  venues: readonly Venue[],
+  fixtures: readonly Fixture[],
   events: readonly EventState[],
   timeZone: string,
   now: number,
@@ -94,9 +94,9 @@ function matchEvents(
       const isOnDay = day !== null && entry.starts.startsWith(day);
       // A made-up UID changes with the day, so the name alone has to find a game that has moved.
       const hadName = event.uid?.startsWith(madeUpUidPrefix(entry.name)) === true && !isOver(entry, now);
-      const isTyped = () => event.uid === undefined && venues[index] !== 'away' && namesOpponent(event, entry);
-      const isMatch = hadName || (isOnDay && (event.name === entry.name || isTyped()));
-      return isMatch ? [{ entry, event, gap: measureGap(entry, event), isElsewhere: Number(venues[index] !== 'home') }] : [];
+      const fixture = fixtures[index]!;
+      const isMatch = hadName || (isOnDay && (event.name === entry.name || (event.uid === undefined && namesVisitor(event, fixture))));
+      return isMatch ? [{ entry, event, gap: measureGap(entry, event), isElsewhere: Number(fixture.venue !== 'home') }] : [];
     });
   });
   // The nearest time wins, which tells the games of a double-header apart.
@@ -118,11 +118,9 @@ function isSameDay(entry: CalendarEntry, { starts }: EventState, timeZone: strin
   return starts !== undefined && entry.starts.startsWith(toDateInput(Date.parse(starts), timeZone));
 }
 
-/** Reports whether an event's name has the entry's visiting team or, if the entry is no game, its whole name. */
-function namesOpponent(event: EventState, { name }: CalendarEntry): boolean {
-  const teams = splitTeams(name);
-  const opponent = teams === null ? name : teams.isAt ? teams.first : teams.second;
-  return toWords(opponent).length > 0 && matchesWords(event.name, opponent);
+/** Reports whether an event's name contains the opponent of a game that is not played away. */
+function namesVisitor(event: EventState, { venue, opponent }: Fixture): boolean {
+  return venue !== 'away' && toWords(opponent).length > 0 && matchesWords(event.name, opponent);
 }
 
 export function matchesFilter({ entry }: Game, { text, place }: GameFilter): boolean {

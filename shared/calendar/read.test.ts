@@ -22,6 +22,11 @@ describe('times', () => {
     ['an IANA zone', ';TZID=Europe/Berlin:20270710T040000', ''],
     ['a prefixed IANA zone', ';TZID=/mozilla.org/20050126_1/America/Denver:20270709T200000', ''],
     ['a Windows zone', ';TZID="Eastern Standard Time":20270709T220000', ''],
+    ['Outlook’s name for it', ';TZID="(UTC-05:00) Eastern Time (US & Canada)":20270709T220000', ''],
+    ['EST in summer', ';TZID=EST:20270709T220000', ''],
+    ['GMT in summer', ';TZID=GMT:20270710T020000', ''],
+    ['UTC with a needless zone', ';TZID=Olympus:20270710T020000Z', ''],
+    ['a zone without rules', ';TZID=Eastern Standard Time:20270709T220000', 'BEGIN:VTIMEZONE\nTZID:Eastern Standard Time\nEND:VTIMEZONE'],
     ['a zone of its own', ';TZID=Campus:20270709T220000', defineZone('Campus')],
     ['its own rules for EST', ';TZID=EST:20270709T220000', defineZone('EST')],
   ])('converts %s to the time at the site', (_, start, header) => {
@@ -33,6 +38,8 @@ describe('times', () => {
     [';VALUE=DATE:20270109', 'DTEND;VALUE=DATE:20270110'],
     [';VALUE=DATE:20270109', 'DTEND;VALUE=DATE:20270109'],
     [':20270109', ''],
+    [';VALUE=DATE;TZID=Olympus:20270109', ''],
+    [';TZID=America/New_York:20270109T000000', 'DTEND;TZID=America/New_York:20270110T000000'],
     [':20270109T000000', 'DTEND:20270110T000000'],
     [':20270109T080000Z', 'DURATION:PT3H\nDESCRIPTION:Time TBA'],
   ])('reads %s with %j as a day without a time', (start, end) => {
@@ -67,6 +74,7 @@ describe('times', () => {
 describe('texts', () => {
   it.each([
     ['[W] Soccer  vs A\\, B; C', 'Soccer vs A, B; C'],
+    ['Soccer vs A - Presented by: ', 'Soccer vs A'],
     ['Texas A&amp;M vs San Jos&eacute; &#8211; Mary&#x27;s &c;', "Texas A&M vs San José – Mary's &c;"],
     ['A\u001b[2J\\nB\nan unfolded line', 'A [2J B'],
     [`${'x'.repeat(118)}😀 and more`, `${'x'.repeat(118)}…`],
@@ -105,14 +113,22 @@ it('gives each game one uid, even if the file repeats or omits them', () => {
   expect(entries[1]!.starts).toBe('2027-01-09T19:00:00-08:00');
 });
 
-it('counts the entries that it can’t read, and reads the others', () => {
-  const games = [
-    buildGame('a', 'A', ':20270230T190000'),
-    buildGame('b', '', START),
-    buildGame('c', 'C', ':soon'),
-    buildGame('d', 'D', START),
-  ];
-  expect(readBytes(buildCalendar(...games))).toMatchObject({ entries: [{ uid: 'd' }], unreadable: 3 });
+it.each([
+  [':20270230T190000', ''],
+  [':soon', ''],
+  [':20270109T190000-0400', ''],
+  [';TZID=E. Australia Standard Time:20270109T190000', ''],
+  [';TZID=Central Standard Time (Mexico):20270709T190000', ''],
+  [';TZID=BST:20270709T190000', ''],
+  [START, 'RRULE:FREQ=SOMETIMES'],
+])('names an entry with %j %j as unreadable, and reads the others', (start, line) => {
+  const file = buildCalendar(buildGame('a', 'A', start, line), buildGame('b', '', START), buildGame('c', 'C', START));
+  expect(readBytes(file)).toMatchObject({ entries: [{ uid: 'c' }], unreadable: ['A', '?'] });
+});
+
+it.each(['DTEND:', 'RRULE:', 'X-A;B="c:d', 'DESCRIPTION:Doors at 6\nBegin: 7 pm'])('ignores %j, and text after the calendar', (line) => {
+  const file = Buffer.from(`${buildCalendar(buildGame('a', 'A', START, line))}Cached: yes`);
+  expect(readBytes(file)).toMatchObject({ entries: [{ uid: 'a' }], unreadable: [] });
 });
 
 const WHOLE_FILE = buildCalendar(buildGame('a', 'A', START), buildGame('b', 'B', START)).toString();
@@ -123,9 +139,10 @@ it.each([
   ['not_a_calendar', 'Date,Opponent\n'],
   ['calendar_damaged', WHOLE_FILE.slice(0, WHOLE_FILE.lastIndexOf('BEGIN'))],
   ['calendar_damaged', WHOLE_FILE.replace('END:VEVENT', '')],
+  ['calendar_damaged', WHOLE_FILE + WHOLE_FILE.slice(0, WHOLE_FILE.lastIndexOf('BEGIN'))],
   ['calendar_too_large', Buffer.alloc(CALENDAR_BYTES_MAX + 1)],
   ['calendar_too_long', buildCalendar(buildGame('a', 'A', START, 'RRULE:FREQ=MINUTELY'))],
-  ['calendar_zone', buildCalendar(buildGame('a', 'A', ';TZID=Olympus:20270109T190000'))],
+  ['calendar_unreadable', buildCalendar(buildGame('a', 'A', ';TZID=Olympus:20270109T190000'))],
 ])('refuses bad file %#: %s', async (code, contents) => {
   expect(await (async () => readBytes(Buffer.from(contents)))().catch(describeError)).toMatchObject({ code });
 });

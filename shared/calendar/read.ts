@@ -1,7 +1,7 @@
 import ICAL from 'ical.js';
 import { EVENT_NAME_LENGTH_MAX, UID_LENGTH_MAX } from '../constants';
 import { toLocalIso, toWallClock, wallTimeToEpoch } from '../domain/day';
-import { AppError, appError } from '../i18n/messages';
+import { appError } from '../i18n/messages';
 import { CALENDAR_BYTES_MAX, CALENDAR_MEGABYTES_MAX, type Calendar, type CalendarEntry, madeUpUidPrefix } from './entry';
 import { findTimeZone } from './timeZones';
 
@@ -12,6 +12,8 @@ const HORIZON_MS = 366 * DAY_MS;
 
 /** The result that athletics feeds put before a game once it is played: won, lost, tied, or none. */
 const RESULT_MARK = /^\[[WLTDN]\]\s*/;
+/** The label that Sidearm's feeds put after a game even if it has no sponsor. */
+const EMPTY_SPONSOR = / - Presented by:?$/i;
 const CALLED_OFF = '(?:cancell?ed|postponed|abgesagt)';
 const CALLED_OFF_IN_NAME = new RegExp(`^[[(*]*${CALLED_OFF}\\b[\\])*:\\s–-]*|[\\s,–-]+[[(*]*${CALLED_OFF}[\\])*]*$`, 'i');
 /** Matches a line or a last item of a description that says nothing else. "Cancelled if it rains" is no cancellation. */
@@ -49,7 +51,7 @@ interface Stamp {
 }
 
 /**
- * Reads an iCalendar file. A hostile file can keep this function busy for ever, so stop it after `CALENDAR_TIMEOUT_MS`, and never call it
+ * Reads an iCalendar file. A hostile file can keep this function busy forever, so stop it after `CALENDAR_TIMEOUT_MS`, and never call it
  * on the kiosk's thread.
  * @param timeZone the site's time zone
  * @param now in ms since 1970; a series is read from this day on
@@ -58,21 +60,19 @@ interface Stamp {
 export function readCalendar(bytes: Uint8Array, timeZone: string, now: number): Calendar {
   if (bytes.length > CALENDAR_BYTES_MAX) throw appError('calendar_too_large', CALENDAR_MEGABYTES_MAX);
   const entries: CalendarEntry[] = [];
-  let unreadable = 0;
+  const unreadable: string[] = [];
   for (const calendar of parseCalendars(decodeText(bytes))) {
     const reader = new EntryReader(calendar, timeZone, now);
     for (const event of reader.events) {
       try {
-        for (const entry of reader.read(event)) {
-          if (entries.push(entry) > ENTRIES_MAX) throw appError('calendar_too_long', ENTRIES_MAX);
-        }
-      } catch (error) {
-        if (error instanceof AppError) throw error;
-        unreadable += 1;
+        for (const entry of reader.read(event)) if (entries.push(entry) > ENTRIES_MAX) break;
+      } catch {
+        unreadable.push(readName(event) || '?');
       }
+      if (entries.length + unreadable.length > ENTRIES_MAX) throw appError('calendar_too_long', ENTRIES_MAX);
     }
   }
-  if (entries.length === 0) throw appError('calendar_empty');
+  if (entries.length === 0) throw appError(unreadable.length === 0 ? 'calendar_empty' : 'calendar_unreadable');
   return { entries: makeUidsUnique(entries.sort((a, b) => Date.parse(a.starts) - Date.parse(b.starts))), unreadable };
 }
 
@@ -92,14 +92,31 @@ function decodeText(bytes: Uint8Array): string {
 function parseCalendars(text: string): ICAL.Component[] {
   if (text.trim() === '') throw appError('calendar_empty');
   if (!/^\s*BEGIN:VCALENDAR/i.test(text)) throw appError(/^\s*</.test(text) ? 'calendar_is_web_page' : 'not_a_calendar');
-  // Some feeds break a description across lines without folding it. ical.js would refuse the whole file for such a line.
-  const lines = text.split(/[\r\n]+/).flatMap((line) => (/^[\w-]+(:|;[\w-]+=.*:)/.test(line.trim()) ? line.trim() : []));
-  if (lines.at(-1)?.toUpperCase() !== 'END:VCALENDAR') throw appError('calendar_damaged');
+  const lines = text.split(/[\r\n]+/).flatMap((line) => repairLine(line.trim()) ?? []);
+  const end = lines.findLastIndex((line) => /^(BEGIN|END):/i.test(line));
+  if (lines[end]?.toUpperCase() !== 'END:VCALENDAR') throw appError('calendar_damaged');
   try {
-    const parsed = ICAL.parse(lines.join('\r\n'));
+    const parsed = ICAL.parse(lines.slice(0, end + 1).join('\r\n'));
     return (typeof parsed[0] === 'string' ? [parsed] : parsed).map((calendar: unknown[]) => new ICAL.Component(calendar));
   } catch {
     throw appError('calendar_damaged');
+  }
+}
+
+/**
+ * Returns a line in a form that ical.js reads correctly, or null if it must be left out. Otherwise, one bad line would spoil the whole
+ * file. The usual cause is a description that runs over several lines without being folded.
+ */
+function repairLine(line: string): string | null {
+  if (/^(BEGIN|END):/i.test(line)) return /^\w+:[A-Z-]+$/i.test(line) ? line : null;
+  // ical.js would ignore an offset after a time, and so move the event.
+  if (!/^[\w-]+(;[\w-]+=.*)?:./.test(line) || /^DT(START|END).*T\d+[+-]\d/i.test(line)) return null;
+  try {
+    ICAL.parse.property(line);
+    return line;
+  } catch {
+    // Without its rule, a series would pass for a single event.
+    return /^RRULE/i.test(line) ? 'RRULE;VALUE=TEXT:invalid' : null;
   }
 }
 
@@ -133,7 +150,7 @@ class EntryReader {
       this.exceptions.set(readText(event, 'uid'), [...(this.exceptions.get(readText(event, 'uid')) ?? []), event]);
   }
 
-  /** Yields an entry for each date of an event. Throws a plain Error if the event is unreadable, and AppError if the whole file is. */
+  /** Yields an entry for each date of an event. @throws Error if the event is unreadable */
   *read(event: ICAL.Component): Generator<CalendarEntry> {
     const [start] = this.readStamps(event, 'dtstart');
     const name = readName(event);
@@ -163,9 +180,10 @@ class EntryReader {
     const replaced = (this.exceptions.get(readText(event, 'uid')) ?? []).flatMap((other) => this.readStamps(other, 'recurrence-id'));
     const excluded = new Set([...this.readStamps(event, 'exdate'), ...replaced].map((stamp) => this.toSiteDay(stamp)));
     const isWanted = (date: Stamp) => date.wall > this.now - 2 * DAY_MS && !excluded.has(this.toSiteDay(date));
-    yield* [start, ...this.readStamps(event, 'rdate')].filter(isWanted);
     const rule = event.getFirstPropertyValue('rrule');
-    if (!(rule instanceof ICAL.Recur)) return;
+    if (rule !== null && !(rule instanceof ICAL.Recur)) throw new Error('invalid rule');
+    yield* [start, ...this.readStamps(event, 'rdate')].filter(isWanted);
+    if (rule === null) return;
     // ical.js gets only wall-clock times, so it can't compare them with an end in UTC.
     const until = rule.until && this.toStamp(rule.until.toString(), start.toEpoch);
     const last = until ? until.toEpoch(until.wall + (until.isDate ? DAY_MS - 1 : 0)) : rule.count ? Infinity : this.now + HORIZON_MS;
@@ -188,13 +206,17 @@ class EntryReader {
 
   private toTimes(start: Stamp, lengthMs: number, saysTba: boolean): Pick<CalendarEntry, 'starts' | 'ends' | 'allDay'> {
     const format = (at: number) => toLocalIso(at, this.siteZone);
-    const at = start.toEpoch(start.wall);
     const hasEnd = lengthMs >= 60_000 && lengthMs <= HORIZON_MS;
-    const midnight = start.isDate ? start.wall : toWallClock(at, this.siteZone);
     const days = Math.round(lengthMs / DAY_MS);
-    // Some calendars give a day without a time as midnight.
-    const isAllDay = midnight % DAY_MS === 0 && (start.isDate || saysTba || !hasEnd || days >= 1);
-    if (!isAllDay) return { starts: format(at), ...(hasEnd ? { ends: format(at + lengthMs) } : {}) };
+    // Some calendars give a day without a time as midnight, in their own time zone or in the site's.
+    const isWholeDays = days >= 1 && lengthMs === days * DAY_MS;
+    let midnight = start.wall;
+    if (!start.isDate && !(midnight % DAY_MS === 0 && isWholeDays)) {
+      const at = start.toEpoch(start.wall);
+      midnight = toWallClock(at, this.siteZone);
+      const isAllDay = midnight % DAY_MS === 0 && (saysTba || !hasEnd || days >= 1);
+      if (!isAllDay) return { starts: format(at), ...(hasEnd ? { ends: format(at + lengthMs) } : {}) };
+    }
     const formatDay = (day: number) => format(wallTimeToEpoch(midnight + day * DAY_MS, this.siteZone));
     return { starts: formatDay(0), allDay: true, ...(hasEnd && days > 1 ? { ends: formatDay(days) } : {}) };
   }
@@ -206,7 +228,7 @@ class EntryReader {
   private readStamps(event: ICAL.Component, name: string): Stamp[] {
     return event.getAllProperties(name).flatMap((property) => {
       const [, { tzid }, , ...values] = property.toJSON();
-      return values.map((value: unknown) => this.toStamp(String(value), this.findZone(tzid)));
+      return values.map((value: unknown) => this.toStamp(String(value), (wall) => this.findZone(tzid || this.defaultZone)(wall)));
     });
   }
 
@@ -218,12 +240,14 @@ class EntryReader {
     return { wall, isDate: time === undefined, toEpoch: utc === undefined ? toEpoch : (utcTime) => utcTime };
   }
 
-  private findZone(tzid = this.defaultZone): Stamp['toEpoch'] {
+  /** @throws Error if the zone is neither well known nor defined in the file */
+  private findZone(tzid: string): Stamp['toEpoch'] {
     if (!this.zones.has(tzid)) {
       const own = this.calendar.getTimeZoneByID(tzid);
+      const hasRules = Boolean(own?.component.getFirstSubcomponent());
       // A file's own rules count, except for a zone such as America/Denver: for that one, they are often incomplete or out of date.
-      const known = own && !tzid.includes('/') ? null : findTimeZone(tzid);
-      if (known === null && !own) throw appError('calendar_zone', shorten(cleanText(tzid)));
+      const known = hasRules && !tzid.includes('/') ? null : findTimeZone(tzid);
+      if (known === null && !hasRules) throw new Error('unknown time zone');
       this.zones.set(tzid, (wall) => (known === null ? wall - own.utcOffset(toIcalTime(wall)) * 1_000 : wallTimeToEpoch(wall, known)));
     }
     return this.zones.get(tzid)!;
@@ -243,7 +267,7 @@ function readText(component: ICAL.Component, name: string): string {
 }
 
 function readSummary(event: ICAL.Component): string {
-  return readText(event, 'summary').replace(RESULT_MARK, '');
+  return readText(event, 'summary').replace(RESULT_MARK, '').replace(EMPTY_SPONSOR, '');
 }
 
 function readName(event: ICAL.Component): string {

@@ -29,11 +29,18 @@ const WINDOWS_ZONES = new Map(
   }),
 );
 
+/** The time zones of North America by their initial. People write "EST" in summer too. */
+const AMERICAN_ZONES: Readonly<Record<string, string>> = { E: 'Eastern', C: 'Central', M: 'Mountain', P: 'Pacific' };
+/** The names that mean to Intl what they mean to people. It would also accept "BST", but as the time of Bangladesh. */
+const PLAIN_NAME = /\/|^(UTC|GMT|CET|EET|WET|HST|MST)$/i;
+
 /** Returns the IANA name for a calendar's TZID, or null if it is unknown. The name may have a prefix, as in `/mozilla.org/1/Europe/Rome`. */
 export function findTimeZone(tzid: string): string | null {
-  const windowsName = tzid.replace(/^\(.*?\) /, '').replace(/ (Standard |Daylight )?Time\b.*/, '');
-  const candidates = [WINDOWS_ZONES.get(windowsName) ?? tzid, tzid.split('/').slice(-2).join('/')];
-  return candidates.find(isKnown) ?? null;
+  if (PLAIN_NAME.test(tzid)) return [tzid, tzid.split('/').slice(-2).join('/')].find(isKnown) ?? null;
+  const windowsName = tzid
+    .replace(/^\(.*?\) | (Standard |Daylight )?Time( \(US (&|and) Canada\))?$/g, '')
+    .replace(/^([ECMP])[SD]?T$/, (_, initial) => AMERICAN_ZONES[initial]!);
+  return WINDOWS_ZONES.get(windowsName) ?? null;
 }
 
 function isKnown(timeZone: string): boolean {

@@ -79,11 +79,7 @@ export function nextTimeOfDay(time: string, now: number, timeZone: string): stri
 
 /** Converts the value of a `datetime-local` input to ISO 8601, with the offset that the time zone has then. */
 export function fromDateTimeInput(localTime: string, timeZone: string): string {
-  const wallTime = Date.parse(`${localTime}:00Z`);
-  const at = wallTimeToEpoch(wallTime, timeZone);
-  const offsetMinutes = Math.round((wallTime - at) / 60_000);
-  const pad = (n: number) => String(Math.floor(n)).padStart(2, '0');
-  return `${localTime}:00${offsetMinutes < 0 ? '-' : '+'}${pad(Math.abs(offsetMinutes) / 60)}:${pad(Math.abs(offsetMinutes) % 60)}`;
+  return toLocalIso(wallTimeToEpoch(Date.parse(`${localTime}:00Z`), timeZone), timeZone);
 }
 
 /** Formats a time, in ms since 1970, as ISO 8601 with the offset that the time zone has then. Seconds are dropped. */

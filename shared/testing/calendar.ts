@@ -8,5 +8,5 @@ export function buildGame(uid: string, name: string, start: string, ...lines: re
   return ['BEGIN:VEVENT', ...(uid === '' ? [] : [`UID:${uid}`]), `SUMMARY:${name}`, `DTSTART${start}`, ...lines, 'END:VEVENT'].join('\r\n');
 }
 
-/** A rule without any date, for which ical.js searches for ever. */
+/** A rule without any date, for which ical.js searches forever. */
 export const IMPOSSIBLE_RULE = 'RRULE:FREQ=DAILY;BYMONTH=2;BYMONTHDAY=30';

@@ -263,7 +263,8 @@ export const errors: Catalogue['errors'] = {
   calendar_too_large: (megabytes) => `diese Datei ist größer als ${megabytes} MB; den Kalender einer einzelnen Saison herunterladen`,
   calendar_too_long: (max) => `dieser Kalender hat mehr als ${max} Termine; den Kalender einer einzelnen Saison herunterladen`,
   calendar_too_slow: () => 'das Lesen dieses Kalenders dauert zu lange; bitte ohne Serientermine exportieren',
-  calendar_zone: (zone) => `dieser Kalender verwendet die unbekannte Zeitzone ${zone}; bitte mit Zeitzonen oder in UTC exportieren`,
+  calendar_unreadable: () =>
+    'kein Termin in diesem Kalender hat Namen, gültiges Datum und bekannte Zeitzone; bitte mit Zeiten in UTC exportieren',
   calendar_no_room: (room) => `dieser Standort hat nur noch Platz für ${room} Veranstaltungen; bitte weniger auswählen`,
   events_full: (max) => `die Höchstzahl von ${max} Veranstaltungen ist erreicht; eine Kategorie einer vorhandenen verwenden`,
   category_twice: (category) => `die Kategorie ${category} kommt zweimal vor; jede nur einmal nennen`,

@@ -94,7 +94,7 @@ export const calendar: Catalogue['calendar'] = {
   movedFrom: (start, sold) => `Bisher ${start}.${sold === 0 ? '' : ` ${ticketCount(sold)} verkauft.`}`,
   notCancelled: (sold) => `Hier nicht abgesagt, ${ticketCount(sold)} verkauft. Zum Absagen die Veranstaltung bearbeiten.`,
   pastLeftOut: (n) => `Ausgelassene vergangene Termine: ${n}.`,
-  unreadable: (n) => `Ausgelassene Einträge ohne Namen oder gültiges Datum: ${n}.`,
+  unreadable: (names) => `Ausgelassen, weil Name, Datum oder Zeitzone nicht lesbar ist: ${names}.`,
   missing: (names) => `Früher importiert, aber nicht in dieser Datei: ${names}.`,
   allPast: 'Alle Termine in diesem Kalender sind vorbei.',
   counts: {

@@ -76,7 +76,7 @@ export const calendar = {
   open: 'Import calendar',
   title: 'Import a calendar',
   intro: 'Choose the season’s calendar, an .ics file. You can import a newer one later: it shows what has moved, and adds nothing twice.',
-  noFiles: 'No calendar found. Plug in a USB stick that has the file outside any folder, or put the file into Downloads.',
+  noFiles: 'No calendar found. Plug in a USB stick that has the file at its top level, or put the file in Downloads.',
   browse: 'Choose a file',
   search: 'Search',
   searchHint: 'Sport or opponent',
@@ -92,7 +92,7 @@ export const calendar = {
   movedFrom: (start: string, sold: number) => `Moved from ${start}.${sold === 0 ? '' : ` ${ticketCount(sold)} sold.`}`,
   notCancelled: (sold: number) => `Not cancelled here, with ${ticketCount(sold)} sold. To cancel it, use Edit under Events.`,
   pastLeftOut: (n: number) => `Past events left out: ${n}.`,
-  unreadable: (n: number) => `Entries left out for lack of a name or a valid date: ${n}.`,
+  unreadable: (names: string) => `Left out because the name, date or time zone can’t be read: ${names}.`,
   missing: (names: string) => `Imported earlier, but not in this file: ${names}.`,
   allPast: 'All events in this calendar are over.',
   counts: {
