@@ -9,18 +9,20 @@ import { Button, IconButton } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { formatMoney } from '../ui/format';
 import { type Cart, findPrice, withLine } from './cart';
+import { EventName } from './EventName';
 
 interface CartListProps {
   readonly cart: Cart;
   readonly hold: Hold | null;
   readonly events: readonly EventState[];
+  readonly school: string;
   readonly currency: string;
   readonly selection: { readonly event: string | undefined; readonly category: string | undefined };
   readonly onChoose: (event: string, category: string) => void;
   readonly onCart: (cart: Cart) => void;
 }
 
-export function CartList({ cart, hold, events, currency, selection, onChoose, onCart }: CartListProps) {
+export function CartList({ cart, hold, events, school, currency, selection, onChoose, onCart }: CartListProps) {
   const list = useRef<HTMLUListElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the cart or the selected line changes
   useEffect(() => {
@@ -42,7 +44,9 @@ export function CartList({ cart, hold, events, currency, selection, onChoose, on
               <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => onChoose(eventId, categoryId)}>
                 <span className="cart-what flex-column">
                   <strong>{messages.sell.order(n, categoryName)}</strong>
-                  <span className="truncate note">{eventName}</span>
+                  <span className="truncate note">
+                    <EventName name={eventName} school={school} />
+                  </span>
                 </span>
                 <span className="cart-price bold numeric">
                   {price !== null && price !== quotedPrice && <del>{formatMoney(quotedPrice * n, currency)}</del>}{' '}

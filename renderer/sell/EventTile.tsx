@@ -8,23 +8,22 @@ import { isOffline, lacksReserve } from '../features/offline';
 import { canBeSold, type Stock, stockLevel } from '../features/stock';
 import { messages } from '../messages';
 import { formatEventDate, formatFullDate, formatNumber } from '../ui/format';
+import { EventName } from './EventName';
 import { tileWarning } from './sellCheck';
 
 interface EventTileProps {
   readonly event: EventState;
   readonly view: KioskView;
-  /** The beginning that many events' names share. It is hidden, so that there is room for what tells them apart. */
-  readonly sharedPrefix: string;
+  readonly school: string;
   readonly selected: boolean;
   readonly onSelect: () => void;
 }
 
 /** An event's button, styled as a ticket. The stub shows the date, and the body shows the name and the number of tickets left. */
-export function EventTile({ event, view, sharedPrefix, selected, onSelect }: EventTileProps) {
+export function EventTile({ event, view, school, selected, onSelect }: EventTileProps) {
   const reserveWarning = tileWarning(view, event);
   const stock = stockLevel(event);
   const phase = eventPhase(event, siteTime());
-  const prefix = event.name.startsWith(sharedPrefix) ? sharedPrefix : '';
   return (
     <button type="button" className={`event event-${stock}`} aria-pressed={selected} disabled={!canBeSold(event)} onClick={onSelect}>
       <Stub
@@ -34,8 +33,7 @@ export function EventTile({ event, view, sharedPrefix, selected, onSelect }: Eve
       />
       <span className="event-body flex-column">
         <span className="event-name clamp">
-          {prefix !== '' && <span className="visually-hidden">{prefix}</span>}
-          {event.name.slice(prefix.length)}
+          <EventName name={event.name} school={school} />
         </span>
         <span className="event-stock flex-row numeric">
           {(stock === 'sold_out' || stock === 'closed') && <CircleSlash aria-hidden="true" />}

@@ -148,7 +148,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             key={other.id}
             event={other}
             view={view}
-            sharedPrefix={school}
+            school={school}
             selected={other.id === event?.id}
             onSelect={() => order.chooseEvent(other.id)}
           />
@@ -180,6 +180,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             cart={cart}
             hold={hold}
             events={events}
+            school={school}
             currency={currency}
             selection={{ event: event?.id, category: category?.id }}
             onChoose={order.chooseLine}
@@ -213,6 +214,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
         <Till
           order={order}
           events={events}
+          school={school}
           currency={currency}
           total={total}
           disabledReason={disabledReason}

@@ -6,6 +6,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { formatMoney } from '../ui/format';
 import { countTickets, findShortage, totalPrice, withCurrentPrices } from './cart';
+import { EventName } from './EventName';
 import { PaymentPanel } from './PaymentPanel';
 import type { DisabledReason } from './sellCheck';
 import { changeDue } from './tender';
@@ -17,6 +18,7 @@ const LONG_AMOUNT_LENGTH = 10;
 interface TillProps {
   readonly order: OrderEditor;
   readonly events: readonly EventState[];
+  readonly school: string;
   readonly currency: string;
   readonly total: number;
   readonly disabledReason: DisabledReason | null;
@@ -30,6 +32,7 @@ interface TillProps {
 export function Till({
   order: { cart, event, category, tender, setTender, setCart },
   events,
+  school,
   currency,
   total,
   disabledReason,
@@ -51,7 +54,9 @@ export function Till({
         <span className="till-order flex-column">
           {ticketCount === 0 ? (
             <>
-              <strong className="truncate">{event?.name}</strong>
+              <strong className="truncate">
+                <EventName name={event?.name ?? ''} school={school} />
+              </strong>
               <span className="truncate">{category?.name}</span>
             </>
           ) : (
