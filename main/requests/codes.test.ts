@@ -64,6 +64,12 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
     expect(openGate().scan(OLD_TICKET.sign(code))).toBe('ticket_forged');
   });
 
+  it('refuses the old code of a ticket that it knows to be replaced, whoever has signed it', () => {
+    const { office, scan } = openGate([3]);
+    office.execute({ op: 'replace', sale: LOGGED.sale, seed: '0'.repeat(32) });
+    expect([sign(LOGGED, 1), sign(LOGGED, 3), OLD_TICKET.sign(LOGGED)].map(scan)).toEqual(Array(3).fill('ticket_replaced'));
+  });
+
   it('refuses a sale that a thief has invented, although it lies beyond the log', () => {
     expect(openGate().scan(sign(LATER, 3))).toBe(mode === 'offline' ? 'admitted' : 'unknown_sale');
     expect(openGate([3]).scan(sign(LATER, 3))).toBe('ticket_of_thief');

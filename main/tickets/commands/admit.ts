@@ -1,5 +1,6 @@
 import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
 import { COUNTER_VERSION, MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/constants';
+import type { TicketCode } from '../../../shared/domain/codes';
 import { isAdmittedAt } from '../../../shared/domain/eventTimes';
 import type { Note } from '../../../shared/domain/reserves';
 import { messageFields } from '../../../shared/i18n/messages';
@@ -81,7 +82,8 @@ export function checkAtGate(state: State, scan: Scan, earlierScans: readonly Adm
   const lookup = isNewer
     ? unreportedTicket(state, event, number)
     : findTicket(state, isUnknownCode ? { ...scan, secret: secrets.at(-1) } : scan);
-  // Whoever got in with an older code must not keep the holder of a newer one out. The report of the older scan raises an alarm.
+  // Whoever got in with an older code must not keep the holder of a newer one out. An unknown code counts as the newest, so each of them
+  // admits once. The report of an older code raises an alarm.
   const isOlderScan = ({ secret }: AdmitCommand) =>
     secret !== undefined && secret !== scan.secret && (isUnknownCode || secrets.slice(0, -1).includes(secret));
   const scans = earlierScans.filter((other) => !isOlderScan(other));
@@ -102,7 +104,7 @@ export function checkAtGate(state: State, scan: Scan, earlierScans: readonly Adm
 }
 
 /** Reports whether a code has a secret that the applied log does not know. The code is then either newer than that log, or forged. */
-export function hasUnknownSecret(state: State, { sale, event, number, secret }: Omit<Scan, 'action' | 'gate' | 'at' | 'clerk'>): boolean {
+export function hasUnknownSecret(state: State, { sale, event, number, secret }: Pick<Scan, keyof TicketCode>): boolean {
   if (secret === undefined || state.sales.reported({ sale, secret }) !== null) return false;
   return !state.ticketSecrets({ sale, event, number }).includes(secret);
 }
