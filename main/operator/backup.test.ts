@@ -9,9 +9,9 @@ import { cli, failure } from '../cli/testing/run';
 import { highWaterMarkFolder } from '../site/folders';
 import { siteFileIn } from '../site/load';
 import { Store } from '../storage';
-import { Tickets } from '../tickets';
+import { Ledger, Tickets } from '../tickets';
 import { checkLedger } from './doctor/checks';
-import { makeHistory, UID, writeDataFolder, writeOfflineFolder } from './testing/sold';
+import { applyCommands, makeHistory, UID, writeDataFolder, writeOfflineFolder } from './testing/sold';
 
 const LAST_SLOT = 60;
 
@@ -76,6 +76,32 @@ describe('a backup', () => {
     expect(promised).toEqual(ZERO_BALLOT);
     expect(records).toMatchObject([{ t: 'promise', ballot: { round: 42, kiosk: 1, incarnation: store.incarnation } }]);
     expect(snapshot).toMatchObject({ slot: LAST_SLOT + 1 });
+  });
+
+  it('keeps a replacement and a manual admission through the audit and a restore', async () => {
+    const [sale, lostTicket] = ['2.1', { event: 'match', number: 1 }];
+    const scan = { op: 'admit', action: 'in', sale, event: 'match', secret: 7, gate: 'match' } as const;
+    const history = applyCommands([
+      { op: 'buy', items: [{ event: 'match', category: 'adult', n: 2 }], secret: 7 },
+      { op: 'replace', sale, tickets: [lostTicket], seed: '0'.repeat(32) },
+      { op: 'print', sale, tickets: [lostTicket] },
+      { ...scan, number: 1 },
+      { ...scan, number: 2, manual: true },
+    ]);
+    await writeDataFolder(inRoot('data'), history.entries, history.tickets);
+    expect([await backup(), await restore('backup', '--nothing-since')]).toMatchObject([{ status: 0 }, { status: 0 }]);
+    const sources = ['data', 'backup', 'restored'].map(inRoot);
+    expect(await cli('audit', ...sources, '--site', siteFile)).toMatchObject({ status: 0 });
+    const store = await openStore('restored');
+    await store.close();
+    const restored = new Tickets(store.takeState().snapshot);
+    const ledger = new Ledger(() => restored, []);
+    const check = (number: number, secret: number) => ledger.checkScan({ ...scan, number, secret, clerk: 'ann', at: 0 });
+    expect([check(1, 7), check(1, history.tickets.ticketSecrets({ sale, ...lostTicket })[1]!), check(2, 7)]).toMatchObject([
+      { reason: 'replaced' },
+      { ok: true },
+      { reason: 'already_used', first: { manual: true } },
+    ]);
   });
 
   it('is not restored before the operator has said, for each event with tickets left, what was sold since', async () => {

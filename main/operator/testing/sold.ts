@@ -1,5 +1,5 @@
 import type { Command } from '../../../shared/commands';
-import { RESERVES_VERSION } from '../../../shared/constants';
+import { COMMANDS_VERSION, RESERVES_VERSION } from '../../../shared/constants';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import { LOCALITY } from '../../../shared/testing/locality';
 import { unwrap } from '../../cli/command';
@@ -76,6 +76,15 @@ export function makeHistory(
     });
   }
   return { entries, tickets };
+}
+
+/** Returns a history in which each slot from 2 on has one of these commands. */
+export function applyCommands(commands: readonly Record<string, unknown>[]): ReturnType<typeof makeHistory> {
+  return makeHistory(1 + commands.length, (slot) =>
+    slot === 1
+      ? { ...BOOTSTRAP, version: COMMANDS_VERSION }
+      : { kind: 'batch', at: START_TIME, commands: [createCommand(slot, commands[slot - 2]!)] },
+  );
 }
 
 export async function writeDataFolder(folder: string, entries: readonly AppliedEntry[], tickets: Tickets | null = null): Promise<void> {
