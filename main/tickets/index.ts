@@ -5,7 +5,7 @@ export { checkTheft } from './commands/roster';
 export { chainHash, FIRST_HASH } from './hashChain';
 export { deriveSubject, Ledger } from './ledger';
 export { createRefusal, type Refused, unknownEventMessage } from './refusals';
-export { ALARM_MS, numbersIn, numbersOfReserve, reserveOfSale } from './reserves';
+export { ALARM_MS, numbersIn, numbersOfReserve, parseSaleSlot, reserveOfSale } from './reserves';
 export { type SaleFacts, SaleMatcher } from './saleRow';
 export { needsPrinting, saleId } from './sales';
 export { newShift, toShiftView } from './shifts';

@@ -112,9 +112,9 @@ export function ResponseVerdict({ response, view, hasEvents }: ResponseVerdictPr
       />
     );
   const error = refusalError(response);
-  const earlierScan = response.first ?? response.undone ?? response.replaced;
-  if (earlierScan === undefined) return <Verdict tone={tone} title={title} text={<ErrorText error={error} />} />;
-  const { at, kiosk, clerk } = earlierScan;
+  const stamp = response.first ?? response.undone ?? response.replaced;
+  if (stamp === undefined) return <Verdict tone={tone} title={title} text={<ErrorText error={error} />} />;
+  const { at, kiosk, clerk } = stamp;
   const clerkName = findName(view.session.clerks, clerk);
   const describe: typeof messages.gate.first = response.first
     ? messages.gate.first

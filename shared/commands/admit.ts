@@ -151,8 +151,9 @@ export function parseCodeOrNumber(
   op: string,
 ): { code: string } | { ticket: TicketNumber } {
   const [ticket, sale, replacement] = ['ticket', 'sale', 'replacement'].map((option) => options.get(option));
+  if (positional.length > 0 && (ticket ?? sale ?? replacement) !== undefined)
+    throw new ParseError('--ticket, --sale and --replacement stand in for the code; give either them or the code');
   if (ticket === undefined && sale === undefined) return { code: parseTicketCode(positional, op) };
-  if (positional.length > 0) throw new ParseError('--ticket and --sale stand in for the code; give either them or the code');
   return {
     ticket: {
       ...(ticket === undefined ? {} : parseTicket(ticket)),

@@ -37,5 +37,5 @@ export const verify = {
     return { op: 'verify', ...parseCodeOrNumber(positional, options, 'verify'), ...parseGateOption(options) };
   },
   formatResponse: ({ number, event, sale, check, checked, unreported }: VerifyResponse) =>
-    `good${idCheckText(check)}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; its sale is not known at this kiosk yet'}`,
+    `good${idCheckText(check)}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; this kiosk has no record of this code yet'}`,
 } as const satisfies Definition;

@@ -9,7 +9,7 @@ import { dayRange } from '../../../shared/domain/day';
 import type { Gate } from '../../../shared/domain/eventTimes';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { currentLocality } from '../../status/status';
-import { hasUnknownSecret, reserveOfSale } from '../../tickets';
+import { hasUnknownSecret, parseSaleSlot, reserveOfSale } from '../../tickets';
 import { readCodeAtGate } from '../codes';
 import type { Submitter } from '../outbox';
 import { findByNumber, type GateState, readNumber } from '../ticketNumbers';
@@ -47,7 +47,7 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   const isKnown = tickets.sale(sale) !== null || tickets.reserves.get(reserveOfSale(sale)) !== undefined;
   // A stolen kiosk can sign tickets that were never sold. A sale id starts with its log slot, so if this kiosk has applied that slot and
   // doesn't know the sale, the ticket is forged.
-  if (!isKnown && Number(sale.split('.')[0]) <= tickets.applied)
+  if (!isKnown && parseSaleSlot(sale) <= tickets.applied)
     return { ok: false, op: 'verify', reason: 'unknown_sale', ...messageFields('never_made', sale) };
   // An unknown secret may be that of a replacement, but only if this kiosk can have missed one.
   const isUnconfirmed = tickets.sale(sale) !== null && hasUnknownSecret(tickets, ticket);

@@ -294,7 +294,7 @@ export const errors = {
   signer_stolen: (kiosk: number) =>
     `kiosk ${kiosk}, which signed this ticket, was stolen, so the signature proves nothing; scan it at a kiosk`,
   ticket_forged: (sale: string) => `this ticket is forged: it does not belong to sale ${sale}; don't admit anybody, and tell the manager`,
-  number_unknown: () => 'this kiosk knows no such ticket for this gate; check the numbers, and whether the kiosk is cut off',
+  number_unknown: () => 'this kiosk knows no such ticket for this gate; check the numbers, and whether the kiosk is offline',
   number_ambiguous: (count: number, choices: string) => `${count} tickets match; compare the paper, and choose one: ${choices}`,
   not_of_sale: (sale: string, number: number, event: string) => `sale ${sale} has no ticket ${number} of ${event}; don't admit anybody`,
   ticket_replaced: (number: number, sale: string) =>
