@@ -45,6 +45,8 @@ export interface PrintOrder {
   /** Default: all tickets of the sale. */
   readonly tickets?: readonly TicketRef[] | undefined;
   readonly receipt?: boolean | undefined;
+  /** Leaves out the tickets that are queued and not claimed yet. Without this, such a ticket makes the whole order fail. */
+  readonly skipQueued?: boolean;
   readonly printer: string | null;
   readonly paper: Paper;
 }

@@ -100,16 +100,20 @@ export class PrintQueue {
    * Adds a sale's tickets or its receipt to the queue. Resolves with the ids of the jobs once they are durable.
    * @throws Error with a message for the clerk
    */
-  async add({ sale, clerk, tickets, receipt = false, ...target }: PrintOrder): Promise<readonly string[]> {
+  async add({ sale, clerk, tickets, receipt = false, skipQueued = false, ...target }: PrintOrder): Promise<readonly string[]> {
     const { printer, paper } = this.printers.fitPaper(target);
     if (isReceiptPrinter(printer) && this.printers.find(printer) === undefined) throw appError('printer_removed');
     await this.confirmations.releaseUnprintedClaims();
     const requestedTickets = receipt
       ? []
       : (tickets ?? sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number }))));
-    // Remove duplicates, because a ticket that is listed twice would be printed twice as an original.
-    const uniqueTickets = requestedTickets.filter((ticket, index) => !includesTicket(requestedTickets.slice(0, index), ticket));
     const unfinishedJobs = this.jobs.unfinishedForSale(sale.sale);
+    const skippedTickets = unfinishedJobs.flatMap((job) => (skipQueued && job.state === 'queued' ? job.tickets : []));
+    // Remove duplicates, because a ticket that is listed twice would be printed twice as an original.
+    const uniqueTickets = requestedTickets.filter(
+      (ticket, index) => !includesTicket([...skippedTickets, ...requestedTickets.slice(0, index)], ticket),
+    );
+    if (uniqueTickets.length === 0 && !receipt) return [];
     if (receipt && unfinishedJobs.some(({ kind }) => kind === 'receipt')) throw appError('receipt_under_way', sale.sale);
     if (
       unfinishedJobs.some(({ tickets: queued }) =>

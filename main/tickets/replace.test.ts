@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { toLoggedCommand } from '../../shared/api/log';
 import type { AdmitCommand } from '../../shared/commands/admit';
+import { type PrintResult, print } from '../../shared/commands/print';
+import { formatPrints } from '../../shared/i18n/ticketText';
 import { UnprintedSales } from '../requests/unprintedSales';
 import { deriveSecret } from './commands/replace';
 import { buy } from './fixtures';
@@ -79,6 +81,18 @@ describe('a replacement', () => {
     expect(paper('print', { incarnation: 'incarnation1' })).toMatchObject({ copies: [1] });
   });
 
+  it('is not called a copy in the log when it is first printed', () => {
+    const { replace, paper } = openOffice();
+    const describePrint = (numbers: number[], fields = {}) =>
+      formatPrints(print.view.result(paper('print', { tickets: numbers.map(ticket), ...fields }) as PrintResult));
+    replace([11]);
+    expect(describePrint([11, 12, 13], { incarnation: 'incarnation1' })).toBe('2 originals, 1 replacement');
+    replace([12, 13]);
+    expect([describePrint([11]), describePrint([12])]).toEqual(['copies', 'replacements']);
+    // The owner has printed the old code offline.
+    expect(describePrint([13], { offline: 'print', issued: 4 })).toBe('copies');
+  });
+
   it('is offered for printing at the kiosk that made it, until a page with the new code is confirmed', () => {
     const { office, replace, paper } = openOffice();
     const list = () => new UnprintedSales({ tickets: office.tickets, escrow: office }).list();
@@ -134,6 +148,26 @@ describe('an offline gate', () => {
     expect(scan(secret(11))).toBe('ok');
     expect(report()).toEqual([false, true]);
     expect(office.tickets.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_invalid', number: 11, scan: { kiosk: 3 } } }]);
+  });
+
+  it('admits each unknown code once, and the reports list all but the valid one', () => {
+    const { office, replace, secret } = openOffice();
+    const { scan, report } = goOffline(office);
+    const codes = [1, 2].map(() => replace([11]) && secret(11)) as number[];
+    const forged = 8;
+    expect([...codes, forged, ...codes, forged].map((code) => scan(code))).toEqual([
+      ...Array(3).fill('ok'),
+      ...Array(3).fill('already_used'),
+    ]);
+    expect(report()).toEqual([false, true, false]);
+    expect(office.tickets.reserves.alarms).toHaveLength(2);
+  });
+
+  it('does not admit an unknown code for a ticket that it knows to be used or refunded', () => {
+    const [used, refunded] = [openOffice().office, openOffice().office];
+    used.admit(SALE, 11);
+    refunded.execute({ op: 'void', sale: SALE, tickets: [ticket(11)] });
+    expect([used, refunded].map((office) => goOffline(office).scan(8))).toEqual(['already_used', 'already_void']);
   });
 
   it('admits the holder after the finder if it has not heard of the sale either', () => {

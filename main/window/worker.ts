@@ -183,9 +183,9 @@ function serve(
   kiosk.beforeStop((limitMs) => queue.drainAndStop(limitMs).finally(() => receiptSpooler.stop()));
   const openDrawer = () => receiptSpooler.openDrawer(queue.view().choice.printer);
   kiosk.setCashHandler(openDrawer);
-  kiosk.setReprintHandler((sale, tickets) => {
+  kiosk.setReprintHandler((order) => {
     const clerk = kiosk.service.view().session.clerk?.id ?? OPERATOR;
-    return queue.add({ sale, clerk, tickets, ...queue.view().choice });
+    return queue.add({ ...order, clerk, ...queue.view().choice });
   });
   queue.subscribe((view) => kiosk.setPrinter(chosenPrinter(view)));
   publishQueue(queue);

@@ -103,7 +103,8 @@ describe('the words for a command in the log', () => {
     [{ op: 'cancel', result: { ok: true, sale: '7', tickets: [3] } }, 'sale 7 undone, ticket 3 back in the pool'],
     [{ op: 'void', result: { ok: true, tickets: [1, 2] } }, 'tickets 1-2 refunded'],
     [{ op: 'print', result: { ok: true, copies: [0, 0] } }, 'originals'],
-    [{ op: 'print', result: { ok: true, copies: [0, 1] } }, '1 originals, 1 copies'],
+    [{ op: 'print', result: { ok: true, copies: [0, 1] } }, '1 original, 1 copy'],
+    [{ op: 'print', result: { ok: true, copies: [1, 2, 2], replacements: 1 } }, '1 replacement, 2 copies'],
     [{ op: 'print', receipt: true, result: { ok: true, copies: [2] } }, 'COPY 2'],
     [{ op: 'confirm', result: { ok: true } }, 'done'],
   ] as const)('say what came of it: %o', (command, expected) => {

@@ -8,7 +8,7 @@ import type { EventState } from '../../shared/domain/events';
 import type { TicketNumbers } from '../../shared/domain/reserves';
 import type { CategorySpec } from '../../shared/domain/site';
 import { describeNote } from '../../shared/i18n/reserveText';
-import { formatTicketRanges } from '../../shared/i18n/ticketText';
+import { formatPrints, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 import { formatFullDate, formatMoney } from '../ui/format';
 import { findName, orderText } from './orderText';
@@ -60,7 +60,7 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   },
   print: {
     request: ({ n, sale, receipt }) => (receipt ? messages.commands.printReceipt(sale) : messages.commands.printTickets(n, sale)),
-    done: copiesText,
+    done: printsText,
   },
   confirm: {
     request: ({ n, sale, receipt, missing }) => {
@@ -143,12 +143,10 @@ function reportText(
   );
 }
 
-function copiesText({ copies }: ResultView<'print'>, _: SiteContext, { receipt }: CommandView<'print'>): string {
-  const reprintCount = copies.filter((copy) => copy > 0).length;
-  const originalCount = copies.length - reprintCount;
-  if (receipt) return reprintCount === 0 ? messages.commands.original : messages.print.copy(copies[0] ?? 0);
-  if (reprintCount === 0) return messages.commands.originals;
-  return originalCount === 0 ? messages.commands.copies : messages.commands.originalsAndCopies(originalCount, reprintCount);
+function printsText(result: ResultView<'print'>, _: SiteContext, { receipt }: CommandView<'print'>): string {
+  if (!receipt) return formatPrints(result, messages.commands.prints);
+  const [copy = 0] = result.copies;
+  return copy === 0 ? messages.commands.original : messages.print.copy(copy);
 }
 
 function eventText(action: EventAction, terms: SiteContext): string {

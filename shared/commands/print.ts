@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../domain/ids';
-import { formatCopies } from '../i18n/ticketText';
+import { formatPrints } from '../i18n/ticketText';
 import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
 import { defineLogView } from './definition';
 import { commandFields, offlineFields, ownerFields, printTargetFields, requestFields, ticketsOrReceipt } from './fields';
@@ -15,6 +15,8 @@ export interface PrintResult extends AppliedResult<'print'> {
   readonly sale: string;
   /** The copy number of each ticket, or of the receipt: 0 is the original, and n is marked "COPY n". */
   readonly copies: readonly number[];
+  /** How many of these are the first print of a new code. Such a page has a copy number, but is not marked as a copy. Absent for none. */
+  readonly replacements?: number;
 }
 export type PrintResponse = ResponseTo<PrintResult>;
 
@@ -32,8 +34,8 @@ export const print = {
   formatResponse: ({ sale, copies, requestId }: PrintResponse) => `sale ${sale}: ${copies.length} claimed for the printer (${requestId})`,
   view: defineLogView({
     command: ({ sale, tickets, receipt }: PrintCommand) => ({ sale, n: tickets.length, ...(receipt && { receipt }) }),
-    result: ({ sale, copies }: PrintResult) => ({ sale, copies }),
+    result: ({ sale, copies, replacements }: PrintResult) => ({ sale, copies, ...(replacements && { replacements }) }),
     commandText: ({ sale, n, receipt }) => `print ${receipt ? 'receipt' : n} of ${sale}`,
-    resultText: ({ copies }) => formatCopies(copies),
+    resultText: (result) => formatPrints(result),
   }),
 } as const satisfies LoggedDefinition;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type RequestId, saleIdSchema } from '../domain/ids';
-import { formatCopies } from '../i18n/ticketText';
+import { formatPrints } from '../i18n/ticketText';
 import type { Definition } from './definition';
 import { requestFields, ticketsSchema } from './fields';
 import { parseRequestOptions, parseSaleId, REQUEST_OPTIONS, requireOneArgument, splitOptions } from './parsing';
@@ -23,6 +23,8 @@ export interface ReprintResponse {
    * The expected copy number of each ticket, where 0 is the original. The actual number is higher if another kiosk claims the ticket first.
    */
   readonly copies: readonly number[];
+  /** How many of these are expected to be the first print of a new code. Absent for none. */
+  readonly replacements?: number;
 }
 
 export const reprint = {
@@ -35,6 +37,6 @@ export const reprint = {
     const sale = parseSaleId(requireOneArgument(positional, 'say which sale: reprint <sale>, for example reprint 12.1'));
     return { op: 'reprint', sale, ...parseRequestOptions(options) };
   },
-  formatResponse: ({ sale, copies, requestId }: ReprintResponse) =>
-    `sale ${sale}: ${copies.length} on the way to the printer, ${formatCopies(copies)} (${requestId})`,
+  formatResponse: ({ sale, requestId, ...prints }: ReprintResponse) =>
+    `sale ${sale}: ${prints.copies.length} on the way to the printer, ${formatPrints(prints)} (${requestId})`,
 } as const satisfies Definition;

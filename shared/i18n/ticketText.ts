@@ -17,8 +17,28 @@ export function formatTickets(tickets: readonly number[]): string {
   return `${tickets.length === 1 ? 'ticket' : 'tickets'} ${formatTicketRanges(tickets)}`;
 }
 
-/** Says how many of the claimed tickets are originals and how many are copies. */
-export function formatCopies(copies: readonly number[]): string {
-  const reprintCount = copies.filter((copy) => copy > 0).length;
-  return reprintCount === 0 ? 'originals' : `${copies.length - reprintCount} originals, ${reprintCount} copies`;
+/** The singular and plural for each kind of print. */
+type PrintWords = Readonly<Record<'original' | 'replacement' | 'copy', readonly [one: string, many: string]>>;
+
+export const PRINT_WORDS: PrintWords = {
+  original: ['original', 'originals'],
+  replacement: ['replacement', 'replacements'],
+  copy: ['copy', 'copies'],
+};
+
+/** Says what kinds of pages were claimed, for example "originals" or "1 replacement, 2 copies". See `PrintResult` for the fields. */
+export function formatPrints(
+  { copies, replacements = 0 }: { readonly copies: readonly number[]; readonly replacements?: number },
+  words = PRINT_WORDS,
+): string {
+  const originals = copies.filter((copy) => copy === 0).length;
+  const counts = [
+    [originals, words.original],
+    [replacements, words.replacement],
+    [copies.length - originals - replacements, words.copy],
+  ] as const;
+  return counts
+    .filter(([count]) => count > 0)
+    .map(([count, [one, many]]) => (count === copies.length ? many : `${count} ${count === 1 ? one : many}`))
+    .join(', ');
 }

@@ -1,15 +1,16 @@
 import type { Response } from '../../../shared/api/responses';
-import type { SaleView } from '../../../shared/api/service';
 import type { ReplaceResponse } from '../../../shared/commands/replace';
 import type { ReprintRequest, ReprintResponse } from '../../../shared/commands/reprint';
+import { isReplacementPrint } from '../../../shared/domain/sales';
 import { describeError, messageFields, toMessageFields } from '../../../shared/i18n/messages';
-import { findTicketStatus } from '../../printing/jobs';
+import type { PrintOrder } from '../../printing/deps';
+import { findTicketStatus, isSameTicket } from '../../printing/jobs';
 import { type HandlerDeps, refusalFactory } from './handler';
 
 const CACHED_RESPONSES_MAX = 1_000;
 
 /** Adds tickets to the window's print queue. Rejects with an AppError if the queue refuses them. */
-export type EnqueueReprint = (sale: SaleView, tickets: readonly { readonly event: string; readonly number: number }[]) => Promise<unknown>;
+export type EnqueueReprint = (order: Pick<PrintOrder, 'sale' | 'tickets' | 'skipQueued'>) => Promise<unknown>;
 
 /** Adds reprinted and replaced tickets to the window's print queue. The queue claims them in the log, which counts copies. */
 export class Reprinter {
@@ -21,8 +22,8 @@ export class Reprinter {
   constructor(private readonly deps: HandlerDeps) {}
 
   /**
-   * Queues the tickets that a `replace` command has given new codes. It skips those that have been claimed since, so that a repeated
-   * request prints nothing twice.
+   * Queues the tickets that a `replace` command has given new codes. It skips those that are queued already or have been claimed
+   * since, so that a repeated request prints nothing twice.
    */
   async printReplacements(response: ReplaceResponse): Promise<ReplaceResponse> {
     const sale = this.deps.engine.sale(response.sale)!;
@@ -31,13 +32,15 @@ export class Reprinter {
       return replacement.slot === response.slot && !status.void && status.claims === replacement.copy;
     });
     const references = tickets.map(({ event, number }) => ({ event, number }));
+    if (references.length === 0) return response;
+    if (this.enqueue === null) return { ...response, notQueued: true };
     try {
-      if (references.length > 0) await this.enqueue?.(sale, references);
-      if (references.length === 0 || this.enqueue !== null) return response;
+      await this.enqueue({ sale, tickets: references, skipQueued: true });
+      return response;
     } catch (error) {
       this.deps.log(`the new tickets of sale ${sale.sale} were not queued: ${(error as Error).message}`);
+      return { ...response, notQueued: true };
     }
-    return { ...response, notQueued: true };
   }
 
   async reprint(request: ReprintRequest, requestId: string): Promise<Response> {
@@ -55,22 +58,22 @@ export class Reprinter {
       tickets.flatMap((number, index) => (states[index] === 'void' ? [] : [{ event, number, copy: printed[index] ?? 0 }])),
     );
     const requestedTickets = request.tickets ?? validTickets.map(({ event, number }) => ({ event, number }));
-    const matches = requestedTickets.map((ticket) =>
-      validTickets.find(({ event, number }) => event === ticket.event && number === ticket.number),
-    );
-    if (matches.includes(undefined)) return refuse('unknown_sale', messageFields('not_all_of_sale', sale.sale));
+    const matches = requestedTickets.flatMap((ticket) => validTickets.find((other) => isSameTicket(other, ticket)) ?? []);
+    if (matches.length < requestedTickets.length) return refuse('unknown_sale', messageFields('not_all_of_sale', sale.sale));
     if (this.enqueue === null) return refuse('not_allowed', messageFields('no_window', sale.sale));
     try {
-      await this.enqueue(sale, requestedTickets);
+      await this.enqueue({ sale, tickets: requestedTickets });
     } catch (error) {
       return refuse('not_allowed', toMessageFields(describeError(error)));
     }
+    const replacements = matches.filter((ticket) => isReplacementPrint(sale, ticket)).length;
     const response: ReprintResponse = {
       ok: true,
       op: 'reprint',
       requestId,
       sale: sale.sale,
-      copies: matches.map((ticket) => ticket?.copy ?? 0),
+      copies: matches.map(({ copy }) => copy),
+      ...(replacements > 0 && { replacements }),
     };
     this.responses.set(requestId, response);
     if (this.responses.size > CACHED_RESPONSES_MAX) this.responses.delete(this.responses.keys().next().value!);

@@ -43,6 +43,21 @@ describe.each([1, 2])('an offline kiosk, seed %i', (seed) => {
     expect([print(3, 2), print(3, 3)]).toMatchObject([{ copies: [4] }, { copies: [0] }]);
   });
 
+  it('prints and admits the old code of a ticket that was replaced elsewhere, and its reports leave the new code valid', () => {
+    const { site, sale, print, scan } = sellThree(seed);
+    const ticket = { event: 'demo', number: 1 };
+    site.isolate(3);
+    site.run(1_000);
+    expect(awaitResult(site, site.submit(1, { op: 'replace', sale, tickets: [ticket], seed: '0'.repeat(32) }))).toMatchObject({ ok: true });
+    expect([print(1), print(3), scan(3)]).toMatchObject([{ replacements: 1 }, { copies: [0], offline: true }, { ok: true }]);
+    reconnect(site);
+    const { tickets } = site.kiosk(3);
+    expect(tickets.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_invalid', number: 1 } }]);
+    const secret = tickets.ticketSecrets({ sale, ...ticket }).at(-1);
+    const newScan = awaitResult(site, site.submit(3, { op: 'admit', action: 'in', sale, ...ticket, secret, gate: 'demo' }));
+    expect([newScan, scan(3)]).toMatchObject([{ ok: true }, { reason: 'replaced' }]);
+  });
+
   it('is the only one that can cancel its sale, until it has printed it', () => {
     const { site, print } = sellThree(seed);
     expect(awaitResult(site, site.cancel(1, 'sold'))).toMatchObject({ said: { code: 'may_be_printed' } });

@@ -18,7 +18,7 @@ export type PrintState = Pick<State, 'findOwner'> & { readonly sales: PrintTable
 export const print = {
   fingerprint: ({ sale, receipt, tickets }) => [sale, receipt === true ? 'receipt' : tickets],
 
-  apply(state: PrintState, { sale: id, receipt, tickets, incarnation }, slot): CommandResult {
+  apply(state: PrintState, { sale: id, receipt, tickets, incarnation, offline, issued }, slot): CommandResult {
     const { sales } = state;
     const sale = sales.find(id);
     if (sale === null) return refuseUnknownSale('print', id);
@@ -32,7 +32,12 @@ export const print = {
       for (const ticketIndex of ticketIndexes) if (sale.claims[ticketIndex] === 0) sales.claim(sale, ticketIndex);
     // Read the sale again for each claim, because one command may name the same ticket twice.
     const copies = ticketIndexes.map((ticketIndex) => sales.claim(sales.find(id)!, ticketIndex));
-    return { ok: true, op: 'print', sale: id, copies, slot };
+    const replacements = ticketIndexes.filter((ticketIndex, index) => {
+      const replacement = listReplacements(sale, ticketIndex).at(-1);
+      // An offline kiosk that had not heard of the replacement has printed the old code.
+      return replacement !== undefined && replacement.copy === copies[index] && (offline === undefined || issued >= replacement.slot);
+    }).length;
+    return { ok: true, op: 'print', sale: id, copies, ...(replacements > 0 && { replacements }), slot };
   },
 } satisfies CommandHandler<PrintCommand>;
 

@@ -1,6 +1,7 @@
 // Texts for the Log screen and the Console.
 
 import { formatAge } from '../age';
+import { PRINT_WORDS } from '../ticketText';
 import { ticketCount } from './plurals';
 
 /** Turns a membership change in command syntax, such as `add 4`, into a readable phrase. */
@@ -110,9 +111,7 @@ export const commands = {
   printReceipt: (sale: string) => `Print the receipt of sale ${sale}`,
   printTickets: (n: number, sale: string) => `Print ${ticketCount(n)} of sale ${sale}`,
   original: 'original',
-  originals: 'originals',
-  copies: 'copies',
-  originalsAndCopies: (originals: number, copies: number) => `${originals} originals, ${copies} copies`,
+  prints: PRINT_WORDS,
   printed: (what: string, sale: string) => `${what} of sale ${sale} issued`,
   notPrinted: (what: string, sale: string) => `${what} of sale ${sale} not printed`,
   scanKinds: { in: 'Check-in', out: 'Check-out', undo: 'Scan undone' },
