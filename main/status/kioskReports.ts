@@ -1,7 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { KioskReport } from '../../shared/api/kioskReport';
+import type { PrinterState } from '../../shared/api/printing';
 import type { KioskId } from '../../shared/ballot';
 import type { Message } from '../log/messages';
+
+/** Earlier versions ignore a report with any other printer state. They are told `stopped`, and the real state goes into `exactState`. */
+const FIRST_PRINTER_STATES: readonly PrinterState[] = ['ready', 'untold', 'out_of_paper', 'stopped', 'unreachable', 'none'];
 
 export interface KioskReportsDeps {
   readonly self: KioskId;
@@ -24,19 +28,28 @@ export class KioskReports {
   /** Records this kiosk's report, and sends it to all linked kiosks if it has changed. */
   announce(report: KioskReport): void {
     if (!this.update(this.deps.self, report)) return;
-    for (const kiosk of this.deps.linked()) this.deps.send(kiosk, { t: 'report', report });
+    for (const kiosk of this.deps.linked()) this.send(kiosk, report);
   }
 
   onConnected(kiosk: KioskId): void {
     const report = this.get(this.deps.self);
-    if (report !== null) this.deps.send(kiosk, { t: 'report', report });
+    if (report !== null) this.send(kiosk, report);
   }
 
   /** Handles a `report` message. Returns false for any other message. */
   onMessage(from: KioskId, message: Message): boolean {
     if (message.t !== 'report') return false;
-    this.update(from, message.report);
+    const { printer } = message.report;
+    this.update(from, { ...message.report, printer: printer && { label: printer.label, state: printer.exactState ?? printer.state } });
     return true;
+  }
+
+  private send(to: KioskId, { printer, ...report }: KioskReport): void {
+    const isNewState = printer !== null && !FIRST_PRINTER_STATES.includes(printer.state);
+    this.deps.send(to, {
+      t: 'report',
+      report: { ...report, printer: isNewState ? { ...printer, state: 'stopped', exactState: printer.state } : printer },
+    });
   }
 
   private update(kiosk: KioskId, report: KioskReport): boolean {

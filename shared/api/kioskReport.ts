@@ -12,8 +12,10 @@ export const kioskReportSchema = z.object({
   clockOffMs: z.int(),
   /** The free space on the kiosk's data disk in MB, `silent` if that disk hangs or fails, or null before the first measurement. */
   disk: z.union([z.number().min(0), z.literal('silent')]).nullable(),
-  /** The kiosk's printer, or null if the kiosk runs without a window. */
-  printer: z.object({ label: z.string().max(200).nullable(), state: z.enum(PRINTER_STATES) }).nullable(),
+  /** The kiosk's printer, or null if the kiosk runs without a window. Only messages have `exactState`: see `KioskReports`. */
+  printer: z
+    .object({ label: z.string().max(200).nullable(), state: z.enum(PRINTER_STATES), exactState: z.enum(PRINTER_STATES).optional() })
+    .nullable(),
   /** Whether the kiosk should have a reserve now for an event that is on sale. */
   expectsReserve: z.boolean(),
   /** How many of the kiosk's offline sales and scans are not in the log yet. */
