@@ -5,10 +5,14 @@ import { computeTakings } from '../../shared/domain/takings';
 /** If an action takes longer than this, the drawer stays shut, because the clerk may no longer be standing at it. */
 export const DRAWER_DEADLINE_MS = 15_000;
 
-/** Reports whether a clerk needs the cash drawer after an action. Closing a shift does not count: the drawer was opened for the count. */
-export function movesCash(request: Request, response: Response, currency: string): boolean {
+/**
+ * Reports whether a clerk needs the cash drawer after an action. Closing a shift does not count: the drawer was opened for the count.
+ * @param isOwnSale whether this kiosk made a sale, so that its cash belongs in this drawer
+ */
+export function movesCash(request: Request, response: Response, currency: string, isOwnSale: (sale: string) => boolean): boolean {
   if (!response.ok) return false;
   if (response.op === 'buy') return response.voided !== true && computeTakings(response.payment, response.total, currency).cash > 0;
+  if (response.op === 'payment') return isOwnSale(response.sale) && computeTakings(response.payment, response.total, currency).cash > 0;
   if (response.op === 'void') return response.refund.cash > 0;
   return request.op === 'shift' && request.action.kind !== 'close';
 }

@@ -10,6 +10,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { Reports, type ReportsDeps } from '../reports/reports';
 import { Tickets } from '../tickets';
 import { batch, bootstrap, event } from '../tickets/fixtures';
+import { movesCash } from './cashDrawer';
 import { resultToResponse } from './outbox';
 import { hashPin } from './pins';
 import { createRunningRoutes, type RouteDeps } from './routes';
@@ -61,13 +62,33 @@ async function createKiosk() {
     feed: { changedUrgently: () => {} },
   });
   const actions = { view: () => ({ actions: [{ response: apply(payOut(100)) }] }), acknowledge() {} };
+  const log = vi.fn();
   const routes = createRunningRoutes({
+    log,
+    openDrawer: () => {},
     kiosk: { service: { handle, currency: 'USD' }, session, reports, actions },
   } as unknown as RouteDeps);
   await session.signIn('ann', MIA.pin);
   const execute = (request: object) => routes.execute.handle(request as never);
-  return { state, apply, range, reports, session, routes, execute, report: () => reports.shiftReport(state.tickets.shifts.view(1)!) };
+  return { log, state, apply, range, reports, session, routes, execute, report: () => reports.shiftReport(state.tickets.shifts.view(1)!) };
 }
+
+describe('the cash drawer', () => {
+  it('is opened without a sale only with a line in the log file', async () => {
+    const { routes, log } = await createKiosk();
+    await routes.openDrawer.handle(undefined as never);
+    expect(log.mock.calls).toEqual([['clerk ann opened the cash drawer without a sale']]);
+  });
+
+  it('opens when the payment of a sale at this kiosk is changed to cash', async () => {
+    const { apply } = await createKiosk();
+    const opens = (kind: 'cash' | 'card', isOwnSale: boolean) => {
+      const request = { op: 'payment', sale: '6.1', payment: { kind } } as const;
+      return movesCash(request, apply(request), 'USD', () => isOwnSale);
+    };
+    expect([opens('card', true), opens('cash', true), opens('card', false), opens('cash', false)]).toEqual([false, true, false, false]);
+  });
+});
 
 describe('a shift’s report', () => {
   it('lists each pay-in and pay-out once, in the client and the export too, also after a snapshot', async () => {

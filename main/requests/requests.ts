@@ -91,7 +91,8 @@ export class Requests implements KioskService {
         onProgress?.(progress);
       });
     });
-    if (performance.now() < drawerDeadline && this.session.clerk?.id === clerk && movesCash(request, response, this.currency))
+    const isOwnSale = (sale: string) => this.sale(sale)?.kiosk === this.deps.self.id;
+    if (performance.now() < drawerDeadline && this.session.clerk?.id === clerk && movesCash(request, response, this.currency, isOwnSale))
       this.onCash();
     if (clerk === OPERATOR) this.session.onResponse(response);
     // The page draws a sale from its response, and a new view would only delay that.

@@ -93,6 +93,7 @@ export interface RouteDeps {
   readonly printPage: (page: Slip, target: PageTarget) => Promise<void>;
   readonly receiptDriver: ReceiptDriver;
   readonly openDrawer: () => void;
+  readonly log: (line: string) => void;
   readonly mode: WindowMode;
 }
 
@@ -375,11 +376,14 @@ export function createRunningRoutes(deps: RouteDeps) {
     printChoice: route(PRINT_ACCESS, printChoiceSchema, (choice) => queue.setChoice(choice)),
     printQueue: route(PRINT_ACCESS, noArgument, () => queue.view()),
     ...createReceiptPrinterRoutes(deps.receiptDriver, ['kiosks'], ['sell', 'reprint', 'kiosks']),
-    /** Opens the cash drawer for a count. That takes an open shift of one's own, or the right to close those of others. */
+    /** Opens the cash drawer without a sale, as for a count. That takes an open shift of one's own, or the right to close those of others. */
     openDrawer: route(
       () => (session.view().shift ? ['sell', 'clerks'] : ['clerks']),
       noArgument,
-      () => deps.openDrawer(),
+      () => {
+        deps.log(`clerk ${session.clerk?.id} opened the cash drawer without a sale`);
+        deps.openDrawer();
+      },
     ),
     openSales: route(PRINT_ACCESS, noArgument, () => openSales.view()),
     /** Returns the details of the open sales. The page requests them only while the list is visible. */

@@ -210,6 +210,7 @@ function serve(
     printPage: (page, target) => printPage(page, target, findDriver(drivers, target.printer)),
     receiptDriver: drivers.receipt,
     openDrawer,
+    log,
     mode,
   });
   router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);
