@@ -19,6 +19,7 @@ const ISOLATED = [
   'main/*.test.ts',
   '{main/{kiosk,storage,window},preload,scripts}/**/*.test.ts',
   'renderer/**/*.test.tsx',
+  'main/printing/escpos/link.test.ts',
   'main/simulator/random.test.ts',
 ];
 

@@ -379,7 +379,8 @@ export class PrintQueue {
   private async submit(job: PrintJob, subject: SaleView | Slip): Promise<void> {
     let printout: Printout;
     try {
-      printout = await this.deps.render(job, subject);
+      // A receipt printer may have been given another roll while the job was waiting.
+      printout = await this.deps.render({ ...job, ...this.printers.fitPaper(job) }, subject);
     } catch (error) {
       await this.jobs.update(job, { state: 'failed', reason: 'not_rendered', detail: describeError(error) });
       return;

@@ -53,6 +53,8 @@ describe('the progress of a sale of two tickets', () => {
     ['one has no proof, though the log has both', [proven(1), ticket(2)], true, 'sent'],
     ['both are in a file', [ticket(1, { printer: null }), ticket(2, { printer: null })], true, 'savedPdf'],
     ['another kiosk has seen to them, and this one to the receipt', [{ ...proven(1), kind: 'receipt' }], true, 'issued'],
+    ['one was moved to the PDF folder', [proven(1), ticket(2, { printer: null })], true, 'issued'],
+    ['both were printed after they were saved', [ticket(1, { printer: null }), proven(1), proven(2)], true, 'printed'],
     ['a copy does not count twice', [proven(1), proven(1)], false, 'printing'],
     ['a proof is lost', [proven(1), ticket(2, { state: 'unknown', reason: 'no_proof' })], false, 'unknown'],
     ['one has failed', [ticket(1, { state: 'failed' }), ticket(2, { state: 'printing' })], false, 'notPrinted'],

@@ -35,7 +35,7 @@ export function mayHavePrinted(job: PrintJobView): boolean {
   return needsClerk(job) && UNCERTAIN_REASONS.includes(job.reason);
 }
 
-/** What is known of finished tickets. `issued` means that only the log knows of them, which does not record where they went. */
+/** What is known of finished tickets. `issued` means that some are on paper and some in a PDF, or that only the log knows of them. */
 export type PrintOutcome = 'printed' | 'sent' | 'savedPdf' | 'issued';
 
 /** Returns what may be said about the finished jobs among these. This is the only place that decides on the word "Printed". */
@@ -43,7 +43,13 @@ export function findOutcome(jobs: readonly PrintJobView[]): PrintOutcome {
   const doneJobs = jobs.filter(({ state }) => state === 'done');
   const paperJobs = doneJobs.filter(({ printer }) => printer !== null);
   if (paperJobs.length === 0) return doneJobs.length === 0 ? 'issued' : 'savedPdf';
+  if (countTickets(paperJobs) < countTickets(doneJobs)) return 'issued';
   return paperJobs.every(({ isProven }) => isProven) ? 'printed' : 'sent';
+}
+
+/** Counts the tickets of some jobs. A ticket that is in several of them counts once. */
+export function countTickets(jobs: readonly PrintJobView[]): number {
+  return new Set(jobs.flatMap(({ tickets }) => tickets.map(({ event, number }) => `${event}/${number}`))).size;
 }
 
 export type PrintProgress = PrintOutcome | 'notPrinted' | 'printing' | 'waiting' | 'unknown';
@@ -65,8 +71,7 @@ export function printProgress(
   { ticketCount, isIssued, isPrinting }: SaleProgress,
 ): PrintProgress | PrinterState {
   const jobs = saleJobs.filter(({ kind }) => kind === 'tickets');
-  const doneTickets = jobs.flatMap(({ state, tickets }) => (state === 'done' ? tickets : []));
-  if (isIssued || new Set(doneTickets.map(({ event, number }) => `${event}/${number}`)).size >= ticketCount) return findOutcome(jobs);
+  if (isIssued || countTickets(jobs.filter(({ state }) => state === 'done')) >= ticketCount) return findOutcome(jobs);
   const [blockingPrinter] = jobs.flatMap((job) => findBlockingPrinter(job, printers) ?? []);
   if (blockingPrinter !== undefined) return blockingPrinter.state;
   if (jobs.some(needsClerk)) return jobs.filter(needsClerk).every(mayHavePrinted) ? 'unknown' : 'notPrinted';
@@ -87,5 +92,9 @@ export function printerName({ name, label }: Pick<PrinterView, 'name' | 'label'>
 }
 
 export function printerRemedy({ state, receipt }: PrinterView): string {
-  return state === 'unreachable' && receipt !== undefined ? messages.receiptPrinter.unreachable : messages.print.remedies[state];
+  const remedy = messages.print.remedies[state];
+  if (receipt === undefined) return remedy;
+  // A printer that has stopped in the middle of a page is silent, so the kiosk does not notice if its cable is then pulled.
+  if (state === 'out_of_paper' || state === 'cover_open') return `${remedy} ${messages.receiptPrinter.checkCable}`;
+  return state === 'unreachable' ? messages.receiptPrinter.unreachable : remedy;
 }

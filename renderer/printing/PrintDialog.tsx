@@ -17,7 +17,7 @@ import { call } from '../api/call';
 import { useRoute } from '../api/queries';
 import { describeJobs, findJobError, findPrinterName, toPrinterError } from '../features/PrintJobRow';
 import { usePaperOptions } from '../features/paperOptions';
-import { findOutcome, givesProof, mayHavePrinted, type PrintStage, printerName, printStage } from '../features/printStage';
+import { countTickets, findOutcome, givesProof, mayHavePrinted, type PrintStage, printerName, printStage } from '../features/printStage';
 import { OpenButton } from '../features/Toast';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -302,7 +302,6 @@ function JobLine({ jobs, stage, queue, selectedPrinter, error, onError }: JobLin
     );
   }
   const printer = findPrinterName(first.printer, queue.printers);
-  const countTickets = (list: readonly PrintJobView[]) => list.reduce((sum, { tickets }) => sum + tickets.length, 0);
   if (stage === 'look') {
     const unconfirmedJobs = jobs.filter(needsClerk);
     return (

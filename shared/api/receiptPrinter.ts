@@ -34,7 +34,7 @@ export interface ReceiptPrinterSettings extends ReceiptPrinterForm {
 
 export type PrinterAddress = { readonly device: string } | { readonly host: string; readonly port: number };
 
-/** Parses `/dev/usb/lp0`, `192.168.1.50`, `printer.local:9101` or `[fe80::1]`. Returns null for anything else, such as another file. */
+/** Parses `/dev/usb/lp0`, `192.168.1.50`, `printer.local:9101` or `[fd00::50]`. Returns null for anything else, such as another file. */
 export function parsePrinterAddress(address: string): PrinterAddress | null {
   if (USB_DEVICE.test(address)) return { device: address };
   const [, name, ipv6, port = DEFAULT_PORT] = NETWORK_ADDRESS.exec(address) ?? [];

@@ -18,8 +18,10 @@ const PROOF_TICKS = 12;
 const SETTLE_TICKS = 2;
 /** If not even this connection's own GS r is answered in this time, pages are sent anyway. */
 const FIRST_SETTLE_TICKS = 40;
-/** The drawer opens within this time or not at all, because the clerk may have walked away. */
-const PULSE_DEADLINE_MS = 3_000;
+/** Earlier connections can't have left more responses to GS r than this. */
+const STALE_RESPONSES_MAX = 8;
+/** No printer sends this much in one tick. Reading a flood would stall the kiosk's thread, so the connection is closed. */
+const BYTES_PER_TICK_MAX = 4_096;
 
 /** `sent` means that the printer has taken the page and gives no proof. `lost` means that the proof has not come. */
 export type PageOutcome = 'printed' | 'sent' | 'lost';
@@ -43,6 +45,8 @@ export interface PrinterMemory {
   isInterrupted: boolean;
   /** Whether the printer is known to answer requests for its state. */
   answersPolls: boolean;
+  /** The drawer is to be opened if that is possible before this time, on the clock of `performance.now`. */
+  pulseDeadline: number;
 }
 
 export type BandEncoder = (dots: Uint8Array, width: number) => Uint8Array | Promise<Uint8Array>;
@@ -70,7 +74,10 @@ export class Connection {
   private hasBacklog = true;
   private silentTicks = 0;
   private settleTicks: number;
-  private pulseDeadline = 0;
+  private staleResponses = 0;
+  /** Whether the printer has sent a response to GS r that nobody asked for. Such responses then prove nothing. */
+  private isChatty = false;
+  private bytesThisTick = 0;
 
   /** Takes over a link that is open. `onChange` is called whenever `state` may have changed. */
   constructor(
@@ -82,6 +89,8 @@ export class Connection {
     const { settings, isInterrupted } = printer;
     this.settleTicks = settings.proof === 'status' ? FIRST_SETTLE_TICKS : 0;
     link.on('data', (chunk: Buffer) => {
+      this.bytesThisTick += chunk.length;
+      if (this.bytesThisTick > BYTES_PER_TICK_MAX) return this.close();
       for (const response of this.reader.read(chunk)) this.onResponse(response);
       onChange();
     });
@@ -107,12 +116,6 @@ export class Connection {
     if (this.inFlight !== null) return;
     if (this.printer.answersPolls) this.write(escpos.ASK_STATE);
     else this.sendNext();
-  }
-
-  /** Opens the drawer before the next page, or not at all if the printer can't do so soon. */
-  openDrawer(): void {
-    this.pulseDeadline = performance.now() + PULSE_DEADLINE_MS;
-    this.wake();
   }
 
   /** Gives up on a page if it is in flight. Part of it may have been printed. */
@@ -141,10 +144,13 @@ export class Connection {
 
   private tick(): void {
     this.silentTicks += 1;
+    this.bytesThisTick = 0;
     const { inFlight, state } = this;
+    // A page without a proof counts as sent only after it has left this process.
+    const isDelivered = inFlight?.isWritten && (inFlight.awaited !== 'none' || this.link.writableLength === 0);
     if (isPrinterUsable(state) && this.settleTicks > 0 && --this.settleTicks === 0) this.wake();
     if (state === 'unreachable' && this.silentTicks >= GIVE_UP_TICKS) this.close();
-    else if (inFlight?.isWritten && isPrinterUsable(state) && --inFlight.ticksLeft <= 0) this.onTimeout(inFlight);
+    else if (isDelivered && isPrinterUsable(state) && --inFlight.ticksLeft <= 0) this.onTimeout(inFlight);
     // Unanswered polls must not pile up. They would also keep TCP from probing the connection to a printer that never answers.
     else if (this.silentTicks <= SILENT_TICKS) this.write(escpos.ASK_STATE);
     this.onChange();
@@ -170,17 +176,17 @@ export class Connection {
       if (response.id !== inFlight?.id) return;
       inFlight.proof = 'id';
       if (inFlight.awaited === 'id') this.end('printed');
-    } else if (this.settleTicks > 0) this.settleTicks = SETTLE_TICKS;
-    else if (inFlight?.awaited === 'status' && inFlight.isWritten) {
+    } else if (this.settleTicks > 0 && ++this.staleResponses <= STALE_RESPONSES_MAX) this.settleTicks = SETTLE_TICKS;
+    else if (inFlight?.awaited === 'status' && inFlight.isWritten && !this.isChatty) {
       if (inFlight.proof === 'none') inFlight.proof = 'status';
       this.end(response.hasPaper ? 'printed' : 'lost');
-    }
+    } else this.isChatty = true;
   }
 
   private sendNext(): void {
     if (!this.link.writable) return;
-    if (performance.now() < this.pulseDeadline && !(this.fault && this.hasBacklog)) {
-      this.pulseDeadline = 0;
+    if (performance.now() < this.printer.pulseDeadline && !(this.fault && this.hasBacklog)) {
+      this.printer.pulseDeadline = 0;
       this.write(this.fault ? escpos.PULSE_AT_ONCE : escpos.PULSE);
     }
     if (this.fault) return;

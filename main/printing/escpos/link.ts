@@ -15,7 +15,9 @@ const DEVICE_PAUSE_MS = [2, 64] as const;
 export function openLink(address: PrinterAddress): Duplex {
   if ('device' in address) return new DeviceStream(address.device);
   const socket = connect({ ...address, noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS });
-  const timer = setTimeout(() => socket.destroy(), CONNECT_TIMEOUT_MS);
+  let timer: NodeJS.Timeout | undefined;
+  // The lookup of a name has no limit. It occupies a thread until it ends, so giving up and trying again would use up all threads.
+  socket.once('connectionAttempt', () => (timer = setTimeout(() => socket.destroy(), CONNECT_TIMEOUT_MS)));
   return socket.once('ready', () => clearTimeout(timer)).once('close', () => clearTimeout(timer));
 }
 
@@ -67,7 +69,8 @@ class DeviceStream extends Duplex {
           this.readTimer = setTimeout(() => this._read(), this.pauseMs);
           this.pauseMs = Math.min(2 * this.pauseMs, DEVICE_PAUSE_MS[1]);
         },
-        (error: Error) => this.destroy(error),
+        // EINVAL means that the printer has no channel for responses. It can still print.
+        (error: NodeJS.ErrnoException) => error.code === 'EINVAL' || this.destroy(error),
       );
   }
 

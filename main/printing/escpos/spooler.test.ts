@@ -21,10 +21,10 @@ const ROWS = 240;
 const PROOFS = { 'GS ( H': 'id', 'GS r': 'status', nothing: 'none' } as const;
 
 /** Draws a page whose first and last rows begin with the ticket's number and 128 plus its copy number. */
-function draw(number: number, copy: number) {
-  const document = new Uint8Array(72 * ROWS);
-  for (const row of [0, ROWS - 1]) document.set([number, 128 + copy], 72 * row);
-  return { document, size: { widthMm: 72, heightMm: ROWS / 8 } };
+function draw(number: number, copy: number, widthMm = 72) {
+  const document = new Uint8Array(widthMm * ROWS);
+  for (const row of [0, ROWS - 1]) document.set([number, 128 + copy], widthMm * row);
+  return { document, size: { widthMm, heightMm: ROWS / 8 } };
 }
 
 /** Describes each piece that has print on it, as "3", "3 copy 1" or "scrap". */
@@ -64,7 +64,7 @@ async function setUp(ticketCount: number, model: PrinterModel = {}, deps: Partia
       ...{ kiosk: 1, saved, ticketFolder: tempPath('tickets'), receiptSpooler: spooler, execute: log.execute, log: expect.unreachable },
       ...{ sale: () => log.sale, isOffline: () => false, owns: () => false, isBeingCancelled: () => false },
       spooler: { printers: () => cupsResponse } as Spooler,
-      render: async ({ tickets: [ticket] }) => draw(ticket!.number, ticket!.copy!),
+      render: async ({ tickets: [ticket], paper }) => draw(ticket!.number, ticket!.copy!, paper === 'roll58' ? 48 : 72),
     });
     spooler.subscribe(() => void queue.onReceiptPrinterChange());
     const kill = async () => {
@@ -198,6 +198,49 @@ describe('a receipt printer behind the print queue', () => {
     await print(queue.view().choice.printer);
     await waitForJobs('done');
     expect(log.item.printed).toEqual([1, 1]);
+  });
+
+  it('prints waiting tickets on the paper that it has now', async () => {
+    const { printer, spooler, settings, print, waitForState, waitForJobs } = await setUp(1, { dots: 384 });
+    printer.setFault('paper', true);
+    await waitForState('out_of_paper');
+    await print();
+    await spooler.save(NAME, { ...settings, paper: 'roll58' });
+    printer.setFault('paper', false);
+    await waitForJobs('done');
+    expect([printer.errors, readPaper(printer)]).toEqual([[], ['1']]);
+  });
+
+  it('opens the drawer between two tickets for a refund, and leaves out the refunded ones', async () => {
+    const { printer, log, spooler, print, during, waitForJobs } = await setUp(4);
+    await Promise.all([during(2, () => [log.refund(3), spooler.openDrawer(NAME)]), print()]);
+    await waitForJobs('done done done');
+    expect(readPaper(printer)).toEqual(['1', '2', '4']);
+    expect(printer.output.map(({ kind }) => kind)).toEqual(['piece', 'piece', 'pulse', 'piece']);
+  });
+
+  it('takes no GS r response as proof from a printer that sends them unasked', async () => {
+    let link!: Duplex;
+    const { printer, jobs, print, during, waitForState } = await setUp(
+      1,
+      { answers: 'GS r' },
+      { openLink: (address) => (link = openLink(address)) },
+    );
+    const chatter = setInterval(() => link.emit('data', Buffer.of(0)), 10);
+    onTestFinished(() => clearInterval(chatter));
+    await Promise.all([during(1, () => printer.setFault('paper', true)), print()]);
+    await waitForState('out_of_paper');
+    await new Promise((resolve) => link.once('data', resolve));
+    printer.dropConnection();
+    await vi.waitFor(() => expect(jobs()[0]!.state).toBe('unknown'), WAIT);
+  });
+
+  it('hangs up on a service that floods it', async () => {
+    let link!: Duplex;
+    const { waitForState } = await setUp(1, {}, { openLink: (address) => (link = openLink(address)) });
+    await waitForState('ready');
+    link.emit('data', Buffer.alloc(65_536, 0x12));
+    expect(link.destroyed).toBe(true);
   });
 
   it('opens the drawer before the tickets, also without paper, and never late', async () => {

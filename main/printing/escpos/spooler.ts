@@ -17,7 +17,10 @@ import type { Printout, SpooledState, Spooler, Submission, SubmitResult } from '
 import { type BandEncoder, Connection, type Page, type PrinterMemory } from './connection';
 import { openLink } from './link';
 
+/** The shortest time between two attempts to connect. A printer that closes a connection after longer than this is called again at once. */
 const RECONNECT_MS = 1_000;
+/** The drawer opens within this time or not at all, because the clerk may have walked away. */
+const PULSE_DEADLINE_MS = 3_000;
 /** How long a test waits for a printer's first answer. */
 const ANSWER_TIMEOUT_MS = 1_500;
 /** The outcomes of this many pages are remembered. The queue asks for each at once. */
@@ -103,10 +106,13 @@ export class ReceiptSpooler implements Spooler {
     else printer.connection?.abandon(page);
   }
 
-  /** Opens the drawer at the printer `preferred` if it has one, or else at the first printer that does. It never opens late. */
+  /** Opens the drawer at the printer `preferred` if it has one, or else at the first printer that does. */
   openDrawer(preferred: string | null): void {
     const printers = [...this.byName.values()].filter(({ settings }) => settings.hasDrawer);
-    (printers.find(({ settings }) => settings.name === preferred) ?? printers[0])?.connection?.openDrawer();
+    const printer = printers.find(({ settings }) => settings.name === preferred) ?? printers[0];
+    if (printer === undefined) return;
+    printer.pulseDeadline = performance.now() + PULSE_DEADLINE_MS;
+    printer.connection?.wake();
   }
 
   /**
@@ -201,16 +207,16 @@ export class ReceiptSpooler implements Spooler {
   }
 
   private start(settings: ReceiptPrinterSettings, isInterrupted: boolean): void {
-    const failure = 'unreachable';
     const printer: Printer = {
       settings,
       waiting: [],
       isInterrupted,
       answersPolls: settings.reportsStatus,
+      pulseDeadline: 0,
       link: null,
       connection: null,
-      failure,
-      lastState: failure,
+      failure: 'unreachable',
+      lastState: 'unreachable',
     };
     this.byName.set(settings.name, printer);
     this.connect(printer);
@@ -219,6 +225,7 @@ export class ReceiptSpooler implements Spooler {
 
   private connect(printer: Printer): void {
     const link = (this.deps.openLink ?? openLink)(parsePrinterAddress(printer.settings.address)!);
+    const retryAt = performance.now() + RECONNECT_MS;
     let failure: Printer['failure'] = 'unreachable';
     const onChange = () => {
       const state = printer.connection?.state ?? printer.failure;
@@ -237,7 +244,8 @@ export class ReceiptSpooler implements Spooler {
     });
     link.once('close', () => {
       if (printer.link !== link) return;
-      Object.assign(printer, { link: null, connection: null, failure, timer: setTimeout(() => this.connect(printer), RECONNECT_MS) });
+      const timer = setTimeout(() => this.connect(printer), Math.max(0, retryAt - performance.now()));
+      Object.assign(printer, { link: null, connection: null, failure, timer });
       onChange();
     });
   }

@@ -133,6 +133,7 @@ export const receiptPrinter: Catalogue['receiptPrinter'] = {
   confirms: 'Bestätigt jedes Ticket.',
   neverConfirms: 'Bestätigt keinen Druck.',
   untested: 'Noch nicht getestet. Bitte eine Testseite drucken.',
+  checkCable: 'Falls nicht, das Kabel prüfen.',
   unreachable: 'Strom, Kabel und Papier prüfen und ob ein anderer Kiosk den Drucker belegt.',
   remove: 'Entfernen',
   removeTitle: (label) => `${label} entfernen?`,

@@ -130,6 +130,7 @@ export const receiptPrinter = {
   confirms: 'Confirms every ticket.',
   neverConfirms: 'Does not confirm what it prints.',
   untested: 'Not tested yet. Print a test page.',
+  checkCable: 'If not, check the cable.',
   unreachable: 'Check its power, cable and paper, and that no other kiosk uses it.',
   remove: 'Remove',
   removeTitle: (label: string) => `Remove ${label}?`,
