@@ -11,14 +11,14 @@ import { growth } from './growth';
 import { defineProgram, type Options } from './options';
 import { checkBound, drawChart, formatTable, type Row } from './report';
 import { ensureInstalled, logProgress } from './system';
-import { click, frames, memory, scroll, start, withBaseline } from './window';
+import { click, firstByte, frames, memory, scroll, start, withBaseline } from './window';
 
 /** One part of a bench. `folder` is an empty folder for its files. If a part throws, the bench kills the part's programs and exits. */
 type Part = (folder: string, options: Options) => Promise<Row[]>;
 
 const BENCHES: Record<string, Record<string, Part>> = {
   compare: { latency, outage, evening },
-  window: { start: withBaseline(start), click: withBaseline(click), memory, frames, scroll },
+  window: { start: withBaseline(start), click: withBaseline(click), printer: firstByte, memory, frames, scroll },
   growth: { growth },
   durability: { durability },
   flapping: { flapping },

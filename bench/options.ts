@@ -24,6 +24,7 @@ Benches and their parts:
               evening   the processor time of a kiosk while clerks sell and print one sale per second
   window      start     the start of a kiosk next to an empty window, --rounds times
               click     from a tap to the result and to the printed tickets, for ten sales per round
+              printer   from a tap to the first byte at a receipt printer, next to the PDF, for five sales each per round
               memory    before and after --count sales
               frames    dropped frames on each screen while others sell
               scroll    scrolling a log with --count entries
@@ -49,7 +50,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
       integerParser('--seconds', 1, 30),
       3,
     )
-    .option('--rounds <n>', 'how often outage, start and click repeat', integerParser('--rounds', 1, 1_000), 20)
+    .option('--rounds <n>', 'how often outage, start, click and printer repeat', integerParser('--rounds', 1, 1_000), 20)
     .option('--count <n>', 'the number of sales (default: 100000 for window, 1000000 for growth)', integerParser('--count', 1, 1_000_000))
     .option(
       '--baseline <dir>',

@@ -2,6 +2,7 @@ import { EventEmitter, once } from 'node:events';
 import type { Readable, Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { withTimeout } from '../main/timeout';
+import type { Arguments, Result, RouteName } from '../renderer/api/call';
 import type { App, LaunchOptions } from './app';
 import type { Site } from './site';
 import { TIMEOUT_MS, waitFor } from './system';
@@ -51,6 +52,17 @@ export class Page {
   async evaluate<A extends unknown[], T>(code: (...args: A) => T | Promise<T>, ...args: A): Promise<T> {
     const params = { expression: `(${code})(...${JSON.stringify(args)})`, awaitPromise: true, returnByValue: true };
     return (await this.send<{ result: { value: T } }>('Runtime.evaluate', params)).result.value;
+  }
+
+  /** Calls a route as the page would. Throws if the kiosk refuses. */
+  async call<N extends RouteName>(route: N, ...[argument]: Arguments<N>): Promise<Result<N>> {
+    const reply = await this.evaluate(
+      (name, [payload]) => window.kiosk.call(name, payload),
+      route,
+      argument === undefined ? [] : [argument],
+    );
+    if (!reply.ok) throw new Error(`${route} failed: ${JSON.stringify(reply.error)}`);
+    return reply.value as Result<N>;
   }
 
   async waitFor(selector: string, pollMs = POLL_MS): Promise<void> {

@@ -1,6 +1,8 @@
+import { statSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { writeSeason } from '../e2e/harness/season';
+import { ReceiptPrinter } from '../main/printing/testing/receiptPrinter';
 import { App, ROOT } from './app';
 import { MANY_CLIENTS, sell, sellAtRate } from './load';
 import type { Options } from './options';
@@ -97,6 +99,32 @@ export async function click(folder: string, { rounds }: Options, checkout: strin
   }
   await site.kill();
   return rows;
+}
+
+/**
+ * Measures the time from a tap on Print until a receipt printer gets the first byte of a ticket's image, compared with the time until the
+ * PDF has been written. The same kiosk prints to both in turns.
+ */
+export async function firstByte(folder: string, { rounds }: Options): Promise<Row[]> {
+  const [site, receiptPrinter] = [await prepareSite(folder), await ReceiptPrinter.start()];
+  const page = await Page.open(site, KIOSK);
+  const form = { name: null, label: 'Bench', address: `127.0.0.1:${receiptPrinter.port}`, paper: 'roll80', hasDrawer: true } as const;
+  const name = await page.call('saveReceiptPrinter', form);
+  await page.call('testReceiptPrinter', { name, language: 'en' });
+  await page.evaluate(() => addEventListener('click', ({ timeStamp }) => performance.mark('tap', { startTime: timeStamp }), true));
+  const measure = async (printer: string | null) => {
+    await page.call('printChoice', { printer, paper: 'roll80' });
+    await page.sellAndPrint(BETWEEN_TAPS_MS);
+    // The last tap was on Done, and the one before it on Print.
+    const tappedAt = await page.evaluate(() => performance.timeOrigin + performance.getEntriesByName('tap').at(-2)!.startTime);
+    const { file } = (await page.call('printQueue')).jobs.at(-1)!;
+    return (printer === null ? statSync(file!).mtimeMs : receiptPrinter.pieces.at(-2)!.startedAt!) - tappedAt;
+  };
+  await measureInterleaved([name, null], WARM_UP_SALES / 2, measure);
+  const pickSamples = compareSamples('PDF', await measureInterleaved([name, null], 5 * rounds, measure));
+  await site.kill();
+  await receiptPrinter.close();
+  return [{ what: 'tap on Print to the first byte of two tickets', unit: 'ms', ...pickSamples((ms) => ms), atMost: 1 }];
 }
 
 /** Runs in the page. Records the time from each tap on a button to the first task after the frame that shows the result. */
