@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
+import { ReceiptPrinter } from '../main/printing/testing/receiptPrinter';
 import { suggestCashAmounts } from '../renderer/sell/tender';
-import { type Cluster, test } from './harness/cluster';
+import { test as base, type Cluster } from './harness/cluster';
 import { call } from './helpers/api';
 import { auditLog, readWholeLog } from './helpers/books';
 import {
@@ -32,18 +33,22 @@ import {
   goToScreen,
   openMessages,
   openShift,
+  press,
   print,
   printDialog,
   printUnfinished,
   refund,
   resultPanel,
   runInConsole,
+  typeAmount,
 } from './helpers/clerk';
-import { listPdfs, readPrintedTickets, scanFirstCode } from './helpers/paper';
+import { readPrintedTickets, scanFirstCode } from './helpers/paper';
+import { addReceiptPrinter, readTickets, savePaper } from './helpers/receiptPrinter';
 
 /**
  * Plays a whole evening at a box office with three windows, while many things go wrong. The test keeps its own record of each drawer. At
- * the end, cash, tickets, log, reports and printed pages must match that record. `docs/clerks.md` uses this test's screenshots.
+ * the end, cash, tickets, log, reports and printed pages must match that record. Kiosks 1 and 3 have emulated receipt printers with cash
+ * drawers, and kiosk 2 prints through CUPS. The paper is saved among the test's results. `docs/clerks.md` uses this test's screenshots.
  */
 
 const SALE_COUNT = 40;
@@ -76,16 +81,46 @@ interface Till {
   z: ShiftReport | null;
 }
 
+const PAY_OUT = 5_000;
+const FAULT_SHOWN_MS = 2_000;
+
+const test = base.extend<{ printers: Readonly<Record<1 | 3, ReceiptPrinter>> }>({
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern.
+  printers: async ({}, use, info) => {
+    const printers = { 1: await ReceiptPrinter.start(), 3: await ReceiptPrinter.start({ dots: 384, answers: 'GS r' }) };
+    await use(printers);
+    for (const [kiosk, printer] of Object.entries(printers)) await savePaper(printer, (name) => info.outputPath(`paper-${kiosk}-${name}`));
+    await Promise.all(Object.values(printers).map((printer) => printer.close()));
+  },
+});
+
 test.use({ site: ['--event', 'match=500:1250'] });
 test.setTimeout(15 * 60_000);
 
-test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a cancelled event: all totals agree', async ({
+test('an evening with 40 sales, printer faults, crashes, a partition and refunds: paper, drawers and log agree', async ({
   cluster,
   cups,
+  printers,
 }, info) => {
   const day = new Day(cluster);
   const page = (kiosk: KioskId) => cluster.page(kiosk);
   const screenshot = (kiosk: KioskId, name: string) => page(kiosk).screenshot({ path: info.outputPath(`${name}.png`) });
+  /** Kills a kiosk whose printer's cable is out, so that what was under way is lost. Returns the rows that then ask the clerk. */
+  const crashWhilePrinting = async (kiosk: 1 | 3) => {
+    await day.crash(kiosk);
+    printers[kiosk].dropConnection();
+    printers[kiosk].plugIn();
+    await goToScreen(page(kiosk), 'Printing');
+    const findRow = (progress: string) => page(kiosk).locator(`[data-testid=print-row][data-progress=${progress}]`);
+    await expect(findRow('unknown')).toHaveCount(1);
+    return { unknown: findRow('unknown'), notPrinted: findRow('notPrinted') };
+  };
+  const readPaper = async (kiosk: 1 | 3) => readTickets(printers[kiosk].pieces, await cluster.readSite());
+  const printReport = async (kiosk: 1 | 3) => {
+    const pieceCount = printers[kiosk].pieces.length;
+    await call(page(kiosk), 'printShiftReport', day.tills[kiosk].shift);
+    await expect.poll(() => printers[kiosk].pieces.length).toBe(pieceCount + 1);
+  };
 
   await test.step('first run: a manager, an event of three prices, two clerks', async () => {
     await cluster.openSite(...KIOSKS);
@@ -103,13 +138,12 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     for (const kiosk of [2, 3] as const) {
       await signInByTouch(page(kiosk), MANAGER);
       await disableAutoLock(page(kiosk));
+      if (kiosk === 3) await addReceiptPrinter(page(3), printers[3]);
       await call(page(kiosk), 'signOut');
       await signInByTouch(page(kiosk), CLERKS[kiosk]);
     }
-    // One kiosk has a ticket printer. The others save tickets as PDF files.
-    await selectPrinter(page(1), 'PDF to a folder');
+    await addReceiptPrinter(page(1), printers[1]);
     await selectPrinter(page(2), 'The front printer');
-    await selectPrinter(page(3), 'PDF to a folder');
     for (const kiosk of KIOSKS) {
       day.tills[kiosk].shift = await openShift(page(kiosk), FLOATS[kiosk]);
       await goToScreen(page(kiosk), 'Sell');
@@ -146,6 +180,76 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await cups.enablePrinter('front');
     await expect(dialog.getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
     await dialog.getByRole('button', { name: 'Done' }).click();
+  });
+
+  await test.step('ten tickets outlast an empty roll, an open cover, a pulled cable and a killed kiosk', async () => {
+    const printer = printers[1];
+    const order = { lines: [line(MATCH, 'Adult', 10)], pay: 'cash' } as const;
+    await fillCart(page(1), order);
+    day.recordSale(1, order, await sellCart(page(1)));
+    const piecesBefore = printer.pieces.length;
+    const faults = [
+      [2, 'Out of paper', (isOn: boolean) => printer.setFault('paper', isOn)],
+      [4, 'Cover open', (isOn: boolean) => printer.setFault('cover', isOn)],
+      [6, 'Can’t be reached', (isOn: boolean) => (isOn ? printer.pullCable() : printer.plugIn())],
+    ] as const;
+    const strikes = faults.map(([ticket, , setFault]) => strikeDuring(printer, piecesBefore + ticket, () => setFault(true)));
+    // The eighth ticket comes out whole, but the kiosk never hears of it.
+    const isEighthCut = () => printer.pieces.length === piecesBefore + 8;
+    printer.when(isEighthCut, () => printer.pullCable());
+    await press(printDialog(page(1)), 'Print');
+    for (const [index, [ticket, text, setFault]] of faults.entries()) {
+      const struckAt = await strikes[index]!;
+      const isShown = (expected: string) => document.querySelector('[data-testid=print-job]')?.textContent.includes(expected);
+      await page(1).waitForFunction(isShown, text);
+      expect(Date.now() - struckAt, text).toBeLessThan(FAULT_SHOWN_MS);
+      await expect(printDialog(page(1)).locator('.preview-mark')).toHaveText(Array(ticket - 1).fill('Printed'));
+      await screenshot(1, `printer-fault-${ticket}`);
+      setFault(false);
+    }
+    await printer.until(isEighthCut);
+    const rows = await crashWhilePrinting(1);
+    await screenshot(1, 'printer-crash');
+    await press(rows.unknown, 'Already printed');
+    await press(rows.notPrinted, 'Print again');
+    await expect(page(1).locator('[data-testid=print-row]:not([data-state=done])')).toHaveCount(0);
+    await dismissOutcomes(page(1));
+    await goToScreen(page(1), 'Sell');
+  });
+
+  const tornSale = await test.step('a kiosk dies in the middle of a ticket: the scrap is cut off, and the guest gets a copy', async () => {
+    const printer = printers[3];
+    const order = { lines: [line(MATCH, 'Adult', 1)], pay: 'card' } as const;
+    await fillCart(page(3), order);
+    const { sale } = day.recordSale(3, order, await sellCart(page(3)));
+    const struck = strikeDuring(printer, printer.pieces.length + 1, () => printer.pullCable());
+    await press(printDialog(page(3)), 'Print');
+    await struck;
+    await press((await crashWhilePrinting(3)).unknown, 'Print a copy');
+    await expect(page(3).getByTestId('print-row').filter({ hasText: 'COPY 1' })).toHaveAttribute('data-progress', 'printed');
+    await dismissOutcomes(page(3));
+    await goToScreen(page(3), 'Sell');
+    return sale;
+  });
+
+  await test.step('a customer asks for a receipt, and the manager takes cash to the safe and prints an X report', async () => {
+    const order = { lines: [line(CUP, 'Adult', 1)], pay: 'cash', given: 2_000 } as const;
+    await fillCart(page(1), order);
+    day.recordSale(1, order, await sellCart(page(1)));
+    await press(printDialog(page(1)), 'Print');
+    await expect(printDialog(page(1))).toContainText('1 ticket printed by Receipt printer');
+    await press(printDialog(page(1)), 'Receipt');
+    await expect(printDialog(page(1))).toContainText('Receipt printed by Receipt printer');
+    await press(printDialog(page(1)), 'Done');
+    await goToScreen(page(1), 'Shift');
+    await press(page(1), 'Pay out');
+    await page(1).getByLabel('Reason').fill('To the safe');
+    await typeAmount(page(1), 'Amount', PAY_OUT);
+    await press(page(1), 'Confirm');
+    await expect(page(1).getByTestId('shift-report')).toContainText('To the safe');
+    day.tills[1].cash -= PAY_OUT;
+    await printReport(1);
+    await goToScreen(page(1), 'Sell');
   });
 
   await test.step('a kiosk dies between the commit and the print: its tickets are offered again, as originals', async () => {
@@ -293,8 +397,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   });
 
   await test.step('the gate: a ticket lets one in, its second scan says where the first was, a voided one nobody', async () => {
-    const [copy] = (await listPdfs(day.folder(3))).filter((file) => file.includes(`-sale-${reprintedSale}-`));
-    const code = await scanFirstCode(copy!, `${cluster.folder}/scanner`);
+    const { code } = (await readPaper(3)).find(({ sale, isCopy }) => sale === reprintedSale && isCopy)!;
     await goToScreen(page(3), 'Gate');
     await expect(await scan(page(3), code)).toContainText('Checked in');
     await screenshot(3, 'gate');
@@ -302,12 +405,14 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     const secondVerdict = await scan(page(1), code);
     await expect(secondVerdict).toContainText('Already used');
     await expect(secondVerdict).toContainText(`at kiosk 3 by ${CLERKS[3].name}`);
+    await expect(await scan(page(1), (await readPaper(1))[0]!.code)).toContainText('Checked in');
     await expect(await scan(page(1), await scanFirstCode(voidedPdf, `${cluster.folder}/scanner`))).toContainText('Refunded ticket');
   });
 
   await test.step('each drawer is counted and closed with a Z report', async () => {
     for (const kiosk of KIOSKS) day.tills[kiosk].z = await closeShift(page(kiosk), day.tills[kiosk].cash);
     await screenshot(1, 'shift');
+    for (const kiosk of [1, 3] as const) await printReport(kiosk);
   });
 
   await test.step('the log of every kiosk is the same, and says what the clerks were told', async () => {
@@ -324,8 +429,8 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
       expect(loggedSale).toMatchObject({ kiosk, clerk: CLERKS[kiosk].id, shift: day.tills[kiosk].shift, pay: order.pay, total, change });
       expect(loggedSale.tickets.map(({ number }) => number)).toEqual(tickets);
       expect(loggedSale.refunded.size).toBe(day.isRefunded(sale) ? tickets.length : 0);
-      // The log has one print claim for each ticket. The sale that was reprinted has two: one for the original and one for the copy.
-      expect(loggedSale.claims).toBe(tickets.length * (sale === reprintedSale ? 2 : 1));
+      // The log has one print claim for each ticket. A ticket that was printed again has two, and a receipt has none.
+      expect(loggedSale.claims).toBe(tickets.length * (sale === reprintedSale || sale === tornSale ? 2 : 1));
     }
     expect(sales.get(saleToVoid.sale)!.voided).toEqual({ clerk: 'ben', approver: 'mia', reason: 'Customer changed their mind' });
     for (const event of [MATCH, CUP, CONCERT]) {
@@ -366,23 +471,60 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     ]);
   });
 
-  await test.step('the paper: each ticket that was sold has one original, and the one copy is marked', async () => {
-    const files = [...(await cups.printedPages()), ...(await Promise.all(KIOSKS.map((kiosk) => listPdfs(day.folder(kiosk))))).flat()];
-    const pages = await readPrintedTickets(files);
-    const describePage = (sale: string, event: string, number: number, copy: number) => `${sale} ${event}/${number} copy ${copy}`;
+  await test.step('the paper: each ticket has one original, except for the torn one, and the two copies are marked', async () => {
     const sales = auditLog((await readWholeLog(cluster, 1)).log);
-    const eventNames = new Map([MATCH, CONCERT, CUP].map(({ id, name }) => [id, name]));
-    const expectedPages = [...sales.values()].flatMap(({ sale, tickets }) =>
-      tickets.flatMap(({ event, number }) =>
-        (sale === reprintedSale ? [0, 1] : [0]).map((copy) => describePage(sale, eventNames.get(event)!, number, copy)),
+    const describe = (kiosk: number, sale: string, event: string, number: number, isCopy: boolean) =>
+      `kiosk ${kiosk}: ${sale} ${event}/${number}${isCopy ? ' copy' : ''}`;
+    const paper: string[] = [];
+    for (const { sale, eventName, number, copy, kiosk, clerk } of await readPrintedTickets(await cups.printedPages())) {
+      expect([kiosk, clerk]).toEqual([2, CLERKS[2].name]);
+      paper.push(describe(2, sale, [MATCH, CONCERT, CUP].find(({ name }) => name === eventName)!.id, number, copy > 0));
+    }
+    for (const kiosk of [1, 3] as const)
+      for (const { sale, event, number, isCopy } of await readPaper(kiosk)) paper.push(describe(kiosk, sale, event, number, isCopy));
+    const expectedPaper = [...sales.values()].flatMap(({ kiosk, sale, tickets }) =>
+      tickets.flatMap(
+        ({ event, number }) =>
+          ({ [reprintedSale]: [false, true], [tornSale]: [true] })[sale]?.map((isCopy) => describe(kiosk, sale, event, number, isCopy)) ??
+          describe(kiosk, sale, event, number, false),
       ),
     );
-    expect(pages.map(({ sale, eventName, number, copy }) => describePage(sale, eventName, number, copy)).sort()).toEqual(
-      expectedPages.sort(),
-    );
-    for (const { sale, kiosk, clerk } of pages) expect([sales.get(sale)!.kiosk, clerk]).toEqual([kiosk, CLERKS[kiosk as KioskId].name]);
+    expect(paper.sort()).toEqual(expectedPaper.sort());
+    // Besides tickets, there are the test page and the Z report, at kiosk 1 a receipt and an X report, and at kiosk 3 the scrap.
+    const countTickets = (kiosk: number) => paper.filter((ticket) => ticket.startsWith(`kiosk ${kiosk}`)).length;
+    const countPrinted = (kiosk: 1 | 3) => printers[kiosk].pieces.filter(({ startedAt }) => startedAt !== undefined).length;
+    expect([countPrinted(1) - countTickets(1), countPrinted(3) - countTickets(3)]).toEqual([4, 3]);
+  });
+
+  await test.step('the drawers: each opened once for each movement of cash in the log, and never by accident', async () => {
+    const { log } = await readWholeLog(cluster, 1);
+    const sales = auditLog(log);
+    const movements = log
+      .flatMap(({ commands }) => commands)
+      .filter((command) => {
+        if (!command.result.ok || command.result.duplicate) return false;
+        if (command.op === 'buy') return command.result.payment.kind === 'cash';
+        return command.op === 'shift' || (command.op === 'void' && sales.get(command.sale)!.pay === 'cash');
+      });
+    for (const kiosk of [1, 3] as const) {
+      const pulses = movements.filter((command) => command.kiosk === kiosk).length;
+      expect(printers[kiosk], `kiosk ${kiosk}`).toMatchObject({ pulses, firedInImages: [], errors: [] });
+    }
   });
 });
+
+/** Causes a fault in the first band of a piece of paper, counted from 1. Resolves with the time at which that happened. */
+async function strikeDuring(printer: ReceiptPrinter, piece: number, causeFault: () => void): Promise<number> {
+  await printer.until(() => printer.pieces.length === piece - 1);
+  const row = printer.rowsPrinted + 100;
+  return new Promise((resolve) => {
+    const strike = () => {
+      causeFault();
+      resolve(Date.now());
+    };
+    printer.when(() => printer.rowsPrinted === row, strike);
+  });
+}
 
 class Day {
   readonly sold: RecordedSale[] = [];
@@ -391,10 +533,6 @@ class Day {
   private readonly refunds: { readonly kiosk: KioskId; readonly sold: RecordedSale }[] = [];
 
   constructor(private readonly cluster: Cluster) {}
-
-  folder(kiosk: KioskId): string {
-    return `${this.cluster.dataFolder(kiosk)}/tickets`;
-  }
 
   /** Records a sale and its cash, after checking what the screen showed. */
   recordSale(kiosk: KioskId, order: Order, shownSale: ShownSale): RecordedSale {
