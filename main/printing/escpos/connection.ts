@@ -22,6 +22,8 @@ const FIRST_SETTLE_TICKS = 40;
 const STALE_RESPONSES_MAX = 8;
 /** No printer sends this much in one tick. Reading a flood would stall the kiosk's thread, so the connection is closed. */
 const BYTES_PER_TICK_MAX = 4_096;
+/** The first band of a page is short, so that it is encoded quickly and the printer starts at once. */
+const FIRST_BAND_ROWS = 40;
 
 /** `sent` means that the printer has taken the page and gives no proof. `lost` means that the proof has not come. */
 export type PageOutcome = 'printed' | 'sent' | 'lost';
@@ -208,12 +210,10 @@ export class Connection {
     this.hasBacklog = true;
     // A printer that does not know GS ( H prints it as text. That text belongs on the test page, and not on the next ticket.
     if (isTest) this.write(escpos.LINE_FEED, escpos.askForId(inFlight.id), escpos.LINE_FEED);
-    for (let start = 0; start < dots.length && this.inFlight === inFlight; start += bandBytes) {
+    const firstBandBytes = (FIRST_BAND_ROWS * width) / 8;
+    for (let start = 0, end = firstBandBytes; start < dots.length && this.inFlight === inFlight; start = end, end += bandBytes) {
       // A poll behind each band shows that the printer is alive while it works through a long page.
-      this.write(
-        await this.encodeBand(dots.slice(start, start + bandBytes), width),
-        ...(this.printer.answersPolls ? [escpos.ASK_STATE] : []),
-      );
+      this.write(await this.encodeBand(dots.slice(start, end), width), ...(this.printer.answersPolls ? [escpos.ASK_STATE] : []));
     }
     if (this.inFlight !== inFlight) return;
     // Most narrow printers have no cutter.

@@ -38,7 +38,9 @@ export function createBitmapPrinter(page: HiddenPage): DocumentPrinter {
   return async (svgs, { widthMm, heightMm }) => {
     const bitmaps: Buffer[] = [];
     for (const svg of svgs) {
-      const expression = `(${RASTERIZE})(...${JSON.stringify([svg, widthMm * DOTS_PER_MM, Math.round(heightMm * DOTS_PER_MM)])})`;
+      const args = JSON.stringify([svg, widthMm * DOTS_PER_MM, Math.round(heightMm * DOTS_PER_MM)]);
+      // The page keeps the function, because a new one would have to be optimised again for each ticket.
+      const expression = `(globalThis.rasterize ??= ${RASTERIZE})(...${args})`;
       const draw = (timeoutMs: number) =>
         page.use(async (contents) => {
           // The page's own scripts are disabled, but DevTools can still evaluate an expression in it.
