@@ -13,8 +13,8 @@ export const INITIALIZE = command(0x1b, 0x40, 0x1d, 0x61, 0x0e);
 export const LINE_FEED = command(0x0a);
 /** ESC d moves the end of a page past the tear-off edge of a printer without a cutter. */
 export const FEED_TO_EDGE = command(0x1b, 0x64, 3);
-/** GS V feeds the paper to the cutter, and cuts it. */
-export const CUT = command(0x1d, 0x56, 66, 0);
+/** GS V feeds the paper to the cutter and about 2 mm further, so that the last line has a margin, and cuts it. */
+export const CUT = command(0x1d, 0x56, 66, 20);
 /** DLE EOT 2 is answered on arrival, so it proves nothing about the data before it. */
 export const ASK_STATE = command(0x10, 0x04, 2);
 /** GS r 1 is answered once the data before it has been printed. */
