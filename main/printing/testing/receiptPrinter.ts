@@ -65,6 +65,10 @@ export class ReceiptPrinter {
   private faults = { paper: false, cover: false, cutter: false };
   private buffer = Buffer.alloc(0);
   private lastBytes = '';
+  private bytesTaken = 0;
+  /** The positions, counted like `bytesTaken`, at which one connection's bytes end and those of the next begin. */
+  private readonly seams: number[] = [];
+  private sender: Duplex | undefined;
   private interpreter = this.interpret();
   private settings = defaultSettings();
   /** The paper from the last cut to the print head. */
@@ -203,6 +207,8 @@ export class ReceiptPrinter {
     if (!stream || this.unplugged || room === 0) return false;
     const chunk: Buffer | null = stream.read(Math.min(room, stream.readableLength));
     if (!chunk) return false;
+    if (stream !== this.sender) this.seams.push(this.bytesTaken + this.buffer.length);
+    this.sender = stream;
     this.buffer = Buffer.concat([this.buffer, chunk]);
     const commands = findRealTimeCommands(this.lastBytes, chunk);
     this.lastBytes = (this.lastBytes + chunk.subarray(-10).toString('hex')).slice(-20);
@@ -249,6 +255,7 @@ export class ReceiptPrinter {
     while (this.buffer.length < count) yield 'bytes';
     const bytes = this.buffer.subarray(0, count);
     this.buffer = this.buffer.subarray(count);
+    this.bytesTaken += count;
     return bytes;
   }
 
@@ -261,10 +268,13 @@ export class ReceiptPrinter {
 
   private *interpret(): Steps {
     for (;;) {
+      const [start, errorCount] = [this.bytesTaken, this.errors.length];
       const byte = yield* this.parameter('', 1);
       if (PREFIXES[byte]) yield* this.execute(`${PREFIXES[byte]} ${(yield* this.take(1)).toString('latin1')}`);
       else if (byte === 0x0a) this.feed(this.settings.lineRows);
       else if (byte !== 0 && byte !== 0x0d) this.errors.push(`The byte ${byte} is not part of a command`);
+      // No sender can help it if a lost connection cuts a command in two.
+      if (this.seams.some((seam) => start < seam && seam < this.bytesTaken)) this.errors.length = errorCount;
       yield 'step';
     }
   }
