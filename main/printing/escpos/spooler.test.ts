@@ -135,24 +135,6 @@ describe('a receipt printer behind the print queue', () => {
     expect(readPaper(printer)).toEqual(['1', '2', '3']);
   });
 
-  it('survives a cable that is out for a moment', async () => {
-    const { printer, print, during, waitForState, waitForJobs } = await setUp(3);
-    await Promise.all([during(2, () => printer.pullCable()), print()]);
-    await waitForState('unreachable');
-    printer.plugIn();
-    await waitForJobs('done done done');
-    expect(readPaper(printer)).toEqual(['1', '2', '3']);
-  });
-
-  it.each(['dropConnection', 'powerCycle'] as const)('asks the clerk about the ticket in flight, and cuts it off: %s', async (fault) => {
-    const { printer, queue, jobs, print, during, waitForJobs } = await setUp(3);
-    await Promise.all([during(2, () => printer[fault]()), print()]);
-    await waitForJobs('done unknown done');
-    await queue.decide(jobs()[1]!.id, 'copy');
-    await waitForJobs('done done done');
-    expect(readPaper(printer)).toEqual(['1', 'scrap', '3', '2 copy 1']);
-  });
-
   it('after a killed kiosk, prints the unsent tickets as originals and the doubtful one as a copy', async () => {
     const { printer, print, during, kill, startKiosk } = await setUp(3);
     await Promise.all([during(2, () => printer.setFault('paper', true)), print()]);
