@@ -117,9 +117,8 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
   };
   const readPaper = async (kiosk: 1 | 3) => readTickets(printers[kiosk].pieces, await cluster.readSite());
   const printReport = async (kiosk: 1 | 3) => {
-    const pieceCount = printers[kiosk].pieces.length;
-    await call(page(kiosk), 'printShiftReport', day.tills[kiosk].shift);
-    await expect.poll(() => printers[kiosk].pieces.length).toBe(pieceCount + 1);
+    await press(page(kiosk).getByTestId('shift-report'), 'Print');
+    await expect(page(kiosk).getByTestId('print-row')).toHaveAttribute('data-progress', 'printed');
   };
 
   await test.step('first run: a manager, an event of three prices, two clerks', async () => {
