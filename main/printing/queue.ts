@@ -63,8 +63,11 @@ export class PrintQueue {
     void this.printers.refresh(deps.receiptSpooler);
     const createLane = (name: string, spooler: Spooler, serves: Lane['serves']) =>
       new Lane(name, spooler, new Claims(this.jobs, deps), serves, (lane) => this.runRound(lane), deps.firstPollMs ?? 0);
-    const isOwn = (printer: string | null) => printer === null || isReceiptPrinter(printer);
-    this.lanes = [createLane('system', deps.spooler, (printer) => !isOwn(printer)), createLane('own', deps.receiptSpooler, isOwn)];
+    const isBuiltIn = (printer: string | null) => printer === null || isReceiptPrinter(printer);
+    this.lanes = [
+      createLane('system', deps.spooler, (printer) => !isBuiltIn(printer)),
+      createLane('built-in', deps.receiptSpooler, isBuiltIn),
+    ];
   }
 
   view(): PrintQueueView {
@@ -223,11 +226,11 @@ export class PrintQueue {
 
   /** Runs one round of a lane, and returns the pause before the next one, in ms. */
   private async runRound(lane: Lane): Promise<number> {
-    const isOwn = (job: PrintJob) => lane.serves(job.printer);
+    const isInLane = (job: PrintJob) => lane.serves(job.printer);
     try {
       await this.printers.refresh(lane.spooler);
-      const waitingJobs = this.jobs.group(`waiting in ${lane.name}`, (job) => isOwn(job) && isWaiting(job)).nextBatch(SALES_PER_ROUND);
-      const spooledJobs = this.jobs.inState('submitted', 'printing').filter(isOwn);
+      const waitingJobs = this.jobs.group(`waiting in ${lane.name}`, (job) => isInLane(job) && isWaiting(job)).nextBatch(SALES_PER_ROUND);
+      const spooledJobs = this.jobs.inState('submitted', 'printing').filter(isInLane);
       await this.pollSpooler([...spooledJobs, ...waitingJobs.filter(({ state }) => state === 'unknown')]);
       await this.prune(lane, waitingJobs);
       await this.confirmations.report();
@@ -236,7 +239,7 @@ export class PrintQueue {
       this.deps.log(`printing: ${(error as Error).message}`);
     }
     this.publish();
-    const isBusy = this.jobs.group(`in progress in ${lane.name}`, (job) => isOwn(job) && isInProgress(job)).size > 0;
+    const isBusy = this.jobs.group(`in progress in ${lane.name}`, (job) => isInLane(job) && isInProgress(job)).size > 0;
     return isBusy ? BUSY_POLL_MS : this.confirmations.hasPending ? RETRY_MS : IDLE_POLL_MS;
   }
 

@@ -21,7 +21,7 @@ export const ASK_STATE = command(0x10, 0x04, 2);
 export const ASK_PAPER = command(0x1d, 0x72, 1);
 /** ESC p opens the drawer once the data before it has been printed. */
 export const PULSE = command(0x1b, 0x70, 0, 25, 250);
-/** DLE DC4 1 opens the drawer on arrival, even without paper. Not every printer knows it. */
+/** DLE DC4 1 opens the drawer on arrival, even without paper. Some printers don't know it, and many ignore it after an error. */
 export const PULSE_AT_ONCE = command(0x10, 0x14, 1, 0, 1);
 
 /** Returns GS ( H, which is answered with `id` once the data before it has been printed. The id is four printable ASCII characters. */

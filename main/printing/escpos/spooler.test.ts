@@ -182,6 +182,16 @@ describe('a receipt printer behind the print queue', () => {
     expect(log.item.printed).toEqual([1, 1]);
   });
 
+  it('asks about the ticket in flight when its address changes, and sends the others to the new one', async () => {
+    const { printer, spooler, settings, print, during, waitForJobs } = await setUp(3);
+    const other = await ReceiptPrinter.start();
+    onTestFinished(() => other.close());
+    await Promise.all([during(2, () => printer.setFault('paper', true)), print()]);
+    await spooler.save(NAME, { ...settings, address: `127.0.0.1:${other.port}` });
+    await waitForJobs('done unknown done');
+    expect([readPaper(printer), readPaper(other)]).toEqual([['1'], ['3']]);
+  });
+
   it('prints waiting tickets on the paper that it has now', async () => {
     const { printer, spooler, settings, print, waitForState, waitForJobs } = await setUp(1, { dots: 384 });
     printer.setFault('paper', true);

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
 import type { Duplex } from 'node:stream';
+import { isDeepStrictEqual } from 'node:util';
 import { isPrinterUsable, type PrinterState, type PrinterView } from '../../../shared/api/printing';
 import {
   type Proof,
@@ -17,7 +18,7 @@ import type { Printout, SpooledState, Spooler, Submission, SubmitResult } from '
 import { type BandEncoder, Connection, type Page, type PrinterMemory } from './connection';
 import { openLink } from './link';
 
-/** The shortest time between two attempts to connect. A printer that closes a connection after longer than this is called again at once. */
+/** The shortest time between two attempts to connect. So if a printer closes an idle connection, the next one opens at once. */
 const RECONNECT_MS = 1_000;
 /** The drawer opens within this time or not at all, because the clerk may have walked away. */
 const PULSE_DEADLINE_MS = 3_000;
@@ -122,10 +123,10 @@ export class ReceiptSpooler implements Spooler {
   save(name: string | null, form: ReceiptPrinterForm): Promise<string> {
     return this.changes.run(async () => {
       const old = name === null ? undefined : this.require(name);
-      const place = (address: string) => JSON.stringify(parsePrinterAddress(address.toLowerCase()));
-      const twin = this.settings.find((other) => other.name !== name && place(other.address) === place(form.address));
-      if (twin !== undefined) throw appError('printer_exists', twin.label);
-      if (old !== undefined && place(old.settings.address) === place(form.address)) return this.store(old, form);
+      const parse = ({ address }: ReceiptPrinterForm) => parsePrinterAddress(address.toLowerCase());
+      const atAddress = this.settings.find((other) => isDeepStrictEqual(parse(other), parse(form)));
+      if (old !== undefined && atAddress === old.settings) return this.store(old, form);
+      if (atAddress !== undefined) throw appError('printer_exists', atAddress.label);
       const newName = name ?? RECEIPT_PRINTER_PREFIX + randomBytes(4).toString('hex');
       const settings = { ...form, name: newName, proof: null, reportsStatus: false };
       await this.deps.save([...this.settings.filter((other) => other.name !== name), settings]);
