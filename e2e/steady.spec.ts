@@ -192,7 +192,7 @@ test('three touches sell and print a ticket, the change is the largest on screen
   }
   await resultPanel(page).getByRole('button', { name: 'Undo' }).click();
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'undone');
-  await expect(page.getByTestId('change-due')).toContainText('$15.00');
+  await expect(page.getByTestId('refund-due')).toContainText('$15.00');
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(eventTile(page, 'UCLA')).toContainText('1,198 of 1,200 left');
 });

@@ -9,7 +9,7 @@ import {
   type ReceiptPrinterSettings,
 } from '../../shared/api/receiptPrinter';
 import { saleIdSchema } from '../../shared/domain/ids';
-import { paperSchema } from '../../shared/domain/paper';
+import { PAPERS } from '../../shared/domain/paper';
 import { nameIdSchema } from '../../shared/domain/site';
 import { appError, MESSAGE_CODES } from '../../shared/i18n/messages';
 import { Collection } from '../storage/collection';
@@ -22,6 +22,9 @@ const localizedMessageSchema = z.object({
 
 /** Compares job ids numerically, because the jobs of one order differ only in a number at the end. */
 const compareIds = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true });
+
+/** Parses a paper. It also accepts the names that earlier versions saved. */
+export const paperSchema = z.preprocess((name) => (name === 'ticket' ? 'roll80' : name === 'a4' ? 'sheet' : name), z.enum(PAPERS));
 
 const jobSchema = z.object({
   id: z.string().regex(/^[a-z0-9-]{1,60}$/),

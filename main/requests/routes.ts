@@ -112,7 +112,7 @@ const pageRequestSchema = requestSchema.refine(
   (request) => !isMutating(request) || request.id !== undefined,
   'a change needs an id',
 ) as z.ZodType<PageRequest>;
-const shiftNumberSchema = z.int().min(0).max(0xffff_ffff);
+const shownShiftSchema = z.int().min(0).max(0xffff_ffff);
 /** A printer of null means "PDF to a folder". */
 const printChoiceSchema = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPERS) });
 /** Without `tickets`, all tickets of the sale are printed. */
@@ -306,9 +306,9 @@ export function createRunningRoutes(deps: RouteDeps) {
     shifts: route(['reports'], z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }), ({ before, limit }) =>
       reports.shifts(before, limit),
     ),
-    shiftReport: route(['sell', 'reports'], shiftNumberSchema, findShiftReport),
+    shiftReport: route(['sell', 'reports'], shownShiftSchema, findShiftReport),
     /** Queues an X or Z report for the selected printer, and returns the id of the print job. */
-    printShiftReport: route(['sell', 'reports'], shiftNumberSchema, printShiftReport),
+    printShiftReport: route(['sell', 'reports'], shownShiftSchema, printShiftReport),
 
     exportCsv: route(['reports'], exportSchema, async (query) => {
       const clerkId = currentClerkId();

@@ -402,7 +402,8 @@ describe('the guided flows', () => {
       },
     };
     const queue = { view: () => ({ choice: { printer: 'front' } }) };
-    const deps = { kiosk, queue, machine: { restart() {}, leaveSite: takeEffect } };
+    const pages = () => ({ site: { timeZone: 'UTC' }, language: 'en' });
+    const deps = { kiosk, queue, pages, machine: { restart() {}, leaveSite: takeEffect } };
     const router = createRouter(
       createRunningRoutes(deps as unknown as RouteDeps),
       () => session.view(),

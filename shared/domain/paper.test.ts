@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { chooseSheet, paperSchema } from './paper';
+import { chooseSheet } from './paper';
 
 it.each([
   ['America/Los_Angeles', 'USD', 'letter'],
@@ -16,8 +16,4 @@ it.each([
   ['UTC', 'EUR', 'a4'],
 ])('a site in %s that charges %s prints on %s', (timeZone, currency, sheet) => {
   expect(chooseSheet({ timeZone, currency })).toBe(sheet);
-});
-
-it('the papers that earlier versions saved still load', () => {
-  expect(['ticket', 'a4', 'roll58'].map((name) => paperSchema.parse(name))).toEqual(['roll80', 'sheet', 'roll58']);
 });

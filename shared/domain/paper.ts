@@ -1,12 +1,7 @@
-import { z } from 'zod';
-
 /** The paper in a printer: a roll of 80 or 58 mm, which gets one print job per ticket, or the site's `Sheet`, which holds four tickets. */
 export const PAPERS = ['roll80', 'roll58', 'sheet'] as const;
 export type Paper = (typeof PAPERS)[number];
 export type Roll = Exclude<Paper, 'sheet'>;
-
-/** Parses a paper. It also accepts the names that earlier versions saved. */
-export const paperSchema = z.preprocess((name) => (name === 'ticket' ? 'roll80' : name === 'a4' ? 'sheet' : name), z.enum(PAPERS));
 
 /** The resolution of receipt printers, which is usually given as 203 dpi. */
 export const DOTS_PER_MM = 8;
