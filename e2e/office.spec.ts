@@ -376,7 +376,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(verdict).toContainText('Already used');
   await expect(page.getByRole('textbox')).toBeFocused();
   await expect(verdict).toContainText('at kiosk 1 by operator');
-  await expect(verdict).toContainText('Kiosk 1 · code used_before');
+  await expect(verdict).toContainText('Do not admitNo. 1 · ');
   // Forge a ticket with a key stolen from a kiosk. The ticket is signed correctly, but has the wrong secret for its sale.
   const site = await soloSite.readSite();
   const decoded = verifyCode(code, new Keyring(site.uid, listPins(site)));
@@ -385,7 +385,6 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(verdict).toContainText('This ticket is forged');
   await scan('4006381333931');
   await expect(verdict).toContainText('Not a ticket for this site');
-  await expect(verdict).toContainText('Kiosk 1 · code code_unreadable');
   // After a touch elsewhere, the scan still goes into the field.
   await page.getByTestId('verdict').click();
   await scan(code);
@@ -410,7 +409,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await scan(code);
   await expect(verdict).toContainText('Already used');
   await expect(page.getByTestId('gate-events')).toContainText('1 inside');
-  await page.getByRole('button', { name: 'Undo earlier check-in' }).click();
+  await page.getByRole('button', { name: 'Undo check-in of No. 1' }).click();
   await expect(page.getByRole('dialog')).toContainText(/checked in .* at kiosk 1/);
   await page.getByRole('button', { name: 'Undo scan' }).click();
   await expect(verdict).toContainText('Undone');
@@ -432,7 +431,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await goToScreen(page, 'Gate');
   await scan(code);
   await expect(verdict).toContainText('Refunded ticket');
-  await expect(verdict).toContainText(/Refunded .* at kiosk 1 by operator\. Do not admit\./);
+  await expect(verdict).toContainText(/Refunded .* at kiosk 1 by operator\./);
 });
 
 test('events are created, changed and closed, but never reduced below the sold tickets', async ({ soloSite }) => {

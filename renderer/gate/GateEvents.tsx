@@ -5,7 +5,8 @@ import { isOnDay } from '../../shared/domain/eventTimes';
 import { useNow } from '../api/clock';
 import { ALL, eventOptions, Picker } from '../features/filters';
 import { messages } from '../messages';
-import { formatFullDate, formatNumber } from '../ui/format';
+import { formatNumber, formatStart } from '../ui/format';
+import { ScrollRegion } from '../ui/layout';
 
 const DAY_CHECK_INTERVAL_MS = 60_000;
 
@@ -16,35 +17,40 @@ export function useGateEvents({ events, site }: KioskView, gate: string | null):
   return events.filter((event) => (gate === null ? isOnDay(event, today, now) : event.id === gate));
 }
 
-interface GateEventsProps {
+interface GatePickerProps {
   readonly view: KioskView;
-  readonly events: readonly EventState[];
   /** The id of the selected event, or null for all of today's events. */
   readonly gate: string | null;
   readonly onGate: (gate: string | null) => void;
 }
 
-/** Lets the clerk choose whether the gate accepts tickets for one event or for all of today's events, and lists those events. */
-export function GateEvents({ view, events, gate, onGate }: GateEventsProps) {
+/** Lets the clerk choose whether the gate accepts tickets for one event or for all of today's events. */
+export function GatePicker({ view, gate, onGate }: GatePickerProps) {
   return (
-    <div className="gate-events">
-      <Picker
-        label={messages.gate.events}
-        value={gate ?? ALL}
-        onChange={(event) => onGate(event === ALL ? null : event)}
-        all={messages.gate.today}
-        options={eventOptions(view.events)}
-      />
+    <Picker
+      label={messages.gate.events}
+      value={gate ?? ALL}
+      onChange={(event) => onGate(event === ALL ? null : event)}
+      all={messages.gate.today}
+      options={eventOptions(view.events)}
+    />
+  );
+}
+
+/** Lists the events that the gate admits, and how many people are inside each. */
+export function GateEvents({ view, events }: { readonly view: KioskView; readonly events: readonly EventState[] }) {
+  return (
+    <ScrollRegion className="gate-events" aria-label={messages.gate.admitted}>
       <ul data-testid="gate-events">
         {events.map((event) => (
           <li key={event.id}>
             <EventLine event={event} timeZone={view.site.timeZone} />
-            <strong className="gate-inside">{messages.gate.inside(formatNumber(countInside(view, event)))}</strong>
+            <strong className="gate-inside numeric">{messages.gate.inside(formatNumber(countInside(view, event)))}</strong>
           </li>
         ))}
         {events.length === 0 && <li className="gate-none">{messages.gate.none}</li>}
       </ul>
-    </div>
+    </ScrollRegion>
   );
 }
 
@@ -53,11 +59,11 @@ function countInside({ reserve }: KioskView, { id, inside = 0 }: EventState): nu
   return Math.max(0, inside + (reserve?.inside.find(({ event }) => event === id)?.n ?? 0));
 }
 
-export function EventLine({ event: { name, starts, allDay }, timeZone }: { readonly event: EventState; readonly timeZone: string }) {
+export function EventLine({ event, timeZone }: { readonly event: EventState; readonly timeZone: string }) {
   return (
     <span className="event-line">
-      <strong>{name}</strong>
-      {starts !== undefined && <span>{formatFullDate(starts, timeZone, allDay)}</span>}
+      <strong>{event.name}</strong>
+      {event.starts !== undefined && <span>{formatStart(event, timeZone)}</span>}
     </span>
   );
 }

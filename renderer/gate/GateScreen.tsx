@@ -1,3 +1,4 @@
+import { useQuery } from '@tanstack/react-query';
 import { Hash, ScanLine, TriangleAlert, Undo2, Users, X } from 'lucide-react';
 import { type SyntheticEvent, useRef, useState } from 'react';
 import type { Response } from '../../shared/api/responses';
@@ -6,6 +7,7 @@ import type { AdmitRequest } from '../../shared/commands/admit';
 import { CODE_LENGTH_MAX } from '../../shared/constants';
 import { send } from '../api/call';
 import { siteTime } from '../api/clock';
+import { routeQuery } from '../api/queries';
 import { useSettings } from '../api/useSettings';
 import { isGateConflict } from '../features/offline';
 import { findName } from '../features/orderText';
@@ -22,9 +24,9 @@ import { inputError } from '../ui/errors';
 import { SegmentedControl } from '../ui/fields';
 import { capitalize, formatTime, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
-import { GateEvents, useGateEvents } from './GateEvents';
+import { GateEvents, GatePicker, useGateEvents } from './GateEvents';
 import { ManualEntry, type Mode, parseNumber, type TicketInput } from './ManualEntry';
-import { isUndoable, ResponseVerdict, Verdict, verdictTitle, verdictTone } from './Verdict';
+import { findIdPrompt, findTicket, isUndoable, ResponseVerdict, Verdict, verdictTitle, verdictTone } from './Verdict';
 
 const SOUNDS = { good: 'good', warn: 'refused', bad: 'wrongTicket' } as const;
 const HISTORY_LENGTH = 12;
@@ -36,6 +38,8 @@ interface Scan {
   readonly key: number;
   readonly at: number;
   readonly ticket: TicketInput;
+  /** False for a check-out or an undo. */
+  readonly isEntry: boolean;
   readonly response: Response;
 }
 
@@ -63,6 +67,12 @@ export function GateScreen({ view }: { view: KioskView }) {
 
   const [lastScan] = scans;
   const result = lastScan !== undefined && lastScan.key > clearedKey && !action.busy && !isReading ? lastScan : undefined;
+  const shownTicket = result && findTicket(result.response);
+  const { data: matches } = useQuery({
+    ...routeQuery('gateTickets', { ticket: shownTicket ?? {}, action: 'in', ...gateField }),
+    enabled: shownTicket !== undefined,
+  });
+  const category = matches?.find(({ sale, number }) => sale === shownTicket?.sale && number === shownTicket.number)?.category;
   const clearResult = () => setClearedKey(scanSequence.current.shown);
   useEffect(() => {
     if (result === undefined) return undefined;
@@ -79,7 +89,7 @@ export function GateScreen({ view }: { view: KioskView }) {
     field.current?.focus();
   };
   /** Shows a scan's outcome. Outcomes are kept in scan order, so that a slow "Checked in" can't hide the next guest's refusal. */
-  const showOutcome = async (ticket: TicketInput, outcome: Promise<Response | null>) => {
+  const showOutcome = async (ticket: TicketInput, isEntry: boolean, outcome: Promise<Response | null>) => {
     const sequence = scanSequence.current;
     sequence.started += 1;
     const key = sequence.started;
@@ -89,12 +99,16 @@ export function GateScreen({ view }: { view: KioskView }) {
     sequence.shown = Math.max(sequence.shown, key);
     const tone = verdictTone(response);
     if (tone !== 'wait' && key === sequence.shown) playSound(SOUNDS[tone]);
-    setScans((old) => [{ key, at: siteTime(), ticket, response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY_LENGTH));
+    setScans((old) => [{ key, at: siteTime(), ticket, isEntry, response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY_LENGTH));
   };
   const scan = (ticket: TicketInput, as = mode) => {
     if (as === 'verify') action.detach();
     const fields = { ...ticket, ...gateField };
-    void showOutcome(ticket, as === 'verify' ? send({ op: as, ...fields }) : action.run({ op: 'admit', action: as, ...fields }));
+    void showOutcome(
+      ticket,
+      as !== 'out',
+      as === 'verify' ? send({ op: as, ...fields }) : action.run({ op: 'admit', action: as, ...fields }),
+    );
   };
   const submit = (event: SyntheticEvent) => {
     event.preventDefault();
@@ -120,7 +134,7 @@ export function GateScreen({ view }: { view: KioskView }) {
       const firstResponse = await action.run(request);
       return firstResponse?.ok === false && firstResponse.reason === 'too_late' ? action.run({ ...request, manager: true }) : firstResponse;
     };
-    void showOutcome(ticket, runAsClerkOrManager());
+    void showOutcome(ticket, false, runAsClerkOrManager());
   };
   const lastManualSale = lastScan?.ticket.ticket?.sale;
 
@@ -164,69 +178,86 @@ export function GateScreen({ view }: { view: KioskView }) {
             {messages.gate.check}
           </Button>
         )}
-        <SegmentedControl
-          label={messages.gate.mode}
-          value={mode}
-          options={MODES.filter((value) => value !== 'out' || allowsReentry).map((value) => ({ value, label: messages.gate.modes[value] }))}
-          onChange={(next) => {
-            setMode(next);
-            field.current?.focus();
-          }}
-        />
+        {!isManual && (
+          <div className="gate-settings">
+            <SegmentedControl
+              label={messages.gate.mode}
+              value={mode}
+              options={MODES.filter((value) => value !== 'out' || allowsReentry).map((value) => ({
+                value,
+                label: messages.gate.modes[value],
+              }))}
+              onChange={(next) => {
+                setMode(next);
+                field.current?.focus();
+              }}
+            />
+            <GatePicker view={view} gate={settings.gate} onGate={(next) => setSettings({ gate: next })} />
+          </div>
+        )}
       </form>
       {isManual ? (
         <ManualEntry text={text} onText={setText} mode={mode} gate={settings.gate} view={view} onChoose={scan} />
       ) : (
-        <>
-          <GateEvents view={view} events={events} gate={settings.gate} onGate={(next) => setSettings({ gate: next })} />
-          <div className="gate-columns">
-            <section className="gate-last" aria-live="assertive" aria-label={messages.gate.last}>
-              {result !== undefined ? (
-                <ResponseVerdict response={result.response} view={view} hasEvents={events.length > 0} />
-              ) : isReading ? (
-                <Verdict tone="wait" title={messages.gate.reading} text={messages.gate.readingText} />
-              ) : action.busy ? (
-                <Verdict tone="wait" title={messages.actions.checking} text={messages.result.sellingHint} />
-              ) : (
-                <Verdict tone="wait" title={messages.gate.ready} text={messages.gate.readyText} />
+        <div className="gate-columns">
+          <GateEvents view={view} events={events} />
+          <section className="gate-last" aria-live="assertive" aria-label={messages.gate.last}>
+            {result !== undefined ? (
+              <ResponseVerdict
+                response={result.response}
+                view={view}
+                hasEvents={events.length > 0}
+                isEntry={result.isEntry}
+                category={category}
+              />
+            ) : isReading ? (
+              <Verdict tone="wait" title={messages.gate.reading}>
+                <p>{messages.gate.readingText}</p>
+              </Verdict>
+            ) : action.busy ? (
+              <Verdict tone="wait" title={messages.actions.checking}>
+                <p>{messages.result.sellingHint}</p>
+              </Verdict>
+            ) : (
+              <Verdict tone="wait" title={messages.gate.ready}>
+                <p>{messages.gate.readyText}</p>
+              </Verdict>
+            )}
+          </section>
+          <ScrollRegion className="gate-earlier" aria-label={messages.gate.earlier}>
+            <div className="gate-actions">
+              <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={undo} />
+              {lastManualSale !== undefined && (
+                <Button icon={Users} onClick={ignoreDoubleTap(() => startOver(lastManualSale))}>
+                  {messages.gate.restOfSale(lastManualSale)}
+                </Button>
               )}
-            </section>
-            <ScrollRegion className="gate-earlier" aria-label={messages.gate.earlier}>
-              <div className="gate-actions">
-                <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={undo} />
-                {lastManualSale !== undefined && (
-                  <Button icon={Users} onClick={ignoreDoubleTap(() => startOver(lastManualSale))}>
-                    {messages.gate.restOfSale(lastManualSale)}
-                  </Button>
-                )}
-                <Conflicts view={view} />
-              </div>
-              <DelayedScans />
-              <h3>
-                {messages.gate.earlier}
-                {unreportedCount > 0 && <span className="gate-unreported"> · {messages.reserve.scansToReport(unreportedCount)}</span>}
-              </h3>
-              {scans.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
-              <ul>
-                {scans.map(({ key, at, ticket, response }) => {
-                  const number = 'number' in response ? response.number : ticket.ticket?.number;
-                  return (
-                    <li key={key} className={`gate-row gate-row-${verdictTone(response)}`}>
-                      <span>
-                        {messages.gate.marked(verdictTitle(response), !response.ok && ticket.ticket !== undefined)}
-                        {number !== undefined && ` · ${messages.result.numbers(String(number))}`}
-                        {'check' in response && response.check !== null && verdictTone(response) === 'good' && (
-                          <span className="gate-row-check">{messages.gate.checkId(response.check)}</span>
-                        )}
-                      </span>
-                      <span className="gate-time">{formatTime(new Date(at), view.site.timeZone)}</span>
-                    </li>
-                  );
-                })}
-              </ul>
-            </ScrollRegion>
-          </div>
-        </>
+              <Conflicts view={view} />
+            </div>
+            <DelayedScans />
+            <h3>
+              {messages.gate.earlier}
+              {unreportedCount > 0 && <span className="gate-unreported"> · {messages.reserve.scansToReport(unreportedCount)}</span>}
+            </h3>
+            {scans.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
+            <ul>
+              {scans.map(({ key, at, ticket, response }) => {
+                const number = findTicket(response)?.number ?? ticket.ticket?.number;
+                const idPrompt = findIdPrompt(response);
+                return (
+                  <li key={key} className={`gate-row gate-row-${idPrompt === null ? verdictTone(response) : 'warn'}`}>
+                    {number !== undefined && <span className="gate-number numeric">{messages.result.numbers(String(number))}</span>}
+                    <span className="gate-outcome fill">
+                      {messages.gate.marked(verdictTitle(response), !response.ok && ticket.ticket !== undefined)}
+                      {idPrompt !== null && <span className="gate-row-check">{idPrompt}</span>}
+                    </span>
+                    <span className="gate-time">{formatTime(new Date(at), view.site.timeZone)}</span>
+                  </li>
+                );
+              })}
+            </ul>
+          </ScrollRegion>
+        </div>
       )}
       {action.approval}
     </div>
@@ -247,19 +278,22 @@ interface UndoButtonProps {
 function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
   const [scanToConfirm, setScanToConfirm] = useState<Scan | null>(null);
   const checkIn = scan?.response.ok === false ? scan.response.first : undefined;
+  const number = scan && findTicket(scan.response)?.number;
+  const label = checkIn === undefined || number === undefined ? messages.gate.undo : messages.gate.undoEarlier(number);
   const close = () => setScanToConfirm(null);
   return (
     <>
       <Button
         icon={Undo2}
+        className="gate-undo"
         disabled={busy || scan === undefined || !isUndoable(scan.response)}
         // This button appears where a ticket's Check in button was.
         onClick={ignoreDoubleTap(() => scan && (checkIn === undefined ? onUndo(scan) : setScanToConfirm(scan)))}
       >
-        {checkIn === undefined ? messages.gate.undo : messages.gate.undoEarlier}
+        {label}
       </Button>
       {checkIn !== undefined && scanToConfirm === scan && (
-        <Dialog title={messages.gate.undoEarlier} onClose={close}>
+        <Dialog title={label} onClose={close}>
           <p>
             {messages.gate.undoEarlierText(
               formatTimestamp(checkIn.at, view.site.timeZone),

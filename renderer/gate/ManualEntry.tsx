@@ -73,7 +73,7 @@ export function ManualEntry({ text, onText, mode, gate, view, onChoose }: Manual
 }
 
 function TicketRow({ found, mode, view, onChoose }: { readonly found: GateTicket } & Pick<ManualEntryProps, 'mode' | 'view' | 'onChoose'>) {
-  const { category, refusal, ...ticket } = found;
+  const { category, refusal, needsId, ...ticket } = found;
   const { number, event, sale, replacement } = ticket;
   const texts = messages.gate.manual;
   return (
@@ -88,8 +88,9 @@ function TicketRow({ found, mode, view, onChoose }: { readonly found: GateTicket
         {replacement !== undefined && (
           <strong className="gate-ticket-mark">{replacement === 0 ? texts.original : texts.replacement(replacement)}</strong>
         )}
-        {refusal !== null && <strong className="gate-ticket-refused">{refusalTitle(refusal)}</strong>}
-        {refusal === null && replacement === undefined && <strong className="gate-ticket-valid">{messages.gate.good}</strong>}
+        {refusal !== null && <strong className="gate-ticket-refused">{refusalTitle(refusal) ?? messages.gate.refused}</strong>}
+        {needsId && <strong className="gate-ticket-mark">{texts.needsId}</strong>}
+        {refusal === null && replacement === undefined && !needsId && <strong className="gate-ticket-valid">{messages.gate.good}</strong>}
       </div>
       {refusal === null ? (
         <Button kind="primary" onClick={ignoreDoubleTap(() => onChoose({ ticket }, mode))}>

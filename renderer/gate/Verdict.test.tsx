@@ -6,7 +6,7 @@ import { ResponseVerdict } from './Verdict';
 
 const VIEW = { events: [{ id: 'match', name: 'Match' }], site: { timeZone: 'UTC' } } as unknown as KioskView;
 const render = (response: object, hasEvents = true) =>
-  renderToStaticMarkup(<ResponseVerdict response={response as Response} view={VIEW} hasEvents={hasEvents} />);
+  renderToStaticMarkup(<ResponseVerdict response={response as Response} view={VIEW} hasEvents={hasEvents} isEntry />);
 
 it('does not claim that the seller of an unknown ticket was cut off, because the gate may be the one that is', () => {
   const html = render({ ok: true, op: 'admit', action: 'in', event: 'match', number: 1, sale: '4.1', check: null, unreported: true });
@@ -17,5 +17,25 @@ it('does not claim that the seller of an unknown ticket was cut off, because the
 it('tells the clerk to choose an event if the gate accepts none', () => {
   const refusal = { ok: false, op: 'admit', reason: 'wrong_event', event: 'match' };
   expect(render(refusal, false)).toContain('choose its event under “Entry for”');
-  expect(render(refusal)).toContain('Do not admit here');
+  expect(render(refusal)).toContain('Do not admit');
+});
+
+it('says which ticket it refuses, and shows a code only for an error', () => {
+  const ticket = { sale: '4.1', event: 'match', number: 791 };
+  const html = render({ ok: false, op: 'admit', reason: 'cancelled', ticket, said: { code: 'ticket_undone', values: ['4.1'] } });
+  expect(html).toContain('No. 791');
+  expect(html).not.toContain('ticket_undone');
+  expect(render({ ok: false, op: 'admit', reason: 'faulty', said: { code: 'still_checking', values: [] } })).toContain('still_checking');
+});
+
+it('refuses plainly what must wait for an update', () => {
+  const refusal = { ok: false, op: 'admit', reason: 'no_majority', message: '' };
+  expect(render(refusal)).toContain('Not confirmed');
+  expect(render({ ...refusal, said: { code: 'not_yet', values: [] } })).toMatch(/data-tone="bad".*Entry refused/);
+});
+
+it('makes the ID check the headline, but not for a guest who leaves', () => {
+  const admission = { ok: true, op: 'admit', action: 'in', event: 'match', number: 1, sale: '4.1', check: 'Student' };
+  expect(render(admission)).toMatch(/verdict-warn.*<h2>Student: check ID/);
+  expect(render({ ...admission, action: 'out' })).not.toContain('check ID');
 });

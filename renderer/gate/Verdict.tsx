@@ -1,11 +1,12 @@
-import { CircleCheckBig, CircleX, ScanLine, TriangleAlert } from 'lucide-react';
+import { CircleCheckBig, CircleX, IdCard, ScanLine, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
+import { siteTime } from '../api/clock';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { ErrorText, refusalError } from '../ui/errors';
-import { formatTimestamp } from '../ui/format';
+import { formatDeadline } from '../ui/format';
 import { EventLine } from './GateEvents';
 
 type Tone = 'good' | 'bad' | 'warn' | 'wait';
@@ -14,32 +15,34 @@ const ICONS = { good: CircleCheckBig, bad: CircleX, warn: TriangleAlert, wait: S
 interface VerdictProps {
   readonly tone: Tone;
   readonly title: string;
-  readonly text: ReactNode;
-  /** A prompt to check the guest's ID, which is shown in large type. */
-  readonly check?: string;
-  readonly detail?: string;
+  /** Set if the ticket is good, but the guest must show an ID. The verdict is then amber, so that nobody takes it for "go". */
+  readonly needsId?: boolean;
+  readonly children: ReactNode;
 }
 
-export function Verdict({ tone, title, text, check, detail }: VerdictProps) {
-  const Icon = ICONS[tone];
+export function Verdict({ tone, title, needsId = false, children }: VerdictProps) {
+  const Icon = needsId ? IdCard : ICONS[tone];
   return (
-    <div className={`verdict verdict-${tone}`} data-testid="verdict" data-tone={tone}>
+    <div className={`verdict verdict-${needsId ? 'warn' : tone}`} data-testid="verdict" data-tone={tone}>
       <Icon aria-hidden="true" />
       <div className="verdict-text">
         <h2>{title}</h2>
-        {check !== undefined && <p className="verdict-check">{check}</p>}
-        <p>{text}</p>
-        {detail !== undefined && <p className="verdict-detail">{detail}</p>}
+        {children}
       </div>
     </div>
   );
+}
+
+/** Whether the kiosks did not answer. A command that must wait for an update has the reason `no_majority` too, but is plainly refused. */
+function isUnconfirmed({ reason, said }: Refusal): boolean {
+  return reason === 'timeout' || (reason === 'no_majority' && said?.code !== 'not_yet');
 }
 
 /** Returns `good` for admitted, `warn` for an unknown outcome, `bad` for refused, and `wait` for an undone scan. */
 export function verdictTone(response: Response): Tone {
   if (response.ok && response.op === 'admit' && response.action === 'undo') return 'wait';
   if (response.ok) return response.op === 'verify' && response.checked === 'signature' ? 'warn' : 'good';
-  return response.reason === 'timeout' || response.reason === 'no_majority' ? 'warn' : 'bad';
+  return isUnconfirmed(response) ? 'warn' : 'bad';
 }
 
 export function verdictTitle(response: Response): string {
@@ -47,10 +50,24 @@ export function verdictTitle(response: Response): string {
     if (response.op === 'admit') return messages.gate.marked(messages.gate.done[response.action], response.manual);
     return response.op === 'verify' && response.checked === 'signature' ? messages.gate.signatureOnly : messages.gate.good;
   }
-  return refusalTitle(response.reason);
+  return isUnconfirmed(response) ? messages.gate.unknown : (refusalTitle(response.reason) ?? messages.gate.refused);
 }
 
-export function refusalTitle(reason: Refusal['reason']): string {
+/** Returns the ticket that a response is about, unless it could not be read. */
+export function findTicket(response: Response): Refusal['ticket'] {
+  if (!response.ok) return response.ticket;
+  if (response.op !== 'admit' && response.op !== 'verify') return undefined;
+  return { sale: response.sale, event: response.event, number: response.number };
+}
+
+/** Returns the prompt to check the ID of a guest who comes in, or null if none is due. */
+export function findIdPrompt(response: Response): string | null {
+  const isEntry = response.ok && (response.op === 'verify' || (response.op === 'admit' && response.action === 'in'));
+  return isEntry && response.check !== null ? messages.gate.checkId(response.check) : null;
+}
+
+/** Returns the title of a verdict on the ticket, or null if the reason is an error that says nothing about the ticket. */
+export function refusalTitle(reason: Refusal['reason']): string | null {
   switch (reason) {
     case 'already_used':
       return messages.gate.used;
@@ -67,11 +84,8 @@ export function refusalTitle(reason: Refusal['reason']): string {
     case 'bad_code':
     case 'unknown_sale':
       return messages.gate.noTicket;
-    case 'timeout':
-    case 'no_majority':
-      return messages.gate.unknown;
     default:
-      return messages.gate.refused;
+      return null;
   }
 }
 
@@ -85,42 +99,70 @@ interface ResponseVerdictProps {
   readonly view: KioskView;
   /** False if the gate admits today's events but there are no events today, in which case it refuses every ticket. */
   readonly hasEvents: boolean;
+  /** False if the clerk was checking a guest out or undoing a scan. */
+  readonly isEntry: boolean;
+  /** The name of the ticket's category, if it is known. */
+  readonly category?: string | undefined;
 }
 
-export function ResponseVerdict({ response, view, hasEvents }: ResponseVerdictProps) {
-  const tone = verdictTone(response);
+/** Shows the outcome of a scan, what to do, which ticket it was, and the details, in this order. */
+export function ResponseVerdict({ response, view, hasEvents, isEntry, category }: ResponseVerdictProps) {
   const title = verdictTitle(response);
-  if (response.ok) {
-    if (response.op !== 'admit' && response.op !== 'verify') return null;
-    const eventName = findName(view.events, response.event);
-    const signatureDetail = response.op === 'verify' && response.checked === 'signature' ? { detail: messages.gate.signatureText } : {};
-    const offlineDetail = response.op === 'admit' && response.offline ? { detail: messages.reserve.gateOffline } : signatureDetail;
-    const detail = response.unreported ? { detail: messages.reserve.atGate } : offlineDetail;
-    const check = response.check === null || tone === 'wait' ? {} : { check: messages.gate.checkId(response.check) };
+  const idPrompt = findIdPrompt(response);
+  const ticket = findTicket(response);
+  const isTurnedAway = isEntry && !response.ok && refusalTitle(response.reason) !== null;
+  return (
+    <Verdict tone={verdictTone(response)} title={idPrompt ?? title} needsId={idPrompt !== null}>
+      {isTurnedAway && <p className="verdict-order">{messages.gate.doNotAdmit}</p>}
+      {ticket !== undefined && (
+        <p className="verdict-ticket">
+          {messages.result.numbers(String(ticket.number))}
+          {idPrompt === null ? category !== undefined && ` · ${category}` : ` · ${title}`}
+        </p>
+      )}
+      {response.ok ? <AdmissionDetails response={response} view={view} /> : <RefusalDetails {...{ response, view, hasEvents }} />}
+    </Verdict>
+  );
+}
+
+function AdmissionDetails({ response, view }: Pick<ResponseVerdictProps, 'response' | 'view'>) {
+  if (!response.ok || (response.op !== 'admit' && response.op !== 'verify')) return null;
+  const signatureNote = response.op === 'verify' && response.checked === 'signature' && messages.gate.signatureText;
+  const offlineNote = response.op === 'admit' && response.offline ? messages.reserve.gateOffline : signatureNote;
+  const note = response.unreported ? messages.reserve.atGate : offlineNote;
+  return (
+    <>
+      <p>
+        {findName(view.events, response.event)} · {messages.result.sale(response.sale)}
+      </p>
+      {note && <p className="verdict-detail">{note}</p>}
+    </>
+  );
+}
+
+function RefusalDetails({ response, view, hasEvents }: { readonly response: Refusal } & Pick<ResponseVerdictProps, 'view' | 'hasEvents'>) {
+  const { timeZone } = view.site;
+  const otherEvent = view.events.find(({ id }) => id === response.event);
+  if (otherEvent !== undefined)
     return (
-      <Verdict tone={tone} title={title} text={messages.gate.ticket(response.number, eventName, response.sale)} {...check} {...detail} />
+      <>
+        <p>
+          <EventLine event={otherEvent} timeZone={timeZone} />
+        </p>
+        <p className="verdict-detail">{hasEvents ? messages.gate.notUsedUp : messages.gate.chooseEvent}</p>
+      </>
+    );
+  const stamp = response.first ?? response.undone ?? response.replaced;
+  if (stamp === undefined) {
+    const error = refusalError(response);
+    // A verdict on a ticket is no error, so support needs no code for it.
+    return (
+      <p>
+        <ErrorText error={refusalTitle(response.reason) === null ? error : { ...error, code: null }} />
+      </p>
     );
   }
-  const ticketEvent = view.events.find(({ id }) => id === response.event);
-  if (ticketEvent !== undefined)
-    return (
-      <Verdict
-        tone={tone}
-        title={title}
-        text={<EventLine event={ticketEvent} timeZone={view.site.timeZone} />}
-        detail={hasEvents ? messages.gate.notUsedUp : messages.gate.chooseEvent}
-      />
-    );
-  const error = refusalError(response);
-  const stamp = response.first ?? response.undone ?? response.replaced;
-  if (stamp === undefined) return <Verdict tone={tone} title={title} text={<ErrorText error={error} />} />;
-  const { at, kiosk, clerk } = stamp;
-  const clerkName = findName(view.session.clerks, clerk);
-  const describe: typeof messages.gate.first = response.first
-    ? messages.gate.first
-    : response.undone
-      ? messages.gate.undone
-      : messages.gate.replacedText;
-  const format = () => describe(formatTimestamp(at, view.site.timeZone), kiosk, clerkName, response.first?.manual);
-  return <Verdict tone={tone} title={title} text={<ErrorText error={{ ...error, format }} />} />;
+  const describe: typeof messages.gate.first = messages.gate[response.first ? 'first' : response.undone ? 'undone' : 'replacedText'];
+  const clerkName = findName(view.session.clerks, stamp.clerk);
+  return <p>{describe(formatDeadline(stamp.at, timeZone, siteTime()), stamp.kiosk, clerkName, response.first?.manual)}</p>;
 }

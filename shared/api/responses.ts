@@ -45,6 +45,8 @@ export interface Refusal {
   readonly needs?: Permission;
   /** For `sold_out` and `not_enough`: how many tickets of the event are available. It is absent if a quota caused the refusal. */
   readonly remaining?: number;
+  /** For a refusal at the gate: the ticket, if its code or number could be read. */
+  readonly ticket?: { readonly sale: string; readonly event: string; readonly number: number };
   /** For `already_used`: the earlier admission. */
   readonly first?: Admission;
   /** For `wrong_event`: the event on the ticket. */

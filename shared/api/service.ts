@@ -188,6 +188,8 @@ export interface GateTicket {
   readonly replacement?: number;
   /** The name of the category. */
   readonly category: string;
+  /** Set if the gate would admit the ticket, and its holder must show an ID. */
+  readonly needsId?: true;
   /** Why the gate would refuse the ticket, as far as this kiosk knows; null if it would not. */
   readonly refusal: AppliedReason | null;
 }

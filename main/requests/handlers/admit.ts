@@ -67,7 +67,11 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
   return (await findByNumber(query.ticket, state)).map((ticket) => {
     const verdict = ledger.checkScan({ ...ticket, action: query.action, clerk: OPERATOR, at, gate });
     const { secret: _, ...printed } = ticket;
-    return { ...printed, refusal: verdict.ok ? null : verdict.reason };
+    return {
+      ...printed,
+      ...(verdict.ok && verdict.check !== null && { needsId: true as const }),
+      refusal: verdict.ok ? null : verdict.reason,
+    };
   });
 }
 
@@ -91,8 +95,9 @@ function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: Han
   return gate ?? dayRange(deps.engine.siteTime, currentLocality(deps).timeZone, 0);
 }
 
-/** Adds details to a refusal: when and where the ticket was used, refunded or replaced, or when its event starts. */
-function addRefusalDetails(refusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, deps: HandlerDeps): Refusal {
+/** Adds details to a refusal: which ticket it is, and when and where it was used, refunded or replaced, or when its event starts. */
+function addRefusalDetails(plainRefusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, deps: HandlerDeps): Refusal {
+  const refusal = { ...plainRefusal, ticket: { sale, event, number } };
   const { tickets } = deps.engine;
   const { timeZone } = currentLocality(deps);
   const formatTime = (at: number) => new Intl.DateTimeFormat('en-GB', { timeZone, dateStyle: 'medium', timeStyle: 'short' }).format(at);

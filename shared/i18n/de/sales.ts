@@ -95,6 +95,7 @@ export const gate: Catalogue['gate'] = {
   events: 'Einlass für',
   today: 'Heutige Veranstaltungen',
   none: 'Heute ist keine Veranstaltung. Bitte eine wählen.',
+  admitted: 'Anwesende Gäste',
   last: 'Letzter Scan',
   delayed: 'Verzögerte Scans',
   ready: 'Bereit zum Scannen',
@@ -114,6 +115,7 @@ export const gate: Catalogue['gate'] = {
     offlineHint:
       'Dieser Einlass ist getrennt und kennt die neuesten Verkäufe anderer Kioske nicht. Den Gast zu einem verbundenen Einlass schicken.',
     why: 'Mehr dazu',
+    needsId: 'Ausweis prüfen',
     original: 'Das Original, ohne den Vermerk ERSATZ',
     replacement: (n) => `Auf dem Papier muss ERSATZ ${n} stehen`,
   },
@@ -121,7 +123,7 @@ export const gate: Catalogue['gate'] = {
   earlierNone: 'Noch keine Scans.',
   done: { in: 'Eingelassen', out: 'Auslass erfasst', undo: 'Zurückgenommen' },
   undo: 'Scan zurücknehmen',
-  undoEarlier: 'Früheren Einlass zurücknehmen',
+  undoEarlier: (number) => `Einlass von Nr.\u00a0${number} zurücknehmen`,
   undoEarlierText: (at, kiosk, clerk) =>
     `Dieses Ticket wurde am ${at} an Kiosk ${kiosk} von ${clerk} entwertet. Nehmen Sie das nur zurück, wenn niemand eingelassen wurde, denn das Ticket wird wieder gültig.`,
   marked: (text, isManual = false) => (isManual ? `${text} (manuell)` : text),
@@ -138,12 +140,12 @@ export const gate: Catalogue['gate'] = {
   refused: 'Kein Einlass',
   checkId: (category) => `${category}: Ausweis prüfen`,
   inside: (n) => `${n} anwesend`,
-  ticket: (number, event, sale) => `Ticket ${number}, ${event}, Verkauf ${sale}`,
+  doNotAdmit: 'Nicht einlassen',
   first: (at, kiosk, clerk, isManual = false) =>
-    `${isManual ? 'Manuell eingelassen' : 'Eingelassen'} ${at} an Kiosk ${kiosk} von ${clerk}. Kein weiterer Einlass.`,
+    `${isManual ? 'Manuell eingelassen' : 'Eingelassen'} ${at} an Kiosk ${kiosk} von ${clerk}.`,
   chooseEvent: 'Heute ist keine Veranstaltung. Für den Einlass diese unter „Einlass für“ wählen und erneut scannen.',
-  notUsedUp: 'Hier kein Einlass. Das Ticket wurde nicht entwertet.',
+  notUsedUp: 'Das Ticket wurde nicht entwertet.',
   replaced: 'Ticket ersetzt',
-  replacedText: (at, kiosk, clerk) => `Ersetzt am ${at} an Kiosk ${kiosk} von ${clerk}. Nur das neue Ticket gilt. Kein Einlass.`,
-  undone: (at, kiosk, clerk) => `Erstattet am ${at} an Kiosk ${kiosk} von ${clerk}. Kein Einlass.`,
+  replacedText: (at, kiosk, clerk) => `Ersetzt ${at} an Kiosk ${kiosk} von ${clerk}. Nur das neue Ticket gilt.`,
+  undone: (at, kiosk, clerk) => `Erstattet ${at} an Kiosk ${kiosk} von ${clerk}.`,
 };

@@ -95,6 +95,7 @@ export const gate = {
   events: 'Entry for',
   today: 'Today’s events',
   none: 'No event today. Choose one.',
+  admitted: 'Guests inside',
   last: 'Last scan',
   delayed: 'Delayed scans',
   ready: 'Ready to scan',
@@ -113,6 +114,7 @@ export const gate = {
     noSaleHint: 'This kiosk knows no sale with this number. Try the ticket’s number.',
     offlineHint: 'This gate is cut off, and does not know the latest sales of other kiosks. Send the guest to a connected gate.',
     why: 'Details',
+    needsId: 'Check ID',
     original: 'The original, without the mark REPLACEMENT',
     replacement: (n: number) => `The paper must say REPLACEMENT ${n}`,
   },
@@ -120,7 +122,7 @@ export const gate = {
   earlierNone: 'No scans yet.',
   done: { in: 'Checked in', out: 'Checked out', undo: 'Undone' },
   undo: 'Undo scan',
-  undoEarlier: 'Undo earlier check-in',
+  undoEarlier: (number: number) => `Undo check-in of No.\u00a0${number}`,
   undoEarlierText: (at: string, kiosk: number, clerk: string) =>
     `This ticket was checked in ${at} at kiosk ${kiosk} by ${clerk}. Undo that only if nobody went in, because the ticket becomes valid again.`,
   /** Marks a text about a ticket that was admitted by its number. */
@@ -138,13 +140,12 @@ export const gate = {
   refused: 'Entry refused',
   checkId: (category: string) => `${category}: check ID`,
   inside: (n: string) => `${n} inside`,
-  ticket: (number: number, event: string, sale: string) => `Ticket ${number}, ${event}, sale ${sale}`,
+  doNotAdmit: 'Do not admit',
   first: (at: string, kiosk: number, clerk: string, isManual = false) =>
-    `Checked in ${isManual ? 'manually ' : ''}${at} at kiosk ${kiosk} by ${clerk}. Do not admit.`,
+    `Checked in ${isManual ? 'manually ' : ''}${at} at kiosk ${kiosk} by ${clerk}.`,
   chooseEvent: 'There is no event today. To admit this ticket, choose its event under “Entry for” and scan it again.',
-  notUsedUp: 'Do not admit here. This scan did not use up the ticket.',
+  notUsedUp: 'This scan did not use up the ticket.',
   replaced: 'Replaced ticket',
-  replacedText: (at: string, kiosk: number, clerk: string) =>
-    `Replaced ${at} at kiosk ${kiosk} by ${clerk}. Only the new ticket is valid. Do not admit.`,
-  undone: (at: string, kiosk: number, clerk: string) => `Refunded ${at} at kiosk ${kiosk} by ${clerk}. Do not admit.`,
+  replacedText: (at: string, kiosk: number, clerk: string) => `Replaced ${at} at kiosk ${kiosk} by ${clerk}. Only the new ticket is valid.`,
+  undone: (at: string, kiosk: number, clerk: string) => `Refunded ${at} at kiosk ${kiosk} by ${clerk}.`,
 };
