@@ -1,4 +1,4 @@
-import { CircleCheck, CircleSlash, Hourglass, OctagonAlert, PlugZap, Settings2, Unplug, UserRound, UserRoundPlus } from 'lucide-react';
+import { CircleCheck, CircleSlash, Hourglass, OctagonAlert, PlugZap, Settings2, Unplug, UserRoundPlus } from 'lucide-react';
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
@@ -15,6 +15,7 @@ import { Button, IconButton } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
 import { SegmentedControl, toOptions } from '../ui/fields';
 import { formatTime } from '../ui/format';
+import { Initials } from '../ui/Initials';
 import { ClerkMenu } from './ClerkMenu';
 import { HeaderNotices } from './NoticeRows';
 import { hasNoClerks, type NoticeItem } from './notices';
@@ -69,7 +70,7 @@ export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, on
           aria-label={messages.clerkMenu.open(clerk.name)}
           onClick={() => setOpenDialog('clerk')}
         >
-          <UserRound aria-hidden="true" />
+          <Initials name={clerk.name} />
           <span className="clerk-chip-text flex-column">
             <strong>{clerk.name}</strong>
             <span>

@@ -1,9 +1,9 @@
 import {
-  Banknote,
   Bookmark,
   CalendarDays,
   ChartColumn,
   ChevronDown,
+  Coins,
   LayoutGrid,
   Network,
   Printer,
@@ -25,7 +25,7 @@ const ICONS: Readonly<Record<Screen, ReactNode>> = {
   sales: <ReceiptText aria-hidden="true" />,
   printing: <Printer aria-hidden="true" />,
   gate: <ScanLine aria-hidden="true" />,
-  shift: <Banknote aria-hidden="true" />,
+  shift: <Coins aria-hidden="true" />,
   reports: <ChartColumn aria-hidden="true" />,
   events: <CalendarDays aria-hidden="true" />,
   clerks: <Users aria-hidden="true" />,
@@ -64,9 +64,8 @@ export function NavRail({ kiosk, screens, screen, onScreen, children }: RailProp
     }) as const;
   return (
     <div className="rail flex-column">
-      {/* The kiosk's number, styled like a player's shirt number. */}
       <span className="rail-number numeric" aria-hidden="true">
-        {kiosk}
+        {messages.common.kiosk(kiosk)}
       </span>
       <nav className="tabs flex-column" aria-label={nav.label}>
         {tabs.map((name) => (

@@ -1,4 +1,4 @@
-import { CircleAlert, Lock, UserRound } from 'lucide-react';
+import { CircleAlert, Lock } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { SignInResult } from '../../shared/api/session';
@@ -11,6 +11,7 @@ import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import type { DisplayError } from '../ui/errors';
 import { ErrorLine, ErrorText } from '../ui/errors';
+import { Initials } from '../ui/Initials';
 import { StatusLine } from '../ui/layout';
 import { ExitButton } from './ExitButton';
 
@@ -21,7 +22,7 @@ type Failure = Extract<SignInResult, { ok: false }>;
 /** Asks for a clerk and a PIN. A locked screen asks for the PIN of the clerk who locked it. */
 export function SignInScreen({ view }: { view: KioskView }) {
   const { session, kiosk } = view;
-  const activeClerks = session.clerks.filter((clerk) => clerk.active);
+  const activeClerks = session.clerks.filter((clerk) => clerk.active).toSorted((a, b) => a.name.localeCompare(b.name));
   const lockedClerk = session.state === 'locked' ? session.clerk : null;
   const [selectedId, setSelectedId] = useState<string | null>(lockedClerk?.id ?? (activeClerks.length === 1 ? activeClerks[0]!.id : null));
   const [pin, setPin] = useState('');
@@ -60,18 +61,21 @@ export function SignInScreen({ view }: { view: KioskView }) {
         <ExitButton view={view} className="button sign-in-leave" />
       </section>
       <form className="card sign-in-pin flex-column scroll" onSubmit={submit}>
-        {clerk === null ? (
-          <p className="empty">{messages.signIn.choose}</p>
-        ) : (
-          <>
-            <PinField key={clerk.id} label={messages.signIn.pin(clerk.name)} pin={pin} onPin={setPin} disabled={busy} />
-            <Button type="submit" kind="primary" className="button-large" disabled={busy || pin.length < PIN_DIGITS_MIN}>
-              {busy ? messages.common.wait : lockedClerk?.id === clerk.id ? messages.signIn.unlock : messages.signIn.enter}
-            </Button>
-            <FailureLine failure={data?.ok === false ? data : null} />
-            <ErrorLine error={error} />
-          </>
-        )}
+        <fieldset disabled={clerk === null}>
+          <PinField
+            key={clerk?.id}
+            label={clerk === null ? messages.signIn.choose : messages.signIn.pin(clerk.name)}
+            pin={pin}
+            onPin={setPin}
+            disabled={busy}
+            focused={clerk !== null}
+          />
+          <Button type="submit" kind="primary" className="button-large" disabled={busy || pin.length < PIN_DIGITS_MIN}>
+            {busy ? messages.common.wait : lockedClerk?.id === selectedId ? messages.signIn.unlock : messages.signIn.enter}
+          </Button>
+          <FailureLine failure={data?.ok === false ? data : null} />
+          <ErrorLine error={error} />
+        </fieldset>
       </form>
     </div>
   );
@@ -85,10 +89,9 @@ interface ClerkButtonProps {
 }
 
 function ClerkButton({ clerk, selected, locked, onChoose }: ClerkButtonProps) {
-  const Icon = locked ? Lock : UserRound;
   return (
     <button type="button" className="clerk-button flex-row" aria-pressed={selected} onClick={onChoose}>
-      <Icon aria-hidden="true" />
+      {locked ? <Lock aria-hidden="true" /> : <Initials name={clerk.name} />}
       <span>{clerk.name}</span>
     </button>
   );

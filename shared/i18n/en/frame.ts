@@ -41,9 +41,9 @@ export const nav = {
   manage: 'Manage',
   hints: {
     reports: 'Revenue and exports',
-    events: 'Dates, prices, capacity',
+    events: 'Dates and prices',
     clerks: 'PINs and permissions',
-    kiosks: 'Members and backups',
+    kiosks: 'Devices, backups',
     log: 'Every entry, in order',
     console: 'Type a command',
   },
