@@ -52,7 +52,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await page.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByRole('dialog')).toContainText('Somebody else has changed the prices');
   await expect(page.locator('.event-prices')).toContainText('Child');
-  await page.getByRole('button', { name: 'Cancel this event' }).click();
+  await page.getByRole('button', { name: 'Call off this event' }).click();
   await buy(2);
   await expect(page.getByRole('dialog')).toContainText('202 tickets sold');
   await page.keyboard.press('Escape');

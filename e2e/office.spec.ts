@@ -450,7 +450,7 @@ test('events are created, changed and closed, but never reduced below the sold t
   await dialog.getByLabel('Price of category 2').fill('0');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByTestId('toast')).toContainText('final was saved');
-  await expect(page.getByTestId('event-final')).toContainText('6 of 8 sold');
+  await expect(page.getByTestId('event-final')).toContainText(/6 sold.*of 8 left/);
   await page.getByRole('button', { name: 'Stop sales for match' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Stop sales', exact: true }).click();
   await expect(page.getByTestId('event-match')).toHaveAttribute('data-open', 'false');

@@ -227,8 +227,8 @@ test('the actions of a manager', async ({ cluster }) => {
   await tapDuringStall(cluster, button(page, 'Stop sales'), text('final is closed.'));
   await tapDuringStall(cluster, button(page, 'Open final'), text('final is on sale.'));
   await button(page, 'Edit final').click();
-  await button(page, 'Cancel this event').click();
-  await tapDuringStall(cluster, button(page, 'Cancel this event'), text('final is cancelled.'));
+  await button(page, 'Call off this event').click();
+  await tapDuringStall(cluster, button(page, 'Call off this event'), text('final is cancelled.'));
 
   await goToScreen(page, 'Clerks');
   await button(page, 'New clerk').click();

@@ -50,7 +50,7 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
     await cluster.kill(3);
     await expect(kiosk(3)).toContainText(/Can’t be reached.*Switch it on.*Last known.*MB free.*Off or not linked/);
     await expect(kiosk(1)).toContainText(/Keep it on.*back to work: kiosk 3/);
-    await expect(site).toContainText('Kiosks running: 2 of 3');
+    await expect(site).toContainText('2 of 3 kiosks running');
     const { stdout } = await cluster.runProgram('doctor', cluster.kioskArgs(1));
     expect(stdout).toMatch(/\[WARN\] backups: .*at kiosk 2\n.*own disk.*\n.*switching off: Keep it on.*kiosk 3/);
 

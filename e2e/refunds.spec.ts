@@ -109,9 +109,9 @@ test('a cancelled event lists what is left to refund, one sale after another', a
   await goToScreen(page, 'Events');
   await page.getByRole('button', { name: 'Edit match' }).click();
   await expectCleanLayout(page, 'event');
-  await page.getByRole('dialog').getByRole('button', { name: 'Cancel this event' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Call off this event' }).click();
   await expect(page.getByRole('dialog')).toContainText('3 tickets sold so far.');
-  await page.getByRole('dialog').getByRole('button', { name: 'Cancel this event' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Call off this event' }).click();
   await expect(page.getByTestId('event-match')).toContainText('Cancelled');
 
   await goToScreen(page, 'Sales');

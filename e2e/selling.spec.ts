@@ -88,7 +88,7 @@ test('two more kiosks are added from the window: one from the site file, and an 
   }
   await expect(page.getByTestId('majority-bar')).toContainText('5 of 5 kiosks');
   const changes = page.getByRole('region', { name: 'Membership changes' }).getByRole('listitem');
-  await expect(changes.first()).toContainText('Add kiosk 6Members 1 2 3 4 6');
+  await expect(changes.first()).toContainText('Add kiosk 6Members: Kiosk 1, Kiosk 2, Kiosk 3, Kiosk 4, Kiosk 6');
   // The new kiosks know the earlier sales. A majority is now three of five kiosks.
   expect(await cluster.askUntilOk(6, { op: 'buy', id: 'new', items: [{ n: 1 }] })).toMatchObject({ tickets: [5] });
   await cluster.killKiosks([2, 3]);
@@ -107,7 +107,7 @@ test('one kiosk of three refuses to sell and says why, until a second one return
   await expect(page.getByText('this kiosk reaches 1 of 3 members')).toBeVisible();
   await goToScreen(page, 'Kiosks');
   await expect(page.getByTestId('kiosk-1')).toContainText(/Not connected, (seen just now|last seen \d+ s ago)/);
-  await expect(page.getByTestId('kiosk-3')).toContainText('up to date');
+  await expect(page.getByTestId('kiosk-3')).toContainText('Up to date');
   await expect(page.getByTestId('mesh').getByRole('img')).toHaveAccessibleName(/^Connections\.?$/);
   await expect(page.getByRole('button', { name: 'Make kiosk 1 the leader' })).toBeHidden();
   await expect(page.getByRole('button', { name: 'Add kiosk 4' })).toBeDisabled();

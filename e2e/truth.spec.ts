@@ -242,7 +242,7 @@ test('S31, S32: the leader is changed, and a kiosk is removed after a confirmati
   await expect(page.getByTestId(`kiosk-${leader}`)).toHaveAttribute('data-standing', 'member');
   await retireKiosk(page, leader, null);
   const history = page.getByRole('region', { name: 'Membership changes' }).getByRole('listitem');
-  await expect(history.first()).toContainText(`Remove kiosk ${leader}Members 1 ${nextLeader}`);
+  await expect(history.first()).toContainText(`Remove kiosk ${leader}Members: Kiosk 1, Kiosk ${nextLeader}`);
   await expect(history.last()).toContainText('The site was opened');
   const removedPage = cluster.page(leader);
   await expect(removedPage.getByRole('alert')).toContainText('This kiosk was removed from the site');

@@ -105,7 +105,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
   const expectReady = async (count: number) => {
     await goToScreen(office, 'Kiosks', tap);
     await tapButtons(office, 'Ready for tonight?');
-    await expect(office.getByTestId('ready-site')).toContainText(new RegExp(`everything is ready.*Kiosks running: ${count} of ${count}`));
+    await expect(office.getByTestId('ready-site')).toContainText(new RegExp(`everything is ready.*with ${count} of ${count} kiosk`));
     await expect(office.locator('.ready-kiosk')).toHaveCount(count);
   };
 

@@ -138,6 +138,16 @@ describe('a second import', () => {
     expect(await importGames('', moved)).toMatchObject({ games: [{ status: 'unchanged' }] });
   });
 
+  it.each([
+    ['Us vs A', 'LOCATION:Reno'],
+    ['Us at A', ''],
+  ])('tells that an imported game is now %j with %j', async (name, place) => {
+    const other = buildGame('b', 'Us vs B', ':20270116T190000', HOME);
+    await importGames('', buildGame('a', 'Us vs A', ':20270109T190000', HOME), other);
+    const lines = formatImport(await importGames('', buildGame('a', name, ':20270109T190000', place), other)).split('\n');
+    expect(lines.map((line) => line.includes('check its place'))).toEqual([true, false, false]);
+  });
+
   it('cancels nothing, and recognises a game whose uid has changed', async () => {
     const game = (uid: string, day: number, line = '') => buildGame(uid, `Us vs ${day}`, `:202701${day}T190000`, HOME, line);
     await importGames('', game('a', 11), game('b', 12), game('c', 13));

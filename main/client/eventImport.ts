@@ -9,6 +9,7 @@ import {
   checkRoom,
   type Game,
   isAlreadyImported,
+  isListedElsewhere,
   isSuggested,
   matchesFilter,
   planImport,
@@ -40,6 +41,8 @@ interface GameReport extends CalendarEntry {
   readonly sold?: number;
   /** For `new`: the id of an event that was typed by hand and might be this game. */
   readonly similar?: string;
+  /** Set if the event exists, although the calendar lists the game as away or at another place. */
+  readonly notHere?: true;
   /** `chosen` means that the game is still to be imported: this is a dry run, or the import stopped at an error. */
   outcome: 'imported' | 'chosen' | 'skipped';
 }
@@ -140,7 +143,13 @@ function reportGame(game: Game, isChosen: boolean): GameReport {
   if (game.status === 'new') return { ...report, event: game.id, ...(game.similar ? { similar: game.similar.id } : {}) };
   if (game.event === undefined) return report;
   const { id, sold, starts, allDay } = game.event;
-  return { ...report, event: id, sold, ...(game.status === 'moved' ? { from: { starts, allDay } } : {}) };
+  return {
+    ...report,
+    event: id,
+    sold,
+    ...(game.status === 'moved' ? { from: { starts, allDay } } : {}),
+    ...(isListedElsewhere(game) ? { notHere: true } : {}),
+  };
 }
 
 /** Formats a response as text: a line for each game that is not past, a summary, and the error if there was one. */
@@ -151,7 +160,7 @@ export function formatImport(response: ImportResponse): string {
   const lines = games
     .filter(({ status }) => status !== 'past')
     .map((game) => {
-      const note = explainGame(game);
+      const note = `${explainGame(game)}${game.notHere ? '; check its place: the calendar does not list it as a home game' : ''}`;
       const columns = [game.outcome.padEnd(8), game.status.padEnd(9), formatStart(game).padEnd(25), game.name];
       return `${columns.join('  ')}${game.place && ` (${game.place})`}${note && `: ${note}`}`;
     });

@@ -1,4 +1,4 @@
-import { KeyRound, UserPlus, UserRound } from 'lucide-react';
+import { Pencil, UserPlus } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { ClerkRequest } from '../../shared/commands/clerk';
@@ -35,12 +35,14 @@ export function ClerksScreen({ view }: { view: KioskView }) {
             data-testid={`clerk-${clerk.id}`}
             data-active={clerk.active}
           >
-            <UserRound aria-hidden="true" className="clerk-card-mark" />
             <div className="fill">
-              <h3>{clerk.name}</h3>
-              <p className="hint">{clerk.active ? permissionsText(clerk) : messages.clerks.inactive}</p>
+              <div className="clerk-card-line">
+                <h3>{clerk.name}</h3>
+                {clerk.id === view.session.clerk?.id && <span className="hint">{messages.clerks.you}</span>}
+              </div>
+              <p className="clerk-card-line">{clerk.active ? <PermissionChips {...clerk} /> : messages.clerks.inactive}</p>
             </div>
-            <Button icon={KeyRound} aria-label={messages.common.editThis(clerk.name)} onClick={() => setEditedClerk({ id: clerk.id })}>
+            <Button icon={Pencil} aria-label={messages.common.editThis(clerk.name)} onClick={() => setEditedClerk({ id: clerk.id })}>
               {messages.common.edit}
             </Button>
           </li>
@@ -57,9 +59,14 @@ export function ClerksScreen({ view }: { view: KioskView }) {
   );
 }
 
-function permissionsText({ permissions }: ClerkView): string {
-  if (permissions.includes('clerks')) return messages.clerks.manager;
-  return permissions.map((permission) => messages.clerks.permissions[permission]).join(' · ') || messages.clerks.nothing;
+function PermissionChips({ permissions }: ClerkView) {
+  if (permissions.includes('clerks')) return <span className="chip chip-member">{messages.clerks.manager}</span>;
+  if (permissions.length === 0) return messages.clerks.nothing;
+  return permissions.map((permission) => (
+    <span key={permission} className="chip chip-closed">
+      {messages.clerks.permissions[permission]}
+    </span>
+  ));
 }
 
 interface ClerkDialogProps {

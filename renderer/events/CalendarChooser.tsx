@@ -17,7 +17,7 @@ import { StatusLine } from '../ui/layout';
 const POLL_MS = 2_000;
 
 /** The first step of an import: choosing a file. In kiosk mode there is no file dialog, because it would lead out to the desktop. */
-export function CalendarChooser({ timeZone, onRead }: { timeZone: string; onRead: (calendar: Calendar) => void }) {
+export function CalendarChooser({ timeZone, onRead }: { timeZone: string; onRead: (calendar: Calendar, fileName: string) => void }) {
   const texts = messages.calendar;
   const input = useRef<HTMLInputElement>(null);
   const { data: files } = useQuery({ ...routeQuery('calendars'), refetchInterval: POLL_MS });
@@ -30,7 +30,7 @@ export function CalendarChooser({ timeZone, onRead }: { timeZone: string; onRead
             new Uint8Array(await file.slice(0, CALENDAR_BYTES_MAX + 1).arrayBuffer());
       return readInWorker(bytes, timeZone);
     },
-    onSuccess: onRead,
+    onSuccess: (calendar, file) => onRead(calendar, typeof file === 'string' ? file.replace(/.*[\\/]/, '') : file.name),
   });
   return (
     <>

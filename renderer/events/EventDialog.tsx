@@ -11,7 +11,7 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError } from '../ui/errors';
 import { Checkbox, TextField } from '../ui/fields';
-import { usesDecimalComma } from '../ui/format';
+import { formatTimeZone, usesDecimalComma } from '../ui/format';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
 /** The time that is offered once an event's time is no longer to be announced. */
@@ -44,8 +44,19 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
   };
   const day = form.starts.slice(0, 10);
 
+  const { defaultTimes } = messages.events;
+  const placeholders = {
+    ...defaultTimes,
+    ends: day === '' ? defaultTimes.starts : form.allDay ? messages.events.endOfDay : defaultTimes.ends,
+  };
   const renderTimeField = (time: (typeof TIME_FIELDS)[number]) => (
-    <DateField label={messages.events.times[time]} timeZone={timeZone} value={form[time]} onValue={(value) => update({ [time]: value })} />
+    <DateField
+      label={messages.events.times[time]}
+      timeZone={timeZone}
+      placeholder={placeholders[time]}
+      value={form[time]}
+      onValue={(value) => update({ [time]: value })}
+    />
   );
 
   const submit = async () => {
@@ -107,14 +118,14 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
           </div>
         </div>
         <div className="stack-wide event-tickets">
-          <TicketFields form={form} currency={currency} sold={event?.sold} onChange={update} />
+          <TicketFields form={form} currency={currency} event={event} onChange={update} />
         </div>
         <div className="stack-wide">
           <div className="form-pair">
             {renderTimeField('ends')}
             {renderTimeField('salesEnd')}
           </div>
-          <p className="hint">{form.allDay ? messages.events.allDayHint : messages.events.timesHint(timeZone)}</p>
+          <p className="hint">{form.allDay ? messages.events.allDayHint : messages.events.timesHint(formatTimeZone(timeZone))}</p>
           {event !== null && event.cancelled !== true && (
             <Button icon={CalendarX} className="event-cancel" onClick={() => onCancel(event)}>
               {messages.events.cancelEvent}

@@ -7,6 +7,7 @@ import type { EventState } from '../../shared/domain/events';
 import { eventPhase, isOver, type Phase, sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
 import { siteTime, useNow } from '../api/clock';
+import { isOffline } from '../features/offline';
 import { stockLevel } from '../features/stock';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
@@ -146,17 +147,19 @@ interface EventCardProps {
   readonly onOpen: () => void;
 }
 
-function EventCard({ event, phase, view: { site }, onEdit, onClose, onOpen }: EventCardProps) {
+function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardProps) {
+  const { site } = view;
   const stock = stockLevel(event);
   const date = event.starts === undefined ? null : formatEventDate(event.starts, site.timeZone, new Date(siteTime()), event.allDay);
   const prices = event.categories.map(
     ({ name, price }) => `${name}\u00a0${price === 0 ? messages.sell.free : formatMoney(price, site.currency, true)}`,
   );
   const counts = [
-    messages.events.sold(formatNumber(event.sold), formatNumber(event.capacity)),
+    messages.events.sold(formatNumber(event.sold)),
     event.holds !== undefined && messages.holds.count(formatNumber(countHeld(event))),
     event.inside !== undefined && messages.gate.inside(formatNumber(event.inside)),
-  ];
+  ].filter((count) => count !== false);
+  const remaining = formatNumber(event.remaining);
   const closedPhase = phase === 'doors_open' || phase === 'started' ? 'upcoming' : phase;
   return (
     <li className={`event-card event-${stock}`} data-testid={`event-${event.id}`} data-open={event.open} data-phase={phase}>
@@ -171,15 +174,8 @@ function EventCard({ event, phase, view: { site }, onEdit, onClose, onOpen }: Ev
         )}
       </div>
       <div className="event-card-text">
-        <p className="event-card-name bold">{event.name}</p>
-        <p className="hint">
-          {[formatStart(event, site.timeZone), ...(event.keep ? [messages.reserve.kept(event.keep)] : [])].join(' · ')}
-        </p>
-        <p className="hint">{prices.join(' · ')}</p>
-      </div>
-      <div className="event-card-stock numeric">
-        <p className="event-card-count">
-          <strong>{messages.events.left(formatNumber(event.remaining))}</strong>
+        <p className="event-card-name">
+          <strong>{event.name}</strong>
           <span className={`chip ${stock === 'closed' ? 'chip-closed' : stock === 'plenty' ? 'chip-member' : 'chip-low'}`}>
             {stock === 'closed'
               ? messages.events.phases[closedPhase]
@@ -188,15 +184,26 @@ function EventCard({ event, phase, view: { site }, onEdit, onClose, onOpen }: Ev
                 : messages.events.stocks[stock]}
           </span>
         </p>
+        <p className="hint">
+          {[formatStart(event, site.timeZone), ...(event.keep ? [messages.reserve.kept(event.keep)] : [])].join(' · ')}
+        </p>
+        <p className="hint">{prices.join(' · ')}</p>
+      </div>
+      <ul className="event-card-counts hint numeric">
+        {counts.map((count) => (
+          <li key={count}>{count}</li>
+        ))}
+      </ul>
+      <div className="event-card-stock numeric">
+        <strong>{isOffline(view) ? messages.reserve.left(remaining) : messages.sell.left(remaining, formatNumber(event.capacity))}</strong>
         <meter className="event-meter" min={0} max={event.capacity} value={event.remaining} aria-hidden="true" />
-        <p className="hint">{counts.filter(Boolean).join(' · ')}</p>
       </div>
       <div className="event-card-actions strip">
         <Button icon={Pencil} aria-label={messages.common.editThis(event.name)} onClick={onEdit}>
           {messages.common.edit}
         </Button>
         {event.cancelled ? null : event.open ? (
-          <Button icon={CircleSlash} aria-label={messages.events.closeThis(event.name)} onClick={onClose}>
+          <Button kind="quiet" icon={CircleSlash} aria-label={messages.events.closeThis(event.name)} onClick={onClose}>
             {messages.events.close}
           </Button>
         ) : (

@@ -1,4 +1,4 @@
-import { canImport, type Game } from '../../shared/calendar/plan';
+import { canImport, type Game, isListedElsewhere } from '../../shared/calendar/plan';
 import { messages } from '../messages';
 import { formatStart } from '../ui/format';
 
@@ -13,8 +13,9 @@ interface GameRowProps {
 export function GameRow({ game, timeZone, checked, onChecked }: GameRowProps) {
   const { entry, status, venue } = game;
   const texts = messages.calendar;
-  const isNotHome = status === 'new' && venue !== 'home';
-  const tone = isNotHome ? 'closed' : CHIP_TONES[status];
+  const isElsewhere = isListedElsewhere(game);
+  const isNotHome = venue !== 'home' && (status === 'new' || (status === 'unchanged' && isElsewhere));
+  const tone = isElsewhere ? 'low' : isNotHome ? 'closed' : CHIP_TONES[status];
   const warning = describeWarning(game, timeZone);
   const ownName = status === 'new' ? undefined : game.event?.name;
   return (
@@ -26,6 +27,7 @@ export function GameRow({ game, timeZone, checked, onChecked }: GameRowProps) {
           <span>{[formatStart(entry, timeZone), entry.place].filter(Boolean).join(' · ')}</span>
           {ownName !== undefined && ownName !== entry.name && <span>{texts.listedAs(ownName)}</span>}
           {warning !== null && <em className="game-warning">{warning}</em>}
+          {isElsewhere && <em className="game-warning">{texts.notHere}</em>}
         </span>
         <span className={`chip chip-${tone}`}>{isNotHome ? texts.venues[venue] : texts.statuses[status]}</span>
       </label>

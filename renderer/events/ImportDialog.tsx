@@ -8,6 +8,7 @@ import {
   checkRoom,
   type Game,
   isAlreadyImported,
+  isListedElsewhere,
   isSuggested,
   matchesFilter,
   planImport,
@@ -30,13 +31,18 @@ import { createNewEventForm, TicketFields } from './TicketFields';
 
 /** Imports events from a calendar: choose a file, tick the games, and give the capacity and prices once. */
 export function ImportDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
-  const [calendar, setCalendar] = useState<Calendar | null>(null);
-  if (calendar !== null) return <ImportSteps calendar={calendar} view={view} onClose={onClose} />;
+  const [source, setSource] = useState<Source | null>(null);
+  if (source !== null) return <ImportSteps {...source} view={view} onClose={onClose} />;
   return (
     <Dialog title={messages.calendar.title} onClose={onClose}>
-      <CalendarChooser timeZone={view.site.timeZone} onRead={setCalendar} />
+      <CalendarChooser timeZone={view.site.timeZone} onRead={(calendar, fileName) => setSource({ calendar, fileName })} />
     </Dialog>
   );
+}
+
+interface Source {
+  readonly calendar: Calendar;
+  readonly fileName: string;
 }
 
 /** An import that has begun. */
@@ -48,7 +54,7 @@ interface Progress {
 }
 
 /** Each step is a dialog of its own, so that a double tap can't press the next step's button (see input/touch.ts). */
-function ImportSteps({ calendar, view: { events, site }, onClose }: { calendar: Calendar; view: KioskView; onClose: () => void }) {
+function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Source & { view: KioskView; onClose: () => void }) {
   const texts = messages.calendar;
   const plan = useMemo(() => planImport(calendar.entries, events, site, siteTime()), [calendar, events, site]);
   const [filter, setFilter] = useState({ text: '', place: ALL });
@@ -140,7 +146,7 @@ function ImportSteps({ calendar, view: { events, site }, onClose }: { calendar: 
     plan.missing.length > 0 && texts.missing(plan.missing.map(({ name }) => name).join(', ')),
   ].filter(Boolean);
   return (
-    <Dialog key="games" className="import-dialog" title={texts.title} onClose={onClose}>
+    <Dialog key="games" className="import-dialog" title={texts.fileTitle(fileName)} onClose={onClose}>
       <div className="import-filters">
         <TextField
           label={texts.search}
@@ -158,7 +164,7 @@ function ImportSteps({ calendar, view: { events, site }, onClose }: { calendar: 
           onChange={(place) => setFilter({ ...filter, place })}
         />
         <Button disabled={newGames.length === 0} onClick={() => tick(newGames, !areAllTicked)}>
-          {areAllTicked && newGames.length > 0 ? texts.tickNone : texts.tickAll}
+          {areAllTicked && newGames.length > 0 ? texts.tickNone : texts.tickAll(newGames.length)}
         </Button>
       </div>
       <ScrollRegion className="scroll stack import-games" aria-label={texts.games}>
@@ -178,7 +184,7 @@ function ImportSteps({ calendar, view: { events, site }, onClose }: { calendar: 
       </ScrollRegion>
       <DialogActions focusClose confirm={messages.flows.next} disabled={chosen.length === 0} onConfirm={() => setIsConfirming(true)}>
         <p className="import-summary semibold" role="status">
-          {capitalize(summarize(chosen))}
+          {texts.selected(chosen.length, listed.length)}
         </p>
       </DialogActions>
     </Dialog>
@@ -188,6 +194,7 @@ function ImportSteps({ calendar, view: { events, site }, onClose }: { calendar: 
 /** Orders the checklist: first what has happened to existing events, then new games, and last what needs nothing. */
 function rank(game: Game): number {
   if (game.status === 'moved' || (game.status === 'cancelled' && game.event !== undefined && !game.event.cancelled)) return 0;
+  if (isListedElsewhere(game)) return game.venue === 'away' ? 0 : 1;
   return game.status === 'unchanged' ? 2 : 1;
 }
 

@@ -1,6 +1,7 @@
 import { Plus, X } from 'lucide-react';
 import type { EventState } from '../../shared/domain/events';
 import { sortByDate } from '../../shared/domain/eventTimes';
+import { countHeld } from '../../shared/domain/holds';
 import type { Locality } from '../../shared/domain/site';
 import { siteTime } from '../api/clock';
 import { CATEGORIES_MAX, type CategoryForm, type EventForm, formFromTemplate, toEventForm } from '../features/eventForm';
@@ -17,13 +18,15 @@ export function createNewEventForm(events: readonly EventState[], site: Locality
 interface TicketFieldsProps {
   readonly form: EventForm;
   readonly currency: string;
-  /** How many tickets are sold already. */
-  readonly sold?: number | undefined;
+  /** The event that is edited, if it exists already. */
+  readonly event?: EventState | null;
   readonly onChange: (patch: Partial<EventForm>) => void;
 }
 
 /** The fields for an event's tickets: how many there are, what they cost, and how they are sold and admitted. */
-export function TicketFields({ form, currency, sold = 0, onChange }: TicketFieldsProps) {
+export function TicketFields({ form, currency, event, onChange }: TicketFieldsProps) {
+  const sold = event?.sold ?? 0;
+  const held = event ? countHeld(event) + (event.heldBack ?? 0) : 0;
   const setCategory = (key: number, patch: Partial<CategoryForm>) =>
     onChange({ categories: form.categories.map((category) => (category.key === key ? { ...category, ...patch } : category)) });
   return (
@@ -37,42 +40,36 @@ export function TicketFields({ form, currency, sold = 0, onChange }: TicketField
         />
         <Checkbox label={messages.events.reentry} checked={form.reentry} onChecked={(reentry) => onChange({ reentry })} />
       </div>
-      {sold > 0 && <p className="hint">{messages.events.soldHint(sold)}</p>}
+      {sold + held > 0 && <p className="hint">{messages.events.capacityHint(sold, held)}</p>}
       <fieldset className="stack">
         <legend className="visually-hidden">{messages.events.categories(currency)}</legend>
-        <div className="category-row category-head label" aria-hidden="true">
-          <span>{messages.events.category}</span>
-          <span>{messages.events.priceIn(currency)}</span>
-          <span>{messages.events.quota}</span>
-        </div>
         {form.categories.map((category, index) => (
           <div key={category.key} className="category-row">
-            <input
+            <TextField
+              label={messages.events.category}
               aria-label={messages.events.categoryName(index + 1)}
               placeholder={messages.events.categoryHint}
-              autoComplete="off"
               maxLength={80}
               autoCapitalize="words"
               value={category.name}
-              onChange={(changeEvent) => setCategory(category.key, { name: changeEvent.target.value })}
+              onValue={(name) => setCategory(category.key, { name })}
             />
-            <input
+            <TextField
+              label={messages.events.priceIn(currency)}
               aria-label={messages.events.categoryPrice(index + 1)}
               className="category-price numeric"
-              placeholder={messages.sell.price}
               inputMode="decimal"
-              autoComplete="off"
               value={category.price}
-              onChange={(changeEvent) => setCategory(category.key, { price: changeEvent.target.value })}
+              onValue={(price) => setCategory(category.key, { price })}
             />
-            <input
+            <TextField
+              label={messages.events.quota}
               aria-label={messages.events.categoryQuota(index + 1)}
               placeholder={messages.events.quotaHint}
               className="category-price numeric"
               inputMode="numeric"
-              autoComplete="off"
               value={category.quota}
-              onChange={(changeEvent) => setCategory(category.key, { quota: changeEvent.target.value })}
+              onValue={(quota) => setCategory(category.key, { quota })}
             />
             <label className="check">
               <input
@@ -110,6 +107,7 @@ export function TicketFields({ form, currency, sold = 0, onChange }: TicketField
         )}
       </fieldset>
       <label className="event-keep">
+        <span className="label">{messages.events.reserve}</span>
         <span>{messages.reserve.keep.before}</span>
         <input
           inputMode="numeric"

@@ -7,15 +7,17 @@ interface DateFieldProps {
   readonly timeZone: string;
   /** `2026-11-28` or `2026-11-28T19:00` in the site's time zone; empty for none. */
   readonly value: string;
+  /** What applies while the field is empty. */
+  readonly placeholder?: string | undefined;
   readonly onValue: (value: string) => void;
 }
 
 /** A field for a date and, by default, a time. Its `data-today` attribute gives the on-screen keyboard today's date at the site. */
-export function DateField({ label, type = 'datetime-local', timeZone, value, onValue }: DateFieldProps) {
+export function DateField({ label, type = 'datetime-local', timeZone, value, placeholder, onValue }: DateFieldProps) {
   // Set a maximum to limit the year to four digits. Otherwise the year field accepts six, and swallows the hour that is typed next.
   const max = type === 'date' ? '9999-12-31' : '9999-12-31T23:59';
   return (
-    <label className="field day-field">
+    <label className="field day-field" data-placeholder={value === '' ? placeholder : undefined}>
       <span>{label}</span>
       <input
         type={type}

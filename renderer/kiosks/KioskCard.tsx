@@ -139,7 +139,7 @@ function PrinterStatus({ kiosk: { report, linked } }: { kiosk: KioskSummary }) {
   return (
     <li className={isHealthy ? '' : 'kiosk-card-trouble'} data-testid="kiosk-printer" data-state={printer?.state}>
       <Printer aria-hidden="true" />
-      <span>{printer === null ? messages.kiosks.noPrinter : printerText(printer)}</span>
+      <span>{printer !== null ? printerText(printer) : report ? messages.kiosks.needsNoPrinter : messages.kiosks.noPrinter}</span>
     </li>
   );
 }

@@ -46,7 +46,7 @@ export function KiosksScreen({ view, change, news, onFlow: openFlow, onReady }: 
           </p>
         )}
       </div>
-      <div className="kiosks-site">
+      <div className="kiosks-site" data-demo={view.session.demo}>
         <div className="card kiosks-live">
           <MeshDiagram kiosks={view.kiosks} />
           <NewsList news={news} timeZone={view.site.timeZone} />
@@ -136,14 +136,14 @@ function MembershipHistory({ view }: { view: KioskView }) {
       {isPending && <p className="empty">{messages.common.wait}</p>}
       <ol>
         {changes?.map((change) => (
-          <li key={change.slot} className="history-row flex-column">
-            <strong>{describeChange(change)}</strong>
-            <span>{messages.log.members(change.members.join(' '))}</span>
+          <li key={change.slot} className="history-row history-change">
+            <span>{describeChange(change)}</span>
+            <span className="quiet">{messages.membership.members(change.members.map(messages.common.kiosk).join(', '))}</span>
             <span className="quiet">
               {[
-                messages.log.detailsTitle(change.slot),
                 ...(change.at === null ? [] : [formatTimestamp(change.at, view.site.timeZone)]),
                 ...(change.clerk === null ? [] : [findName(view.session.clerks, change.clerk)]),
+                messages.membership.entry(change.slot),
               ].join(' · ')}
             </span>
           </li>

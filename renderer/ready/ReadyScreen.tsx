@@ -1,4 +1,4 @@
-import { ArrowLeft, CircleCheck, Hand, OctagonAlert, Power, Printer, TriangleAlert } from 'lucide-react';
+import { ArrowLeft, CircleCheck, Hand, Minus, OctagonAlert, Power, Printer, TriangleAlert } from 'lucide-react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import type { Check } from '../../shared/domain/findings';
@@ -41,6 +41,7 @@ export function ReadyScreen({ view, onBack, onPrinters }: { view: KioskView; onB
           <KioskChecks key={kiosk.kiosk.id} {...kiosk} onPrinters={hasAccess(view.session, PRINT_ACCESS) ? onPrinters : null} />
         ))}
       </ul>
+      {kiosks.some(({ switchOff }) => switchOff.kind === 'yes') && <p className="hint">{texts.oneAtATime}</p>}
     </ScrollRegion>
   );
 }
@@ -77,8 +78,8 @@ function KioskChecks({ kiosk, state, checks, switchOff, onPrinters }: KioskReadi
       )}
       <div className="ready-switch" data-switch-off={switchOff.kind}>
         <PowerIcon aria-hidden="true" />
-        <strong>{canSwitchOff ? texts.canSwitchOff : advice}</strong>
-        <p>{switchOff.text}</p>
+        {canSwitchOff ? texts.canSwitchOff : <strong>{advice}</strong>}
+        {!canSwitchOff && <p>{switchOff.text}</p>}
       </div>
     </li>
   );
@@ -87,11 +88,11 @@ function KioskChecks({ kiosk, state, checks, switchOff, onPrinters }: KioskReadi
 function CheckList({ checks }: { checks: readonly Check<keyof typeof messages.ready.names>[] }) {
   return (
     <ul className="ready-checks">
-      {checks.map(({ name, state, what, remedy }) => {
-        const Icon = ICONS[state];
+      {checks.map(({ name, state, what, remedy, isNotApplicable }) => {
+        const Icon = isNotApplicable ? Minus : ICONS[state];
         return (
           <li key={name} data-check={name} data-state={state}>
-            <Icon role="img" aria-label={messages.ready.states[state]} />
+            <Icon role="img" aria-label={isNotApplicable ? messages.ready.notApplicable : messages.ready.states[state]} />
             <strong>{messages.ready.names[name]}</strong>
             <span>{what}</span>
             {remedy !== null && <p>{remedy}</p>}

@@ -97,6 +97,12 @@ export function formatMonth(isoTime: string, timeZone: string): string {
   return dateFormat({ timeZone, month: 'long', year: 'numeric' }).format(new Date(isoTime));
 }
 
+/** Returns the everyday name of a time zone, such as "Pacific Time". */
+export function formatTimeZone(timeZone: string): string {
+  const parts = dateFormat({ timeZone, timeZoneName: 'longGeneric' }).formatToParts();
+  return parts.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone;
+}
+
 export function formatTime(at: Date, timeZone: string): string {
   return dateFormat({ timeZone, hour: 'numeric', minute: '2-digit' }).format(at);
 }

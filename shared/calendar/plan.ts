@@ -132,6 +132,12 @@ export function canImport({ status }: Game): boolean {
   return status === 'new' || status === 'typed' || status === 'moved';
 }
 
+/** Reports whether the site has an event for a game that is not played here. Events have no place, so it may always have been so. */
+export function isListedElsewhere(game: Game): boolean {
+  if (game.status !== 'unchanged' && game.status !== 'moved' && game.status !== 'typed') return false;
+  return !game.event.cancelled && (game.venue === 'away' || (game.venue === 'elsewhere' && game.entry.place !== ''));
+}
+
 /** Reports whether a game is imported unless the user says otherwise. Filtering by a place says that games at that place are wanted. */
 export function isSuggested(game: Game, { place }: GameFilter): boolean {
   if (game.status === 'typed') return true;

@@ -99,6 +99,17 @@ describe('texts', () => {
   ])('tells whether %j with %j is called off', (name, line, cancelled) => {
     expect(read(buildGame('a', name, START, line)).map((entry) => [entry.name, entry.cancelled])).toEqual([['A vs B', cancelled]]);
   });
+
+  it.each([
+    ['Cancelled Culture', 'Cancelled Culture', undefined],
+    ['CANCELLED CULTURE', 'CANCELLED CULTURE', undefined],
+    ['Christmas Is Cancelled', 'Christmas Is Cancelled', undefined],
+    ['CANCELLED Spring Gala', 'Spring Gala', true],
+    ['Spring Gala - postponed', 'Spring Gala', true],
+    ['Canceled A vs B', 'A vs B', true],
+  ])('tells a remark from a title in %j', (summary, name, cancelled) => {
+    expect(read(buildGame('a', summary, START)).map((entry) => [entry.name, entry.cancelled])).toEqual([[name, cancelled]]);
+  });
 });
 
 it('gives each game one uid, even if the file repeats or omits them', () => {

@@ -161,7 +161,7 @@ class EntryReader {
     const description = readRawValue(event, 'description');
     const isCancelled =
       /^cancell?ed$/i.test(readText(event, 'status')) ||
-      CALLED_OFF_IN_NAME.test(readSummary(event)) ||
+      removeCalledOff(readSummary(event)) !== readSummary(event) ||
       CALLED_OFF_IN_DESCRIPTION.test(description);
     const details = { name, place: shorten(readText(event, 'location')), ...(isCancelled ? { cancelled: true as const } : {}) };
     const lengthMs = this.readLength(event, start);
@@ -270,8 +270,16 @@ function readSummary(event: ICAL.Component): string {
   return readText(event, 'summary').replace(RESULT_MARK, '').replace(EMPTY_SPONSOR, '');
 }
 
+/** Removes a remark such as "CANCELLED", which punctuation, capitals or "A vs B" set apart from the name. "Cancelled Culture" has none. */
+function removeCalledOff(summary: string): string {
+  const remark = CALLED_OFF_IN_NAME.exec(summary)?.[0] ?? '';
+  const name = summary.replace(CALLED_OFF_IN_NAME, '');
+  const isSetApart = /[^\p{L}\s]/u.test(remark) || (remark === remark.toUpperCase() && name !== name.toUpperCase());
+  return isSetApart || /^$|\s(vs?\.?|gegen)\s/i.test(name) ? name : summary;
+}
+
 function readName(event: ICAL.Component): string {
-  return shorten(readSummary(event).replace(CALLED_OFF_IN_NAME, ''));
+  return shorten(removeCalledOff(readSummary(event)));
 }
 
 /** Decodes HTML entities, which feeds copy from their web pages, and replaces control characters and runs of white space by one space. */

@@ -4,6 +4,8 @@ export interface Finding {
   readonly what: string;
   /** What to do about the problem. It is null if nothing is wrong, or if `what` already includes the remedy. */
   readonly remedy: string | null;
+  /** Set on a good finding if there was nothing to check. */
+  readonly isNotApplicable?: true;
 }
 
 export interface Check<Name extends string = string> extends Finding {

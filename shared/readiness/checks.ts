@@ -63,7 +63,7 @@ export function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }
 
 /** Checks a kiosk's printer. `printer` is null if the kiosk has no window. */
 export function checkPrinter(printer: ChosenPrinter | null, { ready, print }: Texts): Finding {
-  if (printer === null) return good(ready.printer.noWindow);
+  if (printer === null) return notApplicable(ready.printer.noWindow);
   const { label, state } = printer;
   if (label === null) return warning(ready.printer.folder, ready.printer.folderRemedy);
   const what = `${label}: ${print.printerStates[state]}`;
@@ -138,11 +138,11 @@ function checkReserve({ expectsReserve, unreported }: KioskReport, { site, kiosk
   if (unreported > 0) return warning(reserve.unreported(unreported), reserve.unreportedRemedy);
   const count = reserves.flatMap(({ state, items }) => (state === 'open' ? items : [])).flatMap(({ tickets }) => tickets).length;
   if (count > 0) return good(reserve.holds(count));
-  return expectsReserve ? warning(reserve.missing, reserve.missingRemedy) : good(reserve.none);
+  return expectsReserve ? warning(reserve.missing, reserve.missingRemedy) : notApplicable(reserve.none);
 }
 
 function checkBackup(report: KioskReport, { now }: KioskFacts, { ready: { backup } }: Texts): Finding {
-  if (report.backup === null) return good(backup.notHere);
+  if (report.backup === null) return notApplicable(backup.notHere);
   const ageMs = findBackupAge(report, now);
   const what = ageMs === null ? backup.never : backup.age(formatMs(ageMs));
   if (report.backup.hasFailed) return warning(backup.failed(what), backup.remedy);
@@ -164,6 +164,10 @@ function formatMs(ms: number): string {
 
 function good(what: string): Finding {
   return { state: 'good', what, remedy: null };
+}
+
+function notApplicable(what: string): Finding {
+  return { ...good(what), isNotApplicable: true };
 }
 
 function warning(what: string, remedy: string): Finding {

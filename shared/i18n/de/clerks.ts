@@ -70,6 +70,7 @@ export const clerks: Catalogue['clerks'] = {
   add: 'Neuer Mitarbeiter',
   none: 'Keine Mitarbeiter',
   inactive: 'Anmeldung gesperrt',
+  you: 'Sie',
   manager: 'Leitung: alle Berechtigungen',
   nothing: 'Keine Berechtigungen',
   may: 'Berechtigungen',

@@ -145,7 +145,7 @@ export const recoverySheet: Catalogue['recoverySheet'] = {
 
 export const kiosks: Catalogue['kiosks'] = {
   title: 'Kioske dieses Standorts',
-  self: 'dieser Kiosk',
+  self: 'Dieser Kiosk',
   leads: 'Hauptkiosk',
   linked: 'Verbunden',
   notLinked: 'Nicht verbunden',
@@ -157,9 +157,10 @@ export const kiosks: Catalogue['kiosks'] = {
     removed: 'Entfernt',
     none: 'Kein Mitglied',
   },
-  lag: (n) => (n === 0 ? 'aktuell' : `${n} ${n === 1 ? 'Eintrag' : 'Einträge'} im Rückstand`),
+  lag: (n) => (n === 0 ? 'Aktuell' : `${n} ${n === 1 ? 'Eintrag' : 'Einträge'} im Rückstand`),
   heard: (seconds) => (seconds === 0 ? 'Kontakt gerade eben' : `Kontakt vor ${formatAge(seconds)}`),
   noPrinter: 'Drucker unbekannt',
+  needsNoPrinter: 'Kein Drucker nötig',
   add: 'Kiosk aufnehmen',
   addThis: (id) => `Kiosk ${id} aufnehmen`,
   start: 'Starten',
@@ -221,4 +222,6 @@ export const membership: Catalogue['membership'] = {
   title: 'Änderungsverlauf',
   founding: 'Der Standort wurde eröffnet',
   unknown: 'Eine Änderung der Mitglieder',
+  members: (ids) => `Mitglieder: ${ids}`,
+  entry: (slot) => `Eintrag ${slot}`,
 };

@@ -27,7 +27,7 @@ export const ready: Catalogue['ready'] = {
     backup: 'Sicherung',
   },
   sales: {
-    good: (running, members) => `Der Standort verkauft. Kioske in Betrieb: ${running} von ${members}`,
+    good: (running, members) => `Läuft; Kioske in Betrieb: ${running} von ${members}`,
     stopped: 'Dieser Kiosk kann nicht gemeinsam mit den anderen verkaufen',
     remedy: 'Mehr als die Hälfte der Kioske muss laufen und verbunden sein. Beheben Sie die Störungen unten.',
   },
@@ -100,6 +100,8 @@ export const ready: Catalogue['ready'] = {
     ownDiskRemedy: 'Sie liegt auf der Festplatte dieses Kiosks und ginge mit ihm verloren. Wählen Sie dort unter „Kioske“ einen USB-Stick.',
     siteRemedy: 'Stecken Sie einen USB-Stick in einen Kiosk und wählen Sie ihn dort unter „Kioske“ für die Sicherungen.',
   },
+  notApplicable: 'Entfällt',
+  oneAtATime: 'Schalten Sie immer nur einen Kiosk aus, damit die anderen weiter verkaufen.',
   canSwitchOff: 'Darf ausgeschaltet oder aktualisiert werden',
   keepOn: 'Eingeschaltet lassen',
   maybeOff: 'Aus oder nicht verbunden',

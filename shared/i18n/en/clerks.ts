@@ -68,6 +68,7 @@ export const clerks = {
   add: 'New clerk',
   none: 'No clerks yet',
   inactive: 'Can’t sign in',
+  you: 'You',
   manager: 'Manager: all permissions',
   nothing: 'No permissions',
   may: 'Permissions',

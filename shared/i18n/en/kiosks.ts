@@ -135,7 +135,7 @@ export const recoverySheet = {
 
 export const kiosks = {
   title: 'Kiosks at this site',
-  self: 'this kiosk',
+  self: 'This kiosk',
   leads: 'Leader',
   linked: 'Connected',
   notLinked: 'Not connected',
@@ -147,9 +147,10 @@ export const kiosks = {
     removed: 'Removed',
     none: 'Not a member',
   },
-  lag: (n: number) => (n === 0 ? 'up to date' : `${n} ${n === 1 ? 'slot' : 'slots'} behind`),
+  lag: (n: number) => (n === 0 ? 'Up to date' : `${n} ${n === 1 ? 'slot' : 'slots'} behind`),
   heard: (seconds: number) => (seconds === 0 ? 'seen just now' : `last seen ${formatAge(seconds)} ago`),
   noPrinter: 'Printer unknown',
+  needsNoPrinter: 'No printer needed',
   add: 'Add kiosk',
   addThis: (id: number) => `Add kiosk ${id}`,
   start: 'Start',
@@ -207,4 +208,10 @@ export const mesh = {
   keyOne: 'One way only',
 };
 
-export const membership = { title: 'Membership changes', founding: 'The site was opened', unknown: 'A membership change' };
+export const membership = {
+  title: 'Membership changes',
+  founding: 'The site was opened',
+  unknown: 'A membership change',
+  members: (ids: string) => `Members: ${ids}`,
+  entry: (slot: number) => `Log entry ${slot}`,
+};

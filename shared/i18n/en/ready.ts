@@ -26,7 +26,7 @@ export const ready = {
     backup: 'Backup',
   },
   sales: {
-    good: (running: number, members: number) => `The site sells. Kiosks running: ${running} of ${members}`,
+    good: (running: number, members: number) => `Selling, with ${running} of ${members} ${members === 1 ? 'kiosk' : 'kiosks'} running`,
     stopped: 'This kiosk can’t sell together with the others',
     remedy: 'More than half of the kiosks must be on and linked. Correct the faults below.',
   },
@@ -69,14 +69,14 @@ export const ready = {
     silentRemedy: 'Restart that computer. If it happens again, replace the kiosk.',
   },
   printer: {
-    noWindow: 'None needed: it runs without a screen',
+    noWindow: 'None needed: it has no screen',
     folder: 'No printer: tickets are saved as PDF files',
     folderRemedy: 'To print on paper, choose a printer or add a receipt printer on that kiosk’s Printing screen.',
     setUp: 'Set up the printer',
   },
   reserve: {
     holds: (n: number) => `${ticketCount(n)} to sell if it is cut off`,
-    none: 'None is planned for the events on sale',
+    none: 'Not used for the events on sale',
     missing: 'None yet, so it can’t sell if it is cut off',
     missingRemedy: 'Leave it on and linked. It gets a reserve by itself.',
     unreported: (n: number) => `Offline sales and scans that the others don’t have yet: ${n}`,
@@ -97,11 +97,13 @@ export const ready = {
     ownDiskRemedy: 'It is on that kiosk’s own disk, and would be lost with it. Choose a USB stick there, under Kiosks, Backups.',
     siteRemedy: 'Plug a USB stick into one kiosk, and choose it for backups on the Kiosks screen there.',
   },
+  notApplicable: 'Does not apply',
+  oneAtATime: 'Switch off only one kiosk at a time, so that the others keep selling.',
   canSwitchOff: 'Can be switched off or updated',
   keepOn: 'Keep it on',
   maybeOff: 'Off or not linked',
   switchOff: {
-    yes: 'The others sell on. Switch off only one kiosk at a time.',
+    yes: 'The others keep selling. Switch off only one kiosk at a time.',
     unreachable: 'If it is running, it may have offline sales to report. Get it linked first.',
     onlyKiosk: 'It is the only kiosk, so nothing is sold while it is off. Wait until closing time.',
     twoKiosks:
