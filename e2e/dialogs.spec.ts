@@ -116,7 +116,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await closeWith('Close');
 
   await goToScreen(page, 'Sales');
-  await press(page, 'CSV');
+  await press(page, 'Export list');
   await expect(page.getByTestId('toast')).toContainText('rows saved as');
   await checkLayout('exported');
   await app.evaluate(({ shell }) => {

@@ -90,7 +90,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   // While the dialog for a new hold is open, the event goes on sale and gets a date.
   await soloSite.ask(1, { op: 'event', action: { kind: 'close', event: 'match' } });
   await goToScreen(page, 'Holds');
-  await page.getByRole('button', { name: 'Hold tickets' }).click();
+  await page.getByRole('button', { name: 'New hold' }).click();
   await page.getByRole('dialog').getByLabel('Name').fill('Jones');
   await soloSite.ask(1, { op: 'event', action: { kind: 'open', event: 'match' } });
   await expect(page.getByRole('button', { name: 'Hold', exact: true })).toBeEnabled();

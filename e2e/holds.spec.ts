@@ -8,7 +8,7 @@ test.use({ site: ['--event', 'match=5:1200'] });
 test('held tickets are sold to whoever they are held for', async ({ soloSite }) => {
   const { page } = await openKioskWithShift(soloSite);
   await goToScreen(page, 'Holds');
-  await page.getByRole('button', { name: 'Hold tickets' }).click();
+  await page.getByRole('button', { name: 'New hold' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Name').fill('Smith');
   await dialog.getByLabel('Quantity').fill('6');
@@ -36,10 +36,12 @@ test('held tickets are sold to whoever they are held for', async ({ soloSite }) 
   await expect(row).toContainText('3 tickets');
   await page.getByLabel('Search by name').fill('Jones');
   await expect(row).toBeHidden();
+  await press(page, 'Clear the search');
+  await expect(row).toBeVisible();
   await page.getByLabel('Search by name').fill('SMÍ');
-  await press(row, 'Release the hold for Smith', 'Undo the release for Smith');
-  await expect(row).toHaveText([/3 tickets.*Sell/]);
-  await press(row, 'Release the hold for Smith');
+  await press(row, 'Release hold for Smith', 'Undo the release for Smith');
+  await expect(row).toHaveText([/Sell.*3 tickets/]);
+  await press(row, 'Release hold for Smith');
   await expect(row).toContainText('Released');
   expect(await execute(page, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ ok: true });
   await press(row, 'Undo the release for Smith');

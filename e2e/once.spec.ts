@@ -142,10 +142,10 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await tapDuringStall(cluster, await fillDrawerDialog(page, 'Pay out', 5_000), report('Expected in the drawer$150.00'));
 
   await goToScreen(page, 'Holds');
-  await button(page, 'Hold tickets').click();
+  await button(page, 'New hold').click();
   await dialog(page).getByLabel('Name').fill('Smith');
   await tapDuringStall(cluster, button(page, 'Hold'), page.locator('.hold'));
-  await tapDuringStall(cluster, button(page, 'Release the hold for Smith'), button(page, 'Undo the release for Smith'));
+  await tapDuringStall(cluster, button(page, 'Release hold for Smith'), button(page, 'Undo the release for Smith'));
   await tapDuringStall(cluster, button(page, 'Undo the release for Smith'), button(page, 'Sell to Smith'));
 
   await goToScreen(page, 'Sell');
@@ -193,8 +193,8 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await scan(tickets[1]!.code, 'Checked out');
 
   await selectSale(page);
-  await button(page, 'Change payment').click();
-  await tapDuringStall(cluster, button(page, 'Cash'), page.locator('.fact', { hasText: 'Cash' }));
+  await button(page, 'Correct payment').click();
+  await tapDuringStall(cluster, button(page, 'Cash'), page.locator('.details-payment', { hasText: 'Cash' }));
   await button(page, 'Replace').click();
   await button(page, /^1 · /).click();
   await tapDuringStall(cluster, button(page, 'Replace and print 1 ticket'), text('Ticket 1 has a new code.'));

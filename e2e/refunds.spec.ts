@@ -7,7 +7,7 @@ import { readText, scanCodes } from './helpers/paper';
 test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
 
 test('single tickets are refunded, and a used one only by a manager', async ({ soloSite }) => {
-  const { page } = await openKioskWithShift(soloSite);
+  const { app, page } = await openKioskWithShift(soloSite);
   await executeOk(page, { op: 'buy', id: 'three', items: [{ event: 'match', n: 3 }] });
   const details = await selectSale(page);
   const sale = (await details.getAttribute('data-sale'))!;
@@ -22,7 +22,7 @@ test('single tickets are refunded, and a used one only by a manager', async ({ s
   await dialog.getByRole('button', { name: 'Wrong tickets' }).click();
   await auditScreen(page, 'void');
   await dialog.getByRole('button', { name: 'All 3 tickets' }).click();
-  await expect(dialog.getByRole('button', { name: 'Refund 0 tickets' })).toBeDisabled();
+  await expect(dialog.getByRole('button', { name: 'Choose tickets' })).toBeDisabled();
   await dialog.getByRole('button', { name: 'All 3 tickets' }).click();
   await dialog.getByRole('button', { name: /^2 · / }).click();
   await expect(dialog).toContainText('Give back in cash $12.00');
@@ -30,6 +30,13 @@ test('single tickets are refunded, and a used one only by a manager', async ({ s
   await expect(page.getByTestId('toast')).toContainText('Give back in cash $12.00');
   await expect(details).toContainText('No. 2 refunded');
   await expect(details).toHaveAttribute('data-status', 'live');
+  await expect(details).toContainText(/Partly refunded.*Net\$24\.00/);
+
+  // A narrow window shows either the sale or the list.
+  await resize(app, page, 800, 600);
+  await expect(page.getByTestId('sales')).toBeHidden();
+  await press(page, 'All sales');
+  await selectSale(page);
 
   // Maria is a manager, so she needs no approval. The used ticket is refunded, but does not go back on sale.
   await refund(page);

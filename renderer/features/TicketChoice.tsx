@@ -71,7 +71,12 @@ export function TicketChoice({ label, tickets, selection, onChange }: TicketChoi
             </p>
           ),
           ...group.map((ticket) => (
-            <ToggleButton key={ticketKey(ticket)} on={keys.includes(ticketKey(ticket))} onClick={() => toggle(ticketKey(ticket))}>
+            <ToggleButton
+              key={ticketKey(ticket)}
+              className={ticket.used ? 'ticket-used' : ''}
+              on={keys.includes(ticketKey(ticket))}
+              onClick={() => toggle(ticketKey(ticket))}
+            >
               {ticket.number} · {ticket.categoryName}{' '}
               {(ticket.used || ticket.replacement) && <small>{messages.sales.states[ticket.used ? 'used' : 'replaced']}</small>}
             </ToggleButton>

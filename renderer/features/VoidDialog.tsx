@@ -88,10 +88,15 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
     onClose();
     toastRefund({ cash, card }, view.site.currency);
   };
+  const describeNextStep = () => {
+    if (selection.length === 0) return messages.voiding.chooseTickets;
+    if (!isValid) return messages.voiding.chooseReason;
+    return selection.length === tickets.length ? messages.voiding.do : messages.voiding.some(selection.length);
+  };
   if (isOffline(view) && !busy && error === null) return <OfflineDialog title={messages.voiding.title(sale.sale)} onClose={onClose} />;
   return (
     <Dialog className="refund-dialog" title={messages.voiding.title(sale.sale)} onClose={onClose}>
-      <div className="refund-summary flex-column">
+      <div className="refund-summary flex-column" data-ready={isValid}>
         <RefundDue refund={{ cash, card }} currency={view.site.currency} />
         <OldCodeWarning sale={sale} scans={scans} view={view} />
         {unproven.length > 0 && (
@@ -121,12 +126,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
         </fieldset>
         <TextField label={messages.voiding.otherReason} maxLength={REASON_LENGTH_MAX} value={reason} onValue={setReason} />
       </DialogForm>
-      <DialogActions
-        close={messages.voiding.keep}
-        confirm={selection.length === tickets.length ? messages.voiding.do : messages.voiding.some(selection.length)}
-        danger
-        disabled={busy || !isValid}
-      />
+      <DialogActions close={messages.voiding.keep} confirm={describeNextStep()} danger disabled={busy || !isValid} />
       {dialog}
     </Dialog>
   );

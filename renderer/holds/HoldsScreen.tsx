@@ -1,21 +1,22 @@
-import { BookmarkPlus, BookmarkX, Search } from 'lucide-react';
+import { BookmarkPlus, Search, X } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { HOLDER_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, parseTime, salesEndTime, sortByDate } from '../../shared/domain/eventTimes';
+import { countHeld } from '../../shared/domain/holds';
 import { siteTime, useNow } from '../api/clock';
 import { canBeSold } from '../features/stock';
 import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
+import { Button, IconButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { type DisplayError, ErrorLine, inputError } from '../ui/errors';
 import { SelectField, TextField } from '../ui/fields';
-import { formatDeadline } from '../ui/format';
+import { formatDeadline, formatStart } from '../ui/format';
 import { EmptyState } from '../ui/layout';
 import { matchesSearch } from '../ui/search';
 
@@ -71,10 +72,10 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
     .sort((a, b) => a.hold.for.localeCompare(b.hold.for, messages.locale) || a.hold.id.localeCompare(b.hold.id));
   const hasRow = rows.some(({ hold }) => hold.id === latestId);
   return (
-    <div className="pane stack-wide">
-      <div className="page-head">
-        <h2>{texts.title}</h2>
-        <span className="search-box holds-search">
+    <div className="pane holds stack-wide">
+      <div className="strip">
+        <h2 className="visually-hidden">{texts.title}</h2>
+        <span className="search-box holds-search fill">
           <Search aria-hidden="true" />
           <input
             aria-label={texts.search}
@@ -86,7 +87,8 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
             onChange={({ target }) => setSearch(target.value)}
           />
         </span>
-        <Button kind="primary" className="holds-make" icon={BookmarkPlus} onClick={() => setDialogOpen(true)}>
+        {search !== '' && <IconButton icon={X} label={texts.clear} onClick={() => setSearch('')} />}
+        <Button icon={BookmarkPlus} onClick={() => setDialogOpen(true)}>
           {texts.make}
         </Button>
       </div>
@@ -100,8 +102,10 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
           return (
             <section key={event.id} className="stack">
               <h3 className="holds-event flex-row">
-                {event.name}
-                <span className="quiet">{texts.total((event.holds ?? []).reduce((sum, { n }) => sum + n, 0))}</span>
+                <span className="fill">
+                  {event.name} {event.starts !== undefined && <span className="quiet">{formatStart(event, view.site.timeZone)}</span>}
+                </span>
+                <span className="quiet">{search.trim() === '' ? texts.total(countHeld(event)) : texts.matches(eventRows.length)}</span>
               </h3>
               <ul className="stack">
                 {eventRows.map((row) => (
@@ -143,29 +147,6 @@ function HoldRow({ hold, isReleased, timeZone, now, error, onRelease, onUndo, on
   const until = parseTime(hold.until);
   return (
     <li className={isReleased ? 'hold card card-quiet' : 'hold card'}>
-      {!isReleased && (
-        <Button
-          kind="quiet"
-          className="hold-release"
-          icon={BookmarkX}
-          aria-label={texts.releaseOf(hold.for)}
-          onClick={ignoreDoubleTap(onRelease)}
-        >
-          {texts.release}
-        </Button>
-      )}
-      <div className="hold-name row-text" aria-live="polite">
-        <strong>{hold.for}</strong>
-        {isReleased && <span>{texts.released}</span>}
-      </div>
-      <div className="hold-tickets flex-column numeric">
-        <strong>{messages.common.tickets(hold.n)}</strong>
-        {!isReleased && (
-          <span className={until - now < EXPIRES_SOON_MS ? 'open-warning' : 'note'}>
-            {texts.until(formatDeadline(until, timeZone, now))}
-          </span>
-        )}
-      </div>
       {isReleased ? (
         <Button aria-label={texts.undoOf(hold.for)} onClick={ignoreDoubleTap(onUndo)}>
           {texts.undo}
@@ -173,6 +154,24 @@ function HoldRow({ hold, isReleased, timeZone, now, error, onRelease, onUndo, on
       ) : (
         <Button kind="primary" aria-label={texts.sellTo(hold.for)} disabled={!onSell} onClick={onSell && ignoreDoubleTap(onSell)}>
           {messages.sell.sell}
+        </Button>
+      )}
+      <div className="row-text" aria-live="polite">
+        <strong>{hold.for}</strong>
+        <span>
+          <span className="hold-count semibold">{messages.common.tickets(hold.n)}</span> ·{' '}
+          {isReleased ? (
+            texts.released
+          ) : (
+            <span className={until - now < EXPIRES_SOON_MS ? 'open-warning' : undefined}>
+              {texts.until(formatDeadline(until, timeZone, now))}
+            </span>
+          )}
+        </span>
+      </div>
+      {!isReleased && (
+        <Button className="hold-release" aria-label={texts.releaseOf(hold.for)} onClick={ignoreDoubleTap(onRelease)}>
+          {texts.release}
         </Button>
       )}
       <ErrorLine error={error} />

@@ -33,7 +33,10 @@ export function ReplaceDialog({ sale, view, onClose }: { sale: SaleView; view: K
         <TicketChoice label={messages.replacing.tickets} tickets={tickets} selection={selection} onChange={setSelection} />
       </DialogForm>
       <ErrorLine error={error} />
-      <DialogActions confirm={messages.replacing.do(lostTickets.length)} disabled={busy || lostTickets.length === 0} />
+      <DialogActions
+        confirm={lostTickets.length === 0 ? messages.voiding.chooseTickets : messages.replacing.do(lostTickets.length)}
+        disabled={busy || lostTickets.length === 0}
+      />
       {dialog}
     </Dialog>
   );

@@ -1,8 +1,9 @@
 import { type ComponentProps, type ReactNode, useState } from 'react';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
-import { findReplacements } from '../../shared/domain/sales';
+import { findReplacements, type Stamp } from '../../shared/domain/sales';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
+import { siteTime } from '../api/clock';
 import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline } from '../features/offline';
 import { countText, findName, groupByEvent } from '../features/orderText';
@@ -13,7 +14,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
-import { formatMoney, formatTimestamp } from '../ui/format';
+import { formatDeadline, formatMoney } from '../ui/format';
 import { ReplaceDialog } from './ReplaceDialog';
 
 interface SaleDetailsProps {
@@ -30,77 +31,83 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const { currency, timeZone } = view.site;
   const clerkName = (id: string) => findName(view.session.clerks, id);
   const { payment, reversals, replacements = [] } = sale;
+  const money = (cents: number) => formatMoney(cents, currency);
+  const formatStamp = ({ at, clerk, kiosk }: Stamp) =>
+    [formatDeadline(at, timeZone, siteTime()), clerkName(clerk), messages.common.kiosk(kiosk)].join(' · ');
+  const formatNumbers = (numbers: readonly number[]) => messages.result.numbers(formatTicketRanges(numbers));
   return (
     <article className="details-card flex-column" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
       <header className="details-head flex-row">
-        <h3>
-          {messages.result.sale(sale.sale)} · {formatMoney(sale.total, currency)}
-        </h3>
-        <span className={`chip ${sale.status === 'live' ? 'chip-member' : 'chip-removed'}`}>{messages.sales.statuses[sale.status]}</span>
+        <div>
+          <h3>{messages.result.sale(sale.sale)}</h3>
+          <p className="note">{formatStamp(sale)}</p>
+        </div>
+        {sale.status === 'live' && reversals.length > 0 ? (
+          <span className="chip chip-low">{messages.sales.partlyRefunded}</span>
+        ) : (
+          <span className={`chip ${sale.status === 'live' ? 'chip-member' : 'chip-removed'}`}>{messages.sales.statuses[sale.status]}</span>
+        )}
       </header>
       <OldCodeWarning sale={sale} scans={scans} view={view} />
-      {groupByEvent(sale.items).map((items) => (
-        <section key={items[0]!.event} className="details-event">
-          <h4>{items[0]!.eventName}</h4>
-          <ul className="details-items">
-            {items.map((item) => (
-              <ItemRow key={item.tickets[0]} sale={sale} item={item} scans={scans} currency={currency} />
-            ))}
-          </ul>
-        </section>
-      ))}
-      <section>
-        <dl className="facts">
-          <Fact label={messages.sales.payment} wide>
-            {payment.kind === 'split'
-              ? messages.payment.parts(formatMoney(payment.given, currency), formatMoney(sale.total - payment.given, currency))
-              : messages.payment.kinds[payment.kind]}
-            {payment.kind === 'cash' &&
-              payment.change > 0 &&
-              ` · ${messages.payment.both(formatMoney(payment.given, currency), formatMoney(payment.change, currency))}`}
-            {payment.rounding !== 0 && ` · ${messages.shift.rounding} ${formatMoney(payment.rounding, currency)}`}
-            {sale.status === 'live' && sale.total > 0 && <Button onClick={() => setDialog('correct')}>{messages.sales.correct}</Button>}
-          </Fact>
-          <Fact label={messages.sales.when}>{formatTimestamp(sale.at, timeZone)}</Fact>
-          <Fact label={messages.sales.clerk}>
-            {clerkName(sale.clerk)} · {messages.common.kiosk(sale.kiosk)}
-          </Fact>
-          {sale.unreported && (
-            <Fact label={messages.sales.status} wide>
-              {messages.reserve.unreported}
-            </Fact>
-          )}
-          {reversals.map(({ slot, at, clerk, kiosk, approver, reason, total, items }) => (
-            <Fact key={slot} label={messages.reports.back} wide>
-              {[
-                messages.sales.tickets(
-                  formatTicketRanges(items.flatMap(({ tickets }) => tickets)),
-                  items.flatMap(({ tickets }) => tickets).length,
-                ),
-                formatMoney(total, currency),
-                formatTimestamp(at, timeZone),
-                clerkName(clerk),
-                messages.common.kiosk(kiosk),
-                ...(approver === null ? [] : [messages.sales.approver(clerkName(approver))]),
-                ...(reason === null ? [] : [reason]),
-              ].join(' · ')}
-            </Fact>
+      {sale.unreported && <p className="dialog-warning">{messages.reserve.unreported}</p>}
+      <div className="details-body">
+        <div className="stack">
+          {groupByEvent(sale.items).map((items) => (
+            <section key={items[0]!.event} className="details-event">
+              <h4>{items[0]!.eventName}</h4>
+              <ul className="details-items">
+                {items.map((item) => (
+                  <ItemRow key={item.tickets[0]} sale={sale} item={item} scans={scans} currency={currency} />
+                ))}
+              </ul>
+            </section>
           ))}
-          {[...new Map(replacements.map((replacement) => [replacement.slot, replacement])).values()].map(({ slot, at, clerk, kiosk }) => {
-            const numbers = replacements.filter((other) => other.slot === slot).map(({ number }) => number);
-            return (
-              <Fact key={slot} label={messages.replacing.replaced} wide>
-                {[
-                  messages.sales.tickets(formatTicketRanges(numbers), numbers.length),
-                  formatTimestamp(at, timeZone),
-                  clerkName(clerk),
-                  messages.common.kiosk(kiosk),
-                ].join(' · ')}
-              </Fact>
-            );
-          })}
-        </dl>
-      </section>
+        </div>
+        <div className="stack">
+          <ul className="details-sums">
+            <SumRow label={messages.sales.total} amount={money(sale.total)} />
+            {reversals.map((reversal) => (
+              <SumRow
+                key={reversal.slot}
+                label={`${messages.reports.back}: ${formatNumbers(reversal.items.flatMap(({ tickets }) => tickets))}`}
+                amount={`${reversal.total > 0 ? '−' : ''}${money(reversal.total)}`}
+              >
+                {[reversal.reason, formatStamp(reversal), reversal.approver && messages.sales.approver(clerkName(reversal.approver))]
+                  .filter(Boolean)
+                  .join(' · ')}
+              </SumRow>
+            ))}
+            {reversals.length > 0 && (
+              <SumRow label={messages.sales.net} amount={money(reversals.reduce((rest, { total }) => rest - total, sale.total))} />
+            )}
+            {[...new Map(replacements.map((replacement) => [replacement.slot, replacement])).values()].map((replacement) => {
+              const numbers = replacements.filter(({ slot }) => slot === replacement.slot).map(({ number }) => number);
+              return (
+                <SumRow key={replacement.slot} label={`${messages.replacing.replaced}: ${formatNumbers(numbers)}`}>
+                  {formatStamp(replacement)}
+                </SumRow>
+              );
+            })}
+          </ul>
+          {sale.status === 'live' && reversals.length > 0 && <p className="note">{messages.sales.reused}</p>}
+          <div className="details-payment flex-row">
+            <div className="flex-column fill">
+              <strong>{messages.payment.kinds[payment.kind]}</strong>
+              {payment.kind === 'split' && (
+                <span className="note">{messages.payment.parts(money(payment.given), money(sale.total - payment.given))}</span>
+              )}
+              {payment.kind === 'cash' && payment.change > 0 && (
+                <>
+                  <span className="note">{messages.payment.givenAmount(money(payment.given))}</span>
+                  <span className="note">{messages.sales.change(money(payment.change))}</span>
+                </>
+              )}
+              {payment.rounding !== 0 && <span className="note">{`${messages.shift.rounding} ${money(payment.rounding)}`}</span>}
+            </div>
+            {sale.status === 'live' && sale.total > 0 && <Button onClick={() => setDialog('correct')}>{messages.sales.correct}</Button>}
+          </div>
+        </div>
+      </div>
       {sale.status === 'live' && (
         <div className="details-actions cluster">
           <SaleAction kind="primary" label={messages.common.print} use={messages.sales.uses.print} onClick={() => onPrint(sale.sale)} />
@@ -171,12 +178,14 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   );
 }
 
-function Fact({ label, wide = false, children }: { label: string; wide?: boolean; children: ReactNode }) {
+/** A line below the tickets. `children` says who did it, when and why. */
+function SumRow({ label, amount, children }: { label: string; amount?: string; children?: ReactNode }) {
   return (
-    <div className={wide ? 'fact fact-wide' : 'fact'}>
-      <dt className="note">{label}</dt>
-      <dd>{children}</dd>
-    </div>
+    <li className={children ? undefined : 'bold'}>
+      <span>{label}</span>
+      <span className="numeric">{amount}</span>
+      {children && <span className="note">{children}</span>}
+    </li>
   );
 }
 

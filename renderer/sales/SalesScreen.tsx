@@ -1,9 +1,10 @@
-import { Search as SearchIcon, SlidersHorizontal, X } from 'lucide-react';
+import { ArrowLeft, ScanLine, Search as SearchIcon, SlidersHorizontal, X } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { siteTime } from '../api/clock';
 import { useSaleView } from '../api/queries';
 import { CsvButton } from '../features/ExportButton';
@@ -18,14 +19,14 @@ import {
   Picker,
   resolvePeriod,
 } from '../features/filters';
-import { saleText, soldCategoriesText, soldEventsText } from '../features/orderText';
+import { soldCategoriesText, soldEventsText, spansSeveralEvents } from '../features/orderText';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { type Option, toOptions } from '../ui/fields';
-import { formatMoney, formatTimestamp } from '../ui/format';
+import { formatDeadline, formatMoney } from '../ui/format';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 import { Refunds } from './Refunds';
 import { SaleDetails } from './SaleDetails';
@@ -91,11 +92,21 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
     setFilters(NO_FILTERS);
     setScans([]);
   };
+  const showList = () => {
+    setSelection(null);
+    setScans([]);
+    // The only match of a search would be selected again at once.
+    if (onlyMatch !== null) update({ text: '' });
+  };
+  const showsAllFilters = isExpanded || hasExtraFilters;
 
   return (
-    <div className="page sales">
+    <div className="page sales" data-selected={selectedSale !== null}>
       <h2 className="visually-hidden">{messages.nav.sales}</h2>
       <div className="sales-tools">
+        <Button className="sales-back" icon={ArrowLeft} onClick={showList}>
+          {messages.sales.back}
+        </Button>
         <div className="sales-find strip">
           <label className="field sales-text fill">
             <span>{messages.sales.text}</span>
@@ -104,6 +115,8 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
               <input
                 ref={field}
                 type="text"
+                aria-label={messages.sales.text}
+                placeholder={messages.sales.textHint}
                 inputMode="decimal"
                 autoComplete="off"
                 spellCheck={false}
@@ -117,21 +130,24 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
           </label>
           {filters !== NO_FILTERS && <IconButton icon={X} label={messages.sales.reset} onClick={reset} />}
         </div>
-        <Picker
-          label={messages.sales.period}
-          value={filters.time.span}
-          onChange={(span) => update({ time: createPeriod(span as PeriodKind, siteTime(), view.site.timeZone) })}
-          options={toOptions(PERIOD_KINDS, messages.sales.periods)}
-        />
-        {filters.time.span === 'day' && (
-          <DayField timeZone={view.site.timeZone} period={filters.time} onPeriod={(time) => update({ time })} />
-        )}
-        {renderPicker('event', eventOptions(view.events))}
-        <Button icon={SlidersHorizontal} aria-expanded={isExpanded || hasExtraFilters} onClick={() => setExpanded(!isExpanded)}>
+        <div className="sales-filters" data-open={showsAllFilters || filters.time.span !== 'all' || filters.event !== ALL}>
+          <Picker
+            label={messages.sales.period}
+            value={filters.time.span}
+            onChange={(span) => update({ time: createPeriod(span as PeriodKind, siteTime(), view.site.timeZone) })}
+            options={toOptions(PERIOD_KINDS, messages.sales.periods)}
+          />
+          {filters.time.span === 'day' && (
+            <DayField timeZone={view.site.timeZone} period={filters.time} onPeriod={(time) => update({ time })} />
+          )}
+          {renderPicker('event', eventOptions(view.events))}
+        </div>
+        <Button icon={SlidersHorizontal} aria-expanded={showsAllFilters} onClick={() => setExpanded(!isExpanded)}>
           {messages.sales.filters}
         </Button>
-        {(isExpanded || hasExtraFilters) && (
-          <>
+        {hasAccess(view.session, ['reports']) && <CsvButton label={messages.sales.export} query={{ what: 'sales', query: filter }} />}
+        {showsAllFilters && (
+          <div className="sales-filters sales-extra" data-open="true">
             {renderPicker(
               'clerk',
               view.session.clerks.map(({ id, name }) => ({ value: id, label: name })),
@@ -142,7 +158,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
             )}
             {renderPicker('payment', toOptions(PAYMENT_KINDS, messages.payment.kinds))}
             {renderPicker('status', toOptions(STATUSES, messages.sales.statuses))}
-          </>
+          </div>
         )}
       </div>
       <Refunds view={view} />
@@ -174,8 +190,8 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
         <section className="card sales-details scroll" aria-label={messages.sales.details}>
           {selectedSale === null ? (
             <div className="empty">
+              <ScanLine aria-hidden="true" size={48} />
               <p>{messages.sales.choose}</p>
-              {hasAccess(view.session, ['reports']) && <CsvButton query={{ what: 'sales', query: filter }} />}
             </div>
           ) : (
             <SaleDetails
@@ -213,34 +229,29 @@ interface SaleRowProps {
 }
 
 function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
-  const tickets = sale.items.flatMap((item) => item.tickets);
-  // Each fact wraps as a whole, so that a range of numbers is not split at its hyphen.
-  const facts = [...saleText(sale.sale, sale.items, tickets).split(' · '), formatTimestamp(sale.at, view.site.timeZone)];
-  const refundedCount = sale.items.flatMap(({ states }) => states).filter((state) => state === 'void').length;
+  const { items, status } = sale;
+  const refundedCount = items.flatMap(({ states }) => states).filter((state) => state === 'void').length;
   return (
     <li>
-      <button type="button" className={`row-button flex-row row-${sale.status}`} aria-pressed={selected} onClick={onChoose}>
-        <span className="row-text">
-          <strong className="clamp">{soldEventsText(sale.items)}</strong>
-          <span className="row-categories">{sale.items.length === 1 ? sale.items[0]!.categoryName : soldCategoriesText(sale.items)}</span>
-          <span className="row-facts">
-            {facts.map((fact) => (
-              <span key={fact}>{fact} </span>
-            ))}
-          </span>
-          {sale.unreported && <span className="row-unreported">{messages.reserve.unreported}</span>}
+      <button type="button" className={`row-button sale-row row-${status}`} aria-pressed={selected} onClick={onChoose}>
+        <span className="sale-line semibold">
+          <span className="sale-key">{formatDeadline(sale.at, view.site.timeZone, siteTime())}</span>
+          <span className="sale-what fill clamp">{soldCategoriesText(items)}</span>
+          <strong className="sale-what bold numeric">{formatMoney(sale.total, view.site.currency)}</strong>
         </span>
-        <span className="row-amount flex-column numeric">
-          <span>{formatMoney(sale.total, view.site.currency)}</span>
-          {sale.status === 'live' ? (
-            <span className="quiet">
-              {messages.payment.kinds[sale.payment.kind]}
-              {refundedCount > 0 && ` · ${messages.sales.partly(refundedCount)}`}
+        <span className="sale-line note">
+          <span className="sale-key">{messages.result.sale(sale.sale)}</span>
+          {!spansSeveralEvents(items) && (
+            <span className="sale-numbers truncate">
+              {messages.result.numbers(formatTicketRanges(items.flatMap(({ tickets }) => tickets)))}
             </span>
-          ) : (
-            <span className="chip chip-removed">{messages.sales.statuses[sale.status]}</span>
           )}
+          <span className="fill truncate">{spansSeveralEvents(items) ? soldEventsText(items) : items[0]!.eventName}</span>
+          {status !== 'live' && <span className="chip chip-removed">{messages.sales.statuses[status]}</span>}
+          {status === 'live' && refundedCount > 0 && <span className="chip chip-low">{messages.sales.partly(refundedCount)}</span>}
+          {status === 'live' && <span>{messages.payment.kinds[sale.payment.kind]}</span>}
         </span>
+        {sale.unreported && <span className="open-warning">{messages.reserve.unreported}</span>}
       </button>
     </li>
   );

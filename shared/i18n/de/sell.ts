@@ -80,7 +80,6 @@ export const payment: Catalogue['payment'] = {
   other: 'Anderer Betrag',
   missing: (amount) => `${amount} fehlen`,
   change: (amount) => `Rückgeld ${amount}`,
-  both: (given, change) => `${given} gegeben, ${change} zurück`,
   take: 'Übernehmen',
 };
 
@@ -117,7 +116,7 @@ export const result: Catalogue['result'] = {
 
 export const holds: Catalogue['holds'] = {
   title: 'Reservierte Tickets',
-  make: 'Tickets reservieren',
+  make: 'Neue Reservierung',
   text: 'Bis dahin kann sie niemand sonst kaufen. Übrige Tickets gehen danach zurück in den Verkauf.',
   untilWhen: 'Bis',
   do: 'Reservieren',
@@ -132,6 +131,8 @@ export const holds: Catalogue['holds'] = {
   undoOf: (name) => `Freigabe für ${name} rückgängig machen`,
   gone: (left) => `Die Tickets sind inzwischen vergeben und können nicht wieder reserviert werden. Übrig: ${left}.`,
   search: 'Name suchen',
+  clear: 'Suche löschen',
+  matches: (n) => `${n} Treffer`,
   noMatch: (search) => `Keine Reservierung für „${search}“`,
   noMatchHint: 'Einen Teil des Namens versuchen. Abgelaufene Reservierungen stehen nicht mehr in der Liste.',
   total: (n) => `${ticketCount(n)} reserviert`,

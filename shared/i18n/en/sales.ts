@@ -3,10 +3,10 @@
 import { ticketCount } from './plurals';
 
 export const sales = {
-  correct: 'Change payment',
+  correct: 'Correct payment',
   correctText: 'How was it paid? This can be corrected until the shift is closed.',
   text: 'Ticket or sale number',
-  when: 'Time',
+  textHint: 'Type or scan a number',
   period: 'Period',
   periods: { today: 'Today', yesterday: 'Yesterday', day: 'Date', all: 'All' },
   day: 'Date',
@@ -20,7 +20,14 @@ export const sales = {
   reset: 'Clear filters',
   none: 'No sales found',
   noneHint: 'Try fewer filters, or another number.',
-  filters: 'More filters',
+  filters: 'Filters',
+  export: 'Export list',
+  back: 'All sales',
+  total: 'Total',
+  reused: 'A refunded number may be sold again.',
+  net: 'Net',
+  change: (amount: string) => `${amount} change`,
+  partlyRefunded: 'Partly refunded',
   more: 'Show more',
   details: 'Selected sale',
   choose: 'Select a sale or scan a ticket.',
@@ -68,6 +75,8 @@ export const voiding = {
     n === 1
       ? 'One of these tickets was used. A manager must approve the refund, and the place stays taken.'
       : `${n} of these tickets were used. A manager must approve the refund, and their places stay taken.`,
+  chooseTickets: 'Choose tickets',
+  chooseReason: 'Choose a reason',
   keep: 'Keep the sale',
   do: 'Refund the sale',
   some: (n: number) => `Refund ${ticketCount(n)}`,
@@ -79,7 +88,7 @@ export const replacing = {
   title: (sale: string) => `Replace tickets of sale ${sale}?`,
   text: 'Each chosen ticket is printed with a new code, and the gate refuses the old one and its copies. Make sure that this is the buyer. For a damaged ticket, Print is enough.',
   tickets: 'Lost or stolen tickets',
-  do: (n: number) => (n === 0 ? 'Replace and print' : `Replace and print ${ticketCount(n)}`),
+  do: (n: number) => `Replace and print ${ticketCount(n)}`,
   done: (numbers: string, n: number) => (n === 1 ? `Ticket ${numbers} has a new code.` : `Tickets ${numbers} have new codes.`),
   replacement: 'Replacement',
   unprinted: 'A ticket of this sale was replaced. Print what is missing, because the old code no longer works.',

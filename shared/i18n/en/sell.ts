@@ -80,7 +80,6 @@ export const payment = {
   other: 'Other amount',
   missing: (amount: string) => `${amount} short`,
   change: (amount: string) => `Change ${amount}`,
-  both: (given: string, change: string) => `${given} received, ${change} change`,
   take: 'Apply',
 };
 
@@ -116,8 +115,8 @@ export const result = {
 };
 
 export const holds = {
-  title: 'Held tickets',
-  make: 'Hold tickets',
+  title: 'Holds',
+  make: 'New hold',
   text: 'Unclaimed tickets go back on sale when the hold expires.',
   untilWhen: 'Until',
   do: 'Hold',
@@ -125,14 +124,16 @@ export const holds = {
   noneHint: 'Hold tickets for a customer to pay later.',
   until: (time: string) => `until ${time}`,
   sellTo: (name: string) => `Sell to ${name}`,
-  release: 'Release',
-  releaseOf: (name: string) => `Release the hold for ${name}`,
+  release: 'Release hold',
+  releaseOf: (name: string) => `Release hold for ${name}`,
   released: 'Released, and back on sale',
   undo: 'Undo',
   undoOf: (name: string) => `Undo the release for ${name}`,
   gone: (left: number) =>
     `The hold can’t be restored, because its tickets have been taken since. ${left === 0 ? 'None' : `Only ${left}`} left.`,
   search: 'Search by name',
+  clear: 'Clear the search',
+  matches: (n: number) => (n === 1 ? '1 match' : `${n} matches`),
   noMatch: (search: string) => `No hold for “${search}”`,
   noMatchHint: 'Try a part of the name. A hold that has expired is no longer listed.',
   total: (n: number) => `${ticketCount(n)} held`,
