@@ -237,7 +237,7 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     day.recordSale(1, order, await sellCart(page(1)));
     await press(printDialog(page(1)), 'Print');
     await expect(printDialog(page(1))).toContainText('1 ticket printed by Receipt printer');
-    await press(printDialog(page(1)), 'Receipt');
+    await press(printDialog(page(1)), 'Receipt only');
     await expect(printDialog(page(1))).toContainText('Receipt printed by Receipt printer');
     await press(printDialog(page(1)), 'Done');
     await goToScreen(page(1), 'Shift');

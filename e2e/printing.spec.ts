@@ -120,7 +120,7 @@ test('the Printing screen lists questions first, then printers, jobs in progress
   // Each doubtful page has its own row, and the other pages of an order share one. Finished orders are listed newest first.
   await expect.poll(readRows).toEqual(['4', '5', '6', 'printer', 'printer', '7-10', '2-3', '1']);
   await cups.setMode('ok');
-  await expect(page.getByText('In progress')).toBeHidden();
+  await expect(page.locator('[data-testid=print-row]:not([data-state=done])')).toHaveCount(0);
   expect(await readPrinted(cups)).toEqual(['1', '10', '2', '3', '7', '8', '9']);
 });
 
@@ -155,7 +155,7 @@ test('a double tap sells once, prints once, and makes one copy', async ({ soloSi
   await cups.setMode('ok');
   await doubleTap(page.getByTestId('print-row').first().getByRole('button', { name: 'Print a copy' }));
   await expect(page.getByText('Needs attention')).toBeHidden();
-  await expect(page.getByText('In progress')).toBeHidden();
+  await expect(page.locator('[data-testid=print-row]:not([data-state=done])')).toHaveCount(0);
   expect(await readPrinted(cups)).toEqual(['1', '1 COPY 1', '2', '2 COPY 1', '3 COPY 1']);
 });
 
@@ -179,7 +179,7 @@ test('a receipt printer is added in the window, and its drawer opens once for ea
   await press(page, 'Add a receipt printer');
   await page.getByLabel('IP address').fill(`127.0.0.1:${printer.port}`);
   await press(page, 'Save and test', 'Done');
-  await expect(page.getByTestId('printer').first()).toContainText(/Ready.*Selected.*Confirms every ticket/);
+  await expect(page.getByTestId('printer').first()).toContainText(/Ready.*Selected.*Tells the kiosk/);
   /** Returns how often the drawer opens for a request. It opens before the next page, so a test page marks the end. */
   const countPulses = async (request: PageRequest) => {
     const before = printer.pulses;

@@ -274,7 +274,7 @@ test('printed tickets are readable, and their code is signed by the site', async
   expect(await readPreview()).toContain('COPY 1');
   await dialog.getByLabel('Paper').selectOption('roll80');
   const receipts: string[] = [];
-  for (const button of ['Receipt', 'Receipt, copy 1', 'Receipt, copy 2']) {
+  for (const button of ['Receipt only', 'Receipt, copy 1', 'Receipt, copy 2']) {
     await dialog.getByRole('button', { name: button, exact: true }).click();
     const knownFiles = new Set(receipts);
     const listNewFiles = async () => (await readdir(folder)).filter((name) => /^receipt-.*\.pdf$/.test(name) && !knownFiles.has(name));

@@ -142,7 +142,7 @@ async function readShownSale(page: Page): Promise<ShownSale> {
     const text = (selector: string) => element.querySelector(selector)?.textContent ?? '';
     return {
       sale: text('.result-id'),
-      total: text('.result-total').replace(/(Cash|Card|Free)$/, ''),
+      total: text('.result-total'),
       change: text('.result-change strong'),
       tickets: [...element.querySelectorAll('.result-tickets, .result-items strong')].map(({ textContent }) => textContent ?? ''),
     };

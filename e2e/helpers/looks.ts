@@ -120,8 +120,9 @@ function findCrowding({ target, minGap }: { target: number; minGap: number }): s
     if (tile.scrollWidth > tile.clientWidth) problems.push(`"${tile.textContent}" stands out of its tile`);
   for (const part of root.querySelectorAll('*')) {
     const { overflowX, textOverflow } = getComputedStyle(part);
-    // Allow overflow where it is intended: ticket previews and fields scroll sideways, and some texts are only for screen readers.
-    if (part.scrollWidth <= part.clientWidth + 1 || part.closest('.previews, .visually-hidden, input, select') !== null) continue;
+    // Allow overflow where it is intended: events and fields scroll sideways, and some texts are only for screen readers.
+    if (part.scrollWidth <= part.clientWidth + 1 || part.matches('.events, .visually-hidden, .visually-hidden *, input, select, select *'))
+      continue;
     if (textOverflow !== 'ellipsis' && (overflowX !== 'visible' || part.matches('button')))
       problems.push(`"${part.textContent}" is cut off`);
   }

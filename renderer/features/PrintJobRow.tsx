@@ -58,7 +58,10 @@ export function findJobError(job: PrintJobView, printers: readonly PrinterView[]
 }
 
 export function toPrinterError(printer: PrinterView): DisplayError {
-  return { code: null, format: () => `${messages.print.printerStates[printer.state]}. ${printerRemedy(printer)}` };
+  return {
+    code: null,
+    format: () => `${messages.print.fault(messages.print.printerStates[printer.state], printer.label)}. ${printerRemedy(printer)}`,
+  };
 }
 
 /** Describes the tickets of some jobs by their numbers, or by their count if they are for several events. */
@@ -89,9 +92,11 @@ interface PrintJobRowProps {
   readonly jobs: readonly PrintJobView[];
   readonly view: KioskView;
   readonly queue: PrintQueueView;
+  /** Opens the print dialog for a sale whose tickets are on paper. */
+  readonly onReprint?: (sale: string) => void;
 }
 
-export function PrintJobRow({ jobs, view, queue: { printers, choice } }: PrintJobRowProps) {
+export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint }: PrintJobRowProps) {
   const job = jobs[0]!;
   const [error, setError] = useState<DisplayError | null>(null);
   const [refundOpen, setRefundOpen] = useState(false);
@@ -148,6 +153,9 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice } }: PrintJo
       </div>
       <div className="open-actions">
         {job.file !== null && <OpenButton file={job.file} onError={showError} />}
+        {onReprint !== undefined && job.state === 'done' && job.kind === 'tickets' && job.file === null && (
+          <Button onClick={() => onReprint(job.sale)}>{messages.result.reprint}</Button>
+        )}
         {queuedJobs.length > 0 && job.kind !== 'report' && job.printer !== choice.printer && (
           <Button kind="primary" onClick={() => void moveToSelectedPrinter().catch(showError)}>
             {messages.print.move}

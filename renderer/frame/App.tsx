@@ -10,7 +10,7 @@ import { routeQuery, sessionKey } from '../api/queries';
 import { useSettings } from '../api/useSettings';
 import { useConsole } from '../console/useConsole';
 import { localEvents } from '../features/offline';
-import { printProgress } from '../features/printStage';
+import { countTickets, printProgress } from '../features/printStage';
 import { Toast, toast } from '../features/Toast';
 import { useTouchInput } from '../input/touch';
 import type { Flow } from '../kiosks/flows/flow';
@@ -263,6 +263,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
                         })
                       : 'notPrinted'
                   }
+                  queuedCount={countTickets(jobs.filter(isInProgress))}
                   onPrint={onPrint}
                 />
               ) : (

@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { CircleAlert, CircleCheckBig, Eye, Hourglass, Printer as PrinterIcon, Receipt, Send } from 'lucide-react';
-import { useContext, useMemo, useRef, useState } from 'react';
+import { Check, CircleAlert, CircleCheckBig, Eye, Hourglass, Pointer, Printer as PrinterIcon, Receipt, Send } from 'lucide-react';
+import { type CSSProperties, type ReactNode, useContext, useMemo, useRef, useState } from 'react';
 import type { TicketDocument } from '../../shared/api/ipc';
 import {
   isInProgress,
@@ -17,7 +17,16 @@ import { call } from '../api/call';
 import { useRoute } from '../api/queries';
 import { describeJobs, findJobError, findPrinterName, toPrinterError } from '../features/PrintJobRow';
 import { usePaperOptions } from '../features/paperOptions';
-import { countTickets, findOutcome, givesProof, mayHavePrinted, type PrintStage, printerName, printStage } from '../features/printStage';
+import {
+  countTickets,
+  findBlockingPrinter,
+  findOutcome,
+  givesProof,
+  mayHavePrinted,
+  type PrintStage,
+  printerName,
+  printStage,
+} from '../features/printStage';
 import { OpenButton } from '../features/Toast';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -106,6 +115,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const unconfirmedJobs = jobs.filter(mayHavePrinted);
   const needsConfirmation = stage === 'trouble' && unconfirmedJobs.length > 0;
   const isFinished = stage === 'printed' || stage === 'under_way';
+  const isStalled = stage === 'under_way' && jobs.some((job) => findBlockingPrinter(job, queue.printers) !== undefined);
   const confirmAllPrinted = () => {
     setPrintError(null);
     const responses = unconfirmedJobs.map(({ id }) => call('printDecision', { id, decision: 'printed' }));
@@ -118,7 +128,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   };
 
   return (
-    <Dialog className="print-dialog" title={messages.print.title} finished={isFinished} onClose={onClose}>
+    <Dialog className="print-dialog" title={messages.print.title} finished={isFinished && !isStalled} onClose={onClose}>
       <p className="dialog-sub numeric">
         {tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refundedCount)}
       </p>
@@ -128,13 +138,24 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
         frozenSvgs={frozenSvgs}
         selection={selection}
         failed={error !== null}
+        isStalled={isStalled}
         marksPrinted={!isWaitingForMajority}
         findJobs={(ticket) =>
           (ticket.onPaper ? saleJobs : recentJobs).filter((job) => job.tickets.map(ticketKey).includes(ticketKey(ticket)))
         }
         onToggle={(ticket, selected) => setOverrides(new Map([...overrides, [ticketKey(ticket), selected]]))}
       />
-      <JobLine jobs={jobs} stage={stage} queue={queue} selectedPrinter={printerView} error={error} onError={showError} />
+      <JobLine jobs={jobs} stage={stage} queue={queue} selectedPrinter={printerView} error={error} onError={showError}>
+        <p className="job print-hint">
+          <Pointer aria-hidden="true" />
+          {tickets !== null && (
+            <span>
+              <strong className="job-count">{messages.print.selectedCount(selection.length, tickets.length)}</strong>
+              {tickets.length > 1 && messages.print.selectHint}
+            </span>
+          )}
+        </p>
+      </JobLine>
       <div className="print-actions">
         <SelectField
           label={messages.print.printer}
@@ -152,7 +173,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
         )}
         {!needsConfirmation && (
           <Button icon={Receipt} disabled={tickets === null || isPrintingReceipt} onClick={() => void submitJobs({ receipt: true })}>
-            {receiptCount === 0 ? messages.print.receipt : messages.print.receiptCopy(receiptCount)}
+            {receiptCount === 0 ? messages.print.receiptOnly : messages.print.receiptCopy(receiptCount)}
           </Button>
         )}
         {isFinished || stage === 'look' ? (
@@ -163,8 +184,8 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
                 {messages.print.again}
               </Button>
             )}
-            <Button kind="primary" ref={mainButton} onClick={isFinished ? onClose : confirmAllPrinted}>
-              {isFinished ? messages.common.done : messages.print.allPrinted}
+            <Button kind={isStalled ? undefined : 'primary'} ref={mainButton} onClick={isFinished ? onClose : confirmAllPrinted}>
+              {isStalled ? messages.print.keepWaiting : isFinished ? messages.common.done : messages.print.allPrinted}
             </Button>
           </>
         ) : (
@@ -222,6 +243,8 @@ interface PreviewsProps {
   readonly frozenSvgs: ReadonlyMap<string, string>;
   readonly selection: readonly TicketDocument[];
   readonly failed: boolean;
+  /** Whether the jobs are held up by the printer, for example because it has no paper. */
+  readonly isStalled: boolean;
   /**
    * Whether to label the tickets that were printed earlier. This is false while a job is waiting for a majority, because the label would
    * suggest that the job is done.
@@ -231,7 +254,11 @@ interface PreviewsProps {
   readonly onToggle: (ticket: TicketDocument, selected: boolean) => void;
 }
 
-function Previews({ tickets, frozenSvgs, selection, failed, marksPrinted, findJobs, onToggle }: PreviewsProps) {
+function scrollIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
+
+function Previews({ tickets, frozenSvgs, selection, failed, isStalled, marksPrinted, findJobs, onToggle }: PreviewsProps) {
   // Memoize the image URLs, because a sale can have a hundred previews.
   const images = useMemo(
     () =>
@@ -241,8 +268,9 @@ function Previews({ tickets, frozenSvgs, selection, failed, marksPrinted, findJo
       })),
     [tickets, frozenSvgs],
   );
+  const waitingTickets = isStalled ? (tickets ?? []).filter((ticket) => findJobs(ticket).some(isInProgress)) : [];
   return (
-    <ScrollRegion className="previews" aria-label={messages.print.previews}>
+    <ScrollRegion className="previews" style={{ '--count': tickets?.length } as CSSProperties} aria-label={messages.print.previews}>
       {images === undefined ? (
         <p className="previews-empty">{failed ? messages.print.noTickets : messages.print.loading}</p>
       ) : (
@@ -254,13 +282,18 @@ function Previews({ tickets, frozenSvgs, selection, failed, marksPrinted, findJo
               key={ticketKey(ticket)}
               type="button"
               className="preview"
+              ref={ticket === waitingTickets[0] ? scrollIntoView : undefined}
               aria-pressed={selected}
               aria-label={messages.print.choose(ticket.number, selected)}
               onClick={() => onToggle(ticket, !selected)}
             >
               <img alt={messages.print.preview(ticket.number)} src={src} />
-              {marksPrinted && (ticket.onPaper || outcome !== 'issued') && (
-                <span className="preview-mark">{messages.print.progresses[outcome]}</span>
+              {selected && !isStalled && <Check className="preview-tick" aria-hidden="true" />}
+              {waitingTickets.includes(ticket) ? (
+                <span className="preview-waiting">{messages.print.waiting}</span>
+              ) : (
+                marksPrinted &&
+                (ticket.onPaper || outcome !== 'issued') && <span className="preview-mark">{messages.print.progresses[outcome]}</span>
               )}
             </button>
           );
@@ -277,9 +310,11 @@ interface JobLineProps {
   readonly selectedPrinter: PrinterView | undefined;
   readonly error: DisplayError | null;
   readonly onError: (error: unknown) => void;
+  /** Shown while there is nothing to report. */
+  readonly children: ReactNode;
 }
 
-function JobLine({ jobs, stage, queue, selectedPrinter, error, onError }: JobLineProps) {
+function JobLine({ jobs, stage, queue, selectedPrinter, error, onError, children }: JobLineProps) {
   const blockedJob = stage === 'look' || stage === 'under_way' ? undefined : jobs.find(needsClerk);
   const problem = error ?? (blockedJob === undefined ? null : findJobError(blockedJob, queue.printers));
   if (problem !== null) {
@@ -294,7 +329,7 @@ function JobLine({ jobs, stage, queue, selectedPrinter, error, onError }: JobLin
   }
   const [first] = jobs;
   if (first === undefined) {
-    if (selectedPrinter === undefined || isPrinterUsable(selectedPrinter.state)) return null;
+    if (selectedPrinter === undefined || isPrinterUsable(selectedPrinter.state)) return children;
     return (
       <StatusLine tone="waits" icon={CircleAlert}>
         <ErrorText error={toPrinterError(selectedPrinter)} />
@@ -330,6 +365,7 @@ function JobLine({ jobs, stage, queue, selectedPrinter, error, onError }: JobLin
     .map((job) => findJobError(job, queue.printers))
     .find((cause) => cause !== null);
   const doneCount = countTickets(jobs.filter(({ state }) => state === 'done'));
+  const waitingCount = countTickets(jobs.filter(isInProgress));
   const countText = givesProof(queue.printers.find(({ name }) => name === first.printer))
     ? messages.print.printedCount
     : messages.print.sentCount;
@@ -344,7 +380,10 @@ function JobLine({ jobs, stage, queue, selectedPrinter, error, onError }: JobLin
               : countText(doneCount, countTickets(jobs), printer)}
         </span>
       ) : (
-        <ErrorText error={waitReason} />
+        <span>
+          {waitingCount > 0 && <strong className="job-count">{messages.print.waitingCount(waitingCount, countTickets(jobs))}</strong>}
+          <ErrorText error={waitReason} />
+        </span>
       )}{' '}
     </StatusLine>
   );

@@ -1,4 +1,4 @@
-import { CircleCheck, CircleHelp, FileText, Plus, Printer, TriangleAlert } from 'lucide-react';
+import { Check, CircleCheck, CircleHelp, FileText, Plus, Printer, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { isPrinterUsable, type PrintChoice, type PrinterView, type PrintQueueView } from '../../shared/api/printing';
@@ -84,7 +84,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
           </span>
         </div>
         <Button
-          kind={isSelected ? 'primary' : undefined}
+          icon={isSelected ? Check : undefined}
           aria-pressed={isSelected}
           onClick={() => onChoice({ printer: name, paper: choice.paper })}
         >
@@ -99,7 +99,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
       <p className="printer-facts">
         {receipt !== undefined && (
           <span>
-            {messages.print.papers[receipt.paper]} · {receipt.address.startsWith('/') ? texts.connections.usb : receipt.address}
+            {messages.print.papers[receipt.paper]} · {texts.connections[receipt.address.startsWith('/') ? 'usb' : 'network']}
             {receipt.hasDrawer && ` · ${texts.drawer}`}
           </span>
         )}

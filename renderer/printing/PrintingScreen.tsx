@@ -26,7 +26,7 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
   const renderRows = (jobs: typeof queue.jobs, total: number) => (
     <>
       {groupJobs(jobs.slice(0, JOBS_LISTED_MAX)).map((group) => (
-        <PrintJobRow key={group.at(-1)!.id} jobs={group} view={view} queue={queue} />
+        <PrintJobRow key={group.at(-1)!.id} jobs={group} view={view} queue={queue} onReprint={onPrint} />
       ))}
       {total > JOBS_LISTED_MAX && <li className="quiet">{messages.log.more(total - JOBS_LISTED_MAX)}</li>}
     </>
@@ -45,7 +45,7 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
             </li>
           </Section>
         )}
-        {activeJobs.length > 0 && <Section title={messages.print.underWay}>{renderRows(activeJobs, queue.inProgress)}</Section>}
+        {activeJobs.length > 0 && <Section title={messages.print.queue}>{renderRows(activeJobs, queue.inProgress)}</Section>}
         {otherUnprintedSales.length > 0 && (
           <Section title={messages.openSales.unprintedTitle}>
             {otherUnprintedSales.map(({ sale }) => (

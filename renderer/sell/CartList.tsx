@@ -42,11 +42,9 @@ export function CartList({ cart, hold, events, school, currency, selection, onCh
           return (
             <li key={`${eventId}/${categoryId}`} className="cart-line strip" data-chosen={isSelected}>
               <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => onChoose(eventId, categoryId)}>
-                <span className="cart-what flex-column">
-                  <strong>{messages.sell.order(n, categoryName)}</strong>
-                  <span className="truncate note">
-                    <EventName name={eventName} school={school} />
-                  </span>
+                <strong className="cart-what">{messages.sell.order(n, categoryName)}</strong>
+                <span className="cart-event clamp note">
+                  <EventName name={eventName} school={school} />
                 </span>
                 <span className="cart-price bold numeric">
                   {price !== null && price !== quotedPrice && <del>{formatMoney(quotedPrice * n, currency)}</del>}{' '}
@@ -63,7 +61,7 @@ export function CartList({ cart, hold, events, school, currency, selection, onCh
           );
         })}
       </ul>
-      <Button kind="quiet" onClick={ignoreDoubleTap(() => onCart([]))}>
+      <Button className="cart-clear" onClick={ignoreDoubleTap(() => onCart([]))}>
         {messages.cart.clear}
       </Button>
     </section>

@@ -26,15 +26,12 @@ export function EventTile({ event, view, school, selected, onSelect }: EventTile
   const phase = eventPhase(event, siteTime());
   return (
     <button type="button" className={`event event-${stock}`} aria-pressed={selected} disabled={!canBeSold(event)} onClick={onSelect}>
-      <Stub
-        event={event}
-        timeZone={view.site.timeZone}
-        phaseLabel={phase === 'doors_open' || phase === 'started' ? messages.events.phases[phase] : null}
-      />
+      <Stub event={event} timeZone={view.site.timeZone} />
       <span className="event-body flex-column">
         <span className="event-name clamp">
           <EventName name={event.name} school={school} />
         </span>
+        {(phase === 'doors_open' || phase === 'started') && <span className="event-phase note">{messages.events.phases[phase]}</span>}
         <span className="event-stock flex-row numeric">
           {(stock === 'sold_out' || stock === 'closed') && <CircleSlash aria-hidden="true" />}
           {stock === 'low' && <TriangleAlert aria-hidden="true" />}
@@ -50,8 +47,7 @@ export function EventTile({ event, view, school, selected, onSelect }: EventTile
   );
 }
 
-/** Shows the event's date. A `phaseLabel`, such as "Doors open", replaces the start time. */
-function Stub({ event: { starts, allDay }, timeZone, phaseLabel }: { event: EventState; timeZone: string; phaseLabel: string | null }) {
+function Stub({ event: { starts, allDay }, timeZone }: { event: EventState; timeZone: string }) {
   if (starts === undefined) {
     return (
       <span className="event-stub flex-column">
@@ -70,8 +66,8 @@ function Stub({ event: { starts, allDay }, timeZone, phaseLabel }: { event: Even
       <span className="event-day numeric" aria-hidden="true">
         {day}
       </span>
-      <span className="event-when" aria-hidden={phaseLabel === null}>
-        {phaseLabel ?? when}
+      <span className="event-when" aria-hidden="true">
+        {when}
       </span>
     </span>
   );

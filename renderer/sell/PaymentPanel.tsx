@@ -71,7 +71,14 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
             aria-label={messages.payment.other}
             onClick={() => setKeypadOpen(true)}
           >
-            {isCustomAmount ? <FittedLabel text={formatNarrowMoney(givenCents, currency, true)} /> : <Keyboard aria-hidden="true" />}
+            {isCustomAmount ? (
+              <FittedLabel text={formatNarrowMoney(givenCents, currency, true)} />
+            ) : (
+              <>
+                <Keyboard aria-hidden="true" />
+                {messages.payment.otherShort}
+              </>
+            )}
           </ToggleButton>
         </fieldset>
       )}

@@ -2,12 +2,13 @@ import { CircleCheckBig, CircleX, Hourglass, Undo2 } from 'lucide-react';
 import type { PrinterState } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { PendingSale } from '../../shared/api/till';
+import type { SoldItem } from '../../shared/domain/sales';
 import { computeRefund, computeTakings } from '../../shared/domain/takings';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { AgreementDots } from '../features/AgreementDots';
 import { LargeAmount, RefundDue } from '../features/LargeAmount';
 import { isOffline, localTicketsLeft } from '../features/offline';
-import { orderText } from '../features/orderText';
+import { countText, findName, groupByEvent, orderText } from '../features/orderText';
 import type { PrintProgress } from '../features/printStage';
 import { includeHeld } from '../features/stock';
 import { toast } from '../features/Toast';
@@ -18,6 +19,7 @@ import { ErrorText, inputError, refusalError } from '../ui/errors';
 import { formatMoney } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { type Cart, countTickets } from './cart';
+import { EventName } from './EventName';
 import { reducedOffer, type SaleState } from './useSale';
 
 interface ResultPanelProps {
@@ -26,6 +28,9 @@ interface ResultPanelProps {
   readonly agreed: readonly number[];
   readonly view: KioskView;
   readonly printing: PrintProgress | PrinterState;
+  /** How many tickets of the sale are in the print queue. */
+  readonly queuedCount: number;
+  readonly school: string;
   /** True if the sale was undone at this kiosk, whose clerk must then return the money. */
   readonly undoneHere: boolean;
   /** True if the clerk began the next order before seeing this result. */
@@ -116,6 +121,8 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
       const { sold } = state;
       const progress = props.printing;
       const { progresses, printerStates } = messages.print;
+      // The job continues when the printer is ready again, so printing it once more would only make copies.
+      const isStalled = progress in printerStates;
       const { change, kind } = sold.payment;
       const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);
       return (
@@ -123,8 +130,13 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
           <ResultHeading icon={CircleCheckBig} title={messages.result.sold} />
           {change > 0 && <LargeAmount testId="change-due" label={messages.result.changeDue} amount={formatMoney(change, currency)} />}
           <ScrollRegion className="result-details flex-column">
-            <p className="result-total numeric">
-              {formatMoney(sold.total, currency)} <span className="result-kind">{messages.payment.kinds[kind]}</span>
+            <p className="result-paid numeric">
+              {messages.sell.total} <strong className="result-total">{formatMoney(sold.total, currency)}</strong> ·{' '}
+              <span>
+                {kind === 'cash' && change > 0
+                  ? messages.payment.givenAmount(formatMoney(cash + change, currency))
+                  : messages.payment.kinds[kind]}
+              </span>
             </p>
             {kind === 'split' && card > 0 && <p>{messages.payment.parts(formatMoney(cash, currency), formatMoney(card, currency))}</p>}
             {change === 0 && rounding !== 0 && <p>{messages.payment.inCash(formatMoney(cash, currency))}</p>}
@@ -134,14 +146,9 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
                 <p>{orderText(sold.items, view.events)}</p>
               </>
             ) : (
-              <ul className="result-items">
-                {sold.items.map((item) => (
-                  <li key={`${item.event}/${item.category}`} className="strip">
-                    <span className="truncate">{orderText([item], view.events)}</span>{' '}
-                    <strong className="truncate">{messages.result.numbers(formatTicketRanges(item.tickets))}</strong>
-                  </li>
-                ))}
-              </ul>
+              groupByEvent(sold.items).map((items) => (
+                <SoldItems key={items[0]!.event} items={items} events={view.events} school={props.school} />
+              ))
             )}
           </ScrollRegion>
           <p className="result-agreed flex-row" data-unreported={sold.unreported}>
@@ -150,12 +157,17 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
             {!sold.unreported && <AgreementDots kiosks={view.kiosks} slot={sold.slot} agreed={props.agreed} />}
           </p>
           <div className="result-actions">
-            <span className="result-printed" data-fault={progress === 'unknown' || progress in printerStates}>
+            <span className="result-printed" data-fault={progress === 'unknown' || isStalled}>
+              {isStalled && (
+                <strong className="result-waiting">{messages.print.waitingCount(props.queuedCount, sold.tickets.length)}</strong>
+              )}{' '}
               {{ ...progresses, ...printerStates }[progress]}
             </span>
-            <Button onClick={ignoreDoubleTap(() => props.onPrint(sold.sale))}>
-              {progress === 'notPrinted' || progress === 'unknown' ? messages.common.print : messages.result.reprint}
-            </Button>
+            {!isStalled && (
+              <Button onClick={ignoreDoubleTap(() => props.onPrint(sold.sale))}>
+                {progress === 'notPrinted' || progress === 'unknown' ? messages.common.print : messages.result.reprint}
+              </Button>
+            )}
             <Button onClick={ignoreDoubleTap(() => (offline ? toast(inputError(() => messages.reserve.notNow)) : props.onUndo(sold.sale)))}>
               {messages.result.undo}
             </Button>
@@ -200,6 +212,27 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
       );
     }
   }
+}
+
+/** Lists the items of a sale that are for one event, below the event's name. */
+function SoldItems({ items, events, school }: { items: readonly SoldItem[]; events: KioskView['events']; school: string }) {
+  const eventId = items[0]!.event;
+  const categories = events.find(({ id }) => id === eventId)?.categories ?? [];
+  return (
+    <div className="result-items">
+      <p className="truncate semibold">
+        <EventName name={findName(events, eventId)} school={school} />
+      </p>
+      <ul>
+        {items.map((item) => (
+          <li key={item.category} className="strip">
+            <span className="truncate">{countText([item], findName(categories, item.category))}</span>{' '}
+            <strong className="truncate">{messages.result.numbers(formatTicketRanges(item.tickets))}</strong>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
 }
 
 function formatTickets(tickets: readonly number[]): string {

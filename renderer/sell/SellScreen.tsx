@@ -37,6 +37,8 @@ interface SellScreenProps {
   readonly order: OrderEditor;
   readonly sale: Sale;
   readonly printing: PrintProgress | PrinterState;
+  /** How many tickets of the last sale are in the print queue. */
+  readonly queuedCount: number;
   readonly onPrint: (sale: string) => void;
 }
 
@@ -47,7 +49,7 @@ interface OrderDraft {
 }
 
 /** The Sell screen. It reports a sale as sold only once it is recorded in the log or, while offline, in the kiosk's own ledger. */
-export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenProps) {
+export function SellScreen({ view, order, sale, printing, queuedCount, onPrint }: SellScreenProps) {
   const { category, quantity, cart, hold } = order;
   const events = includeHeld(localEvents(view), hold?.id);
   const event = events.find(({ id }) => id === order.event?.id) ?? null;
@@ -91,11 +93,15 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   const showsCart = cart.length > 0 && canBeginSale(sale.state) && !sale.unseen;
 
   const screen = useRef<HTMLDivElement>(null);
-  // Scroll the selection into view, because the arrow keys can select an event or category that is off screen.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the selection changes
+  // Scroll the selection into view, because the arrow keys or a change of the window's size can leave it off screen.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new observer reports at once, so it also scrolls to a new selection
   useEffect(() => {
-    for (const element of screen.current?.querySelectorAll('.event[aria-pressed="true"], .categories [aria-pressed="true"]') ?? [])
-      element.scrollIntoView({ block: 'nearest' });
+    const observer = new ResizeObserver(() => {
+      for (const element of screen.current?.querySelectorAll('.event[aria-pressed="true"], .categories [aria-pressed="true"]') ?? [])
+        element.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    });
+    observer.observe(screen.current!);
+    return () => observer.disconnect();
   }, [event?.id, category?.id]);
 
   const typing = useRef(NO_TYPING);
@@ -197,6 +203,8 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             agreed={sale.agreed}
             view={view}
             printing={printing}
+            queuedCount={queuedCount}
+            school={school}
             undoneHere={sale.undoneHere}
             ordering={sale.unseen}
             onPrint={onPrint}

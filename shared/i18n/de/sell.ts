@@ -78,6 +78,7 @@ export const payment: Catalogue['payment'] = {
   givenAmount: (amount) => `${amount} gegeben`,
   inCash: (amount) => `Bar ${amount}`,
   other: 'Anderer Betrag',
+  otherShort: 'Anderer',
   missing: (amount) => `${amount} fehlen`,
   change: (amount) => `Rückgeld ${amount}`,
   take: 'Übernehmen',

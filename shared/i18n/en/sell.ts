@@ -78,6 +78,7 @@ export const payment = {
   givenAmount: (amount: string) => `${amount} received`,
   inCash: (amount: string) => `In cash ${amount}`,
   other: 'Other amount',
+  otherShort: 'Other',
   missing: (amount: string) => `${amount} short`,
   change: (amount: string) => `Change ${amount}`,
   take: 'Apply',
