@@ -244,7 +244,7 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     await press(page(1), 'Pay out');
     await page(1).getByLabel('Reason').fill('To the safe');
     await typeAmount(page(1), 'Amount', PAY_OUT);
-    await press(page(1), 'Confirm');
+    await press(page(1), /^Pay out \$/);
     await expect(page(1).getByTestId('shift-report')).toContainText('To the safe');
     day.tills[1].cash -= PAY_OUT;
     await printReport(1);

@@ -69,7 +69,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await press(page, 'Pay out');
   await typeAmount(page, 'Amount', 90_000);
   await dialog.getByLabel('Reason').fill('to the safe');
-  await dialog.getByRole('button', { name: 'Confirm' }).click();
+  await dialog.getByRole('button', { name: 'Pay out $900.00' }).click();
   await expect(dialog.getByRole('alert')).toBeVisible();
   await expectCode(dialog, 'drawer_short');
   await checkLayout('cash-out-refused');

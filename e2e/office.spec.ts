@@ -109,7 +109,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await page.getByRole('button', { name: 'Pay out' }).click();
   await page.getByLabel('Reason').fill('to the safe');
   await typeAmount(page, 'Amount', 5_000);
-  await page.getByRole('dialog').getByRole('button', { name: 'Confirm' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Pay out $50.00' }).click();
   await expect(page.getByTestId('shift-report')).toContainText('-$50.00');
   await expect(page.getByTestId('shift-report')).toContainText('Expected in the drawer$74.00');
   await page.getByRole('button', { name: 'Count and close' }).click();
@@ -154,7 +154,7 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
   await goToScreen(page, 'Reports');
   const pdf = await exportReport(page, 'PDF', /Saved as (.+\.pdf)$/);
   const text = await readText(pdf);
-  for (const part of ['Sales report', 'match, Adult', '$24.00', 'Maria', 'Cash', 'Kiosk 1']) expect(text).toContain(part);
+  for (const part of ['Sales report', 'match', 'Adult', '$24.00', 'Maria', 'Cash', 'Kiosk 1']) expect(text).toContain(part);
   expect(text.match(/\$24\.00/g)!.length).toBeGreaterThanOrEqual(5);
   // The PDF keeps its light colours in the dark and high-contrast themes, whose colours would not be readable on paper.
   const lightColours = await readColours(pdf);
@@ -184,7 +184,7 @@ test('a Z report never changes; later cancellations are listed below it', async 
   expect(await soloSite.ask(1, { op: 'cancel', target: 'late' })).toMatchObject({ ok: true });
   // Check the Z report twice: as it is already shown, and after opening it again from the list of reports.
   for (const fromList of [false, true]) {
-    if (fromList) await page.getByRole('region', { name: 'Reports' }).getByRole('button', { name: 'Z report 1' }).click();
+    if (fromList) await page.getByRole('region', { name: 'Shifts' }).getByRole('button', { name: 'Z report 1' }).click();
     await expect(zReport).toContainText('Expected in the drawer$124.00');
     await expect(zReport).toContainText('Difference-$24.00');
     await expect(zReport).toContainText('1 sale cancelled since, Cash-$24.00');
@@ -289,9 +289,9 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await signOut(page, 'Tom');
   await signIn(page, 'Maria', '4711');
   await goToScreen(page, 'Shift');
-  await page.getByRole('button', { name: /^X report, shift 1/ }).click();
+  await page.getByRole('button', { name: /^Tom.*Shift 1/ }).click();
   await page.getByRole('button', { name: 'Count and close shift 1' }).click();
-  await expect(page.getByRole('dialog')).toContainText('Tom, kiosk 1, opened');
+  await expect(page.getByRole('dialog')).toContainText('Tom, shift 1');
   await countAndClose(page, 500);
   const zReport = page.getByTestId('shift-report');
   await expect(zReport).toContainText('Z report 1');

@@ -114,7 +114,7 @@ async function fillDrawerDialog(page: Page, step: 'Pay in' | 'Pay out', cents: n
   await button(page, step).click();
   await dialog(page).getByLabel('Reason').fill('Bank');
   await typeAmount(page, 'Amount', cents);
-  return button(page, 'Confirm');
+  return button(dialog(page), new RegExp(`^${step} `));
 }
 
 async function fillRefundDialog(page: Page): Promise<Locator> {
@@ -250,7 +250,7 @@ test('the actions of a manager', async ({ cluster }) => {
 
   await cluster.ask(2, { op: 'shift', clerk: 'ann', action: { kind: 'open', float: 500 } });
   await goToScreen(page, 'Shift');
-  await button(page, /X report.*shift 2/i).click();
+  await button(page, /Shift 2 ·/).click();
   await button(page, 'Count and close shift 2').click();
   await typeAmount(page, 'Other amount', 500);
   await tapDuringStall(cluster, button(page, 'Close the shift'), page.getByTestId('shift-report').filter({ hasText: 'Closed by Maria' }));

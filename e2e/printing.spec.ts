@@ -201,7 +201,7 @@ test('a receipt printer is added in the window, and its drawer opens once for ea
   const piecesBefore = printer.pieces.length;
   printer.setFault('paper', true);
   await goToScreen(page, 'Shift');
-  await page.getByRole('button', { name: 'X report, shift 1' }).click();
+  await page.getByRole('button', { name: 'Shift 1 ·' }).click();
   await page.getByRole('button', { name: 'Print', exact: true }).click();
   await expect(page.getByTestId('print-row')).toContainText(/X report.*Out of paper/);
   printer.setFault('paper', false);

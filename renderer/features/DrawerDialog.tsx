@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
+import { ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 import { TextField } from '../ui/fields';
@@ -9,6 +10,7 @@ import { formatMoney } from '../ui/format';
 import { findLargestNote } from './denominations';
 import { OfflineDialog } from './OfflineDialog';
 import { isOffline } from './offline';
+import { findName } from './orderText';
 import { toast } from './Toast';
 import { useAction } from './useAction';
 
@@ -32,6 +34,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   const { run, busy, error, dialog } = useAction(onClose);
   const isCashMovement = step !== 'open';
   const canSubmit = !busy && cents !== null && (!isCashMovement || (cents > 0 && reason.trim() !== ''));
+  const { shift, clerks } = view.session;
   const texts = messages.shift.steps[step];
   const submit = async () => {
     if (!canSubmit) return;
@@ -43,9 +46,20 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   if (isCashMovement && isOffline(view) && !busy && error === null) return <OfflineDialog title={texts.title} onClose={onClose} />;
   return (
     <Dialog title={texts.title} onClose={onClose}>
-      <p>{texts.text}</p>
+      <p>
+        {isCashMovement && shift !== null ? messages.shift.owner(findName(clerks, shift.clerk), shift.shift) : messages.shift.floatHint}
+      </p>
       <DialogForm className="form-beside" onSubmit={submit}>
         {isCashMovement && <TextField label={messages.common.reason} maxLength={200} value={reason} onValue={setReason} />}
+        {isCashMovement && (
+          <div className="options">
+            {Object.values(messages.shift.reasons[step]).map((text) => (
+              <ToggleButton key={text} on={reason === text} onClick={() => setReason(text)}>
+                {text}
+              </ToggleButton>
+            ))}
+          </div>
+        )}
         <AmountPad
           label={texts.amount}
           currency={view.site.currency}
@@ -54,7 +68,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
         />
         <ErrorLine error={error} />
       </DialogForm>
-      <DialogActions confirm={texts.done} disabled={!canSubmit} />
+      <DialogActions confirm={texts.done(formatMoney(cents ?? 0, view.site.currency))} disabled={!canSubmit} />
       {dialog}
     </Dialog>
   );

@@ -3,13 +3,12 @@ import uPlot from 'uplot';
 import { useEffect } from '../ui/effects';
 import 'uplot/dist/uPlot.min.css';
 import type { SalesReport } from '../../shared/api/reports';
-import { centsPerUnit } from '../../shared/domain/money';
 import { useSettings } from '../api/useSettings';
 import { messages, useLanguage } from '../messages';
-import { formatMoney } from '../ui/format';
+import { formatMoney, formatNumber } from '../ui/format';
 import { type Bars, tickLabels, toBars } from './hours';
 
-const HEIGHT_PX = 220;
+const HEIGHT_PX = 240;
 /** The width of the printed chart, which fits an A4 page. */
 const PAPER_WIDTH_PX = 640;
 const SECONDS_PER_HOUR = 3_600;
@@ -19,7 +18,9 @@ const TICK_STEPS_HOURS = { hour: [1, 2, 3, 6, 12, 24], day: [24, 48, 168, 336, 7
 /** The height of the time axis, with room for two lines: the hour and the date. */
 const AXIS_HEIGHT_PX = 42;
 /** Space before the first bar and after the last one, as a fraction of the hour or day that one bar covers. */
-const MARGIN_RATIO = 0.67;
+const MARGIN_RATIO = 0.5;
+/** The height of a line of the figures above a bar. */
+const LINE_HEIGHT_PX = 18;
 
 interface HoursChartProps {
   readonly hours: SalesReport['hours'];
@@ -27,7 +28,7 @@ interface HoursChartProps {
   readonly currency: string;
 }
 
-/** A chart of tickets and revenue by hour or day. It is hidden from screen readers, because a table shows the same figures. */
+/** A chart of the tickets sold by hour or day. It is hidden from screen readers, because a table shows the same figures. */
 export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
   const container = useRef<HTMLDivElement>(null);
   const [{ theme }] = useSettings();
@@ -75,15 +76,11 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
   // When sales come in, update only the data, which is much cheaper than recreating the chart.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new chart needs the data too
   useEffect(() => {
-    plot.current?.setData([bars.from, bars.tickets, bars.cents.map((value) => value && value / centsPerUnit(currency))]);
+    plot.current?.setData([bars.from, bars.tickets, bars.cents]);
   }, [bars, currency, theme, language]);
   return (
     <figure className="card chart" aria-hidden="true">
-      <figcaption className="chart-legend">
-        <span className="chart-tickets">{messages.reports.tickets}</span>
-        <strong>{bars.unit === 'hour' ? messages.reports.perHour : messages.reports.perDay}</strong>
-        <span className="chart-revenue">{messages.reports.revenue}</span>
-      </figcaption>
+      <figcaption>{messages.reports.chart[bars.unit]}</figcaption>
       <div ref={container} className="chart-place" />
     </figure>
   );
@@ -96,22 +93,23 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
   const axis = {
     stroke: colorGetter('--ink-quiet'),
     font,
-    grid: { stroke: colorGetter('--line'), width: 1, dash: [3, 5] },
+    grid: { show: false },
     ticks: { show: false },
   };
-  const barPaths = uPlot.paths.bars!({ size: [0.7, 56], radius: 0.15 });
+  const barPaths = uPlot.paths.bars!({ size: [0.6, 88], radius: 0.08 });
   const fromZero: uPlot.Scale = { range: (_chart, min, max) => uPlot.rangeNum(Math.min(0, min), Math.max(1, max), 0.1, true) };
   const paddingSeconds = MARGIN_RATIO * SECONDS_PER_HOUR * (unit === 'hour' ? 1 : HOURS_PER_DAY);
   return {
     width,
     height: HEIGHT_PX,
+    padding: [2 * LINE_HEIGHT_PX, 0, 0, 0],
+    hooks: { draw: [(chart) => drawFigures(chart, currency, style)] },
     tzDate: (seconds) => uPlot.tzDate(new Date(seconds * 1_000), timeZone),
     cursor: { show: false },
     legend: { show: false },
     scales: {
       x: { time: true, range: ({ data: [times] }) => [times[0]! - paddingSeconds, times[times.length - 1]! + paddingSeconds] },
       tickets: fromZero,
-      money: fromZero,
     },
     series: [
       {},
@@ -124,19 +122,14 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
         paths: barPaths,
         points: { show: false },
       },
-      {
-        label: messages.reports.revenue,
-        scale: 'money',
-        stroke: colorGetter('--chart-money'),
-        width: 3,
-        points: { show: true, size: 13, width: 2, stroke: colorGetter('--card'), fill: colorGetter('--chart-money') },
-      },
+      // The revenue is only written above the bars.
+      { scale: 'money', show: false },
     ],
     axes: [
       {
         ...axis,
         size: AXIS_HEIGHT_PX,
-        grid: { show: false },
+        border: { show: true, stroke: colorGetter('--line-strong'), width: 1 },
         space: 64,
         incrs: TICK_STEPS_HOURS[unit].map((hours) => hours * SECONDS_PER_HOUR),
         values: (_chart, ticks) => tickLabels(ticks, unit, timeZone, messages.locale),
@@ -144,21 +137,39 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
       {
         ...axis,
         scale: 'tickets',
-        stroke: colorGetter('--accent'),
-        size: 48,
+        size: 52,
         filter: (_chart, ticks) => ticks.map((tick) => (Number.isInteger(tick) ? tick : null)),
-      },
-      {
-        ...axis,
-        scale: 'money',
-        stroke: colorGetter('--chart-money'),
-        side: 1,
-        size: 90,
-        grid: { show: false },
-        values: (_chart, ticks) => ticks.map((tick) => formatMoney(Math.round(tick * centsPerUnit(currency)), currency, true)),
       },
     ],
   };
+}
+
+/** Writes the tickets and the revenue above each bar, unless the bars are too close together for that. */
+function drawFigures(chart: uPlot, currency: string, style: CSSStyleDeclaration): void {
+  const { ctx, bbox } = chart;
+  const [times, tickets, cents] = chart.data as [number[], number[], number[]];
+  const amounts = cents.map((amount) => formatMoney(amount, currency, true));
+  const setFont = (weight: number, color: string) => {
+    ctx.font = `${weight} ${14 * uPlot.pxRatio}px ${style.getPropertyValue('--font')}`;
+    ctx.fillStyle = resolveColor(style.getPropertyValue(color));
+  };
+  const writeLine = (texts: readonly string[], linesUp: number) => {
+    for (const [index, text] of texts.entries()) {
+      const top = chart.valToPos(Math.max(0, tickets[index]!), 'tickets', true);
+      ctx.fillText(text, chart.valToPos(times[index]!, 'x', true), top - (2 + linesUp * LINE_HEIGHT_PX) * uPlot.pxRatio);
+    }
+  };
+  // Restore the canvas afterwards, because the chart remembers the styles that it has set.
+  ctx.save();
+  ctx.textAlign = 'center';
+  ctx.textBaseline = 'bottom';
+  setFont(400, '--ink-quiet');
+  if (amounts.every((text) => ctx.measureText(`${text} `).width < bbox.width / times.length)) {
+    writeLine(amounts, 0);
+    setFont(700, '--ink');
+    writeLine(tickets.map(formatNumber), 1);
+  }
+  ctx.restore();
 }
 
 /** Resolves a CSS colour value by applying it to a temporary element, because a canvas does not understand light-dark(). */

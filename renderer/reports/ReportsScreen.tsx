@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { Figures, ReportQuery } from '../../shared/api/reports';
+import type { EventFigures, Figures, ReportQuery } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { toDateInput } from '../../shared/domain/day';
 import { siteTime, useNow } from '../api/clock';
@@ -40,7 +40,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           label={messages.sales.event}
           value={event}
           onChange={setEvent}
-          all={messages.sales.all}
+          all={messages.log.allEvents}
           options={eventOptions(view.events)}
         />
         <div className="page-actions cluster">
@@ -62,8 +62,9 @@ export function ReportsScreen({ view }: { view: KioskView }) {
             </p>
           </header>
           {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.notInReport(unreportedCount)}</p>}
+          <p className="note">{messages.reports.scope}</p>
           <ul className="tiles">
-            <Tile label={messages.reports.revenue} value={formatMoney(report.totals.cents - report.totals.backCents, currency)} />
+            <Tile label={messages.reports.netRevenue} value={formatMoney(report.totals.cents - report.totals.backCents, currency)} />
             <Tile label={messages.reports.tickets} value={formatNumber(report.totals.tickets - report.totals.backTickets)} />
             <Tile label={messages.reports.sales} value={formatNumber(report.totals.sales - report.totals.backSales)} />
             <Tile label={messages.reports.back} value={formatMoney(report.totals.backCents, currency)} />
@@ -74,50 +75,42 @@ export function ReportsScreen({ view }: { view: KioskView }) {
               hint={period.span === 'all' && event === ALL ? messages.reports.noneYet : messages.reports.noneHint}
             />
           ) : (
-            <>
-              <HoursChart hours={report.hours} timeZone={timeZone} currency={currency} />
-              <div className="reports-tables">
-                <ShareTable
+            <div className="reports-tables">
+              <div className="stack-wide">
+                <HoursChart hours={report.hours} timeZone={timeZone} currency={currency} />
+                <Breakdown
                   title={messages.reports.perEvent}
                   currency={currency}
                   left={messages.reports.left}
-                  rows={report.events
-                    .filter(({ tickets, backTickets }) => tickets > 0 || backTickets > 0)
-                    .map((row) => ({ ...row, key: row.event, name: row.name, left: row.remaining }))}
+                  rows={report.events.filter(hasTickets).map((row) => ({ ...row, key: row.event, left: row.remaining }))}
                 />
-                <ShareTable
+                <Breakdown
+                  title={messages.reports.perHour}
+                  currency={currency}
+                  rows={report.hours.map((row) => ({ ...row, key: String(row.from), name: formatHour(row.from, timeZone) }))}
+                />
+              </div>
+              <div className="stack-wide">
+                <Breakdown
                   title={messages.reports.perPayment}
                   currency={currency}
                   rows={report.payments
                     .filter(({ tickets, cents, backCents, backTickets }) => tickets + cents + backTickets + backCents > 0)
                     .map((row) => ({ ...row, key: row.payment, name: messages.payment.kinds[row.payment] }))}
                 />
-                <ShareTable
-                  title={messages.reports.perCategory}
-                  currency={currency}
-                  rows={report.events.flatMap(({ event: id, name, categories }) =>
-                    categories
-                      .filter(({ tickets, backTickets }) => tickets > 0 || backTickets > 0)
-                      .map((row) => ({ ...row, key: `${id} ${row.category}`, name: `${name}, ${row.name}` })),
-                  )}
-                />
-                <ShareTable
-                  title={messages.reports.perHour}
-                  currency={currency}
-                  rows={report.hours.map((row) => ({ ...row, key: String(row.from), name: formatHour(row.from, timeZone) }))}
-                />
-                <ShareTable
+                <Breakdown title={messages.reports.perCategory} currency={currency} rows={sumCategories(report.events)} />
+                <Breakdown
                   title={messages.reports.perKiosk}
                   currency={currency}
-                  rows={report.kiosks.map((row) => ({ ...row, key: String(row.kiosk), name: messages.reports.kiosk(row.kiosk, row.name) }))}
+                  rows={report.kiosks.map((row) => ({ ...row, key: String(row.kiosk), name: messages.flows.named(row.kiosk, row.name) }))}
                 />
-                <ShareTable
+                <Breakdown
                   title={messages.reports.perClerk}
                   currency={currency}
-                  rows={report.clerks.map((row) => ({ ...row, key: row.clerk, name: row.name }))}
+                  rows={report.clerks.map((row) => ({ ...row, key: row.clerk }))}
                 />
               </div>
-            </>
+            </div>
           )}
         </ScrollRegion>
       )}
@@ -138,14 +131,27 @@ function buildQuery(period: Period, event: string, timeZone: string): ReportQuer
   return { ...resolvePeriod(period, siteTime(), timeZone), ...(event === ALL ? {} : { event }) };
 }
 
-interface Row extends Figures {
+interface Row extends Pick<Figures, 'tickets' | 'cents' | 'backTickets' | 'backCents'> {
   readonly key: string;
   readonly name: string;
   /** The number of tickets remaining. Set only in an event's row. */
   readonly left?: number;
 }
 
-interface ShareTableProps {
+function hasTickets({ tickets, backTickets }: Figures): boolean {
+  return tickets > 0 || backTickets > 0;
+}
+
+/** Adds up the categories that have the same name, across all events. */
+function sumCategories(events: readonly EventFigures[]): Row[] {
+  const categories = events.flatMap((event) => event.categories).filter(hasTickets);
+  return [...new Set(categories.map(({ name }) => name))].map((name) => {
+    const sum = (field: keyof Figures) => categories.reduce((total, row) => total + (row.name === name ? row[field] : 0), 0);
+    return { key: name, name, tickets: sum('tickets'), cents: sum('cents'), backTickets: sum('backTickets'), backCents: sum('backCents') };
+  });
+}
+
+interface BreakdownProps {
   readonly title: string;
   readonly currency: string;
   readonly rows: readonly Row[];
@@ -153,44 +159,29 @@ interface ShareTableProps {
   readonly left?: string;
 }
 
-/** A table in which each row has a bar for its revenue, or for its tickets if all were free. */
-function ShareTable({ title, currency, rows, left }: ShareTableProps) {
-  const maxCents = Math.max(1, ...rows.map(({ cents, backCents }) => cents - backCents));
-  const maxTickets = Math.max(1, ...rows.map(({ tickets, backTickets }) => tickets - backTickets));
-  const allFree = rows.every(({ cents }) => cents === 0);
+/** A table of tickets and revenue, after refunds. */
+function Breakdown({ title, currency, rows, left }: BreakdownProps) {
   return (
-    <section className="card share">
+    <section className="card breakdown">
       <table className="figures numeric">
-        <caption>{title}</caption>
+        <caption className="visually-hidden">{title}</caption>
         <thead>
           <tr>
-            <th scope="col">
-              <span className="visually-hidden">{title}</span>
-            </th>
+            <th scope="col">{title}</th>
             <th scope="col">{messages.reports.tickets}</th>
             {left !== undefined && <th scope="col">{left}</th>}
             <th scope="col">{messages.reports.revenue}</th>
           </tr>
         </thead>
         <tbody>
-          {rows.map((row) => {
-            const tickets = row.tickets - row.backTickets;
-            const cents = row.cents - row.backCents;
-            const share = allFree ? tickets / maxTickets : cents / maxCents;
-            return (
-              <tr key={row.key}>
-                <th scope="row">
-                  {row.name}
-                  <span className="share-bar" aria-hidden="true">
-                    <span style={{ width: `${Math.max(0, 100 * share)}%` }} />
-                  </span>
-                </th>
-                <td>{formatNumber(tickets)}</td>
-                {left !== undefined && <td>{formatNumber(row.left ?? 0)}</td>}
-                <td>{formatMoney(cents, currency)}</td>
-              </tr>
-            );
-          })}
+          {rows.map((row) => (
+            <tr key={row.key}>
+              <th scope="row">{row.name}</th>
+              <td>{formatNumber(row.tickets - row.backTickets)}</td>
+              {left !== undefined && <td>{formatNumber(row.left ?? 0)}</td>}
+              <td>{formatMoney(row.cents - row.backCents, currency)}</td>
+            </tr>
+          ))}
         </tbody>
       </table>
       {rows.length === 0 && <p className="empty">{messages.reports.none}</p>}

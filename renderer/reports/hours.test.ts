@@ -24,11 +24,8 @@ describe('bars by the hour', () => {
     expect(bars.cents).toEqual([300, 0, 300, 0, 0, 100]);
   });
 
-  it('have room around them if there are few, in which nothing is drawn', () => {
-    const bars = toBars([hourFigures(10, 3)], 'UTC');
-    expect(bars.from).toEqual([5, 6, 7, 8, 9, 10].map((n) => n * 3_600));
-    expect(bars.tickets).toEqual([null, null, null, null, null, 3]);
-    expect(toBars([hourFigures(1, 3)], 'UTC').cents).toEqual([null, 300, null, null, null, null]);
+  it('begin with the first sale and end with the last', () => {
+    expect(toBars([hourFigures(10, 3)], 'UTC')).toEqual({ unit: 'hour', from: [36_000], tickets: [3], cents: [300] });
     expect(toBars([], 'UTC')).toEqual({ unit: 'hour', from: [], tickets: [], cents: [] });
   });
 });
@@ -59,8 +56,8 @@ describe('bars of a season', () => {
     const hours = Array.from({ length: 900 }, (_, index) => hourFigures(5 * index, 1));
     const bars = toBars(hours, ZONE);
     expect(bars.from.length).toBeLessThan(200);
-    expect(bars.tickets.reduce((sum: number, n) => sum + n!, 0)).toBe(900);
-    expect(bars.cents.reduce((sum: number, n) => sum + n!, 0)).toBe(90_000);
+    expect(bars.tickets.reduce((sum, n) => sum + n, 0)).toBe(900);
+    expect(bars.cents.reduce((sum, n) => sum + n, 0)).toBe(90_000);
   });
 });
 

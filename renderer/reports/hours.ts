@@ -4,7 +4,6 @@ import { getDateFormat } from '../../shared/i18n/formatters';
 
 const MS_PER_HOUR = 3_600_000;
 const MS_PER_SECOND = 1_000;
-const BARS_MIN = 6;
 /** If the sales span more hours than this, the chart shows one bar per day instead of one per hour. */
 const HOURLY_BARS_MAX = 96;
 
@@ -12,9 +11,8 @@ export interface Bars {
   readonly unit: 'hour' | 'day';
   /** Start of each hour or day, in seconds since 1970. */
   readonly from: number[];
-  /** Null where nothing is drawn: before the first sale and after the last one, which may be in the future or outside the period. */
-  readonly tickets: (number | null)[];
-  readonly cents: (number | null)[];
+  readonly tickets: number[];
+  readonly cents: number[];
 }
 
 interface Bar {
@@ -31,7 +29,6 @@ export function toBars(hours: readonly HourFigures[], timeZone: string): Bars {
   const unit = spanHours > HOURLY_BARS_MAX ? 'day' : 'hour';
   // Use `dayRange` for days, because a day has 23 or 25 hours when the clocks change.
   const barStart = (at: number) => (unit === 'hour' ? at : dayRange(at, timeZone, 0).from);
-  const previousStart = (at: number) => (unit === 'hour' ? at - MS_PER_HOUR : dayRange(at, timeZone, 1).from);
   const nextStart = (at: number) => (unit === 'hour' ? at + MS_PER_HOUR : dayRange(at, timeZone, 0).to);
   const bars: Bar[] = [];
   for (const { from, tickets, backTickets, cents, backCents } of hours) {
@@ -43,18 +40,11 @@ export function toBars(hours: readonly HourFigures[], timeZone: string): Bars {
     bar.tickets += tickets - backTickets;
     bar.cents += cents - backCents;
   }
-  const drawn = new Set(bars);
-  // Widen a short chart into the past. Only if that would reach the day before, widen it into the future.
-  while (bars.length > 0 && bars.length < BARS_MIN) {
-    const first = bars[0]!.at;
-    if (unit === 'day' || first > dayRange(first, timeZone, 0).from) bars.unshift(emptyBar(previousStart(first)));
-    else bars.push(emptyBar(nextStart(bars.at(-1)!.at)));
-  }
   return {
     unit,
     from: bars.map(({ at }) => at / MS_PER_SECOND),
-    tickets: bars.map((bar) => (drawn.has(bar) ? bar.tickets : null)),
-    cents: bars.map((bar) => (drawn.has(bar) ? bar.cents : null)),
+    tickets: bars.map((bar) => bar.tickets),
+    cents: bars.map((bar) => bar.cents),
   };
 }
 

@@ -78,6 +78,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
       </>,
     );
   };
+  const sumPieces = (group: readonly number[]) => group.reduce((sum, faceValue) => sum + faceValue * Number(counts[faceValue] ?? 0), 0);
   const otherTyped = counts[OTHER] ?? '';
   const otherCents = readAmount(otherTyped, currency);
   return (
@@ -86,7 +87,9 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
         {notes.length > 0 &&
           (['notes', 'coins'] as const).map((group) => (
             <div key={group} className="count-group">
-              <h3 className="label">{texts[group]}</h3>
+              <h3 className="label">
+                {texts[group]} <span className="numeric">{formatMoney(sumPieces({ notes, coins }[group]), currency)}</span>
+              </h3>
               {{ notes, coins }[group].map(renderPieces)}
             </div>
           ))}
@@ -96,7 +99,10 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
           otherCents ?? 0,
           otherCents === null ? otherTyped : formatMoney(otherCents, currency),
           <>
-            <span className="count-face">{notes.length > 0 ? texts.other : messages.shift.steps.in.amount}</span>
+            <span className="count-face">
+              {notes.length > 0 ? texts.other : messages.shift.steps.in.amount}
+              {notes.length > 0 && <span className="quiet">{texts.otherHint}</span>}
+            </span>
             <span className="count-entry">
               <TypedAmount typed={otherTyped} currency={currency} />
             </span>

@@ -4,6 +4,7 @@ import type { BlindShiftReport, ShiftView } from '../../shared/domain/shifts';
 import { notify } from '../api/call';
 import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline, mightBeOffline } from '../features/offline';
+import { findName } from '../features/orderText';
 import { useAction } from '../features/useAction';
 import { isRepeatedTap } from '../input/touch';
 import { messages } from '../messages';
@@ -13,11 +14,9 @@ import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { formatMoney } from '../ui/format';
 import { CashCount, type Counts, sumCounts } from './CashCount';
-import { shiftOpenedText } from './ShiftReport';
 
 interface CountDialogProps {
   readonly shift: ShiftView | BlindShiftReport;
-  readonly isOtherClerk: boolean;
   readonly view: KioskView;
   readonly onClose: () => void;
 }
@@ -26,7 +25,7 @@ interface CountDialogProps {
  * Lets the clerk count the drawer by notes and coins, and then closes the shift. The expected amount is hidden, and the clerk is asked to
  * count again if the counted amount differs. A clerk who may not see the expected amount is always asked, as the question would betray it.
  */
-export function CountDialog({ shift, isOtherClerk, view, onClose }: CountDialogProps) {
+export function CountDialog({ shift, view, onClose }: CountDialogProps) {
   const { currency } = view.site;
   const [counts, setCounts] = useState<Counts>({});
   const [isConfirming, setConfirming] = useState(false);
@@ -55,16 +54,17 @@ export function CountDialog({ shift, isOtherClerk, view, onClose }: CountDialogP
   const question = shift.expected === null ? texts.confirm : differsText;
   if (isOffline(view) && Object.keys(counts).length === 0) return <OfflineDialog title={texts.title} onClose={onClose} />;
   return (
-    <Dialog className="count-dialog" title={isOtherClerk ? messages.shift.closeFor(shift.shift) : texts.title} onClose={onClose}>
+    <Dialog
+      className="count-dialog"
+      title={`${texts.title}: ${messages.shift.owner(findName(view.session.clerks, shift.clerk), shift.shift)}`}
+      onClose={onClose}
+    >
       {alreadyClosed || isConfirming ? (
         <p className="count-text dialog-warning" role="status">
           {alreadyClosed ? texts.over : question}
         </p>
       ) : (
-        <p className="count-text">
-          {isOtherClerk && `${shiftOpenedText(shift, view)} `}
-          {texts.text}
-        </p>
+        <p className="count-text">{texts.text}</p>
       )}
       <form className="form" id="count" onSubmit={submit}>
         <CashCount
@@ -78,12 +78,12 @@ export function CountDialog({ shift, isOtherClerk, view, onClose }: CountDialogP
         <ErrorLine error={error} />
       </form>
       <div className="dialog-actions">
+        <Button onClick={onClose}>{messages.common.cancel}</Button>
         {isConfirming && totalCents !== null && (
           <Button kind="danger" disabled={isDisabled} onClick={() => void closeShift()}>
             {texts.closeWith(formatMoney(totalCents, currency))}
           </Button>
         )}
-        <Button onClick={onClose}>{messages.common.cancel}</Button>
         <Button
           type="submit"
           form="count"

@@ -2,13 +2,7 @@ import { useQueries } from '@tanstack/react-query';
 import { EyeOff } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import {
-  type BlindShiftReport,
-  type ShiftReport as Report,
-  SHIFT_PAYMENT_KINDS,
-  type ShiftHeader,
-  type ShiftView,
-} from '../../shared/domain/shifts';
+import { type BlindShiftReport, type ShiftReport as Report, SHIFT_PAYMENT_KINDS, type ShiftView } from '../../shared/domain/shifts';
 import {
   describeMissingSales,
   formatReportTitle,
@@ -19,7 +13,7 @@ import {
 import { routeQuery } from '../api/queries';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
-import { formatMoney, formatNumber, formatTimestamp } from '../ui/format';
+import { formatDeadline, formatMoney, formatNumber } from '../ui/format';
 import { ReportPrintState } from './ReportPrinting';
 
 interface ShiftReportProps {
@@ -29,18 +23,18 @@ interface ShiftReportProps {
 
 /** Shows a shift's cash and sales: an interim "X report" while the shift is open, or the final "Z report" once it is closed. `children` are the buttons beside its title. */
 export function ShiftReport({ shift, view, children }: ShiftReportProps & { readonly children: ReactNode }) {
-  const { currency, timeZone } = view.site;
+  const { currency } = view.site;
   const formatCash = (cents: number) => formatMoney(cents, currency);
   const title = formatReportTitle(shift.shift, shift.closed?.z ?? null, messages);
   return (
     <section className="shift-report stack-wide" aria-label={title} data-testid="shift-report">
       <header>
-        <h3>{title}</h3>
-        <p className="note">
-          {shiftOpenedText(shift, view)}
-          {shift.closed !== null &&
-            ` ${messages.shift.closedAt(findName(view.session.clerks, shift.closed.clerk), formatTimestamp(shift.closed.at, timeZone))}`}
-        </p>
+        <div>
+          <h3>{title}</h3>
+          <p className="note">
+            {shift.closed === null ? messages.shift.interim : messages.shift.closedBy(findName(view.session.clerks, shift.closed.clerk))}
+          </p>
+        </div>
         <div className="cluster not-printed">{children}</div>
       </header>
       <ReportPrintState shift={shift} view={view} />
@@ -70,6 +64,7 @@ interface FiguresProps {
 
 function Figures({ shift, cash }: FiguresProps) {
   const { sold, back } = shift.totals;
+  const total = (sums: typeof sold, field: 'tickets' | 'cents') => SHIFT_PAYMENT_KINDS.reduce((sum, kind) => sum + sums[kind][field], 0);
   return (
     <>
       <dl className="shift-results">
@@ -85,11 +80,14 @@ function Figures({ shift, cash }: FiguresProps) {
       </dl>
       <Lines lines={listChangesSinceClosing(shift, messages)} cash={cash} />
       <div className="shift-figures">
-        <Lines lines={listCashFlow(shift, messages)} cash={cash} />
+        <div>
+          <h4>{messages.shift.drawer}</h4>
+          <Lines lines={listCashFlow(shift, messages)} cash={cash} />
+        </div>
         <table className="figures numeric">
           <thead>
             <tr>
-              <th scope="col">{messages.sales.payment}</th>
+              <th scope="col">{messages.reports.sales}</th>
               <th scope="col">{messages.reports.tickets}</th>
               <th scope="col">{messages.shift.sold}</th>
               <th scope="col">{messages.reports.back}</th>
@@ -105,6 +103,14 @@ function Figures({ shift, cash }: FiguresProps) {
               </tr>
             ))}
           </tbody>
+          <tfoot>
+            <tr>
+              <th scope="row">{messages.shift.total}</th>
+              <td>{formatNumber(total(sold, 'tickets') - total(back, 'tickets'))}</td>
+              <td>{cash(total(sold, 'cents'))}</td>
+              <td>{cash(total(back, 'cents'))}</td>
+            </tr>
+          </tfoot>
         </table>
       </div>
     </>
@@ -123,7 +129,7 @@ function Movements({ shift, view: { site, session } }: ShiftReportProps) {
             <span className="row-text">
               <strong>{reason}</strong>
               <span>
-                {messages.shift[kind]} · {formatTimestamp(at, site.timeZone)} · {findName(session.clerks, clerk)}
+                {messages.shift[kind]} · {formatDeadline(at, site.timeZone, shift.openedAt)} · {findName(session.clerks, clerk)}
                 {approver !== null && `, ${messages.shift.approvedBy(findName(session.clerks, approver))}`}
               </span>
             </span>
@@ -156,10 +162,6 @@ function Lines({ lines, cash }: { readonly lines: readonly ReportLine[]; readonl
       ))}
     </dl>
   );
-}
-
-export function shiftOpenedText({ clerk, kiosk, openedAt }: ShiftHeader, view: KioskView): string {
-  return messages.shift.opened(findName(view.session.clerks, clerk), kiosk, formatTimestamp(openedAt, view.site.timeZone));
 }
 
 interface SumProps {

@@ -1,26 +1,24 @@
 import { useQuery } from '@tanstack/react-query';
-import { ArrowDownToLine, ArrowUpFromLine, FileText, LockKeyhole } from 'lucide-react';
+import { ArrowDownToLine, ArrowLeft, ArrowUpFromLine, LockKeyhole } from 'lucide-react';
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
-import { cashSinceClosing } from '../../shared/i18n/shiftText';
 import { routeQuery } from '../api/queries';
 import { DrawerDialog, type DrawerOperation } from '../features/DrawerDialog';
-import { CsvButton, PdfButton } from '../features/ExportButton';
-import { findName } from '../features/orderText';
+import { PdfButton } from '../features/ExportButton';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
-import { formatMoney, formatTimestamp } from '../ui/format';
-import { EmptyState, PageHeader } from '../ui/layout';
+import { EmptyState } from '../ui/layout';
 import { CountDialog } from './CountDialog';
 import { PrintReportButton } from './ReportPrinting';
+import { ShiftList, ShiftOwner, ShiftPicker } from './ShiftList';
 import { ShiftReport } from './ShiftReport';
 
 const SHIFTS_MAX = 50;
 
 export function ShiftScreen({ view }: { view: KioskView }) {
-  const { session, site } = view;
+  const { session } = view;
   const [drawerStep, setDrawerStep] = useState<DrawerOperation | null>(null);
   const [isCounting, setCounting] = useState(false);
   /** The shift that was chosen from the list or has just been closed here. If it is null, the clerk's open shift is shown. */
@@ -49,39 +47,54 @@ export function ShiftScreen({ view }: { view: KioskView }) {
     enabled: mayListShifts,
   });
 
-  const kioskName = (id: number) => messages.flows.named(id, view.kiosks.find((kiosk) => kiosk.id === id)?.name ?? `Kiosk ${id}`);
-  /** An open shift of another clerk or kiosk, if one is shown. The header then has the button for that shift, not for the clerk's own. */
-  const otherShift = report?.closed === null && shownNumber !== session.shift?.shift ? report : null;
+  const isOwnShift = shownNumber === session.shift?.shift;
+  const shown = report ?? (isOwnShift ? session.shift : null);
+  const listProps = { shifts, shown: shownNumber, view, onSelect: setSelectedShiftNumber };
   return (
     <div className="page shift">
-      <PageHeader title={messages.shift.title}>
-        {otherShift !== null && (
-          <Button icon={LockKeyhole} disabled={!session.clerk?.permissions.includes('clerks')} onClick={() => startCount(otherShift.shift)}>
-            {messages.shift.closeFor(otherShift.shift)}
-          </Button>
-        )}
-        {session.shift === null && (
-          <Button kind="primary" disabled={!hasAccess(session, ['sell'])} onClick={() => setDrawerStep('open')}>
-            {messages.shift.open}
-          </Button>
-        )}
-        {session.shift !== null && otherShift === null && (
-          <>
-            <Button icon={ArrowDownToLine} onClick={() => setDrawerStep('in')}>
-              {messages.shift.in}
-            </Button>
-            <Button icon={ArrowUpFromLine} onClick={() => setDrawerStep('out')}>
-              {messages.shift.out}
-            </Button>
-            <Button kind="primary" icon={LockKeyhole} onClick={() => startCount(session.shift!.shift)}>
-              {messages.shift.close}
-            </Button>
-          </>
-        )}
-      </PageHeader>
+      <h2 className="visually-hidden">{messages.shift.title}</h2>
       <ErrorLine error={error ?? reportError} />
+      {mayListShifts && <ShiftPicker {...listProps} />}
       <div className="shift-columns">
         <div className="card shift-shown stack-wide scroll printable">
+          {/* The buttons stand beside the name of the clerk whose drawer they act on. */}
+          <div className="shift-head">
+            {shown === null ? <h3>{messages.shift.title}</h3> : <ShiftOwner shift={shown} view={view} />}
+            <div className="cluster not-printed">
+              {session.shift !== null && !isOwnShift && (
+                <Button icon={ArrowLeft} onClick={() => setSelectedShiftNumber(null)}>
+                  {messages.shift.backToOwn}
+                </Button>
+              )}
+              {report?.closed === null && !isOwnShift && (
+                <Button
+                  icon={LockKeyhole}
+                  disabled={!session.clerk?.permissions.includes('clerks')}
+                  onClick={() => startCount(report.shift)}
+                >
+                  {messages.shift.closeFor(report.shift)}
+                </Button>
+              )}
+              {session.shift === null && (
+                <Button kind="primary" disabled={!hasAccess(session, ['sell'])} onClick={() => setDrawerStep('open')}>
+                  {messages.shift.open}
+                </Button>
+              )}
+              {isOwnShift && (
+                <>
+                  <Button icon={ArrowDownToLine} onClick={() => setDrawerStep('in')}>
+                    {messages.shift.in}
+                  </Button>
+                  <Button icon={ArrowUpFromLine} onClick={() => setDrawerStep('out')}>
+                    {messages.shift.out}
+                  </Button>
+                  <Button kind="primary" icon={LockKeyhole} onClick={() => startCount(shownNumber)}>
+                    {messages.shift.close}
+                  </Button>
+                </>
+              )}
+            </div>
+          </div>
           {shownNumber === null && (
             <EmptyState
               title={messages.shift.none}
@@ -95,46 +108,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
             </ShiftReport>
           )}
         </div>
-        {mayListShifts && (
-          <section className="card shift-list stack-wide" aria-label={messages.shift.list}>
-            <h3>{messages.shift.list}</h3>
-            {shifts === null && error === null && <p className="empty">{messages.common.wait}</p>}
-            {shifts?.length === 0 && <p className="empty">{messages.shift.listEmpty}</p>}
-            <ul className="stack scroll">
-              {shifts?.map((shift) => (
-                <li key={shift.shift}>
-                  <button
-                    type="button"
-                    className="row-button flex-row"
-                    aria-pressed={shift.shift === shownNumber}
-                    onClick={() => setSelectedShiftNumber(shift.shift)}
-                  >
-                    <FileText aria-hidden="true" />
-                    <span className="row-text">
-                      <strong>{shift.closed === null ? messages.shift.x(shift.shift) : messages.shift.z(shift.closed.z)}</strong>
-                      <span>
-                        {findName(session.clerks, shift.clerk)} · {kioskName(shift.kiosk)}
-                      </span>
-                      <span>{formatTimestamp(shift.closed?.at ?? shift.openedAt, site.timeZone)}</span>
-                    </span>
-                    {shift.closed !== null && (
-                      <span className="row-amount flex-column numeric">
-                        {formatMoney(shift.closed.difference - cashSinceClosing(shift.closed), site.currency)}
-                        <span className="quiet">
-                          {cashSinceClosing(shift.closed) === 0 ? messages.shift.difference : messages.reserve.corrected}
-                        </span>
-                      </span>
-                    )}
-                  </button>
-                </li>
-              ))}
-            </ul>
-            <div className="shift-exports">
-              <CsvButton query={{ what: 'shifts' }} label={`${messages.shift.shifts} (CSV)`} />
-              <CsvButton query={{ what: 'pay-ins-and-outs' }} label={`${messages.shift.movements} (CSV)`} />
-            </div>
-          </section>
-        )}
+        {mayListShifts && <ShiftList {...listProps} />}
       </div>
       {drawerStep !== null && (
         <DrawerDialog
@@ -147,9 +121,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           onClose={() => setDrawerStep(null)}
         />
       )}
-      {isCounting && report !== null && (
-        <CountDialog shift={report} isOtherClerk={otherShift !== null} view={view} onClose={() => setCounting(false)} />
-      )}
+      {isCounting && report !== null && <CountDialog shift={report} view={view} onClose={() => setCounting(false)} />}
     </div>
   );
 }

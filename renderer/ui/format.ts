@@ -113,6 +113,12 @@ export function formatDeadline(at: number, timeZone: string, now: number): strin
   return dateFormat({ timeZone, ...date, hour: 'numeric', minute: '2-digit' }).format(at);
 }
 
+/** Formats a time with day and month, or the span from it to `to`. Both are in ms since 1970. */
+export function formatSpan(from: number, to: number | null, timeZone: string): string {
+  const format = dateFormat({ timeZone, day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' });
+  return to === null ? format.format(from) : format.formatRange(from, to);
+}
+
 export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

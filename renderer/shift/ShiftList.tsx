@@ -1,0 +1,124 @@
+import type { KioskView } from '../../shared/api/service';
+import type { ShiftHeader, ShiftView } from '../../shared/domain/shifts';
+import { cashSinceClosing } from '../../shared/i18n/shiftText';
+import { CsvButton } from '../features/ExportButton';
+import { Picker } from '../features/filters';
+import { findName } from '../features/orderText';
+import { messages } from '../messages';
+import { formatMoney, formatSpan } from '../ui/format';
+
+interface ShiftProps {
+  readonly shift: ShiftHeader & Partial<Pick<ShiftView, 'closed'>>;
+  readonly view: KioskView;
+}
+
+function formatOwner({ shift, view: { session } }: ShiftProps): string {
+  const name = findName(session.clerks, shift.clerk);
+  return shift.clerk === session.clerk?.id ? messages.shift.you(name) : name;
+}
+
+function formatKiosk({ shift, view }: ShiftProps): string {
+  return view.kiosks.find(({ id }) => id === shift.kiosk)?.name ?? `Kiosk ${shift.kiosk}`;
+}
+
+function formatHours({ shift: { openedAt, closed }, view }: ShiftProps): string {
+  const span = formatSpan(openedAt, closed?.at ?? null, view.site.timeZone);
+  return closed ? span : messages.shift.since(span);
+}
+
+function formatLabel({ shift, closed }: ShiftView): string {
+  return closed === null ? messages.shift.numbered(shift) : messages.shift.z(closed.z);
+}
+
+function StateChip({ shift: { closed } }: Pick<ShiftProps, 'shift'>) {
+  return <span className={`chip ${closed ? 'chip-closed' : 'job-good'}`}>{messages.shift.states[closed ? 'closed' : 'open']}</span>;
+}
+
+/** Says whose shift is shown, where and when. */
+export function ShiftOwner(props: ShiftProps) {
+  return (
+    <div className="shift-owner">
+      <h3>{findName(props.view.session.clerks, props.shift.clerk)}</h3>
+      <StateChip shift={props.shift} />
+      <p className="note">
+        {formatKiosk(props)} · <span>{formatHours(props)}</span>
+      </p>
+    </div>
+  );
+}
+
+interface ShiftListProps {
+  /** Null until the list has been loaded. */
+  readonly shifts: readonly ShiftView[] | null;
+  readonly shown: number | null;
+  readonly view: KioskView;
+  readonly onSelect: (shift: number) => void;
+}
+
+/** Takes the place of the list in a narrow window. */
+export function ShiftPicker({ shifts, shown, view, onSelect }: ShiftListProps) {
+  if (!shifts?.length) return null;
+  const options = shifts.map((shift) => ({
+    value: String(shift.shift),
+    label: `${formatOwner({ shift, view })} · ${formatLabel(shift)} · ${formatHours({ shift, view })}`,
+  }));
+  const isListed = shifts.some(({ shift }) => shift === shown);
+  return (
+    <div className="shift-picker not-printed">
+      <Picker
+        label={messages.shift.shifts}
+        value={isListed ? String(shown) : ''}
+        options={isListed ? options : [{ value: '', label: messages.shift.chooseHint }, ...options]}
+        onChange={(value) => onSelect(Number(value))}
+      />
+    </div>
+  );
+}
+
+export function ShiftList({ shifts, shown, view, onSelect }: ShiftListProps) {
+  return (
+    <section className="card shift-list stack-wide" aria-label={messages.shift.shifts}>
+      <h3>{messages.shift.shifts}</h3>
+      {shifts?.length === 0 && <p className="empty">{messages.shift.listEmpty}</p>}
+      <ul className="stack scroll">
+        {shifts?.map((shift) => (
+          <li key={shift.shift}>
+            <button
+              type="button"
+              className="row-button flex-row"
+              aria-pressed={shift.shift === shown}
+              onClick={() => onSelect(shift.shift)}
+            >
+              <span className="row-text">
+                <strong>{formatOwner({ shift, view })}</strong>
+                <span>
+                  {formatLabel(shift)} · {formatKiosk({ shift, view })}
+                </span>
+                <span>{formatHours({ shift, view })}</span>
+              </span>
+              <span className="row-amount flex-column numeric">
+                <StateChip shift={shift} />
+                {shift.closed !== null && <Difference closed={shift.closed} currency={view.site.currency} />}
+              </span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      <div className="shift-exports">
+        <CsvButton query={{ what: 'shifts' }} label={`${messages.shift.shifts} (CSV)`} />
+        <CsvButton query={{ what: 'pay-ins-and-outs' }} label={`${messages.shift.movements} (CSV)`} />
+      </div>
+    </section>
+  );
+}
+
+function Difference({ closed, currency }: { readonly closed: NonNullable<ShiftView['closed']>; readonly currency: string }) {
+  const cents = closed.difference - cashSinceClosing(closed);
+  const amount = formatMoney(Math.abs(cents), currency);
+  return (
+    <>
+      {cents === 0 ? messages.shift.balanced : <span className="shift-off">{messages.shift[cents < 0 ? 'short' : 'over'](amount)}</span>}
+      {cashSinceClosing(closed) !== 0 && <span className="quiet">{messages.reserve.corrected}</span>}
+    </>
+  );
+}
