@@ -40,7 +40,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           label={messages.sales.event}
           value={event}
           onChange={setEvent}
-          all={messages.log.allEvents}
+          all={messages.reports.allEvents}
           options={eventOptions(view.events)}
         />
         <div className="page-actions cluster">

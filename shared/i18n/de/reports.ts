@@ -50,7 +50,7 @@ export const shift: Catalogue['shift'] = {
   listEmpty: 'Es wurde noch keine Schicht geöffnet.',
   count: {
     title: 'Kassenabschluss',
-    text: 'Die Stückzahlen eingeben; ist die Kasse leer, 0 tippen. Der Sollbestand erscheint danach.',
+    text: 'Stückzahlen eingeben, bei leerer Kasse 0. Der Sollbestand erscheint danach.',
     notes: 'Scheine',
     coins: 'Münzen',
     other: 'Anderer Betrag',
@@ -92,6 +92,7 @@ export const reports: Catalogue['reports'] = {
   perClerk: 'Nach Mitarbeiter',
   perPayment: 'Nach Zahlungsart',
   netRevenue: 'Umsatz',
+  allEvents: 'Alle',
   scope: 'Alle Kioske. Erstattungen sind bereits abgezogen.',
   chart: { hour: 'Tickets nach Stunde', day: 'Tickets nach Tag' },
 };

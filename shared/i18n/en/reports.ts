@@ -91,6 +91,7 @@ export const reports = {
   perClerk: 'By clerk',
   perPayment: 'By payment',
   netRevenue: 'Net revenue',
+  allEvents: 'All events',
   scope: 'All kiosks. Refunds are already deducted.',
   chart: { hour: 'Tickets by hour', day: 'Tickets by day' },
 };
