@@ -66,3 +66,6 @@ export const UNDO_WINDOW_MS = 60_000;
 
 /** At most this many unprinted sales are listed for each kiosk. */
 export const UNPRINTED_LISTED_MAX = 100;
+
+/** The clerk name of a command that a kiosk has issued by itself. */
+export const AUTO_CLERK = 'kiosk';

@@ -1,9 +1,9 @@
 import type { Command } from '../../shared/commands';
+import { AUTO_CLERK } from '../../shared/constants';
 import type { EngineDeps } from './effects';
 
-/** The request id prefix and the clerk name that mark a command as issued by the kiosk itself rather than by a person. */
+/** The request id prefix that, with `AUTO_CLERK`, marks a command as issued by the kiosk itself rather than by a person. */
 const AUTO_ID_PREFIX = 'auto:';
-const AUTO_CLERK = 'kiosk';
 
 /** A command without the fields that all commands have. */
 export type CommandBody<C = Command> = C extends Command ? Omit<C, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at'> : never;

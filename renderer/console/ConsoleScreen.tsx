@@ -5,9 +5,14 @@ import { ManagerPinDialog } from '../features/ApprovalDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
+import { PageHeader } from '../ui/layout';
 import { complete, type Vocabulary } from './completion';
 import { EMPTY_LINE, editLine, recallLine } from './consoleHistory';
+import { Output } from './Output';
 import type { ConsoleLog } from './useConsole';
+
+/** Commands that change nothing and have a button. */
+const SHORTCUTS = ['status', 'shifts', 'help'];
 
 /** A console that accepts the commands of the command-line client and prints the same output. */
 export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log: ConsoleLog; view: KioskView }) {
@@ -18,10 +23,13 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
   useEffect(() => {
     input.current?.focus();
   }, []);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the output grows or the suggestions take room from it
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new observer reports at once, so this also scrolls when the output grows
   useEffect(() => {
-    output.current?.scrollTo({ top: output.current.scrollHeight });
-  }, [entries, choices]);
+    const element = output.current!;
+    const observer = new ResizeObserver(() => element.scrollTo({ top: element.scrollHeight }));
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [entries]);
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -54,13 +62,22 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
 
   return (
     <div className="console pane stack-wide">
+      <PageHeader title={messages.nav.console}>
+        {SHORTCUTS.map((command) => (
+          <Button key={command} className="console-shortcut" onClick={() => run(command)}>
+            {command}
+          </Button>
+        ))}
+      </PageHeader>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
       <div ref={output} className="console-output" role="log" aria-label={messages.nav.console} tabIndex={0}>
         {entries.length === 0 && <p className="console-hint">{messages.commandConsole.hint}</p>}
         {entries.map((entry) => (
           <div key={entry.key} className="console-entry">
             <p className="console-line">&gt; {entry.line}</p>
-            <pre className={entry.ok ? '' : 'console-refused'}>{entry.text ?? messages.commandConsole.running}</pre>
+            <pre className={entry.ok ? '' : 'console-refused'}>
+              <Output text={entry.text ?? messages.commandConsole.running} timeZone={view.site.timeZone} />
+            </pre>
           </div>
         ))}
       </div>
@@ -74,6 +91,7 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
           className="console-input"
           ref={input}
           aria-label={messages.commandConsole.prompt}
+          placeholder={messages.commandConsole.placeholder}
           value={line.text}
           autoComplete="off"
           autoCapitalize="off"

@@ -72,7 +72,7 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   admit: {
     request: ({ change, number, event, sale, manual }, terms) =>
       messages.commands.scan(messages.gate.marked(messages.commands.scanKinds[change], manual), number, eventName(event, terms), sale),
-    done: doneText,
+    done: (_result, _terms, { change }) => (change === 'in' ? messages.commands.admitted : doneText()),
   },
   event: { request: ({ action }, terms) => eventText(action.action, terms), done: doneText },
   clerk: { request: ({ action }) => clerkText(action.action), done: doneText },

@@ -34,6 +34,7 @@ export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: S
   };
   return (
     <aside className="demo-bar not-printed" aria-label={demo.title}>
+      <p className="demo-label bold">{demo.label}</p>
       {STEPS.map((step) => (
         <Step
           key={step.screen}

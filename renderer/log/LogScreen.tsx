@@ -1,6 +1,6 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
-import { ArrowDownToLine, ArrowUpToLine, CircleAlert } from 'lucide-react';
-import { type FormEvent, useRef, useState } from 'react';
+import { ArrowDownToLine, ArrowUpToLine, ChevronRight, CircleAlert, CircleCheck } from 'lucide-react';
+import { type CSSProperties, type FormEvent, useRef, useState, useSyncExternalStore } from 'react';
 import type { LogEntryView } from '../../shared/api/log';
 import type { KioskView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
@@ -11,6 +11,7 @@ import { isMember } from '../features/members';
 import { eventsOnSale } from '../features/stock';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
+import { Dialog, DialogActions } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
 import { ErrorText, toDisplayError } from '../ui/errors';
 import { TextField } from '../ui/fields';
@@ -23,11 +24,17 @@ import type { Freshness } from './useFreshness';
 import { type LogShape, useLog } from './useLog';
 import { useLogFilter } from './useLogFilter';
 
-/** The height of a row. It must match `.log-row` in log.css. */
-const ROW_PX = 64;
 const OVERSCAN_ROWS = 4;
 const PREFETCH_MATCH_COUNT = 100;
-const COLUMNS = ['slot', 'ballot', 'kiosk', 'what'] as const;
+const COLUMNS = ['slot', 'time', 'what', 'result'] as const;
+
+/** Matches a demo window of half the height, whose rows are shorter. See frame/compact.css. */
+const compactWindow = matchMedia('(max-height: 590px)');
+
+function watchCompactWindow(onChange: () => void): () => void {
+  compactWindow.addEventListener('change', onChange);
+  return () => compactWindow.removeEventListener('change', onChange);
+}
 
 interface LogScreenProps {
   readonly view: KioskView;
@@ -52,19 +59,24 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const { count } = layout;
   const terms = { ...view.site, events: view.events, clerks: view.session.clerks };
 
+  const rowPx = useSyncExternalStore(watchCompactWindow, () => (compactWindow.matches ? 40 : 68));
   const virtualizer = useVirtualizer({
     count,
     getScrollElement: () => list.current,
-    estimateSize: () => ROW_PX,
+    estimateSize: () => rowPx,
     overscan: OVERSCAN_ROWS,
     useFlushSync: false,
   });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the virtualizer caches the height of the rows
+  useLayoutEffect(() => {
+    virtualizer.measure();
+  }, [virtualizer, rowPx]);
   const items = virtualizer.getVirtualItems();
   // Skip loading while the list scrolls by more than a screenful per frame, because nobody can read those rows.
   const scrollTop = virtualizer.scrollOffset ?? 0;
   const [lastScroll, setLastScroll] = useState({ to: 0, by: 0 });
   if (scrollTop !== lastScroll.to) setLastScroll({ to: scrollTop, by: Math.abs(scrollTop - lastScroll.to) });
-  const isScrollingFast = virtualizer.isScrolling && lastScroll.by > items.length * ROW_PX;
+  const isScrollingFast = virtualizer.isScrolling && lastScroll.by > items.length * rowPx;
   const pages = useLog(
     (isScrollingFast ? [] : items).map(({ index }) => layout.slotsAt(index).to),
     logShape,
@@ -88,10 +100,10 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   useLayoutEffect(() => {
     const previous = lastRender.current;
     lastRender.current = { event, layout };
-    if (list.current === null || previous.event !== event || offset < ROW_PX / 2) return;
-    const row = Math.floor(offset / ROW_PX);
+    if (list.current === null || previous.event !== event || offset < rowPx / 2) return;
+    const row = Math.floor(offset / rowPx);
     const rowShift = layout.rowAt(previous.layout.slotsAt(row).to) - row;
-    if (rowShift !== 0) list.current.scrollTop = offset + rowShift * ROW_PX;
+    if (rowShift !== 0) list.current.scrollTop = offset + rowShift * rowPx;
   });
 
   // Scroll to the target slot once its row exists. Before that, the list may have to show another section of the log, or the event filter
@@ -118,7 +130,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
 
   return (
     <div className="log pane stack-wide">
-      <LogState view={view} freshness={freshness} />
+      <LogState view={view} freshness={freshness} event={event} />
       <LogTools
         events={view.events}
         event={event}
@@ -142,11 +154,13 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
           <Button onClick={pages.error === null ? filter.retry : pages.retry}>{messages.log.retry}</Button>
         </StatusLine>
       )}
-      <div className="log-table flex-column">
+      <div className="log-table flex-column" style={{ '--digits': String(view.applied).length } as CSSProperties}>
         {/* Each row has a complete label, so the column heads are only visual. */}
         <div className="log-head note" aria-hidden="true">
           {COLUMNS.map((column) => (
-            <span key={column}>{messages.log.columns[column]}</span>
+            <span key={column} data-column={column}>
+              {messages.log.columns[column]}
+            </span>
           ))}
         </div>
         <ScrollRegion ref={list} className="log-list scroll" aria-label={messages.log.title}>
@@ -159,7 +173,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
                   className="log-row"
                   aria-posinset={item.index + 1}
                   aria-setsize={count}
-                  style={{ transform: `translateY(${item.start}px)` }}
+                  style={{ height: rowPx, transform: `translateY(${item.start}px)` }}
                 >
                   {from < slot ? (
                     <FoldRow from={from} to={slot} />
@@ -183,29 +197,58 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   );
 }
 
-/** Shows the current members, the leader, the last applied slot and the remaining tickets. */
-function LogState({ view, freshness }: { view: KioskView; freshness: Freshness | null }) {
+/**
+ * Shows the last applied slot, the members, the leader, and the remaining tickets of `event` or else of the next event on sale. A tap on
+ * the tickets lists those of all events.
+ */
+function LogState({ view, freshness, event }: { view: KioskView; freshness: Freshness | null; event: string | null }) {
+  const [isStockOpen, setStockOpen] = useState(false);
   const members = view.kiosks.filter(isMember).map(({ id }) => id);
   const onSaleEvents = eventsOnSale(view.events, siteTime());
+  const events = [...onSaleEvents, ...view.events.filter((other) => !onSaleEvents.includes(other))];
+  const shown = events.find(({ id }) => id === event) ?? events[0];
+  const formatLeft = ({ remaining, capacity }: EventState) => messages.sell.left(formatNumber(remaining), formatNumber(capacity));
   return (
-    <section className="log-state cluster" aria-label={messages.log.state}>
-      <span className="chip">{messages.log.members(members.join(' '))}</span>
-      <span className="chip">{messages.log.leader(view.leader)}</span>
-      <span className="chip">{messages.log.applied(view.applied)}</span>
-      {freshness !== null && (
-        <span className={`chip ${freshness.confirmed ? 'chip-member' : 'chip-low'}`}>
-          {freshness.confirmed ? messages.log.confirmed : messages.log.unconfirmed(freshness.ageSeconds)}
-        </span>
+    <section className="log-state" aria-label={messages.log.state}>
+      <div className="log-title cluster">
+        <h2>{messages.log.title}</h2>
+        {freshness !== null && (
+          <span className={`log-freshness flex-row semibold ${freshness.confirmed ? 'log-good' : 'log-bad'}`}>
+            {freshness.confirmed ? <CircleCheck aria-hidden="true" /> : <CircleAlert aria-hidden="true" />}
+            {freshness.confirmed ? messages.log.confirmed : messages.log.unconfirmed(freshness.ageSeconds)}
+          </span>
+        )}
+      </div>
+      <p className="log-summary note">
+        {messages.log.agreed(members.join(', '), view.applied)} {messages.log.leader(view.leader)}{' '}
+        <span className="log-help">{messages.log.findSale}</span>
+      </p>
+      {shown !== undefined && (
+        <button type="button" className="log-stock flex-row" aria-haspopup="dialog" onClick={() => setStockOpen(true)}>
+          <span className="flex-column fill">
+            <span className="truncate">{shown.name}</span> <strong className="numeric">{formatLeft(shown)}</strong>
+          </span>
+          {events.length > 1 && <span className="note">{messages.log.moreEvents(events.length - 1)}</span>}
+          <ChevronRight aria-hidden="true" />
+        </button>
       )}
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
-      <ul className="log-stock" aria-label={messages.events.title} tabIndex={0}>
-        {[...onSaleEvents, ...view.events.filter((event) => !onSaleEvents.includes(event))].map(({ id, name, remaining, capacity }) => (
-          <li key={id} className="strip">
-            <span className="truncate">{name}</span>{' '}
-            <strong className="semibold">{messages.sell.left(formatNumber(remaining), formatNumber(capacity))}</strong>
-          </li>
-        ))}
-      </ul>
+      {isStockOpen && (
+        <Dialog title={messages.log.allEvents} onClose={() => setStockOpen(false)}>
+          <ScrollRegion className="scroll" aria-label={messages.events.title}>
+            <table className="figures numeric">
+              <tbody>
+                {events.map((other) => (
+                  <tr key={other.id}>
+                    <th scope="row">{other.name}</th>
+                    <td>{formatLeft(other)}</td>
+                  </tr>
+                ))}
+              </tbody>
+            </table>
+          </ScrollRegion>
+          <DialogActions close={messages.common.close} />
+        </Dialog>
+      )}
     </section>
   );
 }
@@ -237,11 +280,11 @@ function LogTools({ events, event, onEvent, onNewest, onOldest, onJump }: LogToo
         onChange={(id) => onEvent(id === ALL ? null : id)}
         options={eventOptions(events)}
       />
-      <Button icon={ArrowUpToLine} aria-label={messages.log.newest} disabled={onNewest === null} onClick={() => onNewest?.()}>
-        <span>{messages.log.newest}</span>
+      <Button icon={ArrowUpToLine} disabled={onNewest === null} onClick={() => onNewest?.()}>
+        {messages.log.newest}
       </Button>
-      <Button icon={ArrowDownToLine} aria-label={messages.log.oldest} disabled={onOldest === null} onClick={() => onOldest?.()}>
-        <span>{messages.log.oldest}</span>
+      <Button icon={ArrowDownToLine} disabled={onOldest === null} onClick={() => onOldest?.()}>
+        {messages.log.oldest}
       </Button>
       <TextField
         label={messages.log.jump}

@@ -171,6 +171,7 @@ export const keypad: Catalogue['keypad'] = {
 
 export const demo: Catalogue['demo'] = {
   title: 'Zum Ausprobieren',
+  label: 'Demo',
   sell: { name: 'Kaufen', hint: 'und drucken' },
   log: { name: 'Anzeigen', hint: 'Stand, Protokoll' },
   kiosks: { name: 'Erweitern', hint: 'um einen Kiosk' },

@@ -35,10 +35,12 @@ export const log: Catalogue['log'] = {
   empty: 'Noch nichts im Protokoll',
   emptyFilter: 'Für diese Veranstaltung steht nichts im Protokoll',
   searching: (slot) => `Suche läuft … bei Eintrag ${slot}`,
-  members: (ids) => `Mitglieder ${ids || 'keine'}`,
-  leader: (id) => (id === null ? 'Kein Hauptkiosk' : `Hauptkiosk ${id}`),
-  applied: (slot) => `Bis Nr. ${slot}`,
-  columns: { slot: 'Eintrag', ballot: 'Runde', kiosk: 'Kiosk', what: 'Vorgang' },
+  agreed: (ids, slot) => `Bis Nr. ${slot} vereinbart. Mitglieder: ${ids || 'keine'}.`,
+  leader: (id) => (id === null ? 'Kein Hauptkiosk.' : `Hauptkiosk ist ${id}.`),
+  findSale: 'Einzelne Verkäufe finden Sie unter „Verkäufe“.',
+  moreEvents: (n) => `${n} weitere`,
+  ballot: (ballot) => `Vereinbart in Runde ${ballot}`,
+  columns: { slot: 'Nr.', time: 'Zeit', what: 'Vorgang', result: 'Ergebnis' },
   details: (slot, n) => `Alle ${n} Befehle in Eintrag ${slot}`,
   detailsShort: (n) => `Alle ${n}`,
   detailsTitle: (slot) => `Eintrag ${slot}`,
@@ -46,7 +48,7 @@ export const log: Catalogue['log'] = {
   noOp: 'Leerer Eintrag',
   time: 'Zeitablauf: Verkaufsschluss oder Ende einer Reservierung',
   configuration: (change, members, from) => `${change}: Mitglieder ${members}, in Kraft ab Eintrag ${from}`,
-  noOps: (n, from, to) => `${n} leere Einträge, Nr. ${from} bis ${to}`,
+  noOps: (from, to) => `Nr. ${from} bis ${to} sind leer`,
   recovery: (generation, members) =>
     `Wiederherstellung: Generation ${generation} des Standorts beginnt mit Kiosk ${members} allein; was andere ohne ihn verkauft haben, zählt nicht`,
   version: (version) => `Alle Kioske unterstützen Befehle der Version ${version}`,
@@ -114,6 +116,7 @@ export const commands: Catalogue['commands'] = {
   printed: (what, sale) => `${what} von Verkauf ${sale} ausgestellt`,
   notPrinted: (what, sale) => `${what} von Verkauf ${sale} nicht gedruckt`,
   scanKinds: { in: 'Einlass', out: 'Auslass', undo: 'Scan zurückgenommen' },
+  admitted: 'eingelassen',
   scan: (kind, number, event, sale) => `${kind}: Ticket ${number} für ${event}, Verkauf ${sale}`,
   hold: (what, name, until) => `${what} für ${name} reservieren bis ${until}`,
   held: (hold) => `Reservierung ${hold}`,
@@ -160,7 +163,8 @@ export const commands: Catalogue['commands'] = {
 
 export const commandConsole: Catalogue['commandConsole'] = {
   prompt: 'Befehl',
+  placeholder: 'Befehl eingeben, oder help',
   run: 'Ausführen',
   running: '…',
-  hint: 'Dieselben Befehle und Antworten wie in der Kommandozeile, auf Englisch. help zeigt eine Liste; Pfeil nach oben ruft frühere Befehle auf.',
+  hint: 'Dieselben Befehle und Antworten wie in der Kommandozeile, auf Englisch. Tab ergänzt ein Wort; Pfeil nach oben ruft frühere Befehle auf.',
 };

@@ -157,6 +157,7 @@ export const keypad = {
 
 export const demo = {
   title: 'Things to try',
+  label: 'Demo',
   sell: { name: 'Buy', hint: 'and print' },
   log: { name: 'Show', hint: 'state and log' },
   kiosks: { name: 'Add kiosk', hint: 'while selling' },

@@ -1,0 +1,28 @@
+import { type CSSProperties, memo } from 'react';
+import { formatTimestamp } from '../ui/format';
+
+/** A longer output is shown as plain text, because laying out its phrases would be slow. */
+const LINES_MAX = 500;
+/** Matches a time in UTC that is a word of its own, and so none in JSON or in quotes. */
+const UTC_TIME = /(?<=^|\s)\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g;
+
+/** Displays the client's text with its times in `timeZone`. A long line wraps after a punctuation mark, and continues further indented. */
+export const Output = memo(function Output({ text, timeZone }: { text: string; timeZone: string }) {
+  const localize = (part: string) => part.replace(UTC_TIME, (time) => formatTimestamp(Date.parse(time), timeZone));
+  const lines = text.split(/(?<=\n)/);
+  if (lines.length > LINES_MAX) return localize(text);
+  return lines.map((line, row) => (
+    <span
+      // biome-ignore lint/suspicious/noArrayIndexKey: the lines never move
+      key={row}
+      className="console-row"
+      data-heading={!line.startsWith(' ') && lines[row + 1]?.startsWith(' ')}
+      style={{ '--indent': line.search(/[^ ]|$/) } as CSSProperties}
+    >
+      {line.split(/(?<=[,:;] )(?! )/).map((phrase, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the phrases never move
+        <span key={index}>{localize(phrase)}</span>
+      ))}
+    </span>
+  ));
+});
