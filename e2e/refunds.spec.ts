@@ -17,7 +17,7 @@ test('single tickets are refunded, and a used one only by a manager', async ({ s
 
   await details.getByRole('button', { name: 'Refund', exact: true }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('Give back in cash $36.00');
+  await expect(dialog).toContainText('Refund amount (cash) $36.00');
   await expect(dialog).toContainText('One of these tickets was used.');
   await dialog.getByRole('button', { name: 'Wrong tickets' }).click();
   await auditScreen(page, 'void');
@@ -25,7 +25,7 @@ test('single tickets are refunded, and a used one only by a manager', async ({ s
   await expect(dialog.getByRole('button', { name: 'Choose tickets' })).toBeDisabled();
   await dialog.getByRole('button', { name: 'All 3 tickets' }).click();
   await dialog.getByRole('button', { name: /^2 · / }).click();
-  await expect(dialog).toContainText('Give back in cash $12.00');
+  await expect(dialog).toContainText('Refund amount (cash) $12.00');
   await dialog.getByRole('button', { name: 'Refund 1 ticket' }).click();
   await expect(page.getByTestId('toast')).toContainText('Give back in cash $12.00');
   await expect(details).toContainText('No. 2 refunded');
@@ -67,10 +67,10 @@ test('a lost ticket is replaced, and only scans of current codes select tickets 
   await scan(second);
   await expect(details).toContainText('No. 2 scanned');
   await press(details, 'Refund');
-  await expect(dialog).toContainText('Give back in cash $12.00');
+  await expect(dialog).toContainText('Refund amount (cash) $12.00');
   await expect(dialog).toContainText('The scanned code is no longer valid');
   await scan(third);
-  await expect(dialog).toContainText('Give back in cash $24.00');
+  await expect(dialog).toContainText('Refund amount (cash) $24.00');
   await press(dialog, /^1 · /);
   await expect(dialog).toContainText('Refund only against the new ticket');
   await press(dialog, /^1 · /, 'Wrong tickets', 'Refund 2 tickets');
@@ -91,13 +91,13 @@ test('a sale that was changed while its refund was open refunds nothing until th
   await details.getByRole('button', { name: 'Refund', exact: true }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Wrong tickets' }).click();
-  await expect(dialog).toContainText('Give back in cash $24.00');
+  await expect(dialog).toContainText('Refund amount (cash) $24.00');
   // Change the payment while the dialog is open, as another kiosk would.
   const sale = (await details.getAttribute('data-sale'))!;
   await executeOk(page, { op: 'payment', sale, payment: { kind: 'card' } });
   await dialog.getByRole('button', { name: 'Refund the sale' }).click();
   await expect(dialog.getByRole('alert')).toContainText('was changed meanwhile');
-  await expect(dialog).toContainText('Refund at the card terminal $24.00');
+  await expect(dialog).toContainText('Refund amount (card) $24.00');
   await expect(details).toHaveAttribute('data-status', 'live');
   await dialog.getByRole('button', { name: 'Refund the sale' }).click();
   await expect(details).toHaveAttribute('data-status', 'void');

@@ -142,7 +142,7 @@ test(
       await animation.addFrame(`Kiosk ${kiosk} joins, and selling never stops.`, 2, windows.toReversed());
     }
     await expectTiled(windows, 1366, 768, 0.81);
-    await expect(restartedPage.locator('.log-fold').first()).toHaveText(/^Slots \d+ to \d+ are empty$/);
+    await expect(restartedPage.locator('.log-fold').first()).toHaveText(/^Slots \d+ to \d+ were skipped on purpose/);
     const fifthPage = windows[4]!;
     await sell(fifthPage, 1);
     await expect(resultPanel(fifthPage)).toContainText('Ticket 4');

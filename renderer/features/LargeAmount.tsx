@@ -18,9 +18,13 @@ export function LargeAmount({ label, amount, testId }: { label: string; amount: 
 
 type Refund = Pick<Takings, 'cash' | 'card'>;
 
-/** Shows how much to pay back, and how. If it is both cash and card, the cash is the large amount. */
-export function RefundDue({ refund: { cash, card }, currency }: { refund: Refund; currency: string }) {
-  const label = cash > 0 ? messages.voiding.inCash : card > 0 ? messages.voiding.byCard : messages.voiding.nothing;
+/**
+ * Shows how much to pay back, and how. If it is both cash and card, the cash is the large amount. A refund that `isPlanned` has not
+ * been confirmed yet, so its label does not tell the clerk to pay.
+ */
+export function RefundDue({ refund: { cash, card }, currency, isPlanned }: { refund: Refund; currency: string; isPlanned?: boolean }) {
+  const { inCash, byCard } = isPlanned ? messages.voiding.planned : messages.voiding;
+  const label = cash > 0 ? inCash : card > 0 ? byCard : messages.voiding.nothing;
   return (
     <span className="refund-due flex-column">
       <LargeAmount label={label} amount={formatMoney(cash || card, currency)} testId="refund-due" />

@@ -61,7 +61,7 @@ export function TicketChoice({ label, tickets, selection, onChange }: TicketChoi
         <legend className="label">{label}</legend>
         {tickets.length > 1 && (
           <ToggleButton on={selection === 'all'} onClick={() => onChange(selection === 'all' ? [] : 'all')}>
-            {messages.voiding.all(tickets.length)}
+            {messages.voiding.all(tickets.length, tickets.filter(({ used }) => used).length)}
           </ToggleButton>
         )}
         {events.flatMap((group) => [

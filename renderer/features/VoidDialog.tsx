@@ -97,7 +97,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
   return (
     <Dialog className="refund-dialog" title={messages.voiding.title(sale.sale)} onClose={onClose}>
       <div className="refund-summary flex-column" data-ready={isValid}>
-        <RefundDue refund={{ cash, card }} currency={view.site.currency} />
+        <RefundDue refund={{ cash, card }} currency={view.site.currency} isPlanned />
         <OldCodeWarning sale={sale} scans={scans} view={view} />
         {unproven.length > 0 && (
           <p className="dialog-warning">

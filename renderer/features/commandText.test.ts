@@ -102,6 +102,7 @@ describe('the words for a command in the log', () => {
     [{ op: 'cancel', result: { ok: true } }, 'never sold'],
     [{ op: 'cancel', result: { ok: true, sale: '7', tickets: [3] } }, 'sale 7 undone, ticket 3 back in the pool'],
     [{ op: 'void', result: { ok: true, tickets: [1, 2] } }, 'tickets 1-2 refunded'],
+    [{ op: 'print', result: { ok: true, copies: [0] } }, 'original'],
     [{ op: 'print', result: { ok: true, copies: [0, 0] } }, 'originals'],
     [{ op: 'print', result: { ok: true, copies: [0, 1] } }, '1 original, 1 copy'],
     [{ op: 'print', result: { ok: true, copies: [1, 2, 2], replacements: 1 } }, '1 replacement, 2 copies'],
@@ -109,6 +110,11 @@ describe('the words for a command in the log', () => {
     [{ op: 'confirm', result: { ok: true } }, 'done'],
   ] as const)('say what came of it: %o', (command, expected) => {
     expect(describeResult({ ...FULL_COMMAND, ...command } as CommandView, command.result, TERMS)).toBe(expected);
+  });
+
+  it('name the ticket that is printed', () => {
+    const command = { ...COMMON_FIELDS, op: 'print', sale: '7.1', n: 1, numbers: [12] as number[] } as const;
+    expect(describeCommand(command, TERMS)).toBe('Print ticket 12 of sale 7.1');
   });
 
   it('name a receipt that did not come out', () => {

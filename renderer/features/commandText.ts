@@ -59,7 +59,11 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
     done: ({ payment }) => messages.payment.kinds[payment.kind],
   },
   print: {
-    request: ({ n, sale, receipt }) => (receipt ? messages.commands.printReceipt(sale) : messages.commands.printTickets(n, sale)),
+    request: ({ n, numbers, sale, receipt }) => {
+      const texts = messages.commands;
+      if (receipt) return texts.printReceipt(sale);
+      return texts.printTickets(numbers === undefined ? texts.tickets(n) : texts.numbers(formatTicketRanges(numbers), n), sale);
+    },
     done: printsText,
   },
   confirm: {
@@ -144,7 +148,7 @@ function reportText(
 }
 
 function printsText(result: ResultView<'print'>, _: SiteContext, { receipt }: CommandView<'print'>): string {
-  if (!receipt) return formatPrints(result, messages.commands.prints);
+  if (!receipt && (result.copies.length > 1 || result.replacements)) return formatPrints(result, messages.commands.prints);
   const [copy = 0] = result.copies;
   return copy === 0 ? messages.commands.original : messages.print.copy(copy);
 }

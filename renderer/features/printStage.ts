@@ -92,9 +92,5 @@ export function printerName({ name, label }: Pick<PrinterView, 'name' | 'label'>
 }
 
 export function printerRemedy({ state, receipt }: PrinterView): string {
-  const remedy = messages.print.remedies[state];
-  if (receipt === undefined) return remedy;
-  // A printer that has stopped in the middle of a page is silent, so the kiosk does not notice if its cable is then pulled.
-  if (state === 'out_of_paper' || state === 'cover_open') return `${remedy} ${messages.receiptPrinter.checkCable}`;
-  return state === 'unreachable' ? messages.receiptPrinter.unreachable : remedy;
+  return receipt !== undefined && state === 'unreachable' ? messages.receiptPrinter.unreachable : messages.print.remedies[state];
 }

@@ -168,15 +168,12 @@ export function printerNotices(queue: PrintQueueView | null, showPrinters: () =>
     .filter(({ name, state }) => !isPrinterUsable(state) && isNeeded(name))
     .map((printer) => {
       const resumes = printer.state === 'out_of_paper' || printer.state === 'cover_open';
-      // The header has little room, so the hint about the drawer replaces a remedy that is obvious.
-      const hints = printer.receipt?.hasDrawer ? [messages.receiptPrinter.useKey] : [];
-      if (hints.length === 0 || !resumes) hints.push(printerRemedy(printer));
       return {
         id: 'printer-fault',
         key: `printer ${printer.name}`,
         kind: resumes ? 'waiting' : 'problem',
         title: messages.print.fault(messages.print.printerStates[printer.state], printer.label),
-        text: hints.join(' '),
+        text: printerRemedy(printer),
         action: { label: messages.print.printers, run: showPrinters },
       };
     });

@@ -284,13 +284,13 @@ function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
   return (
     <>
       <Button
-        icon={Undo2}
-        className="gate-undo"
+        icon={checkIn === undefined ? Undo2 : TriangleAlert}
+        className={checkIn === undefined ? 'gate-undo' : 'gate-undo gate-override'}
         disabled={busy || scan === undefined || !isUndoable(scan.response)}
         // This button appears where a ticket's Check in button was.
         onClick={ignoreDoubleTap(() => scan && (checkIn === undefined ? onUndo(scan) : setScanToConfirm(scan)))}
       >
-        {label}
+        {checkIn === undefined ? label : `${label}\u00a0…`}
       </Button>
       {checkIn !== undefined && scanToConfirm === scan && (
         <Dialog title={label} onClose={close}>

@@ -1,4 +1,4 @@
-import { Layers, Printer } from 'lucide-react';
+import { Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import { AUTO_CLERK } from '../../shared/constants';
@@ -41,7 +41,6 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
             <span>
               {first.clerk !== AUTO_CLERK && ` · ${findName(terms.clerks, first.clerk)}`}
               {!GENERATED_ID.test(first.requestId) && ` · ${first.requestId}`}
-              {rest.length > 0 && ` · ${messages.log.more(rest.length)}`}
             </span>
           </span>
         </span>
@@ -49,8 +48,7 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
       <span className="log-actions">
         {entry !== null && rest.length > 0 ? (
           <Button
-            icon={Layers}
-            className="log-button"
+            className="log-button log-batch"
             aria-label={messages.log.details(slot, entry.commands.length)}
             onClick={() => onDetails(entry)}
           >

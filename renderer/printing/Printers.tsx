@@ -72,6 +72,8 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
   const Icon = name === null ? FileText : Printer;
   const StateIcon = state === 'ready' ? CircleCheck : isUsable ? CircleHelp : TriangleAlert;
   const proof = receipt?.proof === null ? texts.untested : givesProof(printer) ? texts.confirms : texts.neverConfirms;
+  // A printer that has stopped in the middle of a page is silent, so the kiosk does not notice if its cable is then pulled.
+  const isSilent = receipt !== undefined && (state === 'out_of_paper' || state === 'cover_open');
   return (
     <li className="printer card stack" data-testid="printer" data-state={state} data-selected={isSelected} data-usable={isUsable}>
       <div className="printer-head">
@@ -103,7 +105,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
             {receipt.hasDrawer && ` · ${texts.drawer}`}
           </span>
         )}
-        <span>{name === null ? messages.print.folderHint : proof}</span>
+        <span>{name === null ? messages.print.folderHint : isSilent ? texts.checkCable : proof}</span>
       </p>
       {receipt === undefined ? (
         isSelected && (
@@ -127,6 +129,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
           )}
         </div>
       )}
+      {!isUsable && receipt?.hasDrawer && <p className="hint">{texts.useKey}</p>}
       {isUsable && <TestResult test={test} />}
     </li>
   );

@@ -55,6 +55,7 @@ export const voiding: Catalogue['voiding'] = {
   title: (sale) => `Verkauf ${sale} erstatten?`,
   inCash: 'Bar auszahlen',
   byCard: 'Am Terminal erstatten',
+  planned: { inCash: 'Erstattung (bar)', byCard: 'Erstattung (Karte)' },
   alsoByCard: (amount) => `und ${amount} am Terminal`,
   nothing: 'Nichts auszuzahlen',
   otherSale: (sale) => `Dieses Ticket gehört nicht zu Verkauf ${sale}.`,
@@ -69,7 +70,7 @@ export const voiding: Catalogue['voiding'] = {
   },
   otherReason: 'Anderer Grund',
   tickets: 'Tickets antippen oder scannen',
-  all: (n) => `Alle ${n} Tickets`,
+  all: (n, used) => `Alle ${n} Tickets${used === 0 ? '' : ` (${used}\u00a0benutzt)`}`,
   done: 'Erstattung gebucht.',
   used: (n) =>
     n === 1

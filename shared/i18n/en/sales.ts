@@ -55,6 +55,7 @@ export const voiding = {
   title: (sale: string) => `Refund sale ${sale}?`,
   inCash: 'Give back in cash',
   byCard: 'Refund at the card terminal',
+  planned: { inCash: 'Refund amount (cash)', byCard: 'Refund amount (card)' },
   alsoByCard: (amount: string) => `and ${amount} at the card terminal`,
   nothing: 'Nothing to give back',
   otherSale: (sale: string) => `That ticket is not part of sale ${sale}.`,
@@ -69,7 +70,7 @@ export const voiding = {
   },
   otherReason: 'Other reason',
   tickets: 'Tickets to refund: tap or scan them',
-  all: (n: number) => `All ${n} tickets`,
+  all: (n: number, used: number) => `All ${n} tickets${used === 0 ? '' : ` (incl.\u00a0${used}\u00a0used)`}`,
   done: 'Refund recorded.',
   used: (n: number) =>
     n === 1
