@@ -67,7 +67,7 @@ export const shift: Catalogue['shift'] = {
   floatHint: 'Das Geld zählen, das jetzt in der Kasse ist.',
   reasons: { in: { change: 'Wechselgeld', safe: 'Aus dem Tresor' }, out: { safe: 'In den Tresor', supplies: 'Einkauf' } },
   steps: {
-    open: { title: 'Schicht öffnen', amount: 'Anfangsbestand', done: () => 'Öffnen' },
+    open: { title: 'Schicht öffnen', amount: 'Anfangsbestand', done: (_amount) => 'Öffnen' },
     in: { title: 'Einlage', amount: 'Betrag', done: (amount) => `${amount} einlegen` },
     out: { title: 'Entnahme', amount: 'Betrag', done: (amount) => `${amount} entnehmen` },
   },
