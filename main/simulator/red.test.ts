@@ -94,7 +94,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'votes below its promise',
-    firstSeed: 40,
+    firstSeed: 41,
     rules: { mayVote: () => true },
     caughtBy: new RegExp(`${DISAGREEMENT.source}|durable first|promise never falls|would fall`),
   },
@@ -177,6 +177,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'does not count print claims (S23)',
+    firstSeed: 21,
     variant: { corrupt: (tickets) => Object.assign(tickets.sales, { claim: () => 0 }) },
     faults: { otherRequestChance: 1 },
     caughtBy: /print should succeed.*got .*"copies":\[0|cancel should be refused as printed|confirm should succeed/,
@@ -385,7 +386,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'gives one number to two machines',
-    firstSeed: 15,
+    firstSeed: 19,
     variant: { corrupt: ({ roster }) => Object.assign(roster, { get: () => undefined }) },
     caughtBy: /enrol should be refused/,
   },
