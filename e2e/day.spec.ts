@@ -171,7 +171,7 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     await expect(dialog.getByRole('button', { name: 'Print', exact: true })).toBeFocused();
     await screenshot(2, 'print');
     await dialog.getByRole('button', { name: 'Print', exact: true }).click();
-    await expect(dialog.getByTestId('print-job')).toContainText('Stopped. Check the printer');
+    await expect(dialog.getByTestId('print-job')).toContainText('Stopped: The front printer. Check the printer');
     await goToScreen(page(1), 'Kiosks');
     await expect(page(1).getByTestId('kiosk-2').getByTestId('kiosk-printer')).toHaveAttribute('data-state', 'stopped');
     await goToScreen(page(1), 'Sell');
