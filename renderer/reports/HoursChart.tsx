@@ -3,7 +3,7 @@ import uPlot from 'uplot';
 import { useEffect } from '../ui/effects';
 import 'uplot/dist/uPlot.min.css';
 import type { SalesReport } from '../../shared/api/reports';
-import { useSettings } from '../api/useSettings';
+import { currentSettings } from '../api/useSettings';
 import { messages, useLanguage } from '../messages';
 import { formatMoney, formatNumber } from '../ui/format';
 import { type Bars, tickLabels, toBars } from './hours';
@@ -31,11 +31,10 @@ interface HoursChartProps {
 /** A chart of the tickets sold by hour or day. It is hidden from screen readers, because a table shows the same figures. */
 export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
   const container = useRef<HTMLDivElement>(null);
-  const [{ theme }] = useSettings();
   const language = useLanguage();
   const bars = useMemo(() => toBars(hours, timeZone), [hours, timeZone]);
   const plot = useRef<uPlot>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the texts depend on the language, and the colours on the theme
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the texts depend on the language
   useEffect(() => {
     const element = container.current;
     if (element === null) return undefined;
@@ -44,22 +43,22 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
     plot.current = chart;
     const observer = new ResizeObserver(() => chart.setSize({ width: element.clientWidth, height: HEIGHT_PX }));
     observer.observe(element);
-    // Redraw the chart when the system switches between light and dark mode.
+    // A canvas keeps its colours, so redraw it whenever the page's colours change: with the system's mode, or with the page's theme.
     const darkScheme = matchMedia('(prefers-color-scheme: dark)');
     // Make the chart rebuild its cached drawing paths too, or the bars would keep their original colour.
     const redraw = () => chart.redraw(true, true);
     darkScheme.addEventListener('change', redraw);
+    const themeObserver = new MutationObserver(redraw);
+    themeObserver.observe(document.documentElement, { attributeFilter: ['data-theme'] });
     // Always print with the light colours: those for the dark theme would be white on white.
     const { dataset } = document.documentElement;
-    const previousTheme = dataset.theme;
     const beforePrint = () => {
       dataset.theme = 'light';
       chart.setSize({ width: PAPER_WIDTH_PX, height: HEIGHT_PX });
       redraw();
     };
     const afterPrint = () => {
-      if (previousTheme === undefined) delete dataset.theme;
-      else dataset.theme = previousTheme;
+      dataset.theme = currentSettings().theme;
       chart.setSize({ width: element.clientWidth, height: HEIGHT_PX });
       redraw();
     };
@@ -67,17 +66,18 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
     window.addEventListener('afterprint', afterPrint);
     return () => {
       observer.disconnect();
+      themeObserver.disconnect();
       darkScheme.removeEventListener('change', redraw);
       window.removeEventListener('beforeprint', beforePrint);
       window.removeEventListener('afterprint', afterPrint);
       chart.destroy();
     };
-  }, [bars.unit, timeZone, currency, theme, language]);
+  }, [bars.unit, timeZone, currency, language]);
   // When sales come in, update only the data, which is much cheaper than recreating the chart.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new chart needs the data too
   useEffect(() => {
     plot.current?.setData([bars.from, bars.tickets, bars.cents]);
-  }, [bars, currency, theme, language]);
+  }, [bars, currency, language]);
   return (
     <figure className="card chart" aria-hidden="true">
       <figcaption>{messages.reports.chart[bars.unit]}</figcaption>
