@@ -41,7 +41,6 @@ export function ReadyScreen({ view, onBack, onPrinters }: { view: KioskView; onB
           <KioskChecks key={kiosk.kiosk.id} {...kiosk} onPrinters={hasAccess(view.session, PRINT_ACCESS) ? onPrinters : null} />
         ))}
       </ul>
-      {kiosks.some(({ switchOff }) => switchOff.kind === 'yes') && <p className="hint">{texts.oneAtATime}</p>}
     </ScrollRegion>
   );
 }

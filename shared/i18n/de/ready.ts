@@ -101,8 +101,7 @@ export const ready: Catalogue['ready'] = {
     siteRemedy: 'Stecken Sie einen USB-Stick in einen Kiosk und wählen Sie ihn dort unter „Kioske“ für die Sicherungen.',
   },
   notApplicable: 'Entfällt',
-  oneAtATime: 'Schalten Sie immer nur einen Kiosk aus, damit die anderen weiter verkaufen.',
-  canSwitchOff: 'Darf ausgeschaltet oder aktualisiert werden',
+  canSwitchOff: 'Darf nur ausgeschaltet oder aktualisiert werden, solange die anderen Kioske laufen',
   keepOn: 'Eingeschaltet lassen',
   maybeOff: 'Aus oder nicht verbunden',
   switchOff: {

@@ -69,7 +69,7 @@ export const ready = {
     silentRemedy: 'Restart that computer. If it happens again, replace the kiosk.',
   },
   printer: {
-    noWindow: 'None needed: it has no screen',
+    noWindow: 'Not needed: this kiosk runs without a screen',
     folder: 'No printer: tickets are saved as PDF files',
     folderRemedy: 'To print on paper, choose a printer or add a receipt printer on that kiosk’s Printing screen.',
     setUp: 'Set up the printer',
@@ -98,8 +98,7 @@ export const ready = {
     siteRemedy: 'Plug a USB stick into one kiosk, and choose it for backups on the Kiosks screen there.',
   },
   notApplicable: 'Does not apply',
-  oneAtATime: 'Switch off only one kiosk at a time, so that the others keep selling.',
-  canSwitchOff: 'Can be switched off or updated',
+  canSwitchOff: 'Can be switched off or updated, but only while the other kiosks stay on',
   keepOn: 'Keep it on',
   maybeOff: 'Off or not linked',
   switchOff: {
