@@ -49,7 +49,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
       <p>
         {isCashMovement && shift !== null ? messages.shift.owner(findName(clerks, shift.clerk), shift.shift) : messages.shift.floatHint}
       </p>
-      <DialogForm className="form-beside" onSubmit={submit}>
+      <DialogForm className="form-beside form-drawer" onSubmit={submit}>
         {isCashMovement && <TextField label={messages.common.reason} maxLength={200} value={reason} onValue={setReason} />}
         {isCashMovement && (
           <div className="options">

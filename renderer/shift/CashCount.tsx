@@ -75,6 +75,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
       <>
         <span className="count-face">{formatNarrowMoney(faceValue, currency, true)}</span>
         <span className="count-entry">{counts[faceValue]}</span>
+        <span className="count-amount note">{n > 0 && `= ${formatNarrowMoney(faceValue * n, currency, true)}`}</span>
       </>,
     );
   };
@@ -88,7 +89,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
           (['notes', 'coins'] as const).map((group) => (
             <div key={group} className="count-group">
               <h3 className="label">
-                {texts[group]} <span className="numeric">{formatMoney(sumPieces({ notes, coins }[group]), currency)}</span>
+                {texts[group]} · <span className="numeric">{formatMoney(sumPieces({ notes, coins }[group]), currency)}</span>
               </h3>
               {{ notes, coins }[group].map(renderPieces)}
             </div>

@@ -110,6 +110,12 @@ function Figures({ shift, cash }: FiguresProps) {
               <td>{cash(total(sold, 'cents'))}</td>
               <td>{cash(total(back, 'cents'))}</td>
             </tr>
+            <tr>
+              <th scope="row" colSpan={2}>
+                {messages.reports.netRevenue}
+              </th>
+              <td colSpan={2}>{cash(total(sold, 'cents') - total(back, 'cents'))}</td>
+            </tr>
           </tfoot>
         </table>
       </div>
