@@ -326,7 +326,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await signIn(page, 'Ann', '1111');
   await expect(page.getByTestId('delayed-action')).toContainText('Give back in cash $36.00');
   await auditScreen(page, 'outcome');
-  expect(await call(page, 'shiftReport', 1)).toMatchObject({ expected: 15_000 });
+  expect(await cluster.ask(1, { op: 'shifts' })).toMatchObject({ shifts: [{ expected: 15_000 }] });
   await button(page, 'OK').click();
 
   // The clerk has walked away, and the screen locks before anybody has seen the outcome. The outcome is shown again after the next sign-in.

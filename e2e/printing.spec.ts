@@ -120,7 +120,8 @@ test('the Printing screen lists questions first, then printers, jobs in progress
   // Each doubtful page has its own row, and the other pages of an order share one. Finished orders are listed newest first.
   await expect.poll(readRows).toEqual(['4', '5', '6', 'printer', 'printer', '7-10', '2-3', '1']);
   await cups.setMode('ok');
-  await expect(page.locator('[data-testid=print-row]:not([data-state=done])')).toHaveCount(0);
+  // Only the three doubtful pages remain.
+  await expect(page.locator('[data-testid=print-row]:not([data-state=done])')).toHaveCount(3);
   expect(await readPrinted(cups)).toEqual(['1', '10', '2', '3', '7', '8', '9']);
 });
 
