@@ -109,11 +109,11 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
         </div>
       </div>
       {sale.status === 'live' && (
-        <div className="details-actions cluster">
+        <section className="details-actions cluster">
           <SaleAction kind="primary" label={messages.common.print} use={messages.sales.uses.print} onClick={() => onPrint(sale.sale)} />
           <SaleAction label={messages.replacing.replace} use={messages.sales.uses.replace} onClick={() => setDialog('replace')} />
           <SaleAction label={messages.common.refund} use={messages.sales.uses.refund} onClick={() => setDialog('refund')} />
-        </div>
+        </section>
       )}
       {dialog === 'correct' && <CorrectPaymentDialog {...dialogProps} />}
       {dialog === 'replace' && <ReplaceDialog {...dialogProps} />}
