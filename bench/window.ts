@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { mkdirSync, watch } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { writeSeason } from '../e2e/harness/season';
@@ -103,7 +103,7 @@ export async function click(folder: string, { rounds }: Options, checkout: strin
 
 /**
  * Measures the time from a tap on Print until a receipt printer gets the first byte of a ticket's image, compared with the time until the
- * PDF has been written. The same kiosk prints to both in turns.
+ * PDF has appeared. The same kiosk prints to both in turns.
  */
 export async function firstByte(folder: string, { rounds }: Options): Promise<Row[]> {
   const [site, receiptPrinter] = [await prepareSite(folder), await ReceiptPrinter.start()];
@@ -112,18 +112,24 @@ export async function firstByte(folder: string, { rounds }: Options): Promise<Ro
   const name = await page.call('saveReceiptPrinter', form);
   await page.call('testReceiptPrinter', { name, language: 'en' });
   await page.evaluate(() => addEventListener('click', ({ timeStamp }) => performance.mark('tap', { startTime: timeStamp }), true));
+  // Watch for the PDF as the printer listens for bytes. A file's own timestamp is rounded down to the kernel's tick of several ms.
+  const ticketFolder = path.join(site.files.dataFolder(KIOSK), 'tickets');
+  const appearedAt = new Map<string | null, number>();
+  mkdirSync(ticketFolder, { recursive: true });
+  const watcher = watch(ticketFolder, (_, file) => appearedAt.set(file, performance.timeOrigin + performance.now()));
   const measure = async (printer: string | null) => {
     await page.call('printChoice', { printer, paper: 'roll80' });
     await page.sellAndPrint(BETWEEN_TAPS_MS);
     // The last tap was on Done, and the one before it on Print.
     const tappedAt = await page.evaluate(() => performance.timeOrigin + performance.getEntriesByName('tap').at(-2)!.startTime);
     const { file } = (await page.call('printQueue')).jobs.at(-1)!;
-    return (printer === null ? statSync(file!).mtimeMs : receiptPrinter.pieces.at(-2)!.startedAt!) - tappedAt;
+    return (printer === null ? appearedAt.get(path.basename(file!))! : receiptPrinter.pieces.at(-2)!.startedAt!) - tappedAt;
   };
   await measureInterleaved([name, null], WARM_UP_SALES / 2, measure);
   const pickSamples = compareSamples('PDF', await measureInterleaved([name, null], 5 * rounds, measure));
   await site.kill();
   await receiptPrinter.close();
+  watcher.close();
   return [{ what: 'tap on Print to the first byte of two tickets', unit: 'ms', ...pickSamples((ms) => ms), atMost: 1 }];
 }
 
