@@ -8,15 +8,17 @@ const RETRY_FACTOR = 4;
 
 /**
  * Runs in the hidden page. It draws an SVG on a canvas, whose pixels do not depend on the display's scale factor, and returns one bit per
- * dot in base64. Each dot is black or white by its brightness, because dithering would fray the QR code.
+ * dot in base64. Each dot is black or white by its brightness, because dithering would fray the QR code. The canvas is reused, and is
+ * cleared while the image loads.
  */
 const RASTERIZE = `async (svg, width, height) => {
   const image = new Image();
   image.src = 'data:image/svg+xml,' + encodeURIComponent(svg);
-  await image.decode();
-  const context = new OffscreenCanvas(width, height).getContext('2d', { willReadFrequently: true });
+  const context = (globalThis.context ??= new OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true }));
+  if (context.canvas.width < width || context.canvas.height < height) Object.assign(context.canvas, { width, height });
   context.fillStyle = '#fff';
   context.fillRect(0, 0, width, height);
+  await image.decode();
   context.drawImage(image, 0, 0, width, height);
   const { data } = context.getImageData(0, 0, width, height);
   const dots = new Uint8Array(data.length / 32);
