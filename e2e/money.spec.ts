@@ -94,7 +94,7 @@ test('a sale is paid in parts, the card only after the terminal has approved it'
 
   // Correct the payment method to card only.
   await selectSale(page);
-  await page.getByRole('button', { name: 'Correct payment' }).click();
+  await page.getByRole('button', { name: 'Edit payment' }).click();
   await expectCleanLayout(page, 'correct');
   await page.getByRole('dialog').getByRole('button', { name: 'Card', exact: true }).click();
   await expect(page.getByRole('dialog')).toBeHidden();

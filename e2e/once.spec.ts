@@ -193,7 +193,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await scan(tickets[1]!.code, 'Checked out');
 
   await selectSale(page);
-  await button(page, 'Correct payment').click();
+  await button(page, 'Edit payment').click();
   await tapDuringStall(cluster, button(page, 'Cash'), page.locator('.details-payment', { hasText: 'Cash' }));
   await button(page, 'Replace').click();
   await button(page, /^1 · /).click();

@@ -145,6 +145,8 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   const claims = Math.max(...item.printed);
   const isUnfinished = claims > 0 && item.confirmed.some((isIssued, index) => !isIssued && item.states[index] !== 'void');
   const printText = tickets.some(isReplaced) ? '' : ` · ${isUnfinished ? messages.sales.unfinished : messages.sales.printed(claims)}`;
+  // A refunded number may belong to another sale by now, so it appears only in its label.
+  const kept = tickets.filter((_, index) => states[index] !== 'void');
   const labels = [
     [
       'scanned',
@@ -161,10 +163,7 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
       <strong>{countText([item], item.categoryName)}</strong>
       <strong className="numeric">{formatMoney(item.price * tickets.length, currency)}</strong>
       <span className="cluster">
-        <span className="hint">
-          {messages.result.numbers(formatTicketRanges(tickets))}
-          {printText}
-        </span>
+        {kept.length > 0 && <span className="hint">{messages.result.numbers(formatTicketRanges(kept)) + printText}</span>}
         {labels.map(
           ([state, className, numbers]) =>
             numbers.length > 0 && (

@@ -230,6 +230,8 @@ interface SaleRowProps {
 
 function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
   const { items, status } = sale;
+  // A refunded number may belong to another sale by now, so it is left out, or struck through if the whole sale is refunded.
+  const numbers = items.flatMap(({ tickets, states }) => tickets.filter((_, index) => status !== 'live' || states[index] !== 'void'));
   const refundedCount = items.flatMap(({ states }) => states).filter((state) => state === 'void').length;
   return (
     <li>
@@ -242,9 +244,7 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
         <span className="sale-line note">
           <span className="sale-key">{messages.result.sale(sale.sale)}</span>
           {!spansSeveralEvents(items) && (
-            <span className="sale-numbers truncate">
-              {messages.result.numbers(formatTicketRanges(items.flatMap(({ tickets }) => tickets)))}
-            </span>
+            <span className="sale-numbers truncate">{messages.result.numbers(formatTicketRanges(numbers))}</span>
           )}
           <span className="fill truncate">{spansSeveralEvents(items) ? soldEventsText(items) : items[0]!.eventName}</span>
           {status !== 'live' && <span className="chip chip-removed">{messages.sales.statuses[status]}</span>}

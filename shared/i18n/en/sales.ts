@@ -3,7 +3,7 @@
 import { ticketCount } from './plurals';
 
 export const sales = {
-  correct: 'Correct payment',
+  correct: 'Edit payment',
   correctText: 'How was it paid? This can be corrected until the shift is closed.',
   text: 'Ticket or sale number',
   textHint: 'Type or scan a number',
@@ -24,7 +24,7 @@ export const sales = {
   export: 'Export list',
   back: 'All sales',
   total: 'Total',
-  reused: 'A refunded number may be sold again.',
+  reused: 'A refunded ticket is void. Its number can go to a new sale.',
   net: 'Net',
   change: (amount: string) => `${amount} change`,
   partlyRefunded: 'Partly refunded',
