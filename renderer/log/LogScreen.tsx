@@ -22,7 +22,7 @@ import { FoldRow, LogDetails, LogRow } from './LogRow';
 import { findAnchor, logWindow } from './logWindow';
 import type { Freshness } from './useFreshness';
 import { type LogShape, useLog } from './useLog';
-import { useLogFilter } from './useLogFilter';
+import { kindFilter, LOG_KINDS, useLogFilter } from './useLogFilter';
 
 const OVERSCAN_ROWS = 4;
 const PREFETCH_MATCH_COUNT = 100;
@@ -45,7 +45,7 @@ interface LogScreenProps {
 /** The Log screen: the state of the site, followed by the committed log, newest first. Only the visible rows are rendered. */
 export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const list = useRef<HTMLElement>(null);
-  const [event, setEvent] = useState<string | null>(null);
+  const [choice, setChoice] = useState<string | null>(null);
   const [anchor, setAnchor] = useState<Slot | null>(null);
   const [targetSlot, setTargetSlot] = useState<Slot | null>(null);
   const [missingSlot, setMissingSlot] = useState<Slot | null>(null);
@@ -53,8 +53,8 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const [detailsEntry, setDetailsEntry] = useState<LogEntryView | null>(null);
   const [logShape, setLogShape] = useState<LogShape>({ firstSlot: 1, folds: [] });
   const section = logWindow(logShape.firstSlot, view.applied, anchor);
-  const filter = useLogFilter(event, view.applied, logShape.firstSlot, matchLimit, targetSlot ?? view.applied);
-  const matches = event === null ? null : (filter.scan?.matches ?? []);
+  const filter = useLogFilter(choice, view.applied, logShape.firstSlot, matchLimit, targetSlot ?? view.applied);
+  const matches = choice === null ? null : (filter.scan?.matches ?? []);
   const layout = matches === null ? foldedRows(section, logShape.folds) : listedRows(matches);
   const { count } = layout;
   const terms = { ...view.site, events: view.events, clerks: view.session.clerks };
@@ -96,17 +96,17 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   // Keep the rows that the clerk is reading in place when entries are added or no-ops are collapsed. The scroll offset is read during
   // rendering, before the browser can clamp it to a shorter list.
   const offset = list.current?.scrollTop ?? 0;
-  const lastRender = useRef({ event, layout });
+  const lastRender = useRef({ choice, layout });
   useLayoutEffect(() => {
     const previous = lastRender.current;
-    lastRender.current = { event, layout };
-    if (list.current === null || previous.event !== event || offset < rowPx / 2) return;
+    lastRender.current = { choice, layout };
+    if (list.current === null || previous.choice !== choice || offset < rowPx / 2) return;
     const row = Math.floor(offset / rowPx);
     const rowShift = layout.rowAt(previous.layout.slotsAt(row).to) - row;
     if (rowShift !== 0) list.current.scrollTop = offset + rowShift * rowPx;
   });
 
-  // Scroll to the target slot once its row exists. Before that, the list may have to show another section of the log, or the event filter
+  // Scroll to the target slot once its row exists. Before that, the list may have to show another section of the log, or the filter
   // may have to load more entries.
   useEffect(() => {
     if (targetSlot === null || filter.searching) return;
@@ -130,12 +130,12 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
 
   return (
     <div className="log pane stack-wide">
-      <LogState view={view} freshness={freshness} event={event} />
+      <LogState view={view} freshness={freshness} event={choice} />
       <LogTools
         events={view.events}
-        event={event}
-        onEvent={(next) => {
-          setEvent(next);
+        choice={choice}
+        onChoice={(next) => {
+          setChoice(next);
           setMatchLimit(PREFETCH_MATCH_COUNT);
           jumpToNewest();
         }}
@@ -185,12 +185,12 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
             })}
           </ol>
         </ScrollRegion>
-        {event !== null && filter.searching && (
+        {choice !== null && filter.searching && (
           <p className="log-foot" role="status">
             {messages.log.searching(filter.scan?.low ?? view.applied)}
           </p>
         )}
-        {count === 0 && !filter.searching && <p className="log-foot">{event === null ? messages.log.empty : messages.log.emptyFilter}</p>}
+        {count === 0 && !filter.searching && <p className="log-foot">{choice === null ? messages.log.empty : messages.log.emptyFilter}</p>}
       </div>
       {detailsEntry !== null && <LogDetails entry={detailsEntry} terms={terms} onPrint={onPrint} onClose={() => setDetailsEntry(null)} />}
     </div>
@@ -226,14 +226,16 @@ function LogState({ view, freshness, event }: { view: KioskView; freshness: Fres
       {shown !== undefined && (
         <button type="button" className="log-stock flex-row" aria-haspopup="dialog" onClick={() => setStockOpen(true)}>
           <span className="flex-column fill">
-            <span className="truncate">{shown.name}</span> <strong className="numeric">{formatLeft(shown)}</strong>
+            <strong>{messages.log.stock}</strong>{' '}
+            <span className="log-stock-line flex-row note">
+              <span className="truncate">{shown.name}</span> <span className="numeric">{formatLeft(shown)}</span>
+            </span>
           </span>
-          {events.length > 1 && <span className="note">{messages.log.moreEvents(events.length - 1)}</span>}
           <ChevronRight aria-hidden="true" />
         </button>
       )}
       {isStockOpen && (
-        <Dialog title={messages.log.allEvents} onClose={() => setStockOpen(false)}>
+        <Dialog title={messages.log.stock} onClose={() => setStockOpen(false)}>
           <ScrollRegion className="scroll" aria-label={messages.events.title}>
             <table className="figures numeric">
               <tbody>
@@ -255,15 +257,16 @@ function LogState({ view, freshness, event }: { view: KioskView; freshness: Fres
 
 interface LogToolsProps {
   readonly events: readonly EventState[];
-  readonly event: string | null;
-  readonly onEvent: (event: string | null) => void;
+  /** An event's id, a `kindFilter`, or null for all entries. */
+  readonly choice: string | null;
+  readonly onChoice: (choice: string | null) => void;
   /** Jumps to the newest entry. Null if that entry is already visible. */
   readonly onNewest: (() => void) | null;
   readonly onOldest: (() => void) | null;
   readonly onJump: (slot: number) => void;
 }
 
-function LogTools({ events, event, onEvent, onNewest, onOldest, onJump }: LogToolsProps) {
+function LogTools({ events, choice, onChoice, onNewest, onOldest, onJump }: LogToolsProps) {
   const [slotText, setSlotText] = useState('');
   const slot = Number(slotText);
   const isValid = slotText !== '' && Number.isSafeInteger(slot) && slot >= 1;
@@ -274,11 +277,11 @@ function LogTools({ events, event, onEvent, onNewest, onOldest, onJump }: LogToo
   return (
     <form className="log-tools cluster" onSubmit={jump}>
       <Picker
-        label={messages.sales.event}
-        value={event ?? ALL}
-        all={messages.log.allEvents}
-        onChange={(id) => onEvent(id === ALL ? null : id)}
-        options={eventOptions(events)}
+        label={messages.log.filter}
+        value={choice ?? ALL}
+        all={messages.log.allEntries}
+        onChange={(id) => onChoice(id === ALL ? null : id)}
+        options={[...LOG_KINDS.map((kind) => ({ value: kindFilter(kind), label: messages.log.kinds[kind] })), ...eventOptions(events)]}
       />
       <Button icon={ArrowUpToLine} disabled={onNewest === null} onClick={() => onNewest?.()}>
         {messages.log.newest}

@@ -1,6 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
-import { advanceScan, type LogScan, mentionsEvent, nextRange, type Range, startScan } from './useLogFilter';
+import {
+  advanceScan,
+  kindFilter,
+  LOG_KINDS,
+  type LogScan,
+  matchesFilter,
+  mentionsEvent,
+  nextRange,
+  type Range,
+  startScan,
+} from './useLogFilter';
 
 /** Returns a fake log entry. Slot 1 founds the site with two events. After that, odd slots buy `match` and even slots buy `final`. */
 function entry(slot: number): LogEntryView {
@@ -102,5 +112,22 @@ describe('the log filtered by event', () => {
     };
     expect(mentionsEvent(voidEntry, 'final')).toBe(true);
     expect(mentionsEvent(voidEntry, 'match')).toBe(false);
+  });
+});
+
+describe('the log filtered by kind', () => {
+  const listKinds = (logged: LogEntryView) => LOG_KINDS.filter((kind) => matchesFilter(logged, kindFilter(kind)));
+
+  it('tells kinds and results apart, in any command of a batch', () => {
+    const result = { ok: true as const, sale: '3.1', tickets: [4], items: [], total: 0 };
+    const refund: LoggedCommand = { requestId: 'c', kiosk: 1, clerk: 'operator', at: 0, op: 'void', sale: '3.1', result };
+    expect(listKinds(entry(1))).toEqual(['kiosks']);
+    expect(listKinds({ ...entry(2), commands: [refund] })).toEqual(['refunds']);
+    expect(listKinds({ ...entry(2), commands: [refund, buy('match')] })).toEqual(['refused', 'sales', 'refunds']);
+    expect(listKinds({ ...entry(2), kind: 'no-op', commands: [] })).toEqual([]);
+  });
+
+  it('searches the whole log for a rare kind', () => {
+    expect(readAll(startScan(kindFilter('kiosks'), 100), 100, 1, 10, 7, 100)[0].matches).toEqual([1]);
   });
 });

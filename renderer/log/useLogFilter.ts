@@ -4,9 +4,39 @@ import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import type { Slot } from '../../shared/ballot';
 import { call } from '../api/call';
 
-/** The progress of a search through the committed log for an event's entries. */
+type EntryTest = (entry: LogEntryView) => boolean;
+
+function hasOp(...ops: LoggedCommand['op'][]): EntryTest {
+  return ({ commands }) => commands.some(({ op }) => ops.includes(op));
+}
+
+const KIND_TESTS = {
+  refused: ({ commands }) => commands.some(({ result }) => !result.ok && result.reason !== 'lent'),
+  sales: hasOp('buy', 'hold', 'payment', 'import'),
+  refunds: hasOp('void', 'cancel'),
+  gate: hasOp('admit'),
+  printing: hasOp('print', 'confirm', 'replace'),
+  shifts: hasOp('shift'),
+  setup: hasOp('event', 'clerk'),
+  kiosks: (entry) => !['batch', 'no-op'].includes(entry.kind) || hasOp('change', 'enrol', 'stolen', 'lend', 'settle', 'write-off')(entry),
+} satisfies Record<string, EntryTest>;
+
+export type LogKind = keyof typeof KIND_TESTS;
+export const LOG_KINDS = Object.keys(KIND_TESTS) as LogKind[];
+
+/** Returns the filter for a kind of entry. Any other filter is an event's id, which has no colon. */
+export function kindFilter(kind: LogKind): string {
+  return `kind:${kind}`;
+}
+
+export function matchesFilter(entry: LogEntryView, filter: string): boolean {
+  const kind = LOG_KINDS.find((other) => kindFilter(other) === filter);
+  return kind === undefined ? mentionsEvent(entry, filter) : KIND_TESTS[kind](entry);
+}
+
+/** The progress of a search through the committed log for the entries that match a filter. */
 export interface LogScan {
-  readonly event: string;
+  readonly filter: string;
   /** Matching slots, newest first. */
   readonly matches: readonly Slot[];
   /** The slots [low, high] have been read; none if low > high. */
@@ -20,8 +50,8 @@ export interface Range {
   readonly to: Slot;
 }
 
-export function startScan(event: string, applied: Slot): LogScan {
-  return { event, matches: [], low: applied + 1, high: applied };
+export function startScan(filter: string, applied: Slot): LogScan {
+  return { filter, matches: [], low: applied + 1, high: applied };
 }
 
 /**
@@ -45,7 +75,7 @@ export function nextRange(
 /** Returns the scan updated with the matches in `range`. `entries` are that range's log entries, oldest first. */
 export function advanceScan(scan: LogScan, range: Range, entries: readonly LogEntryView[]): LogScan {
   const newMatches = entries
-    .filter((entry) => mentionsEvent(entry, scan.event))
+    .filter((entry) => matchesFilter(entry, scan.filter))
     .map(({ slot }) => slot)
     .reverse();
   if (range.from === scan.high + 1)
@@ -73,14 +103,14 @@ function eventReferences(command: LoggedCommand): readonly { readonly event: str
 
 const PAGE_SIZE = 500;
 
-/** Finds an event's log entries, newest first. It keeps searching until it has `minMatches` matches and has reached slot `untilSlot`. */
-export function useLogFilter(event: string | null, applied: Slot, firstSlot: Slot, minMatches: number, untilSlot: Slot) {
+/** Finds the matching log entries, newest first. It keeps searching until it has `minMatches` matches and has reached slot `untilSlot`. */
+export function useLogFilter(filter: string | null, applied: Slot, firstSlot: Slot, minMatches: number, untilSlot: Slot) {
   const [scan, setScan] = useState<LogScan | null>(null);
-  const currentScan = event === null ? null : scan?.event === event ? scan : startScan(event, applied);
+  const currentScan = filter === null ? null : scan?.filter === filter ? scan : startScan(filter, applied);
   const range = currentScan && nextRange(currentScan, applied, firstSlot, PAGE_SIZE, minMatches, untilSlot);
   // The query key leaves out `applied`, so that a fetch in flight is not restarted each time the log grows.
   const { data, error, refetch } = useQuery({
-    queryKey: ['log', event, currentScan?.low, currentScan?.high],
+    queryKey: ['log', filter, currentScan?.low, currentScan?.high],
     queryFn:
       currentScan && range
         ? async () => advanceScan(currentScan, range, (await call('log', { from: range.from, limit: range.to - range.from + 1 })).entries)

@@ -111,10 +111,9 @@ function Figures({ shift, cash }: FiguresProps) {
               <td>{cash(total(back, 'cents'))}</td>
             </tr>
             <tr>
-              <th scope="row" colSpan={2}>
-                {messages.reports.netRevenue}
+              <th scope="row" colSpan={4} className="shift-net">
+                {messages.reports.netRevenue}: {cash(total(sold, 'cents') - total(back, 'cents'))}
               </th>
-              <td colSpan={2}>{cash(total(sold, 'cents') - total(back, 'cents'))}</td>
             </tr>
           </tfoot>
         </table>
