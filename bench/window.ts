@@ -103,7 +103,7 @@ export async function click(folder: string, { rounds }: Options, checkout: strin
 
 /**
  * Measures the time from a tap on Print until a receipt printer gets the first byte of a ticket's image, compared with the time until the
- * PDF has appeared. The same kiosk prints to both in turns.
+ * PDF has appeared. The same kiosk prints to each in turn.
  */
 export async function firstByte(folder: string, { rounds }: Options): Promise<Row[]> {
   const [site, receiptPrinter] = [await prepareSite(folder), await ReceiptPrinter.start()];
@@ -112,7 +112,7 @@ export async function firstByte(folder: string, { rounds }: Options): Promise<Ro
   const name = await page.call('saveReceiptPrinter', form);
   await page.call('testReceiptPrinter', { name, language: 'en' });
   await page.evaluate(() => addEventListener('click', ({ timeStamp }) => performance.mark('tap', { startTime: timeStamp }), true));
-  // Watch for the PDF as the printer listens for bytes. A file's own timestamp is rounded down to the kernel's tick of several ms.
+  // Time the PDF with a file watcher. The file's timestamp is too coarse, because the kernel rounds it down by several ms.
   const ticketFolder = path.join(site.files.dataFolder(KIOSK), 'tickets');
   const appearedAt = new Map<string | null, number>();
   mkdirSync(ticketFolder, { recursive: true });

@@ -105,7 +105,7 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
   const day = new Day(cluster);
   const page = (kiosk: KioskId) => cluster.page(kiosk);
   const screenshot = (kiosk: KioskId, name: string) => page(kiosk).screenshot({ path: info.outputPath(`${name}.png`) });
-  /** Kills a kiosk whose printer's cable is out, so that what was under way is lost. Returns the rows that then ask the clerk. */
+  /** Kills a kiosk while its printer is unplugged, so that the page in flight is lost. Returns the rows that then need a decision. */
   const crashWhilePrinting = async (kiosk: 1 | 3) => {
     await day.crash(kiosk);
     printers[kiosk].dropConnection();
@@ -489,7 +489,7 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
       ),
     );
     expect(paper.sort()).toEqual(expectedPaper.sort());
-    // Besides tickets, there are the test page and the Z report, at kiosk 1 a receipt and an X report, and at kiosk 3 the scrap.
+    // Each printer also prints a test page and a Z report. Kiosk 1 adds a receipt and an X report, and kiosk 3 a partial ticket.
     const countTickets = (kiosk: number) => paper.filter((ticket) => ticket.startsWith(`kiosk ${kiosk}`)).length;
     const countPrinted = (kiosk: 1 | 3) => printers[kiosk].pieces.filter(({ startedAt }) => startedAt !== undefined).length;
     expect([countPrinted(1) - countTickets(1), countPrinted(3) - countTickets(3)]).toEqual([4, 3]);

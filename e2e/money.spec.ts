@@ -53,7 +53,7 @@ test('a sale is paid in parts, the card only after the terminal has approved it'
   await page.keyboard.press('2');
   await page.getByRole('button', { name: 'Card', exact: true }).click();
   await page.getByRole('button', { name: 'Part in cash' }).click();
-  // An amount means what it says, whether it is typed, tapped or pasted.
+  // An amount is read as written, whether it is typed, tapped or pasted.
   const [dialog, amount] = [page.getByRole('dialog'), page.getByRole('spinbutton')];
   await page.keyboard.type('2800', HUMAN_PACE);
   await expect(dialog).toContainText('If you mean CHF\u00a028.00, type 28.00.');

@@ -117,10 +117,10 @@ test('the Printing screen lists questions first, then printers, jobs in progress
         row.getAttribute('data-testid') === 'printer' ? 'printer' : (/Tickets? ([\d–-]+)/.exec(row.textContent ?? '')?.[1] ?? ''),
       ),
     );
-  // Each doubtful page has its own row, and the other pages of an order share one. Finished orders are listed newest first.
+  // Each page with an unknown outcome has its own row, and the other pages of an order share one. Finished orders are listed newest first.
   await expect.poll(readRows).toEqual(['4', '5', '6', 'printer', 'printer', '7-10', '2-3', '1']);
   await cups.setMode('ok');
-  // Only the three doubtful pages remain.
+  // Only the three pages with an unknown outcome remain.
   await expect(page.locator('[data-testid=print-row]:not([data-state=done])')).toHaveCount(3);
   expect(await readPrinted(cups)).toEqual(['1', '10', '2', '3', '7', '8', '9']);
 });
@@ -198,7 +198,7 @@ test('a receipt printer is added in the window, and its drawer opens once for ea
   expect(await countPulses({ op: 'void', id: 'cash-back', sale: inCash!.sale })).toBe(1);
   expect(await countPulses({ op: 'shift', id: 'open', action: { kind: 'open', float: 0 } })).toBe(1);
   expect(await countPulses({ op: 'shift', id: 'open', action: { kind: 'open', float: 0 } })).toBe(0);
-  // A report waits for paper as a ticket does, and is then one piece.
+  // A report waits for paper as a ticket does, and then comes out in one piece.
   const piecesBefore = printer.pieces.length;
   printer.setFault('paper', true);
   await goToScreen(page, 'Shift');

@@ -9,7 +9,10 @@ import { log } from './setup/report.mjs';
 const SHIPPED_LICENCES = ['MIT', 'ISC', 'BSD-2-Clause', 'BSD-3-Clause', 'Apache-2.0', '0BSD', 'BlueOak-1.0.0', 'Python-2.0', 'OFL-1.1'];
 /** Licences that are allowed for development tools, which don't ship. */
 const TOOL_LICENCES = [...SHIPPED_LICENCES, 'MPL-2.0', 'CC-BY-4.0', 'WTFPL'];
-/** Shipped packages whose licence has been reviewed. MPL-2.0 asks nothing of this app as long as the package's files are unchanged. */
+/**
+ * Shipped packages whose licence has been reviewed. MPL-2.0 does not extend to this app's own code as long as the package's files are
+ * unchanged.
+ */
 const REVIEWED_PACKAGES = ['ical.js'];
 /** Licences of packages without a valid licence field, taken by hand from their LICENSE files. @type {Record<string, string>} */
 const LICENCE_OVERRIDES = { '@seald-io/binary-search-tree': 'MIT', 'xmlhttprequest-ssl': 'MIT' };

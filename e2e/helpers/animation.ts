@@ -58,9 +58,9 @@ async function captureWindow(page: Page) {
   return { data, ...(await page.evaluate(() => ({ x: screenX, y: screenY }))) };
 }
 
-/** Runs in a page, for the sake of its font. Returns a PNG in base64. */
+/** Runs in a page, so that it can use the app's font. Returns a PNG in base64. */
 async function drawDesktop({ caption, windows }: { caption: string; windows: { data: string; x: number; y: number }[] }): Promise<string> {
-  // The caption also takes the room of the upper title bars.
+  // The caption also covers the space left for the top row's title bars.
   const captionPx = 44;
   const canvas = Object.assign(document.createElement('canvas'), { width: screen.width, height: screen.height + captionPx });
   const context = canvas.getContext('2d')!;

@@ -15,7 +15,7 @@ export interface PaperTicket {
   readonly isCopy: boolean;
 }
 
-/** Adds and tests a receipt printer by touches alone. It is then the selected printer. */
+/** Adds and tests a receipt printer using only touch input. It is then the selected printer. */
 export async function addReceiptPrinter(page: Page, printer: ReceiptPrinter): Promise<void> {
   await goToScreen(page, 'Printing', tap);
   await tapButtons(page, 'Add a receipt printer');

@@ -64,7 +64,7 @@ export class Client {
   }
 
   private async importEvents(line: number, text: string): Promise<void> {
-    // Load this on demand, because it brings ical.js with it.
+    // Load this on demand, because it imports ical.js.
     const { formatImport, importEvents } = await import('./eventImport');
     const response = await importEvents(text, (request) => this.execute(this.withId(request)));
     if (!response.ok) this.status = Math.max(this.status, exitStatus(response));

@@ -76,7 +76,7 @@ describe('a first import', () => {
 
   it('adds each game once if two kiosks import at once', async () => {
     const otherKiosk = async (request: Request) => {
-      // This kiosk gives its events other ids, so that only the uid can reveal the duplicates.
+      // This kiosk gives its events different ids, so that only the uid can reveal the duplicates.
       if (request.op !== 'event' || request.action.kind !== 'create') return execute(request);
       return execute({ ...request, action: { kind: 'create', event: { ...request.action.event, id: `x${tickets.applied}` } } });
     };

@@ -57,7 +57,7 @@ interface ImportReport {
   readonly unreadable: Calendar['unreadable'];
 }
 
-/** An import that stops half way yields the refusal together with the report. */
+/** An import that stops halfway returns the refusal together with the report. */
 export type ImportResponse = ({ readonly ok: true } & ImportReport) | (Refusal & Partial<ImportReport>);
 
 type Execute = (request: Request) => Promise<Response>;
@@ -103,7 +103,7 @@ async function runImport({ file, options }: ReturnType<typeof parseArguments>, e
   return { ok: true, ...report };
 }
 
-/** Parses the file and the options. Each takes all the text up to the next option, so it may contain spaces. @throws ParseError */
+/** Parses the file and the options. Each value runs up to the next option, so it may contain spaces. @throws ParseError */
 function parseArguments(text: string): { file: string; options: ReadonlyMap<string, string> } {
   const unquote = (value: string) => value.trim().replace(/^(["'])(.*)\1$/, '$2');
   const [file = '', ...parts] = ` ${text}`.split(/\s--/).map(unquote);

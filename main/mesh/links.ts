@@ -75,7 +75,7 @@ export class Links {
       self: self.id,
       linked: () => this.mesh?.linkedKiosks() ?? [],
       send: (to, message) => this.send(to, message),
-      // A printer's fault must show promptly, and reports change rarely.
+      // Publish at once, so that a printer fault shows promptly. This is cheap, because reports rarely change.
       onChange: () => feed.changedUrgently(FOLLOW_UP_VIEW_MS),
     });
     this.historyExchange = new HistoryExchange(history, driver, this, log);

@@ -7,7 +7,7 @@ import { listFolder, listMountPoints, mediaFolders, nameDrive, tryOnDrive } from
 /** The maximum number of calendars that are listed per folder. */
 const FILES_MAX = 50;
 
-/** Finds the `.ics` files at the top of the drives that are plugged in and in the Downloads folder, newest first. Links are left out. */
+/** Finds the `.ics` files in the top folder of each plugged-in drive and in Downloads, newest first. Symlinks are skipped. */
 export async function findCalendars(media = mediaFolders(), downloads = path.join(os.homedir(), 'Downloads')): Promise<CalendarFile[]> {
   const findIn = async (folder: string) => {
     // On a USB stick, macOS keeps the attributes of each file in a second one, with `._` before its name.

@@ -20,8 +20,8 @@ const PRINTER_ATTRIBUTES = [
 ];
 
 /**
- * Maps IPP's job states (RFC 8011, 5.3.7) to our own. `completed` is no proof of paper: with most backends, CUPS reports it as soon as the
- * printer has taken the bytes.
+ * Maps IPP's job states (RFC 8011, 5.3.7) to our own. `completed` does not prove that the page came out: with most backends, CUPS reports
+ * it as soon as the printer has taken the bytes.
  */
 const JOB_STATES: Readonly<Record<string, 'submitted' | 'printing' | 'done' | 'cancelled' | 'aborted'>> = {
   pending: 'submitted',

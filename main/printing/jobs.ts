@@ -174,7 +174,7 @@ export function findTicketStatus(sale: SaleView, { event, number }: TicketRef): 
   return null;
 }
 
-/** Reports whether a job's ticket is worthless: it was refunded, or it was claimed before the ticket was given a new code. */
+/** Reports whether a job's ticket is no longer valid: it was refunded, or it was claimed before the ticket was given a new code. */
 export function isVoid(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
   return findTicketStatus(sale, ticket)?.void !== false || hasOldCode(sale, ticket);
 }

@@ -1,7 +1,10 @@
 import type { Claims } from './claims';
 import type { Spooler } from './spooler';
 
-/** Runs the queue's rounds for some of its printers, one round at a time. Lanes don't wait for each other, so a hanging CUPS stops only its own. */
+/**
+ * Runs the queue's rounds for some of its printers, one round at a time. Lanes are independent, so if CUPS hangs, the receipt printers keep
+ * printing.
+ */
 export class Lane {
   private timer: NodeJS.Timeout;
   private currentRound: Promise<void> | null = null;

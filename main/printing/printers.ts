@@ -5,8 +5,8 @@ import type { Jobs } from './jobs';
 import type { Spooler } from './spooler';
 
 /**
- * The maximum number of pages in flight to a printer of the system, for each state of the printer. The limits are low, so that after a
- * crash the outcome of only a few pages is unknown, and so that waiting pages can still be sent to another printer.
+ * The maximum number of pages in flight to a system printer, for each state of the printer. The limits are low, so that after a crash the
+ * outcome of only a few pages is unknown, and so that waiting pages can still be sent to another printer.
  */
 const IN_FLIGHT_MAX: Readonly<Record<PrinterState, number>> = {
   ready: 4,

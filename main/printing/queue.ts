@@ -382,7 +382,7 @@ export class PrintQueue {
   private async submit(job: PrintJob, subject: SaleView | Slip): Promise<void> {
     let printout: Printout;
     try {
-      // A receipt printer may have been given another roll while the job was waiting.
+      // A receipt printer may have been switched to a different roll width while the job was waiting.
       printout = await this.deps.render({ ...job, ...this.printers.fitPaper(job) }, subject);
     } catch (error) {
       await this.jobs.update(job, { state: 'failed', reason: 'not_rendered', detail: describeError(error) });

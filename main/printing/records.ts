@@ -23,7 +23,7 @@ const localizedMessageSchema = z.object({
 /** Compares job ids numerically, because the jobs of one order differ only in a number at the end. */
 const compareIds = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true });
 
-/** Parses a paper. It also accepts the names that earlier versions saved. */
+/** Parses a paper type. It also accepts the names that earlier versions saved. */
 export const paperSchema = z.preprocess((name) => (name === 'ticket' ? 'roll80' : name === 'a4' ? 'sheet' : name), z.enum(PAPERS));
 
 const jobSchema = z.object({

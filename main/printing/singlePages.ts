@@ -61,7 +61,7 @@ export async function printPage(
   { printer, ...format }: PageTarget,
   { spooler, document }: { readonly spooler: Spooler; readonly document: DocumentPrinter },
 ): Promise<void> {
-  // A receipt printer would keep the page until it works again, and nobody could take it back.
+  // A receipt printer would hold the page until its fault is cleared, with no way to cancel it.
   const view = isReceiptPrinter(printer) ? (await spooler.printers())?.find(({ name }) => name === printer) : undefined;
   if (view !== undefined && !isPrinterUsable(view.state)) throw appError('printer_not_ready', view.label);
   const name = `quorum-kiosk-page-${process.pid}-${Date.now()}`;

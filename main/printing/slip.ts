@@ -5,7 +5,7 @@ import { box, escapeXml, INK, LEADING, line, measureText, PAPER, type TextStyle,
  * dots of an 80 mm receipt printer, which has 8 per millimetre. A 58 mm printer gets the same slip at two thirds of the size.
  */
 export interface Slip {
-  /** What the slip is, for screen readers. */
+  /** A description of the slip for screen readers. */
   readonly label: string;
   /** The blocks at the top. They are repeated if a long slip is divided to fit a sheet. */
   readonly head: readonly Block[];
@@ -32,7 +32,7 @@ export const BOLD = { weight: 700 } as const;
 
 interface ParagraphStyle extends TextStyle {
   readonly size?: number;
-  /** The font shrinks, down to `SMALL`, until the text is no higher than this. What still does not fit is cut off. */
+  /** The font shrinks, down to `SMALL`, until the text is no taller than this. What still does not fit is cut off. */
   readonly maxHeight?: number;
   /** The left edge and the width of the text's column. */
   readonly left?: number;

@@ -15,7 +15,7 @@ const GLYPH_WIDTHS = [
 const FIRST_CODE_POINT = ' '.codePointAt(0)!;
 const FALLBACK_WIDTH = 1.05;
 export const LEADING = 1.08;
-/** The side of a QR code's module. It is 6 dots on an 80 mm roll and 4 on a 58 mm roll, so no module is blurred or narrower than another. */
+/** The size of a QR code's module: exactly 6 dots on an 80 mm roll and 4 on a 58 mm roll, so that all modules are sharp and equal. */
 const QR_MODULE = 6;
 /** The white border that scanners need around a QR code, in modules (ISO 18004). */
 const QUIET_ZONE = 4;
@@ -42,7 +42,7 @@ export function line(x1: number, y1: number, x2: number, y2: number, attributes:
   return `<line x1="${x1}" y1="${y1}" x2="${x2}" y2="${y2}" ${attributes}/>`;
 }
 
-/** Encodes a QR code. Returns its side, which includes the quiet zone, and a function that draws it as a single path. */
+/** Encodes a QR code. Returns its width, which includes the quiet zone, and a function that draws it as a single path. */
 export function drawQrCode(code: string): { readonly side: number; readonly draw: (x: number, y: number) => string } {
   const { data, size } = encode(code, { ecc: 'M', border: QUIET_ZONE });
   // Each run of dark modules in a row is one rectangle.

@@ -15,7 +15,7 @@ export class CashMovements {
 
   constructor(private readonly history: Pick<History, 'range'>) {}
 
-  /** Adds a shift's movements to it. `applied` is the slot as of which `view` was taken. */
+  /** Adds a shift's movements to it. `applied` is the last slot that `view` includes. */
   async toReport(view: ShiftView, applied: Slot): Promise<ShiftReport> {
     const { shift, totals } = view;
     const lastSlot = view.closed?.slot ?? applied;

@@ -26,7 +26,7 @@ export function readCode(text: string, verifier: Verifier): CodeCheck {
 
 /**
  * Checks a code for a gate. If the log has the code's secret, any signer will do. Otherwise the signature is the only proof, so it must be
- * that of a kiosk that can have made the sale or replaced the ticket.
+ * that of a kiosk that could have made the sale or replaced the ticket.
  */
 export function readCodeAtGate(text: string, { keyring, site }: Verifier, tickets: Tickets): CodeCheck {
   const result = verifyForLog(text, { keyring, site });

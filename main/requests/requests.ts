@@ -82,7 +82,7 @@ export class Requests implements KioskService {
     const clerk = actor.kind === 'clerk' ? this.session.clerk?.id : undefined;
     if (clerk === undefined || !isMutating(request)) return this.attempt(request, actor, onProgress);
     const { op, id = this.submitter.newRequestId() } = request;
-    // Only the first call with this id may open the drawer. The outbox does not make an attempt for one that it already has.
+    // Only the first call with this id may open the drawer. The outbox skips the callback for an id that it already has.
     let drawerDeadline = 0;
     const response = await this.actions.run(id, { op, clerk }, (reportProgress) => {
       if (!this.hasResult(id)) drawerDeadline = performance.now() + DRAWER_DEADLINE_MS;
@@ -347,7 +347,7 @@ export class Requests implements KioskService {
     return response.ok && response.op === 'replace' ? this.reprinter.printReplacements(response) : response;
   }
 
-  /** Returns a command's `tickets` field, or a refusal. For a ticket that is given by its number only, the event is looked up in the sale. */
+  /** Returns a command's `tickets` field, or a refusal. If only a ticket's number is given, the event is looked up in the sale. */
   private resolveTickets(
     { op, sale, tickets }: VoidRequest | ReplaceRequest,
     base: CommandBase,

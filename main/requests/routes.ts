@@ -174,7 +174,7 @@ export function createRunningRoutes(deps: RouteDeps) {
   /** Clerks see their own actions, and managers see all. Sellers also see other clerks' sales, as the customer may still be waiting. */
   const isVisible = (owner: string, op: string) =>
     owner === currentClerkId() || hasAccess(session.view(), op === 'buy' ? ['sell', 'clerks'] : ['clerks']);
-  /** A clerk without the `reports` permission counts blindly, and learns the expected cash only once the count is in the log. */
+  /** A clerk without the `reports` permission does a blind count, and learns the expected cash only once the count is in the log. */
   const isBlind = () => !hasAccess(session.view(), ['reports']);
   const hideExpectedCash = (response: Response): Response => {
     if (!response.ok || response.op !== 'shift' || response.closed !== undefined || !isBlind()) return response;
@@ -368,7 +368,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       },
       z.strictObject({ id: z.string().max(60), decision: z.enum(PRINT_DECISIONS) }),
       async ({ id, decision }) => {
-        // A report is made anew, because this clerk may be allowed to see less than the one who first printed it.
+        // A report is generated again, because this clerk may be allowed to see less than the one who first printed it.
         const report = decision === 'copy' ? queue.find(id)?.report : undefined;
         await (report === undefined ? queue.decide(id, decision) : printShiftReport(report.shift));
       },
@@ -376,7 +376,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     printChoice: route(PRINT_ACCESS, printChoiceSchema, (choice) => queue.setChoice(choice)),
     printQueue: route(PRINT_ACCESS, noArgument, () => queue.view()),
     ...createReceiptPrinterRoutes(deps.receiptDriver, ['kiosks'], ['sell', 'reprint', 'kiosks']),
-    /** Opens the cash drawer without a sale, as for a count. That takes an open shift of one's own, or the right to close those of others. */
+    /** Opens the cash drawer without a sale, as for a count. The clerk needs an open shift, or permission to close other clerks' shifts. */
     openDrawer: route(
       () => (session.view().shift ? ['sell', 'clerks'] : ['clerks']),
       noArgument,
@@ -417,7 +417,7 @@ export function createRunningRoutes(deps: RouteDeps) {
   } satisfies RouteTable;
 }
 
-/** The routes with which receipt printers are set up, both in a kiosk's window and on the first screen. */
+/** The routes for setting up receipt printers, both in a kiosk's window and on the first screen. */
 export function createReceiptPrinterRoutes(driver: ReceiptDriver, changeAccess: Access, testAccess: Access) {
   return {
     usbPrinters: route(changeAccess, noArgument, listUsbPrinters),

@@ -18,7 +18,7 @@ import type { ViewFeed } from '../status/viewFeed';
 import { PinThrottle, verifyPin } from './pins';
 
 const DEMO_RETRY_MS = 250;
-/** After this many pay-outs of more than a drawer holds, further ones in that shift need the `reports` permission. */
+/** After this many attempts to pay out more than the drawer holds, further pay-outs in that shift need the `reports` permission. */
 const OVERDRAFTS_MAX = 2;
 
 export interface ClerkSessionDeps {
@@ -157,8 +157,8 @@ export class ClerkSession {
   }
 
   /**
-   * Reports whether a request is a pay-out from the clerk's own drawer after too many that exceeded it, and counts those. Each refusal
-   * tells something about the expected cash, so a clerk who must count blindly could otherwise find it by trying ever smaller amounts.
+   * Counts a clerk's attempts to pay out more than their drawer holds, and reports whether this pay-out comes after too many of them. Each
+   * refusal reveals something about the expected cash, so a clerk could otherwise defeat the blind count by trying ever smaller amounts.
    */
   private isProbingDrawer(request: Request, { id, permissions }: ClerkView): boolean {
     if (request.op !== 'shift' || request.action.kind !== 'out' || permissions.includes('reports')) return false;

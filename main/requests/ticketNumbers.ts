@@ -17,12 +17,12 @@ export interface GateState {
 /** A ticket with all that its code would contain. The secret must never reach a page or a client. */
 type FoundTicket = Omit<GateTicket, 'refusal'> & TicketCode;
 
-/** The most tickets that a refusal lists. */
+/** The maximum number of tickets that a refusal lists. */
 const LISTED_MAX = 10;
 
 /**
  * Finds the tickets that have these printed numbers, newest sale first. Every event has a ticket 12, so a number without a sale or an event
- * is looked up only in the gate's events. It can still be on several tickets, because a refunded number is sold again.
+ * is looked up only in the gate's events. It can still match several tickets, because a refunded number is sold again.
  */
 export async function findByNumber(
   { sale, event, number }: TicketNumber,

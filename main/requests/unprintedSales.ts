@@ -30,7 +30,10 @@ export class UnprintedSales {
       .map((sale) => ({ sale: saleId(sale), requestId: sale.requestId, kiosk: (sale.replacements.at(-1) ?? sale).kiosk }));
   }
 
-  /** Returns the newest unprinted sales among `rows`, and drops the rows it skips, since only a replacement makes them need printing again. */
+  /**
+   * Returns the newest unprinted sales among `rows`. It drops the rows that it skips, because they need printing again only after a
+   * replacement.
+   */
   private findNewest(rows: number[]) {
     const sales = [];
     while (rows.length > 0 && sales.length < UNPRINTED_LISTED_MAX) {

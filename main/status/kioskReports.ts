@@ -4,7 +4,10 @@ import type { PrinterState } from '../../shared/api/printing';
 import type { KioskId } from '../../shared/ballot';
 import type { Message } from '../log/messages';
 
-/** Earlier versions ignore a report with any other printer state. They are told `stopped`, and the real state goes into `exactState`. */
+/**
+ * Earlier versions ignore a report with any other printer state. Newer states are therefore sent as `stopped`, with the real one in
+ * `exactState`.
+ */
 const FIRST_PRINTER_STATES: readonly PrinterState[] = ['ready', 'untold', 'out_of_paper', 'stopped', 'unreachable', 'none'];
 
 export interface KioskReportsDeps {

@@ -260,7 +260,7 @@ export class Pool {
     this.currentSpec = { ...this.currentSpec, categories: [...retained, ...byId.values()] };
   }
 
-  /** Reports whether the gate checked IDs for this category before version 5, when it did so for all but the first one on sale. */
+  /** Reports whether the gate checked IDs for this category before version 5, when it checked all categories on sale except the first. */
   hadIdCheck(categoryIndex: number): boolean {
     return categoryIndex > this.spec.categories.findIndex(({ retired }) => !retired);
   }

@@ -11,7 +11,7 @@ const MAX_VIEWPORTS: readonly Size[] = [
   { width: 800, height: 1000 },
   { width: 1440, height: 810 },
 ];
-/** The compact layout (renderer/frame/compact.css) is for viewports of at least this size, and up to this height. */
+/** The compact layout (renderer/frame/compact.css) needs at least `width` by `height`, and is used up to `maxHeight`. */
 const COMPACT_VIEWPORT = { width: 560, height: 400, maxHeight: 580 };
 /** A landscape viewport needs this size to show the demo's buttons in the regular layout. */
 const DEMO_VIEWPORT: Size = { width: 861, height: 665 };
@@ -29,7 +29,7 @@ export function computeZoomFactor({ width, height }: Size): number {
   return Math.min(zoomToFit(MIN_VIEWPORTS), Math.max(1, zoomToFit(MAX_VIEWPORTS)));
 }
 
-/** Like `computeZoomFactor`, for a demo window. A small landscape window gets the compact layout instead of tiny print. */
+/** Like `computeZoomFactor`, for a demo window. A small landscape window gets the compact layout instead of tiny text. */
 export function computeTileZoomFactor(size: Size): number {
   const { width, height } = size;
   if (width <= height || (width >= DEMO_VIEWPORT.width && height >= DEMO_VIEWPORT.height)) return computeZoomFactor(size);
@@ -38,9 +38,9 @@ export function computeTileZoomFactor(size: Size): number {
 }
 
 /**
- * Returns the bounds of a demo window. Tiles 1 to 3 are the screen's columns, and tiles 4 to 6 are their lower halves. Further tiles lie on
- * those halves.
- * @param isShared whether one of the first three tiles leaves the lower half of its column to another
+ * Returns the bounds of a demo window. Tiles 1 to 3 are the screen's columns, and tiles 4 to 6 are their lower halves. Further tiles
+ * overlap those halves.
+ * @param isShared whether one of the first three tiles shares its column with a window below it
  */
 export function computeTileBounds(screen: Rectangle, tile: number, isShared: boolean, frame = FRAME): Rectangle {
   const isLower = tile > COLUMN_COUNT;

@@ -5,16 +5,15 @@ import { log } from '../kiosk/failStop';
 import { writeDurably } from '../storage/files';
 import { COLUMN_COUNT, computeTileBounds } from './layout';
 
-/** A window manager may place a window a little differently than it was asked to. A larger difference, in pixels, is the user's doing. */
+/** How far, in pixels, a window manager may misplace a window. A larger difference means that the user has moved it. */
 const PLACEMENT_TOLERANCE_PX = 48;
 
 type TiledWindow = Pick<BrowserWindow, 'getBounds' | 'setBounds' | 'isDestroyed'>;
 
 /**
  * Gives a demo window its tile of the screen, and halves it when the window below it opens. It stays halved if that window closes, so that
- * a crashed kiosk finds its place free. A window that the user has moved, resized or maximised is left alone.
- *
- * The windows are separate processes, and may be unplugged. So each announces itself with a file in `folder`, which they all share.
+ * a crashed kiosk can return to its place. A window that the user has moved, resized or maximised is left alone. The windows are separate
+ * processes whose links may be unplugged, so each announces itself with a file in `folder`, which they all share.
  */
 export function keepTiled(window: TiledWindow, tile: number, screen: Rectangle, folder: string): void {
   const pidFile = (other: number) => path.join(folder, `window-${other}.pid`);

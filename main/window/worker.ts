@@ -218,7 +218,7 @@ function serve(
   kiosk.session.open();
 }
 
-/** Publishes the print queue to the page: at once when a job starts or ends or a printer changes, and with a delay for the states in between. */
+/** Publishes the print queue to the page: at once when a job starts or ends or a printer changes, and otherwise after a delay. */
 function publishQueue(queue: PrintQueue): void {
   let lastSummary = '';
   let timer: NodeJS.Timeout | undefined;

@@ -3,7 +3,7 @@ import { formatTimestamp } from '../ui/format';
 
 /** A longer output is shown as plain text, because laying out its phrases would be slow. */
 const LINES_MAX = 500;
-/** Matches a time in UTC that is a word of its own, and so none in JSON or in quotes. */
+/** Matches a UTC time that stands alone as a word. Times in JSON or in quotes don't match. */
 const UTC_TIME = /(?<=^|\s)\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g;
 
 /** Displays the client's text with its times in `timeZone`. A long line wraps after a punctuation mark, and continues further indented. */

@@ -16,7 +16,7 @@ import { StatusLine } from '../ui/layout';
 /** How often the drives are searched, so that a stick shows up once it is plugged in. */
 const POLL_MS = 2_000;
 
-/** The first step of an import: choosing a file. In kiosk mode there is no file dialog, because it would lead out to the desktop. */
+/** The first step of an import: choosing a file. In kiosk mode there is no file dialog, because it would give access to the desktop. */
 export function CalendarChooser({ timeZone, onRead }: { timeZone: string; onRead: (calendar: Calendar, fileName: string) => void }) {
   const texts = messages.calendar;
   const input = useRef<HTMLInputElement>(null);

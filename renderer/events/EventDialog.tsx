@@ -14,7 +14,7 @@ import { Checkbox, TextField } from '../ui/fields';
 import { formatTimeZone, usesDecimalComma } from '../ui/format';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
-/** The time that is offered once an event's time is no longer to be announced. */
+/** The default start time when "Time to be announced" is turned off. */
 const USUAL_START = '19:00';
 
 interface EventDialogProps {

@@ -68,7 +68,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
   const upcoming = plan.games.filter(({ status }) => status !== 'past');
   const passesFilter = (game: Game) =>
     matchesFilter(game, { text: filter.text, place: '' }) && (filter.place === ALL || game.entry.place === filter.place);
-  // A game that was ticked by hand stays in the list under any filter, so that nothing is imported unseen.
+  // A game that was selected by hand stays in the list under any filter, so that nothing is imported unseen.
   const listed = upcoming.filter((game) => ticks.get(game.entry.uid) || passesFilter(game)).sort((a, b) => rank(a) - rank(b));
   const isChosen = (game: Game) => canImport(game) && (ticks.get(game.entry.uid) ?? isSuggested(game, filter));
   const chosen = listed.filter(isChosen);
@@ -191,7 +191,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
   );
 }
 
-/** Orders the checklist: first what has happened to existing events, then new games, and last what needs nothing. */
+/** Sorts the checklist: changes to existing events first, then new games, then entries that need no action. */
 function rank(game: Game): number {
   if (game.status === 'moved' || (game.status === 'cancelled' && game.event !== undefined && !game.event.cancelled)) return 0;
   if (isListedElsewhere(game)) return game.venue === 'away' ? 0 : 1;

@@ -10,7 +10,7 @@ import { Button, IconButton } from '../ui/Button';
 import { Checkbox, TextField } from '../ui/fields';
 import { usesDecimalComma } from '../ui/format';
 
-/** Returns the form of a new event, with the capacity and prices of the next one. */
+/** Returns the form of a new event, with the capacity and prices of the next upcoming event. */
 export function createNewEventForm(events: readonly EventState[], site: Locality): EventForm {
   return formFromTemplate(toEventForm(sortByDate(events, siteTime())[0] ?? null, site, usesDecimalComma()));
 }

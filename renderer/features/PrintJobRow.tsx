@@ -76,7 +76,7 @@ export function describeJobs(jobs: readonly PrintJobView[]): string {
 
 const findCopyNumber = (job: PrintJobView) => Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
 
-/** Joins the jobs of an order that have fared alike into one row. A page that may have been printed needs a decision of its own. */
+/** Groups an order's jobs with the same outcome into one row. A page that may have been printed gets its own row. */
 export function groupJobs(jobs: readonly PrintJobView[]): readonly (readonly PrintJobView[])[] {
   const groups = new Map<string, PrintJobView[]>();
   for (const job of jobs) {

@@ -46,7 +46,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
     return eventTickets.length === tickets.length ? 'all' : eventTickets.map(ticketKey);
   });
   const { run, busy, error, setError, dialog } = useAction(onClose);
-  /** The keys that were selected for the clerk, which the first scan replaces instead of adding to them. */
+  /** The default selection. The first scan replaces it instead of adding to it. */
   const defaultChoice = useRef(scans.length === 0 ? choice : null).current;
   const addScan = async (text: string) => {
     const { scanned } = await call('search', { text, limit: 1 });

@@ -6,7 +6,7 @@ export interface Denominations {
   readonly coins: readonly number[];
 }
 
-/** The notes in everyday use, then a bar, then the coins. A value that exists as both is listed once, and rare ones are left out. */
+/** The notes in everyday use, then a `|`, then the coins. A value that exists as both is listed once, and rare ones are left out. */
 export const DENOMINATIONS: Readonly<Record<string, string>> = {
   AED: '1000 500 200 100 50 20 10 5 | 1 0.50 0.25',
   AUD: '100 50 20 10 5 | 2 1 0.50 0.20 0.10 0.05',

@@ -38,7 +38,7 @@ export function mayHavePrinted(job: PrintJobView): boolean {
 /** What is known of finished tickets. `issued` means that some are on paper and some in a PDF, or that only the log knows of them. */
 export type PrintOutcome = 'printed' | 'sent' | 'savedPdf' | 'issued';
 
-/** Returns what may be said about the finished jobs among these. This is the only place that decides on the word "Printed". */
+/** Returns the combined outcome of the finished jobs. This is the only place that decides whether the screen says "Printed". */
 export function findOutcome(jobs: readonly PrintJobView[]): PrintOutcome {
   const doneJobs = jobs.filter(({ state }) => state === 'done');
   const paperJobs = doneJobs.filter(({ printer }) => printer !== null);
@@ -62,8 +62,8 @@ interface SaleProgress {
 }
 
 /**
- * Returns the print progress of a sale, or the state of the printer that holds it up. Its jobs come before the log, which does not advance
- * without a majority.
+ * Returns the print progress of a sale, or the state of the printer that holds it up. Its jobs take precedence over the log, which does not
+ * advance without a majority.
  */
 export function printProgress(
   saleJobs: readonly PrintJobView[],

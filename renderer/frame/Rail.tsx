@@ -47,7 +47,7 @@ interface RailProps {
   readonly children: ReactNode;
 }
 
-/** The navigation: a tab for each of a clerk's screens, and one that opens a menu of the manager's. That tab names its current screen. */
+/** The navigation: a tab for each clerk screen, and a Manage tab with a menu of the manager screens. That tab shows which one is open. */
 export function NavRail({ kiosk, screens, screen, onScreen, children }: RailProps) {
   const [menuOpen, setMenuOpen] = useState(false);
   const { nav } = messages;

@@ -159,7 +159,7 @@ export function GateScreen({ view }: { view: KioskView }) {
               }}
               onKeyDown={(keyEvent) => {
                 if (keyEvent.key === 'Escape') startOver(null);
-                // This Tab is the ending of a scanner that is as slow as a person.
+                // A scanner that types as slowly as a person is not detected, so treat its final Tab as Enter.
                 if (keyEvent.key === 'Tab' && text.trim() !== '' && parseNumber(text) === null) submit(keyEvent);
               }}
             />
@@ -287,7 +287,7 @@ function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
         icon={checkIn === undefined ? Undo2 : TriangleAlert}
         className={checkIn === undefined ? 'gate-undo' : 'gate-undo gate-override'}
         disabled={busy || scan === undefined || !isUndoable(scan.response)}
-        // This button appears where a ticket's Check in button was.
+        // This button appears where Check in was, so a double tap would undo the admission.
         onClick={ignoreDoubleTap(() => scan && (checkIn === undefined ? onUndo(scan) : setScanToConfirm(scan)))}
       >
         {checkIn === undefined ? label : `${label}\u00a0…`}

@@ -33,7 +33,9 @@ export function Verdict({ tone, title, needsId = false, children }: VerdictProps
   );
 }
 
-/** Whether the kiosks did not answer. A command that must wait for an update has the reason `no_majority` too, but is plainly refused. */
+/**
+ * Whether the kiosks did not answer. `not_yet` (some kiosks are not updated) also has the reason `no_majority`, but is a definite refusal.
+ */
 function isUnconfirmed({ reason, said }: Refusal): boolean {
   return reason === 'timeout' || (reason === 'no_majority' && said?.code !== 'not_yet');
 }
@@ -155,7 +157,7 @@ function RefusalDetails({ response, view, hasEvents }: { readonly response: Refu
   const stamp = response.first ?? response.undone ?? response.replaced;
   if (stamp === undefined) {
     const error = refusalError(response);
-    // A verdict on a ticket is no error, so support needs no code for it.
+    // A verdict on a ticket is not an error, so it has no error code.
     return (
       <p>
         <ErrorText error={refusalTitle(response.reason) === null ? error : { ...error, code: null }} />

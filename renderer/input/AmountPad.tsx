@@ -61,7 +61,7 @@ export function NumberField({ label, typed, value, valueText, className, onTyped
   );
 }
 
-/** Shows the amount that a typed text means, with the decimal places that were not typed in a lighter type. Invalid text is shown as it is. */
+/** Shows the typed amount, with the decimal places that were filled in automatically in a lighter style. Invalid text is unchanged. */
 export function TypedAmount({ typed, currency }: { readonly typed: string; readonly currency: string }) {
   const cents = readAmount(typed, currency);
   if (cents === null) return <span className="amount-invalid truncate">{typed}</span>;

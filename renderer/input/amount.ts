@@ -11,7 +11,7 @@ export function decimalSeparator(): string {
 
 /**
  * Returns the text of an amount after a key: a digit, a point, a comma or Backspace. Returns null for any other key. A key that makes the
- * text invalid is not dropped, because the clerk would then book another amount than they have typed.
+ * text invalid is not dropped, because the clerk would then record a different amount from the one they typed.
  */
 export function typeAmountKey(text: string, key: string): string | null {
   if (key === 'Backspace') return text.slice(0, -1);

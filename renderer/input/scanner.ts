@@ -5,9 +5,9 @@ import { CODE_PREFIX, OLD_CODE_PREFIX } from '../../shared/domain/codes';
 const HUMAN_PAUSE_MS = 300;
 /** A quantity never has more digits than this, so a longer number must come from a scanner. */
 const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
-/** The average pause between keys that no person keeps up. */
+/** No person can sustain an average pause between keys as short as this. */
 const FAST_PAUSE_MS = 35;
-/** The average pause of a slow Bluetooth scanner. A good typist is as fast, so at this pace the text has to give the scanner away. */
+/** The average pause of a slow Bluetooth scanner. A good typist is as fast, so at this speed only the text can identify a scanner. */
 const SLOW_PAUSE_MS = 130;
 /** The number of digits in the shortest product barcodes, and in the usual ones. */
 const BARCODE_LENGTH = { min: 6, usual: 12 };
@@ -15,7 +15,7 @@ const BARCODE_LENGTH = { min: 6, usual: 12 };
 const SCAN_TIMEOUT_MS = 1_000;
 /** No ticket code is shorter than this. */
 const CODE_LENGTH_MIN = 120;
-/** All codes of a site begin with this many equal characters: the prefix and a part of the site's hash. */
+/** All codes of a site share this many leading characters: the prefix and a part of the site's hash. */
 const CODE_START_LENGTH = 6;
 const CODE_PATTERN = new RegExp(`(?:${CODE_PREFIX}|${OLD_CODE_PREFIX})[A-Z\\d]*`, 'g');
 /** A ticket number or a sale number, or the beginning of one. */
@@ -63,7 +63,7 @@ export interface Reading {
   readonly local: string;
 }
 
-/** What people type where the keys arrive. The less that is, the sooner other input can be taken for a scan. */
+/** What a person might type into the focused element. The more restricted that is, the sooner a scan can be recognised. */
 export type Expected = 'numbers' | 'date' | 'anything';
 
 interface ScanListener {

@@ -81,7 +81,7 @@ export function interceptScans(): void {
         return;
       }
       if (event.ctrlKey || event.repeat) return;
-      // Nobody types a text on a button, so there even a barcode that is too short or too slow for the reader is harmless.
+      // Nobody types text on a button, so a stricter check is safe there. It also catches barcodes too short or too slow for the reader.
       typing = element instanceof HTMLButtonElement ? trackTyping(typing, event) : NO_TYPING;
       if (typing.scanner && ['Enter', 'Tab', ' '].includes(event.key)) event.preventDefault();
     },

@@ -28,7 +28,7 @@ const OVERSCAN_ROWS = 4;
 const PREFETCH_MATCH_COUNT = 100;
 const COLUMNS = ['slot', 'time', 'what', 'result'] as const;
 
-/** Matches a demo window of half the height, whose rows are shorter. See frame/compact.css. */
+/** Matches a half-height demo window, whose rows are shorter. See frame/compact.css. */
 const compactWindow = matchMedia('(max-height: 590px)');
 
 function watchCompactWindow(onChange: () => void): () => void {

@@ -87,7 +87,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   }, [tickets === null, stage]);
 
   const saleJobs = queue.jobs.filter((job) => job.sale === sale);
-  // An earlier job says little by itself, because its ticket may have been replaced since.
+  // Ignore jobs that finished earlier, because their tickets may have been replaced since.
   const recentJobs = saleJobs.filter((job) => isInProgress(job) || jobIds.includes(job.id));
   const selection = selectedTickets(tickets ?? [], recentJobs, overrides);
   const submitJobs = async (content: { readonly receipt: true } | { readonly tickets: { event: string; number: number }[] }) => {

@@ -141,7 +141,7 @@ interface ItemRowProps extends Pick<SaleDetailsProps, 'sale' | 'scans'> {
 function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   const { event, tickets, states } = item;
   const isReplaced = (number: number) => findReplacements(sale, { event, number }).length > 0;
-  // The claims of a replaced ticket are for several codes, and include an original that may never have been printed.
+  // Show no print count for a replaced ticket: its claims cover several codes, and an original that may never have been printed.
   const claims = Math.max(...item.printed);
   const isUnfinished = claims > 0 && item.confirmed.some((isIssued, index) => !isIssued && item.states[index] !== 'void');
   const printText = tickets.some(isReplaced) ? '' : ` · ${isUnfinished ? messages.sales.unfinished : messages.sales.printed(claims)}`;

@@ -95,7 +95,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const showList = () => {
     setSelection(null);
     setScans([]);
-    // The only match of a search would be selected again at once.
+    // Clear a search with a single match, or that sale would be selected again at once.
     if (onlyMatch !== null) update({ text: '' });
   };
   const showsAllFilters = isExpanded || hasExtraFilters;

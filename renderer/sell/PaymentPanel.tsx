@@ -109,7 +109,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
   );
 }
 
-/** A button's label, in the largest type in which the text `fits` has room. A long text may be broken at a space. */
+/** A button's label, in the largest font size that leaves room for the string `fits`. A long label may wrap at a space. */
 function FittedLabel({ text, fits = text }: { readonly text: string; readonly fits?: string }) {
   const lines = fits.length <= BANKNOTE_LAYOUTS[0].maxLabelLength ? [fits] : fits.split(' ');
   const letters = Math.max(...lines.map((line) => line.length));

@@ -38,7 +38,10 @@ export function toTender(payment: Payment): Tender {
   return { kind: 'cash', given: payment.kind === 'cash' ? (payment.given ?? null) : null };
 }
 
-/** A note below both limits is small change, such as a dollar bill: a fraction of the largest note, and a number of units. */
+/**
+ * Small notes, such as a dollar bill, are not suggested. A note is small if it is below both this fraction of the largest note and this
+ * many units of the currency.
+ */
 const SMALL_NOTE_RATIO = 1 / 40;
 const SMALL_NOTE_UNITS = 5;
 

@@ -23,7 +23,8 @@ interface CountDialogProps {
 
 /**
  * Lets the clerk count the drawer by notes and coins, and then closes the shift. The expected amount is hidden, and the clerk is asked to
- * count again if the counted amount differs. A clerk who may not see the expected amount is always asked, as the question would betray it.
+ * count again if the counted amount differs. A clerk who may not see the expected amount always gets the same confirmation, so that it
+ * reveals nothing.
  */
 export function CountDialog({ shift, view, onClose }: CountDialogProps) {
   const { currency } = view.site;

@@ -21,7 +21,10 @@ interface ShiftReportProps {
   readonly view: KioskView;
 }
 
-/** Shows a shift's cash and sales: an interim "X report" while the shift is open, or the final "Z report" once it is closed. `children` are the buttons beside its title. */
+/**
+ * Shows a shift's cash and sales: an interim "X report" while the shift is open, or the final "Z report" once it is closed. `children` are
+ * the buttons beside its title.
+ */
 export function ShiftReport({ shift, view, children }: ShiftReportProps & { readonly children: ReactNode }) {
   const { currency } = view.site;
   const formatCash = (cents: number) => formatMoney(cents, currency);

@@ -37,7 +37,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
     enabled: shownNumber !== null,
   });
   const startCount = (shift: number) => {
-    // Keep to this shift, so that its Z report is shown once it is closed.
+    // Keep this shift selected, so that its Z report is shown once it is closed.
     setSelectedShiftNumber(shift);
     setCounting(true);
   };

@@ -12,7 +12,7 @@ export const kioskReportSchema = z.object({
   clockOffMs: z.int(),
   /** The free space on the kiosk's data disk in MB, `silent` if that disk hangs or fails, or null before the first measurement. */
   disk: z.union([z.number().min(0), z.literal('silent')]).nullable(),
-  /** The kiosk's printer, or null if the kiosk runs without a window. Only messages have `exactState`: see `KioskReports`. */
+  /** The kiosk's printer, or null if the kiosk runs without a window. `exactState` is used only between kiosks; see `KioskReports`. */
   printer: z
     .object({ label: z.string().max(200).nullable(), state: z.enum(PRINTER_STATES), exactState: z.enum(PRINTER_STATES).optional() })
     .nullable(),

@@ -11,7 +11,7 @@ const IPV4_ADDRESS = /^((25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(\.(?!$)|$)){4}$/;
 export const RECEIPT_PRINTER_PREFIX = 'escpos#';
 export const PRINTER_LABEL_MAX = 40;
 
-/** How a receipt printer proves that a page has been printed: by repeating its id (GS ( H), by a status behind it (GS r), or not at all. */
+/** How a printer confirms a page: by echoing its id (GS ( H), by answering a status request queued after it (GS r), or not at all. */
 export const PROOFS = ['id', 'status', 'none'] as const;
 export type Proof = (typeof PROOFS)[number];
 

@@ -221,6 +221,6 @@ export interface KioskService {
   log(from: Slot, limit: number): Promise<LogPageView>;
   /** Looks up a sale in the log or in this kiosk's ledger. Returns null if it is in neither. */
   sale(id: string): SaleView | null;
-  /** Returns the tickets that have these printed numbers, with what this gate would say to each. */
+  /** Returns the tickets that have these printed numbers, with this gate's verdict on each. */
   gateTickets(query: GateQuery): Promise<readonly GateTicket[]>;
 }

@@ -39,7 +39,7 @@ export interface CalendarFile {
   readonly at: number;
 }
 
-/** Returns how the made-up `uid` of an entry with this name begins. An entry gets one if it has no UID of its own. */
+/** Returns the prefix of the `uid` that is generated for an entry with this name if it has no UID of its own. */
 export function madeUpUidPrefix(name: string): string {
   return `~${name}/`;
 }

@@ -1,6 +1,6 @@
 import type { CalendarEntry } from './entry';
 
-/** Where a game is played. `elsewhere` is neutral ground, or any other place than the usual one. */
+/** Where a game is played. `elsewhere` is neutral ground, or any place other than the usual one. */
 export type Venue = 'home' | 'away' | 'elsewhere';
 
 /** What a calendar shows about one of its games. */
@@ -66,8 +66,9 @@ export function guessFixtures(entries: readonly CalendarEntry[], sitePlace: stri
 }
 
 /**
- * Returns the school with which long names of games begin, such as "UC Santa Barbara " in "UC Santa Barbara Men's Soccer vs Cal Poly". It
- * is what most often precedes the sport, which is one word, or begins with "Men's" or "Women's". Returns '' if no two names share one.
+ * Returns the school name that long game names start with, such as "UC Santa Barbara " in "UC Santa Barbara Men's Soccer vs Cal Poly". That
+ * is the most common text before the sport. The sport is taken to start at "Men's" or "Women's", or else to be the last word of the first
+ * team. Returns '' if no two names share a prefix.
  */
 export function findSchoolPrefix(names: readonly string[]): string {
   const longNames = [...new Set(names)].filter((name) => name.length > SHORT_NAME_LENGTH_MAX);

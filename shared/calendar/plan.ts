@@ -29,7 +29,10 @@ export type Game = Fixture & { readonly entry: CalendarEntry } & (
 
 export interface Plan {
   readonly games: readonly Game[];
-  /** The upcoming imported events that the file lacks. It is empty if the file has none of the site's events, and so is another calendar. */
+  /**
+   * The upcoming imported events that the file lacks. Empty if the file has none of the site's events, because it is then a different
+   * calendar.
+   */
   readonly missing: readonly EventState[];
 }
 
@@ -56,7 +59,7 @@ export function planImport(entries: readonly CalendarEntry[], events: readonly E
     if (isOver(entry, now) && (event === undefined || isOver(event, now))) return { ...game, status: 'past', event };
     if (entry.cancelled) return { ...game, status: 'cancelled', event };
     if (event === undefined) {
-      // Ids are given in the calendar's order, whatever is chosen, so that two kiosks give the same id to the same game.
+      // Assign ids in calendar order, regardless of the selection, so that two kiosks give the same id to the same game.
       const name = makeSlug(game.opponent, [], 'event').slice(0, ID_NAME_LENGTH_MAX);
       const id = makeSlug(`${name} ${entry.starts.slice(5, 10)}`, ids, 'event');
       ids.push(id);
@@ -64,7 +67,7 @@ export function planImport(entries: readonly CalendarEntry[], events: readonly E
       return { ...game, status: 'new', id, ...(similar === undefined ? {} : { similar }) };
     }
     if (event.cancelled) return { ...game, status: 'unchanged', event };
-    // An entry without a time does not take away a time that a manager has entered for that day.
+    // An entry without a time does not overwrite a time that a manager has entered for that day.
     const isSameTime = entry.allDay ? isSameDay(entry, event, site.timeZone) : !event.allDay && measureGap(entry, event) === 0;
     return { ...game, status: !isSameTime ? 'moved' : event.uid === entry.uid ? 'unchanged' : 'typed', event };
   });
@@ -132,7 +135,7 @@ export function canImport({ status }: Game): boolean {
   return status === 'new' || status === 'typed' || status === 'moved';
 }
 
-/** Reports whether the site has an event for a game that is not played here. Events have no place, so it may always have been so. */
+/** Reports whether the site has an event for a game that is not played here. Events store no place, so this may not be a change. */
 export function isListedElsewhere(game: Game): boolean {
   if (game.status !== 'unchanged' && game.status !== 'moved' && game.status !== 'typed') return false;
   return !game.event.cancelled && (game.venue === 'away' || (game.venue === 'elsewhere' && game.entry.place !== ''));
@@ -151,7 +154,7 @@ export function checkRoom(games: readonly Game[], events: readonly EventState[])
 }
 
 /**
- * Returns the action that imports a game. Of an existing event, it changes only the times.
+ * Returns the action that imports a game. For an existing event, it changes only the times.
  * @throws Error if `canImport` is false for the game, or if the game is new and `template` is null
  */
 export function toImportAction(game: Game, template: EventTemplate | null, timeZone: string): EventAction {

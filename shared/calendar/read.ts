@@ -16,7 +16,7 @@ const RESULT_MARK = /^\[[WLTDN]\]\s*/;
 const EMPTY_SPONSOR = / - Presented by:?$/i;
 const CALLED_OFF = '(?:cancell?ed|postponed|abgesagt)';
 const CALLED_OFF_IN_NAME = new RegExp(`^[[(*]*${CALLED_OFF}\\b[\\])*:\\s–-]*|[\\s,–-]+[[(*]*${CALLED_OFF}[\\])*]*$`, 'i');
-/** Matches a line or a last item of a description that says nothing else. "Cancelled if it rains" is no cancellation. */
+/** Matches a cancellation that is a whole line or the last item of a description. "Cancelled if it rains" does not match. */
 const CALLED_OFF_IN_DESCRIPTION = new RegExp(`(?:^|,) *${CALLED_OFF} *$`, 'im');
 const ENTITIES = new Map(
   Object.entries({
@@ -115,7 +115,7 @@ function repairLine(line: string): string | null {
     ICAL.parse.property(line);
     return line;
   } catch {
-    // Without its rule, a series would pass for a single event.
+    // Without its rule, a series would be mistaken for a single event.
     return /^RRULE/i.test(line) ? 'RRULE;VALUE=TEXT:invalid' : null;
   }
 }
@@ -245,7 +245,7 @@ class EntryReader {
     if (!this.zones.has(tzid)) {
       const own = this.calendar.getTimeZoneByID(tzid);
       const hasRules = Boolean(own?.component.getFirstSubcomponent());
-      // A file's own rules count, except for a zone such as America/Denver: for that one, they are often incomplete or out of date.
+      // Use the file's own rules, except for IANA zones such as America/Denver, for which files often have incomplete or outdated ones.
       const known = hasRules && !tzid.includes('/') ? null : findTimeZone(tzid);
       if (known === null && !hasRules) throw new Error('unknown time zone');
       this.zones.set(tzid, (wall) => (known === null ? wall - own.utcOffset(toIcalTime(wall)) * 1_000 : wallTimeToEpoch(wall, known)));
@@ -270,7 +270,7 @@ function readSummary(event: ICAL.Component): string {
   return readText(event, 'summary').replace(RESULT_MARK, '').replace(EMPTY_SPONSOR, '');
 }
 
-/** Removes a remark such as "CANCELLED", which punctuation, capitals or "A vs B" set apart from the name. "Cancelled Culture" has none. */
+/** Removes a remark such as "CANCELLED" if punctuation, capitals or "A vs B" set it apart from the name. "Cancelled Culture" is kept. */
 function removeCalledOff(summary: string): string {
   const remark = CALLED_OFF_IN_NAME.exec(summary)?.[0] ?? '';
   const name = summary.replace(CALLED_OFF_IN_NAME, '');

@@ -31,10 +31,10 @@ const WINDOWS_ZONES = new Map(
 
 /** The time zones of North America by their initial. People write "EST" in summer too. */
 const AMERICAN_ZONES: Readonly<Record<string, string>> = { E: 'Eastern', C: 'Central', M: 'Mountain', P: 'Pacific' };
-/** The names that mean to Intl what they mean to people. It would also accept "BST", but as the time of Bangladesh. */
+/** The names that Intl interprets as people intend. It also accepts "BST", for example, but as Bangladesh time. */
 const PLAIN_NAME = /\/|^(UTC|GMT|CET|EET|WET|HST|MST)$/i;
 
-/** Returns the IANA name for a calendar's TZID, or null if it is unknown. The name may have a prefix, as in `/mozilla.org/1/Europe/Rome`. */
+/** Returns the IANA name for a calendar's TZID, or null if it is unknown. It may have a prefix, as in `/mozilla.org/1/Europe/Rome`. */
 export function findTimeZone(tzid: string): string | null {
   if (PLAIN_NAME.test(tzid)) return [tzid, tzid.split('/').slice(-2).join('/')].find(isKnown) ?? null;
   const windowsName = tzid

@@ -30,7 +30,7 @@ const ticketNumberSchema = z
     sale: saleIdSchema.optional(),
     event: nameIdSchema.optional(),
     number: z.int().min(1).optional(),
-    /** Which replacement the paper is. The default is 0, the original, so that whoever finds a lost ticket gains nothing by tearing it. */
+    /** The replacement number on the ticket. The default is 0, the original, so that tearing the code off a found ticket gains nothing. */
     replacement: z.int().min(0).optional(),
   })
   .refine(({ sale, number }) => (sale ?? number) !== undefined, 'give a sale or a ticket number');

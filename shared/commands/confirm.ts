@@ -26,7 +26,8 @@ export interface ConfirmResult extends AppliedResult<'confirm'> {
 
 /**
  * Records that tickets were issued: printed, sent to a printer that gives no proof, or saved as a PDF. No other kiosk then offers to print
- * them. If printing failed, it releases their print claims instead, so that the next print is no copy. Only the print queue sends it.
+ * them. If printing failed, it releases their print claims instead, so that the next print is not marked as a copy. Only the print queue
+ * sends it.
  */
 export const confirm = {
   op: 'confirm',

@@ -38,7 +38,7 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
     starts: timeChangeSchema,
     ends: timeChangeSchema,
     salesEnd: timeChangeSchema,
-    /** Says that `starts` is only a day. It counts only together with `starts`, and a new start without it has a time of day. */
+    /** Marks `starts` as a date without a time. It is ignored without `starts`. A new `starts` without this flag has a time of day. */
     allDay: eventSchema.shape.allDay,
     /** Links the event to an entry of a calendar. */
     uid: eventSchema.shape.uid,
@@ -221,7 +221,7 @@ function parseReentry(options: ReadonlyMap<string, string>): { reentry?: boolean
 }
 
 function parsePrices(text: string, currency: string | null): { category: string; price: number }[] {
-  // A comma that no category follows is part of an amount, as in adult=12,50.
+  // A comma that is not followed by a category is part of an amount, as in adult=12,50.
   return text.split(/,(?=[^,=]*=)/).map((pair) => {
     const [category = '', price, ...extra] = pair.split('=');
     if (price === undefined || extra.length > 0)

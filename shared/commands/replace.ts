@@ -34,7 +34,7 @@ export interface ReplaceResponse extends ResponseTo<ReplaceResult> {
 /** Gives lost or stolen tickets new codes, and prints them. From then on, gates refuse the old codes. */
 export const replace = {
   op: 'replace',
-  // A clerk who may reprint can already make a working copy, and the safer way must not be the harder one.
+  // Reprinting already gives a working copy. Replacing is safer, so it must not need a higher permission.
   permission: 'reprint',
   notDone: 'changed',
   request: requestSchema,

@@ -4,7 +4,7 @@ import type { Day } from './day';
 
 const HOUR_MS = 60 * 60 * 1_000;
 const DEFAULT_DURATION_MS = 3 * HOUR_MS;
-/** How long an event without a time of day lasts: as long as the day on which the clocks go back. */
+/** The duration of an all-day event. It is 25 hours, so that it also covers the day on which the clocks go back. */
 const ALL_DAY_MS = 25 * HOUR_MS;
 const DOORS_OPEN_BEFORE_MS = HOUR_MS;
 

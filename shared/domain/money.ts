@@ -68,10 +68,10 @@ export function formatPlainAmount(cents: number, currency: string): string {
 const GROUPED_DIGITS = /^[1-9]\d{0,2}([.,'’\s])(?:\d{2,3}\1)*\d{3}$/;
 
 /**
- * Parses an amount as people write it into cents: 28, 28.6, 28,6, 1,200.50, 1.200,50, 28,- or $28.60. Returns null if it is invalid or has
- * too many decimal places.
- * @param decimalComma whether the writer's language has a decimal comma. It only decides which of 1,200 and 1.200 means twelve hundred.
- * The other is refused, because it may be a typo. In a currency with three decimal places, both mean one and two tenths.
+ * Returns the cents of an amount as people write it: 28, 28.6, 28,6, 1,200.50, 1.200,50, 28,- or $28.60. Returns null if it is invalid or
+ * has too many decimal places.
+ * @param decimalComma whether the writer's language has a decimal comma. It only decides which of 1,200 and 1.200 means twelve hundred. The
+ * other is refused, because it may be a typo. In a currency with three decimal places, both mean 1.2.
  */
 export function parseMoney(text: string, currency: string, decimalComma = false): number | null {
   const places = decimalPlaces(currency);

@@ -23,7 +23,7 @@ export const SHEET_SIZES: Readonly<Record<Sheet, PageSize>> = {
 /** The countries that use US Letter, according to Unicode's CLDR. */
 const LETTER_COUNTRIES = ['BZ', 'CA', 'CL', 'CO', 'CR', 'GT', 'MX', 'NI', 'PA', 'PH', 'PR', 'SV', 'US', 'VE'];
 
-/** Returns the sheet that is usual at a site. Its time zone tells the country. If the zone names no place, as UTC does, the currency does. */
+/** Returns the site's usual sheet size, based on the country of its time zone. For a zone such as UTC, the currency decides. */
 export function chooseSheet({ timeZone, currency = '' }: { readonly timeZone: string; readonly currency?: string | undefined }): Sheet {
   // This replaces an alias, such as US/Pacific, with the name that `listCountryZones` uses.
   const zone = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;

@@ -75,7 +75,7 @@ export interface ShiftReport extends ShiftView {
   readonly hasAllMovements: boolean;
 }
 
-/** An open shift as a clerk without the `reports` permission sees it. It has nothing from which the expected cash would follow. */
+/** An open shift as a clerk without the `reports` permission sees it. It omits everything that would reveal the expected cash. */
 export interface BlindShiftReport extends ShiftHeader, Pick<ShiftReport, 'float' | 'movements' | 'hasAllMovements'> {
   readonly totals: null;
   readonly expected: null;

@@ -35,7 +35,7 @@ export const eventSchema = z.strictObject({
   starts: z.iso.datetime({ offset: true }).optional(),
   /** Set if only the day is known, and the time is to be announced. `starts` is then the beginning of that day at the site. */
   allDay: z.literal(true).optional(),
-  /** Identifies the event in the calendar from which it was imported. No two events have the same. */
+  /** Identifies the event in the calendar from which it was imported. It is unique among the site's events. */
   uid: z.string().min(1).max(UID_LENGTH_MAX).optional(),
   /** The end time. The default is three hours after the start. */
   ends: z.iso.datetime({ offset: true }).optional(),

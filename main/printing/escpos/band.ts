@@ -14,7 +14,7 @@ export function encodeBand(dots: Uint8Array, width: number): Uint8Array {
   const pixels = new Uint32Array(dots.length * 8).fill(WHITE);
   const data = new Uint8ClampedArray(pixels.buffer);
   for (let index = 0; index < dots.length; index += 1) {
-    // A printer executes real-time commands even inside an image, where they could open the drawer. One more black dot prevents that.
+    // A printer executes real-time commands even inside an image, where they could open the drawer. Blacken one dot to break them up.
     const byte = dots[index] === DLE && REAL_TIME_CODES.includes(dots[index + 1] ?? 0x04) ? DLE | 0x08 : dots[index]!;
     for (let bit = 0, at = index * 32; byte !== 0 && bit < 8; bit += 1, at += 4)
       if (byte & (0x80 >> bit)) data[at] = data[at + 1] = data[at + 2] = 0;

@@ -6,19 +6,19 @@ import type { Proof, ReceiptPrinterSettings } from '../../../shared/api/receiptP
 import { DOTS_PER_MM, ROLL_WIDTHS_MM } from '../../../shared/domain/paper';
 import * as escpos from './protocol';
 
-/** The printer is asked for its state this often. Time is counted in these ticks, so that a stalled kiosk does not blame the printer. */
+/** The polling interval. Timeouts count these ticks instead of real time, so that a stall of the kiosk is not taken for a printer fault. */
 const TICK_MS = 250;
 /** After this much silence the printer is shown as unreachable. */
 const SILENT_TICKS = 6;
-/** After this much silence the connection is closed. Until then, a page survives a cable that is plugged back in. */
+/** After this much silence the connection is closed. If the cable is plugged back in sooner, the page continues. */
 const GIVE_UP_TICKS = 24;
 /** The time that a working printer gets for its proof, in addition to two ticks per band. */
 const PROOF_TICKS = 12;
-/** Responses to GS r carry no id. Those that an earlier connection has asked for are over once none has arrived for this long. */
+/** Responses to GS r have no id, so ones meant for an earlier connection are discarded until none has arrived for this long. */
 const SETTLE_TICKS = 2;
-/** If not even this connection's own GS r is answered in this time, pages are sent anyway. */
+/** How long to wait for the first response to GS r after connecting. After that, pages are sent anyway. */
 const FIRST_SETTLE_TICKS = 40;
-/** Earlier connections can't have left more responses to GS r than this. */
+/** The maximum number of responses to GS r that are treated as left over from earlier connections. */
 const STALE_RESPONSES_MAX = 8;
 /** No printer sends this much in one tick. Reading a flood would stall the kiosk's thread, so the connection is closed. */
 const BYTES_PER_TICK_MAX = 4_096;
@@ -38,16 +38,16 @@ export interface Page {
   readonly onEnd: (outcome: PageOutcome, proof: Proof) => void;
 }
 
-/** What outlasts a connection to a printer. */
+/** The state of a printer that is kept across connections. */
 export interface PrinterMemory {
   settings: ReceiptPrinterSettings;
-  /** The pages of which no byte has been sent, oldest first. */
+  /** The pages that have not been started, oldest first. */
   waiting: Page[];
-  /** Whether a page may have been broken off, so that the printer is in the middle of an image and half a ticket hangs from it. */
+  /** Whether a page may have been interrupted, leaving the printer in the middle of an image with half a ticket uncut. */
   isInterrupted: boolean;
   /** Whether the printer is known to answer requests for its state. */
   answersPolls: boolean;
-  /** The drawer is to be opened if that is possible before this time, on the clock of `performance.now`. */
+  /** The deadline for a pending request to open the drawer, as a `performance.now` time. */
   pulseDeadline: number;
 }
 
@@ -60,7 +60,7 @@ interface PageInFlight {
   readonly awaited: Proof;
   proof: Proof;
   isWritten: boolean;
-  /** How many more ticks the page may take. Those in which the printer can't print do not count. */
+  /** How many more ticks the page may take. Ticks during which the printer can't print do not count. */
   ticksLeft: number;
 }
 
@@ -97,7 +97,7 @@ export class Connection {
       onChange();
     });
     link.once('close', () => this.close());
-    // Ask before the padding, which a printer without paper would not read, unless the question would end up inside an image.
+    // Poll before the padding, because a printer without paper stops reading. Skip this if the poll could land inside an image.
     if (!isInterrupted) this.write(escpos.ASK_STATE);
     this.write(escpos.PADDING, escpos.INITIALIZE);
     if (settings.proof === 'status') this.write(escpos.ASK_PAPER);
@@ -113,7 +113,7 @@ export class Connection {
     return this.inFlight !== null && !this.reportsChanges ? 'faulty' : 'unreachable';
   }
 
-  /** Begins the next page or pulse if possible. It asks the printer first, so that nothing is sent into a cable that was just pulled. */
+  /** Starts the next page or drawer pulse if possible. It polls the printer first, in case the cable has just been pulled. */
   wake(): void {
     if (this.inFlight !== null) return;
     if (this.printer.answersPolls) this.write(escpos.ASK_STATE);
@@ -212,7 +212,7 @@ export class Connection {
     if (isTest) this.write(escpos.LINE_FEED, escpos.askForId(inFlight.id), escpos.LINE_FEED);
     const firstBandBytes = (FIRST_BAND_ROWS * width) / 8;
     for (let start = 0, end = firstBandBytes; start < dots.length && this.inFlight === inFlight; start = end, end += bandBytes) {
-      // A poll behind each band shows that the printer is alive while it works through a long page.
+      // A poll after each band shows that the printer is alive while it works through a long page.
       this.write(await this.encodeBand(dots.slice(start, end), width), ...(this.printer.answersPolls ? [escpos.ASK_STATE] : []));
     }
     if (this.inFlight !== inFlight) return;

@@ -11,7 +11,7 @@ import { encodeBand } from './band';
 import { openLink } from './link';
 import { ReceiptSpooler } from './spooler';
 
-// Each fault strikes each model of printer in the middle of ten tickets. The socket is real, and the clock is simulated.
+// Injects each fault into each kind of printer while it prints ten tickets. The socket is real, and the clock is simulated.
 
 const NAME = 'escpos#1';
 const TICKETS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
@@ -57,7 +57,7 @@ class Counter {
   queue!: PrintQueue;
   /** Stops the kiosk at once: it saves nothing more, and the system closes its socket. `e2e/day.spec.ts` kills a real one. */
   kill!: () => void;
-  /** The jobs that were called printed before their ticket had been cut off. */
+  /** The jobs that were reported as printed before their ticket had been cut off. */
   readonly falseProofs: PrintJob[] = [];
   private disk = new Map<string, PrintJob>();
 
@@ -122,7 +122,7 @@ function describeTicket({ tickets: [ticket] }: { tickets: readonly { number: num
   return ticket!.copy === 0 ? `${ticket!.number}` : `${ticket!.number} copy ${ticket!.copy}`;
 }
 
-/** The first step strikes at the chosen moment, and the others follow in order. */
+/** The first step runs at the chosen moment, and the others follow in order. */
 type Steps = readonly ((counter: Counter) => unknown)[];
 const paperOut = ({ printer }: Counter) => printer.setFault('paper', true);
 const newPaper = ({ printer }: Counter) => printer.setFault('paper', false);
@@ -180,7 +180,7 @@ describe.each([
     await advanceUntil(() => hasStruck);
     for (const step of steps) await step(counter);
 
-    // The clerk prints again whatever the kiosk asks about, without a look at the paper.
+    // The clerk reprints every ticket that the kiosk asks about, without checking the paper.
     const isConfirmed = () => !counter.log.item.confirmed.includes(false);
     const findQuestion = () => counter.queue.view().jobs.find(needsClerk);
     while (!isConfirmed()) {

@@ -16,12 +16,12 @@ export function openLink(address: PrinterAddress): Duplex {
   if ('device' in address) return new DeviceStream(address.device);
   const socket = connect({ ...address, noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS });
   let timer: NodeJS.Timeout | undefined;
-  // The lookup of a name has no limit. It occupies a thread until it ends, so giving up and trying again would use up all threads.
+  // Start the timer only after the DNS lookup. A lookup can't be cancelled and holds a thread, so retrying it would exhaust the pool.
   socket.once('connectionAttempt', () => (timer = setTimeout(() => socket.destroy(), CONNECT_TIMEOUT_MS)));
   return socket.once('ready', () => clearTimeout(timer)).once('close', () => clearTimeout(timer));
 }
 
-/** Returns the printers that are plugged in by USB, each with the name that it gives itself. Only Linux has such devices. */
+/** Returns the printers that are plugged in by USB, each with the name that it reports. Only Linux has such devices. */
 export async function listUsbPrinters(): Promise<readonly { readonly address: string; readonly label: string }[]> {
   const names = (await readdir(USB_FOLDER).catch(() => [])).filter((name) => /^lp\d+$/.test(name));
   return Promise.all(

@@ -40,7 +40,7 @@ const XON_XOFF = [0x11, 0x13];
 const BLOCK_HEADER = 0x37;
 const BLOCK_BYTES_MAX = 80;
 
-/** Splits the bytes from a printer into responses. Fixed bits in its first byte tell the kind of a response. */
+/** Splits the bytes from a printer into responses. Fixed bits in a response's first byte identify its kind. */
 export class ResponseReader {
   private bytes: number[] = [];
 
@@ -63,7 +63,7 @@ export class ResponseReader {
   }
 }
 
-/** An open cover comes first, because many printers then report an error and a lack of paper as well. */
+/** An open cover takes precedence, because many printers then report an error and a lack of paper as well. */
 function nameFault(cover: number, paper: number, error: number): Fault | null {
   return cover ? 'cover_open' : paper ? 'out_of_paper' : error ? 'faulty' : null;
 }

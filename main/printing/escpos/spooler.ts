@@ -18,17 +18,17 @@ import type { Printout, SpooledState, Spooler, Submission, SubmitResult } from '
 import { type BandEncoder, Connection, type Page, type PrinterMemory } from './connection';
 import { openLink } from './link';
 
-/** The shortest time between two attempts to connect. So if a printer closes an idle connection, the next one opens at once. */
+/** The minimum time between two attempts to connect. If a printer closes an older, idle connection, it is reopened at once. */
 const RECONNECT_MS = 1_000;
 /** The drawer opens within this time or not at all, because the clerk may have walked away. */
 const PULSE_DEADLINE_MS = 3_000;
 /** How long a test waits for a printer's first answer. */
 const ANSWER_TIMEOUT_MS = 1_500;
-/** The outcomes of this many pages are remembered. The queue asks for each at once. */
+/** How many page outcomes are kept. The queue fetches each one as soon as it is known. */
 const PAGES_KEPT = 100;
 
 export interface ReceiptSpoolerDeps {
-  /** The saved printers, and the saved jobs, which tell where a page may have been broken off. */
+  /** The saved printers, and the saved jobs, which show on which printers a page may have been interrupted. */
   readonly printers: readonly ReceiptPrinterSettings[];
   readonly jobs: readonly Pick<PrintJob, 'printer' | 'state'>[];
   readonly save: (printers: readonly ReceiptPrinterSettings[]) => Promise<void>;
@@ -200,7 +200,7 @@ export class ReceiptSpooler implements Spooler {
     this.events.emit('change');
   }
 
-  /** Takes back pages of which nothing has been sent. */
+  /** Withdraws the pages that have not been started. */
   private withdraw(printer: Printer, pages: readonly Page[]): void {
     printer.waiting = printer.waiting.filter((page) => !pages.includes(page));
     for (const [name, { page }] of this.pages)

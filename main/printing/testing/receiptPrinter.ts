@@ -29,7 +29,7 @@ export interface PrinterModel {
   dots?: 576 | 384;
   /** A printer answers everything (the default), everything but GS ( H, or nothing at all. */
   answers?: 'GS ( H' | 'GS r' | 'nothing';
-  /** Without it, printing takes no time. A real printer manages about 1600. */
+  /** The print speed. If omitted, printing takes no time. A real printer manages about 1600. */
   rowsPerSecond?: number;
 }
 
@@ -141,7 +141,7 @@ export class ReceiptPrinter {
     this.run();
   }
 
-  /** Nothing arrives at either end any more, and neither is told. The printer still prints what is in its buffer. */
+  /** Simulates a pulled cable: no data gets through, and neither end is notified. The printer still prints what is in its buffer. */
   pullCable(): void {
     this.unplugged ??= { responses: [], attempts: [] };
   }
@@ -150,7 +150,7 @@ export class ReceiptPrinter {
   plugIn(): void {
     const { responses = [], attempts = [] } = this.unplugged ?? {};
     this.unplugged = undefined;
-    // The system has accepted these for us, but what they sent would never have left the host.
+    // The OS accepted these connections while the cable was out. On a real network they would have failed.
     for (const stream of attempts) stream.destroy();
     for (const response of responses) this.connections[0]?.write(response);
     this.run();
@@ -273,7 +273,7 @@ export class ReceiptPrinter {
       if (PREFIXES[byte]) yield* this.execute(`${PREFIXES[byte]} ${(yield* this.take(1)).toString('latin1')}`);
       else if (byte === 0x0a) this.feed(this.settings.lineRows);
       else if (byte !== 0 && byte !== 0x0d) this.errors.push(`The byte ${byte} is not part of a command`);
-      // No sender can help it if a lost connection cuts a command in two.
+      // It is not the sender's fault if a lost connection splits a command.
       if (this.seams.some((seam) => start < seam && seam < this.bytesTaken)) this.errors.length = errorCount;
       yield 'step';
     }
@@ -353,7 +353,7 @@ export class ReceiptPrinter {
 
   private feed(rows: number): void {
     for (let y = 0; y < rows; y++) this.paper.push(Buffer.alloc(this.rowBytes));
-    // A late timer may be made up for, but an idle printer saves up no time.
+    // Catch up by at most 20 ms after a late timer, so that idle time does not make later printing faster.
     if (this.model.rowsPerSecond)
       this.busyUntil = Math.max(this.busyUntil, performance.now() - 20) + (rows * 1000) / this.model.rowsPerSecond;
   }

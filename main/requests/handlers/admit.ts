@@ -49,7 +49,7 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   // doesn't know the sale, the ticket is forged.
   if (!isKnown && parseSaleSlot(sale) <= tickets.applied)
     return { ok: false, op: 'verify', reason: 'unknown_sale', ...messageFields('never_made', sale) };
-  // An unknown secret may be that of a replacement, but only if this kiosk can have missed one.
+  // An unknown secret may be that of a replacement, but only if this kiosk could have missed one.
   const isUnconfirmed = tickets.sale(sale) !== null && hasUnknownSecret(tickets, ticket);
   if (isUnconfirmed && deps.feed.view.connection === 'selling')
     return { ok: false, op: 'verify', reason: 'bad_code', ...messageFields('ticket_forged', sale) };
@@ -75,7 +75,7 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
   });
 }
 
-/** Returns the contents of the request's code, or of the code of the ticket that the request names by its number. */
+/** Decodes the request's code. If the request gives a ticket's number instead, looks up what its code would contain. */
 async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDeps): Promise<CodeCheck> {
   const { code = '', ticket } = request;
   return ticket === undefined ? readCodeAtGate(code, deps.files, deps.engine.tickets) : readNumber(ticket, readGateState(request, deps));

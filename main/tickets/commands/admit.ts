@@ -82,8 +82,8 @@ export function checkAtGate(state: State, scan: Scan, earlierScans: readonly Adm
   const lookup = isNewer
     ? unreportedTicket(state, event, number)
     : findTicket(state, isUnknownCode ? { ...scan, secret: secrets.at(-1) } : scan);
-  // Whoever got in with an older code must not keep the holder of a newer one out. An unknown code counts as the newest, so each of them
-  // admits once. The report of an older code raises an alarm.
+  // Ignore scans of older codes, so that they don't lock out the holder of a newer one. Reporting them raises an alarm instead. An unknown
+  // code counts as the newest, so each unknown code admits one person.
   const isOlderScan = ({ secret }: AdmitCommand) =>
     secret !== undefined && secret !== scan.secret && (isUnknownCode || secrets.slice(0, -1).includes(secret));
   const scans = earlierScans.filter((other) => !isOlderScan(other));

@@ -7,8 +7,8 @@ import type { CommandHandler } from './handler';
 import { findLiveSale, findValidTickets } from './reversal';
 
 /**
- * Gives tickets new secrets, and so new codes. A ticket keeps its number and its admissions. One that could not admit anybody with a new
- * code either is refused.
+ * Gives tickets new secrets, and so new codes. A ticket keeps its number and its admissions. The command is refused if a new code would be
+ * useless, because the ticket is used up or its event is cancelled.
  */
 export const replace: CommandHandler<ReplaceCommand> = {
   fingerprint: ({ sale, tickets = [] }) => [sale, tickets],

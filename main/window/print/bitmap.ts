@@ -41,7 +41,7 @@ export function createBitmapPrinter(page: HiddenPage): DocumentPrinter {
     const bitmaps: Buffer[] = [];
     for (const svg of svgs) {
       const args = JSON.stringify([svg, widthMm * DOTS_PER_MM, Math.round(heightMm * DOTS_PER_MM)]);
-      // The page keeps the function, because a new one would have to be optimised again for each ticket.
+      // Cache the function in the page, so that V8 does not have to optimise it again for each ticket.
       const expression = `(globalThis.rasterize ??= ${RASTERIZE})(...${args})`;
       const draw = (timeoutMs: number) =>
         page.use(async (contents) => {

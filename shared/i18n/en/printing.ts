@@ -36,7 +36,7 @@ export const print = {
   jobTickets: (numbers: string, n: number) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
   copy: (n: number) => `COPY ${n}`,
   away: 'Its kiosk can’t be reached',
-  /** "Printed" is said only of what a printer or a clerk has confirmed. */
+  /** "Printed" is used only after a printer or a clerk has confirmed the page. */
   progresses: {
     printed: 'Printed',
     sent: 'Sent to the printer',
