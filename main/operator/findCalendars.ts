@@ -4,14 +4,14 @@ import path from 'node:path';
 import type { CalendarFile } from '../../shared/calendar/entry';
 import { listFolder, listMountPoints, mediaFolders, nameDrive, tryOnDrive } from './drives';
 
-/** The maximum number of calendars that are listed per folder. */
+/** The maximum number of calendars that are listed. */
 const FILES_MAX = 50;
 
 /** Finds the `.ics` files in the top folder of each plugged-in drive and in Downloads, newest first. Symlinks are skipped. */
 export async function findCalendars(media = mediaFolders(), downloads = path.join(os.homedir(), 'Downloads')): Promise<CalendarFile[]> {
   const findIn = async (folder: string) => {
     // On a USB stick, macOS keeps the attributes of each file in a second one, with `._` before its name.
-    const names = (await listFolder(folder)).filter((name) => /^[^.].*\.(ics|ical)$/i.test(name)).slice(0, FILES_MAX);
+    const names = (await listFolder(folder)).filter((name) => /^[^.].*\.(ics|ical)$/i.test(name));
     const stats = await Promise.all(names.map((name) => tryOnDrive(lstat(path.join(folder, name)))));
     return names.flatMap((name, index) =>
       stats[index]?.isFile()
@@ -20,5 +20,8 @@ export async function findCalendars(media = mediaFolders(), downloads = path.joi
     );
   };
   const found = await Promise.all([...(await listMountPoints(media)), downloads].map(findIn));
-  return found.flat().sort((a, b) => b.at - a.at);
+  return found
+    .flat()
+    .sort((a, b) => b.at - a.at)
+    .slice(0, FILES_MAX);
 }
