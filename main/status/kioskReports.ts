@@ -8,7 +8,7 @@ import type { Message } from '../log/messages';
  * Earlier versions ignore a report with any other printer state. Newer states are therefore sent as `stopped`, with the real one in
  * `exactState`.
  */
-const FIRST_PRINTER_STATES: readonly PrinterState[] = ['ready', 'untold', 'out_of_paper', 'stopped', 'unreachable', 'none'];
+const LEGACY_PRINTER_STATES: readonly PrinterState[] = ['ready', 'untold', 'out_of_paper', 'stopped', 'unreachable', 'none'];
 
 export interface KioskReportsDeps {
   readonly self: KioskId;
@@ -48,7 +48,7 @@ export class KioskReports {
   }
 
   private send(to: KioskId, { printer, ...report }: KioskReport): void {
-    const isNewState = printer !== null && !FIRST_PRINTER_STATES.includes(printer.state);
+    const isNewState = printer !== null && !LEGACY_PRINTER_STATES.includes(printer.state);
     this.deps.send(to, {
       t: 'report',
       report: { ...report, printer: isNewState ? { ...printer, state: 'stopped', exactState: printer.state } : printer },

@@ -81,8 +81,8 @@ export function parseMoney(text: string, currency: string, decimalComma = false)
   const digits = groupSeparator === undefined ? whole : whole.replaceAll(groupSeparator, '');
   if (!/^\d{0,10}$/.test(digits) || digits + fraction === '') return null;
   if (groupSeparator !== undefined && groupSeparator === separator && places > 0) return null;
-  const isSlip = places > 0 && !fraction && groupSeparator === (decimalComma ? ',' : '.') && whole.length === digits.length + 1;
-  return isSlip ? null : Number(digits + fraction.padEnd(places, '0'));
+  const isTypo = places > 0 && !fraction && groupSeparator === (decimalComma ? ',' : '.') && whole.length === digits.length + 1;
+  return isTypo ? null : Number(digits + fraction.padEnd(places, '0'));
 }
 
 /** Removes the currency's code or symbol from either end of an amount. Any other symbol stays, so that 50¢ is not read as $50. */
