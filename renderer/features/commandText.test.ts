@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import type { CommandView, ResultView } from '../../shared/api/log';
+import type { CommandView, LoggedCommand, ResultView } from '../../shared/api/log';
 import { setLanguage } from '../messages';
-import { COMMAND_TEXTS, describeCommand, describeResult } from './commandText';
+import { COMMAND_TEXTS, describeCommand, describePrintRun, describeResult } from './commandText';
 
 const TERMS = { currency: 'EUR', timeZone: 'Europe/Berlin', events: [], clerks: [] };
 const COMMON_FIELDS = { requestId: 'r1', kiosk: 1, clerk: 'ann', at: 0 };
@@ -102,12 +102,12 @@ describe('the words for a command in the log', () => {
     [{ op: 'cancel', result: { ok: true } }, 'never sold'],
     [{ op: 'cancel', result: { ok: true, sale: '7', tickets: [3] } }, 'sale 7 undone, ticket 3 back in the pool'],
     [{ op: 'void', result: { ok: true, tickets: [1, 2] } }, 'tickets 1-2 refunded'],
-    [{ op: 'print', result: { ok: true, copies: [0] } }, 'original'],
-    [{ op: 'print', result: { ok: true, copies: [0, 0] } }, 'originals'],
-    [{ op: 'print', result: { ok: true, copies: [0, 1] } }, '1 original, 1 copy'],
-    [{ op: 'print', result: { ok: true, copies: [1, 2, 2], replacements: 1 } }, '1 replacement, 2 copies'],
-    [{ op: 'print', receipt: true, result: { ok: true, copies: [2] } }, 'COPY 2'],
-    [{ op: 'confirm', result: { ok: true } }, 'done'],
+    [{ op: 'print', result: { ok: true, copies: [0] } }, 'original cleared for printing'],
+    [{ op: 'print', result: { ok: true, copies: [0, 0] } }, 'originals cleared for printing'],
+    [{ op: 'print', result: { ok: true, copies: [0, 1] } }, '1 original, 1 copy cleared for printing'],
+    [{ op: 'print', result: { ok: true, copies: [1, 2, 2], replacements: 1 } }, '1 replacement, 2 copies cleared for printing'],
+    [{ op: 'print', receipt: true, result: { ok: true, copies: [2] } }, 'COPY 2 cleared for printing'],
+    [{ op: 'confirm', result: { ok: true } }, 'recorded'],
   ] as const)('say what came of it: %o', (command, expected) => {
     expect(describeResult({ ...FULL_COMMAND, ...command } as CommandView, command.result, TERMS)).toBe(expected);
   });
@@ -115,6 +115,21 @@ describe('the words for a command in the log', () => {
   it('name the ticket that is printed', () => {
     const command = { ...COMMON_FIELDS, op: 'print', sale: '7.1', n: 1, numbers: [12] as number[] } as const;
     expect(describeCommand(command, TERMS)).toBe('Print ticket 12 of sale 7.1');
+  });
+
+  it('name the event of an order once', () => {
+    const items = [
+      { event: 'gala', category: 'adult', n: 2 },
+      { event: 'gala', category: 'child', n: 3 },
+    ];
+    expect(describeCommand({ ...FULL_COMMAND, op: 'buy', items } as CommandView, TERMS)).toBe('Buy 5 × gala (2 × adult + 3 × child)');
+  });
+
+  it('call a run of prints issued only when all of it is confirmed', () => {
+    const claims = [4, 5].map((number) => ({ op: 'print', sale: '7.1', n: 1, numbers: [number] }));
+    const sumUp = (n: number) => describePrintRun([...claims, { op: 'confirm', sale: '7.1', n }] as LoggedCommand[], TERMS);
+    expect(sumUp(2)).toEqual({ text: 'Print tickets 4-5 of sale 7.1', outcome: 'originals printed and issued' });
+    expect(sumUp(1).outcome).toBe('originals cleared for printing');
   });
 
   it('name a receipt that did not come out', () => {

@@ -1,4 +1,4 @@
-import type { CommandView, ResultView } from '../../shared/api/log';
+import type { CommandView, LoggedCommand, ResultView } from '../../shared/api/log';
 import type { ClerkActionView } from '../../shared/commands/clerk';
 import type { EventAction } from '../../shared/commands/event';
 import type { HoldAction } from '../../shared/commands/hold';
@@ -11,7 +11,7 @@ import { describeNote } from '../../shared/i18n/reserveText';
 import { formatPrints, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 import { formatFullDate, formatMoney } from '../ui/format';
-import { findName, orderText } from './orderText';
+import { findName, soldItemsText } from './orderText';
 
 /** The site's settings and names that are needed to describe a command. */
 export interface SiteContext {
@@ -34,7 +34,7 @@ const doneText = () => messages.commands.done;
 /** The descriptions of all commands. A new command needs an entry here, and its phrases in each language's `log.ts` in shared/i18n. */
 export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   buy: {
-    request: ({ items }, { events }) => messages.commands.buy(orderText(items, events)),
+    request: ({ items }, { events }) => messages.commands.buy(itemsText(items, events)),
     done: ({ sale, tickets }) => `${messages.commands.sale(sale)}, ${numbersText(tickets)}`,
   },
   cancel: {
@@ -64,7 +64,7 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
       if (receipt) return texts.printReceipt(sale);
       return texts.printTickets(numbers === undefined ? texts.tickets(n) : texts.numbers(formatTicketRanges(numbers), n), sale);
     },
-    done: printsText,
+    done: (result, _terms, command) => messages.commands.cleared(printsText(result, command)),
   },
   confirm: {
     request: ({ n, sale, receipt, missing }) => {
@@ -114,8 +114,39 @@ export function describeResult<O extends Op>(command: CommandView<O>, result: Re
   return COMMAND_TEXTS[command.op].done(result, terms, command);
 }
 
+/** Sums up the claims and confirmations of one sale's originals. `commands` must not be empty. */
+export function describePrintRun(commands: readonly LoggedCommand[], terms: SiteContext): { text: string; outcome: string } {
+  const texts = messages.commands;
+  const claims = commands.filter((command) => command.op === 'print');
+  const confirmations = commands.filter((command) => command.op === 'confirm');
+  const countTickets = (list: readonly { readonly n: number }[]) => list.reduce((sum, { n }) => sum + n, 0);
+  const [claim] = claims;
+  if (claim === undefined)
+    return { text: describeCommand({ ...confirmations[0]!, n: countTickets(confirmations) }, terms), outcome: doneText() };
+  const n = countTickets(claims);
+  const numbers = [...new Set(claims.flatMap((other) => other.numbers ?? []))];
+  const originals = texts.prints.original[n === 1 ? 0 : 1];
+  return {
+    text: texts.printTickets(numbers.length === n ? numbersText(numbers) : texts.tickets(n), claim.sale),
+    outcome: countTickets(confirmations) >= n ? texts.issued(originals) : texts.cleared(originals),
+  };
+}
+
 export function eventName(id: string, { events }: SiteContext): string {
   return findName(events, id);
+}
+
+/** Describes an order as the Sales screen describes a sale, with each event named once. */
+function itemsText(items: CommandView<'buy'>['items'], events: SiteContext['events']): string {
+  return soldItemsText(
+    items.map(({ event, category, n }) => ({
+      event,
+      eventName: findName(events, event),
+      categoryName: findName(events.find(({ id }) => id === event)?.categories ?? [], category),
+      // The tickets of an order have no numbers yet, and are only counted.
+      tickets: Array<number>(n).fill(0),
+    })),
+  );
 }
 
 /** Formats ticket numbers, for example "tickets 4-5". */
@@ -147,7 +178,7 @@ function reportText(
   );
 }
 
-function printsText(result: ResultView<'print'>, _: SiteContext, { receipt }: CommandView<'print'>): string {
+function printsText(result: ResultView<'print'>, { receipt }: CommandView<'print'>): string {
   if (!receipt && (result.copies.length > 1 || result.replacements)) return formatPrints(result, messages.commands.prints);
   const [copy = 0] = result.copies;
   return copy === 0 ? messages.commands.original : messages.print.copy(copy);

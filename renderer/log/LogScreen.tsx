@@ -17,8 +17,8 @@ import { ErrorText, toDisplayError } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { ScrollRegion, StatusLine } from '../ui/layout';
-import { foldedRows, listedRows } from './folds';
-import { FoldRow, LogDetails, LogRow } from './LogRow';
+import { foldedRows, listedRows, listNeededSlots, NO_OPS } from './folds';
+import { FoldRow, LogDetails, LogRow, PrintsRow } from './LogRow';
 import { findAnchor, logWindow } from './logWindow';
 import type { Freshness } from './useFreshness';
 import { type LogShape, useLog } from './useLog';
@@ -50,7 +50,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const [targetSlot, setTargetSlot] = useState<Slot | null>(null);
   const [missingSlot, setMissingSlot] = useState<Slot | null>(null);
   const [matchLimit, setMatchLimit] = useState(PREFETCH_MATCH_COUNT);
-  const [detailsEntry, setDetailsEntry] = useState<LogEntryView | null>(null);
+  const [details, setDetails] = useState<readonly LogEntryView[] | null>(null);
   const [logShape, setLogShape] = useState<LogShape>({ firstSlot: 1, folds: [] });
   const section = logWindow(logShape.firstSlot, view.applied, anchor);
   const filter = useLogFilter(choice, view.applied, logShape.firstSlot, matchLimit, targetSlot ?? view.applied);
@@ -78,7 +78,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   if (scrollTop !== lastScroll.to) setLastScroll({ to: scrollTop, by: Math.abs(scrollTop - lastScroll.to) });
   const isScrollingFast = virtualizer.isScrolling && lastScroll.by > items.length * rowPx;
   const pages = useLog(
-    (isScrollingFast ? [] : items).map(({ index }) => layout.slotsAt(index).to),
+    (isScrollingFast ? [] : items).flatMap(({ index }) => listNeededSlots(layout.slotsAt(index))),
     logShape,
     setLogShape,
   );
@@ -93,7 +93,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
     if (matches !== null && lastRow + PREFETCH_MATCH_COUNT > matchLimit) setMatchLimit(lastRow + 2 * PREFETCH_MATCH_COUNT);
   }, [matches, lastRow, matchLimit]);
 
-  // Keep the rows that the clerk is reading in place when entries are added or no-ops are collapsed. The scroll offset is read during
+  // Keep the rows that the clerk is reading in place when entries are added or runs are collapsed. The scroll offset is read during
   // rendering, before the browser can clamp it to a shorter list.
   const offset = list.current?.scrollTop ?? 0;
   const lastRender = useRef({ choice, layout });
@@ -166,7 +166,8 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
         <ScrollRegion ref={list} className="log-list scroll" aria-label={messages.log.title}>
           <ol className="log-rows" style={{ height: virtualizer.getTotalSize() }}>
             {items.map((item) => {
-              const { from, to: slot } = layout.slotsAt(item.index);
+              const slots = layout.slotsAt(item.index);
+              const { from, to: slot, group } = slots;
               return (
                 <li
                   key={slot}
@@ -175,10 +176,24 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
                   aria-setsize={count}
                   style={{ height: rowPx, transform: `translateY(${item.start}px)` }}
                 >
-                  {from < slot ? (
+                  {group === undefined ? (
+                    <LogRow
+                      slot={slot}
+                      entry={pages.entryAt(slot)}
+                      terms={terms}
+                      onPrint={onPrint}
+                      onDetails={(entry) => setDetails([entry])}
+                    />
+                  ) : group === NO_OPS ? (
                     <FoldRow from={from} to={slot} />
                   ) : (
-                    <LogRow slot={slot} entry={pages.entryAt(slot)} terms={terms} onPrint={onPrint} onDetails={setDetailsEntry} />
+                    <PrintsRow
+                      from={from}
+                      to={slot}
+                      entries={listNeededSlots(slots).flatMap((other) => pages.entryAt(other) ?? [])}
+                      terms={terms}
+                      onDetails={setDetails}
+                    />
                   )}
                 </li>
               );
@@ -192,7 +207,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
         )}
         {count === 0 && !filter.searching && <p className="log-foot">{choice === null ? messages.log.empty : messages.log.emptyFilter}</p>}
       </div>
-      {detailsEntry !== null && <LogDetails entry={detailsEntry} terms={terms} onPrint={onPrint} onClose={() => setDetailsEntry(null)} />}
+      {details !== null && <LogDetails entries={details} terms={terms} onPrint={onPrint} onClose={() => setDetails(null)} />}
     </div>
   );
 }
@@ -220,7 +235,7 @@ function LogState({ view, freshness, event }: { view: KioskView; freshness: Fres
         )}
       </div>
       <p className="log-summary note">
-        {messages.log.agreed(members.join(', '), view.applied)} {messages.log.leader(view.leader)}{' '}
+        {messages.log.agreed(members.join(',\u00a0'), view.applied)} {messages.log.leader(view.leader)}{' '}
         <span className="log-help">{messages.log.findSale}</span>
       </p>
       {shown !== undefined && (

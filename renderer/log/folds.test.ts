@@ -1,18 +1,41 @@
 import { expect, it } from 'vitest';
-import { addNoOps, foldedRows, listedRows } from './folds';
+import type { LoggedCommand } from '../../shared/api/log';
+import { addFolds, foldedRows, listedRows, listNeededSlots, NO_OPS } from './folds';
 
-const noOps = (...slots: number[]) => slots.map((slot) => ({ slot, kind: 'no-op' }) as const);
+const noOps = (...slots: number[]) => slots.map((slot) => ({ slot, kind: 'no-op', commands: [] }) as const);
 
 it('joins no-ops from pages that come in any order, also twice', () => {
-  const pages = [noOps(7, 8), [...noOps(2), { slot: 3, kind: 'batch' } as const, ...noOps(4)], noOps(5, 6), noOps(7, 8)];
-  expect(pages.reduce(addNoOps, [])).toEqual([
-    { from: 4, to: 8 },
-    { from: 2, to: 2 },
+  const pages = [noOps(7, 8), [...noOps(2), { slot: 3, kind: 'batch', commands: [] } as const, ...noOps(4)], noOps(5, 6), noOps(7, 8)];
+  expect(pages.reduce(addFolds, [])).toEqual([
+    { from: 4, to: 8, group: NO_OPS },
+    { from: 2, to: 2, group: NO_OPS },
   ]);
 });
 
+it('folds the first print of a sale, but nothing that went wrong and no other sale', () => {
+  const print = { op: 'print', sale: '1.1', kiosk: 1, clerk: 'ann', result: { ok: true, copies: [0] } };
+  const confirm = { ...print, op: 'confirm' };
+  const listRows = (...batches: object[][]) => {
+    const entries = batches.map((commands, index) => ({ slot: index + 1, kind: 'batch' as const, commands: commands as LoggedCommand[] }));
+    const rows = foldedRows({ newest: entries.length, oldest: 1 }, addFolds([], entries));
+    return Array.from({ length: rows.count }, (_, row) => listNeededSlots(rows.slotsAt(row)));
+  };
+  expect(listRows([print], [print, print], [confirm])).toEqual([[1, 2, 3]]);
+  for (const batch of [
+    [{ ...print, sale: '2.1' }],
+    [{ ...print, kiosk: 2 }],
+    [{ ...print, receipt: true }],
+    [{ ...print, result: { ok: true, copies: [1] } }],
+    [{ ...print, result: { ok: false } }],
+    [{ ...confirm, missing: true }],
+    [print, { op: 'buy' }],
+    [],
+  ])
+    expect(listRows([print], batch, [confirm])).toEqual([[3], [2], [1]]);
+});
+
 it('puts every slot of a section into exactly one row', () => {
-  const rows = foldedRows({ newest: 11, oldest: 2 }, addNoOps([], noOps(1, 2, 3, 5, 6, 7, 10, 11, 12, 14, 15)));
+  const rows = foldedRows({ newest: 11, oldest: 2 }, addFolds([], noOps(1, 2, 3, 5, 6, 7, 10, 11, 12, 14, 15)));
   const ranges = Array.from({ length: rows.count }, (_, row) => rows.slotsAt(row));
   expect(ranges.map(({ from, to }) => `${from}-${to}`)).toEqual(['10-11', '9-9', '8-8', '5-7', '4-4', '2-3']);
   expect([11, 10, 9, 8, 7, 6, 5, 4, 3, 2].map(rows.rowAt)).toEqual([0, 0, 1, 2, 3, 3, 3, 4, 5, 5]);

@@ -1,38 +1,72 @@
-import type { LogEntryView } from '../../shared/api/log';
+import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import type { Slot } from '../../shared/ballot';
 import type { LogWindow } from './logWindow';
 import type { Range } from './useLogFilter';
 
-/**
- * The runs of consecutive no-ops in the log, newest first. Each run is collapsed into one row, because every membership change is followed
- * by many no-ops (`ALPHA` of them).
- */
-export type Folds = readonly Range[];
+export const NO_OPS = 'no-ops';
 
-/** Returns `folds` extended by the no-ops in `entries`, with adjacent runs merged. */
-export function addNoOps(folds: Folds, entries: readonly Pick<LogEntryView, 'slot' | 'kind'>[]): Folds {
-  const newRanges = entries.filter(({ kind }) => kind === 'no-op').map(({ slot }) => ({ from: slot, to: slot }));
-  const merged: { from: Slot; to: Slot }[] = [];
-  for (const { from, to } of [...folds, ...newRanges].sort((a, b) => b.to - a.to)) {
+/** Consecutive slots that share a row. `group` is `NO_OPS`, or else it names the sale, the kiosk and the clerk of a print. */
+interface Fold extends Range {
+  readonly group: string;
+}
+
+/**
+ * The runs of routine entries in the log, newest first. Each run is collapsed into one row, because every membership change is followed by
+ * many no-ops (`ALPHA` of them), and every sale by up to one print claim per ticket and a confirmation.
+ */
+export type Folds = readonly Fold[];
+
+type FoldableEntry = Pick<LogEntryView, 'slot' | 'kind' | 'commands'>;
+
+/** Returns the group of a first print or its confirmation. Refusals, copies, receipts and failed prints have none, so that they stand out. */
+function findPrintGroup(command: LoggedCommand): string | null {
+  if (command.op !== 'print' && command.op !== 'confirm') return null;
+  if (!command.result.ok || command.result.duplicate || command.receipt || command.offline !== undefined) return null;
+  const isRoutine = command.op === 'confirm' ? !command.missing : command.result.copies.every((copy) => copy === 0);
+  return isRoutine ? `${command.sale} ${command.kiosk} ${command.clerk}` : null;
+}
+
+function findGroup({ kind, commands }: FoldableEntry): string | null {
+  if (kind === 'no-op') return NO_OPS;
+  const [group = null, ...others] = commands.map(findPrintGroup);
+  return others.every((other) => other === group) ? group : null;
+}
+
+/** Returns `folds` extended by the routine entries among `entries`, with adjacent runs of one group merged. */
+export function addFolds(folds: Folds, entries: readonly FoldableEntry[]): Folds {
+  const newFolds = entries.flatMap((entry) => {
+    const group = findGroup(entry);
+    return group === null ? [] : [{ from: entry.slot, to: entry.slot, group }];
+  });
+  const merged: { from: Slot; to: Slot; group: string }[] = [];
+  for (const { from, to, group } of [...folds, ...newFolds].sort((a, b) => b.to - a.to)) {
     const previous = merged.at(-1);
-    if (previous !== undefined && to >= previous.from - 1) previous.from = Math.min(previous.from, from);
-    else merged.push({ from, to });
+    if (previous?.group === group && to >= previous.from - 1) previous.from = Math.min(previous.from, from);
+    else merged.push({ from, to, group });
   }
   return merged;
 }
 
+/** Returns the slots whose entries a row needs: all of them for a run of prints, and otherwise the newest. */
+export function listNeededSlots({ from, to, group = NO_OPS }: RowSlots): readonly Slot[] {
+  return group === NO_OPS ? [to] : Array.from({ length: to - from + 1 }, (_, index) => from + index);
+}
+
+/** The slots of one row. Only a row of several slots has a `group`. */
+type RowSlots = Range & Partial<Fold>;
+
 /** A mapping between log slots and the rows of a list, newest first. */
 export interface Rows {
   readonly count: number;
-  slotsAt(row: number): Range;
+  slotsAt(row: number): RowSlots;
   /** Returns the row of this slot or, if the slot is not listed, the row of the next older one. */
   rowAt(slot: Slot): number;
 }
 
-/** Returns the rows for a section of the log, with each run of no-ops collapsed into one row. */
+/** Returns the rows for a section of the log, with each fold collapsed into one row. */
 export function foldedRows({ newest, oldest }: LogWindow, folds: Folds): Rows {
   const visibleFolds = folds
-    .map(({ from, to }) => ({ from: Math.max(from, oldest), to: Math.min(to, newest) }))
+    .map(({ from, to, group }) => ({ from: Math.max(from, oldest), to: Math.min(to, newest), group }))
     .filter(({ from, to }) => from < to);
   const rowAt = (slot: Slot) => visibleFolds.reduce((row, { from, to }) => row - Math.max(0, to - Math.max(from, slot)), newest - slot);
   const slotsAt = (row: number) => {

@@ -2,7 +2,7 @@ import { queryOptions, replaceEqualDeep, useQueries } from '@tanstack/react-quer
 import type { Slot } from '../../shared/ballot';
 import { queryClient, routeQuery } from '../api/queries';
 import { useEffect } from '../ui/effects';
-import { addNoOps, type Folds } from './folds';
+import { addFolds, type Folds } from './folds';
 
 /** Log entries per page, about two screenfuls. Pages are small because a busy site fetches the newest page on every update. */
 const PAGE_SIZE = 25;
@@ -15,7 +15,7 @@ export interface LogShape {
 }
 
 /**
- * Loads the pages of the committed log that contain `slots`. It also records in `shape` the log's first slot and the no-ops on those pages.
+ * Loads the pages of the committed log that contain `slots`. It also records in `shape` the log's first slot and the folds on those pages.
  */
 export function useLog(slots: readonly Slot[], shape: LogShape, setShape: (shape: LogShape) => void) {
   const pageStarts = new Set(slots.map((slot) => slot - ((slot - 1) % PAGE_SIZE)));
@@ -33,7 +33,7 @@ export function useLog(slots: readonly Slot[], shape: LogShape, setShape: (shape
   const error = results.find(({ isError }) => isError)?.error ?? null;
   const nextShape = replaceEqualDeep(shape, {
     firstSlot: results.toSorted((a, b) => b.dataUpdatedAt - a.dataUpdatedAt)[0]?.data?.firstSlot ?? shape.firstSlot,
-    folds: addNoOps(
+    folds: addFolds(
       shape.folds,
       pages.flatMap(({ entries }) => entries),
     ),

@@ -35,7 +35,7 @@ export const log: Catalogue['log'] = {
   empty: 'Noch nichts im Protokoll',
   emptyFilter: 'Kein Eintrag passt zu diesem Filter',
   searching: (slot) => `Suche läuft … bei Eintrag ${slot}`,
-  agreed: (ids, slot) => `Bis Nr. ${slot} vereinbart. Mitglieder: ${ids || 'keine'}.`,
+  agreed: (ids, slot) => `Bis Nr. ${slot} vereinbart. Mitglieder:\u00a0${ids || 'keine'}.`,
   leader: (id) => (id === null ? 'Kein Hauptkiosk.' : `Hauptkiosk ist ${id}.`),
   findSale: 'Einzelne Verkäufe finden Sie unter „Verkäufe“.',
   filter: 'Filter',
@@ -56,6 +56,9 @@ export const log: Catalogue['log'] = {
   details: (slot, n) => `Alle ${n} Befehle in Eintrag ${slot}`,
   detailsShort: (n) => `${n} Befehle`,
   detailsTitle: (slot) => `Eintrag ${slot}`,
+  runTitle: (from, to) => `Einträge ${from} bis ${to}`,
+  slotCount: (n) => `${n} Einträge`,
+  print: 'Drucken',
   founding: (members, events) => `Standort eröffnet von Kiosken ${members} mit ${events}`,
   noOp: 'Planmäßig übersprungen: Wechsel der Mitglieder oder des Hauptkiosks',
   time: 'Zeitablauf: Verkaufsschluss oder Ende einer Reservierung',
@@ -106,7 +109,7 @@ export const log: Catalogue['log'] = {
 };
 
 export const commands: Catalogue['commands'] = {
-  done: 'erledigt',
+  done: 'eingetragen',
   sale: (sale) => `Verkauf ${sale}`,
   tickets: ticketCount,
   numbers: (numbers, n) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
@@ -124,6 +127,8 @@ export const commands: Catalogue['commands'] = {
   printReceipt: (sale) => `Beleg von Verkauf ${sale} drucken`,
   printTickets: (tickets, sale) => `${tickets} von Verkauf ${sale} drucken`,
   original: 'Original',
+  cleared: (prints) => `${prints} zum Druck freigegeben`,
+  issued: (prints) => `${prints} gedruckt, ausgestellt`,
   prints: { original: ['Original', 'Originale'], replacement: ['Ersatzticket', 'Ersatztickets'], copy: ['Kopie', 'Kopien'] },
   printed: (what, sale) => `${what} von Verkauf ${sale} ausgestellt`,
   notPrinted: (what, sale) => `${what} von Verkauf ${sale} nicht gedruckt`,

@@ -35,7 +35,7 @@ export const log = {
   empty: 'Nothing is committed yet',
   emptyFilter: 'No entry matches this filter',
   searching: (slot: number) => `Searching … now at slot ${slot}`,
-  agreed: (ids: string, slot: number) => `Agreed up to slot ${slot}. Members: ${ids || 'none'}.`,
+  agreed: (ids: string, slot: number) => `Agreed up to slot ${slot}. Members:\u00a0${ids || 'none'}.`,
   leader: (id: number | null) => (id === null ? 'No kiosk leads.' : `Kiosk ${id} leads.`),
   findSale: 'A slot is a numbered entry. To find a sale, search in Sales.',
   filter: 'Filter',
@@ -56,6 +56,9 @@ export const log = {
   details: (slot: number, n: number) => `All ${n} commands in slot ${slot}`,
   detailsShort: (n: number) => `${n} commands`,
   detailsTitle: (slot: number) => `Slot ${slot}`,
+  runTitle: (from: number, to: number) => `Slots ${from} to ${to}`,
+  slotCount: (n: number) => `${n} slots`,
+  print: 'Print',
   founding: (members: string, events: string) => `Site opened by kiosks ${members} with ${events}`,
   noOps: (from: number, to: number) => `Slots ${from} to ${to} were skipped on purpose while the members or the leader changed`,
   noOp: 'Skipped on purpose while the members or the leader changed',
@@ -107,7 +110,7 @@ export const log = {
 
 /** The phrases that describe a command and its result. They are used by renderer/features/commandText.ts. */
 export const commands = {
-  done: 'done',
+  done: 'recorded',
   sale: (sale: string) => `sale ${sale}`,
   tickets: ticketCount,
   numbers: (numbers: string, n: number) => `${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
@@ -125,6 +128,8 @@ export const commands = {
   printReceipt: (sale: string) => `Print the receipt of sale ${sale}`,
   printTickets: (tickets: string, sale: string) => `Print ${tickets} of sale ${sale}`,
   original: 'original',
+  cleared: (prints: string) => `${prints} cleared for printing`,
+  issued: (prints: string) => `${prints} printed and issued`,
   prints: PRINT_WORDS,
   printed: (what: string, sale: string) => `${what} of sale ${sale} issued`,
   notPrinted: (what: string, sale: string) => `${what} of sale ${sale} not printed`,
