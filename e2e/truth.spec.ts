@@ -173,9 +173,9 @@ test('S23: unprinted tickets are offered again after a power cut, and the log of
   await expect(printDialog(otherPage)).toContainText('They will be marked COPY 1');
   await print(otherPage);
   for (const copies of ['originals', 'copies'])
-    await expect(rows.filter({ hasText: new RegExp(`Print tickets \\d+-\\d+ of sale \\d+\\.1 → ${copies}`) })).toHaveCount(1);
+    await expect(rows.filter({ hasText: new RegExp(`Print 2 tickets of sale \\d+\\.1 → ${copies}`) })).toHaveCount(1);
   // The log confirms the print only once: printing copies adds no second confirmation.
-  await expect(rows.filter({ hasText: /2 tickets of sale \d+\.1 issued|originals printed and issued/ })).toHaveCount(1);
+  await expect(rows.filter({ hasText: /2 tickets of sale \d+\.1 issued|originals issued/ })).toHaveCount(1);
 });
 
 test('S23: a failed print is offered again, also after a power cut, and is no copy if no paper came out', async ({ cluster }) => {

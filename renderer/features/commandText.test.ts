@@ -112,11 +112,6 @@ describe('the words for a command in the log', () => {
     expect(describeResult({ ...FULL_COMMAND, ...command } as CommandView, command.result, TERMS)).toBe(expected);
   });
 
-  it('name the ticket that is printed', () => {
-    const command = { ...COMMON_FIELDS, op: 'print', sale: '7.1', n: 1, numbers: [12] as number[] } as const;
-    expect(describeCommand(command, TERMS)).toBe('Print ticket 12 of sale 7.1');
-  });
-
   it('name the event of an order once', () => {
     const items = [
       { event: 'gala', category: 'adult', n: 2 },
@@ -126,9 +121,9 @@ describe('the words for a command in the log', () => {
   });
 
   it('call a run of prints issued only when all of it is confirmed', () => {
-    const claims = [4, 5].map((number) => ({ op: 'print', sale: '7.1', n: 1, numbers: [number] }));
+    const claims = [1, 1].map((n) => ({ op: 'print', sale: '7.1', n }));
     const sumUp = (n: number) => describePrintRun([...claims, { op: 'confirm', sale: '7.1', n }] as LoggedCommand[], TERMS);
-    expect(sumUp(2)).toEqual({ text: 'Print tickets 4-5 of sale 7.1', outcome: 'originals printed and issued' });
+    expect(sumUp(2)).toEqual({ text: 'Print 2 tickets of sale 7.1', outcome: 'originals issued' });
     expect(sumUp(1).outcome).toBe('originals cleared for printing');
   });
 

@@ -59,10 +59,9 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
     done: ({ payment }) => messages.payment.kinds[payment.kind],
   },
   print: {
-    request: ({ n, numbers, sale, receipt }) => {
+    request: ({ n, sale, receipt }) => {
       const texts = messages.commands;
-      if (receipt) return texts.printReceipt(sale);
-      return texts.printTickets(numbers === undefined ? texts.tickets(n) : texts.numbers(formatTicketRanges(numbers), n), sale);
+      return receipt ? texts.printReceipt(sale) : texts.printTickets(texts.tickets(n), sale);
     },
     done: (result, _terms, command) => messages.commands.cleared(printsText(result, command)),
   },
@@ -124,10 +123,9 @@ export function describePrintRun(commands: readonly LoggedCommand[], terms: Site
   if (claim === undefined)
     return { text: describeCommand({ ...confirmations[0]!, n: countTickets(confirmations) }, terms), outcome: doneText() };
   const n = countTickets(claims);
-  const numbers = [...new Set(claims.flatMap((other) => other.numbers ?? []))];
   const originals = texts.prints.original[n === 1 ? 0 : 1];
   return {
-    text: texts.printTickets(numbers.length === n ? numbersText(numbers) : texts.tickets(n), claim.sale),
+    text: texts.printTickets(texts.tickets(n), claim.sale),
     outcome: countTickets(confirmations) >= n ? texts.issued(originals) : texts.cleared(originals),
   };
 }

@@ -33,13 +33,7 @@ export const print = {
   command: commandSchema,
   formatResponse: ({ sale, copies, requestId }: PrintResponse) => `sale ${sale}: ${copies.length} claimed for the printer (${requestId})`,
   view: defineLogView({
-    command: ({ sale, tickets, receipt }: PrintCommand) => ({
-      sale,
-      n: tickets.length,
-      // Each event has its own numbers, so they identify the tickets only within one event.
-      ...(new Set(tickets.map(({ event }) => event)).size === 1 && { numbers: tickets.map(({ number }) => number) }),
-      ...(receipt && { receipt }),
-    }),
+    command: ({ sale, tickets, receipt }: PrintCommand) => ({ sale, n: tickets.length, ...(receipt && { receipt }) }),
     result: ({ sale, copies, replacements }: PrintResult) => ({ sale, copies, ...(replacements && { replacements }) }),
     commandText: ({ sale, n, receipt }) => `print ${receipt ? 'receipt' : n} of ${sale}`,
     resultText: (result) => formatPrints(result),

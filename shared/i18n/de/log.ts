@@ -38,7 +38,7 @@ export const log: Catalogue['log'] = {
   agreed: (ids, slot) => `Bis Nr. ${slot} vereinbart. Mitglieder:\u00a0${ids || 'keine'}.`,
   leader: (id) => (id === null ? 'Kein Hauptkiosk.' : `Hauptkiosk ist ${id}.`),
   findSale: 'Einzelne Verkäufe finden Sie unter „Verkäufe“.',
-  filter: 'Filter',
+  filter: 'Filtern',
   allEntries: 'Alle Einträge',
   kinds: {
     refused: 'Nur Abgelehntes',
@@ -128,7 +128,7 @@ export const commands: Catalogue['commands'] = {
   printTickets: (tickets, sale) => `${tickets} von Verkauf ${sale} drucken`,
   original: 'Original',
   cleared: (prints) => `${prints} zum Druck freigegeben`,
-  issued: (prints) => `${prints} gedruckt, ausgestellt`,
+  issued: (prints) => `${prints} ausgestellt`,
   prints: { original: ['Original', 'Originale'], replacement: ['Ersatzticket', 'Ersatztickets'], copy: ['Kopie', 'Kopien'] },
   printed: (what, sale) => `${what} von Verkauf ${sale} ausgestellt`,
   notPrinted: (what, sale) => `${what} von Verkauf ${sale} nicht gedruckt`,

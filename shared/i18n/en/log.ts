@@ -129,7 +129,7 @@ export const commands = {
   printTickets: (tickets: string, sale: string) => `Print ${tickets} of sale ${sale}`,
   original: 'original',
   cleared: (prints: string) => `${prints} cleared for printing`,
-  issued: (prints: string) => `${prints} printed and issued`,
+  issued: (prints: string) => `${prints} issued`,
   prints: PRINT_WORDS,
   printed: (what: string, sale: string) => `${what} of sale ${sale} issued`,
   notPrinted: (what: string, sale: string) => `${what} of sale ${sale} not printed`,
