@@ -120,12 +120,17 @@ describe('kill -9 at every step (S11)', () => {
     await site.start(1, withSyscallLog(traceFile));
     await site.sellWithRetry(1);
     await site.sell(1, SALES_BEFORE_SNAPSHOT - 1);
-    // Wait for the snapshot's last two steps: deleting the journal's first segment, and syncing the folder.
-    const isSegmentDeleted = async () => (await readSteps(traceFile)).at(-2)?.call === 'unlink';
-    await expect.poll(isSegmentDeleted).toBe(true);
+    // The snapshot's last two steps delete the journal's first segment and sync the folder. Later writes of the idle kiosk are left out.
+    const readSnapshotSteps = async () => {
+      const allSteps = await readSteps(traceFile);
+      const deletion = allSteps.findIndex(({ call, file }) => call === 'unlink' && file === 'journal-#.db');
+      const sync = allSteps.findIndex(({ call }, index) => index > deletion && call === 'fsync');
+      return deletion < 0 ? [] : allSteps.slice(0, sync + 1);
+    };
+    await expect.poll(readSnapshotSteps).not.toEqual([]);
     await site.kill(1);
     await expectPromiseKept(site, 1, promisedBallot, 'after a snapshot');
-    const steps = await readSteps(traceFile);
+    const steps = await readSnapshotSteps();
     for (const file of ['part-#-#.bin.new', 'manifest-#.db.new', 'journal-#.db~', '#-open.db'])
       expect(steps.map((step) => step.file)).toContain(file);
 
