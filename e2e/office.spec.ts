@@ -4,7 +4,7 @@ import type { Locator, Page } from '@playwright/test';
 import { encodeTicket } from '../main/kiosk/testing/codes';
 import { verifyCode } from '../main/signing/code';
 import { Keyring } from '../main/site/keyring';
-import { listPins } from '../shared/domain/site';
+import { listPinnedEnrolments } from '../shared/domain/site';
 import { buildCalendar, buildGame } from '../shared/testing/calendar';
 import { expect, onlyInElectron, test } from './harness/cluster';
 import { call, execute, executeOk, saveSettings } from './helpers/api';
@@ -379,7 +379,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(verdict).toContainText('Do not admitNo. 1 · ');
   // Forge a ticket with a key stolen from a kiosk. The ticket is signed correctly, but has the wrong secret for its sale.
   const site = await soloSite.readSite();
-  const decoded = verifyCode(code, new Keyring(site.uid, listPins(site)));
+  const decoded = verifyCode(code, new Keyring(site.uid, listPinnedEnrolments(site)));
   if (!decoded.ok) throw new Error(decoded.message);
   await scan(await encodeTicket(soloSite, { ...decoded.ticket, secret: 1 }), []);
   await expect(verdict).toContainText('This ticket is forged');

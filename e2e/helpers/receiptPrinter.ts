@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { drawPiece, type Piece, type ReceiptPrinter, readCodes } from '../../main/printing/testing/receiptPrinter';
 import { verifyCode } from '../../main/signing/code';
 import { Keyring } from '../../main/site/keyring';
-import { listPins, type SiteFile } from '../../shared/domain/site';
+import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { goToScreen } from './clerk';
 import { tap, tapButtons, typeByTouch } from './touch';
 
@@ -31,7 +31,7 @@ export async function addReceiptPrinter(page: Page, printer: ReceiptPrinter): Pr
 
 /** Returns the tickets among some pieces of paper: those with a QR code that the site has signed. */
 export function readTickets(pieces: readonly Piece[], site: SiteFile): PaperTicket[] {
-  const keyring = new Keyring(site.uid, listPins(site), { enrolments: [], stolen: [], lost: [] });
+  const keyring = new Keyring(site.uid, listPinnedEnrolments(site), { enrolments: [], stolen: [], lost: [] });
   return pieces.flatMap((piece) =>
     readCodes(piece).flatMap((code) => {
       const result = verifyCode(code, keyring);

@@ -37,7 +37,7 @@ export function checkResponses(attemptsById: AttemptsById, replay: Replay, findi
   return [...attemptsById.values()].flat().flatMap((attempt) => {
     if (!isFromLog(attempt, attemptsById, replay)) return [];
     const { call, kiosk, start, end, outcome } = attempt;
-    const versions = replay.model.resultsOf(toCommand(call, kiosk));
+    const versions = replay.model.findResults(toCommand(call, kiosk));
     const index = versions.findIndex(({ result }) => hasResult(attempt, result));
     if (index >= 0) {
       const next = versions[index + 1];

@@ -2,7 +2,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
-import { listPins, type SiteFile } from '../../shared/domain/site';
+import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { loadAnchor, NO_ANCHOR, UNANCHORED } from '../operator/anchor';
 import { formatReport } from '../operator/audit';
 import { locateKiosk } from '../operator/location';
@@ -71,7 +71,7 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options): P
     return restoreWithNewKeys(siteFile, null, kiosk, options, { ...request, anchor: { ...NO_ANCHOR, fingerprint } });
   const location = unwrap(await locateKiosk(kiosk, options));
   const anchor = { ...(await loadAnchor(path.dirname(location.siteFile), location.site)), fingerprint };
-  if (listPins(location.site).length === 0)
+  if (listPinnedEnrolments(location.site).length === 0)
     return restoreWithNewKeys(location.siteFile, location.site, kiosk, options, { ...request, anchor });
   printGeneration(location.data, unwrap(await restore(location, { ...request, anchor })));
   const otherKiosks = location.site.kiosks.map(({ id }) => id).filter((id) => id !== kiosk);
@@ -102,7 +102,7 @@ async function restoreWithNewKeys(
   await writeKioskFiles(folder, restored);
   printGeneration(data, restored);
   if (audit.problems.includes(UNANCHORED.old)) print('note: the backup is of version 0.1.0, and its signature was not checked');
-  const fingerprint = formatFingerprint(summary.uid, listPins(restored.site)[0]!);
+  const fingerprint = formatFingerprint(summary.uid, listPinnedEnrolments(restored.site)[0]!);
   print(`write these down, for the backups from now on: fingerprint ${fingerprint}, backup code ${restored.keys.backupCode}`);
   print(`next: start kiosk ${kiosk} with --site ${siteFile}; then let the other machines join it`);
 }

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import type { Command } from 'commander';
-import { listPins, type SiteFile } from '../../shared/domain/site';
+import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { messageFields } from '../../shared/i18n/messages';
 import { verifyCode } from '../signing/code';
 import { demoSiteFile } from '../site/folders';
@@ -48,7 +48,7 @@ async function verify(code: string, options: { readonly site?: string; readonly 
 /** Returns a keyring that combines the keys in the site file with the saved keyrings of all kiosks in this folder. */
 function mergeKeyrings(folder: string, site: SiteFile): Keyring {
   const saved = site.kiosks.map(({ id }) => unwrap(readKeyring(folder, id), USAGE_STATUS));
-  return new Keyring(site.uid, listPins(site), {
+  return new Keyring(site.uid, listPinnedEnrolments(site), {
     enrolments: saved.flatMap(({ enrolments }) => enrolments),
     stolen: saved.flatMap(({ stolen }) => stolen),
     lost: saved.flatMap(({ lost }) => lost),

@@ -2,7 +2,7 @@ import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
 import { OFFLINE_VERSION, RESERVES_VERSION } from '../../shared/constants';
 import { type LocalReserveView, MAX_SALES_PER_SETTLE, type Reserve } from '../../shared/domain/reserves';
-import { type Ledger, reserveOfSale } from '../tickets';
+import { deriveReserveId, type Ledger } from '../tickets';
 import { type CommandBody, createAutomatic } from './automatic';
 import type { EngineDeps } from './effects';
 import type { LedgerWriter } from './ledgerWriter';
@@ -135,9 +135,9 @@ export class Borrower {
     if (ledger.hasUnreportedOpening) return null;
     const unreported = ledger.unreportedSales();
     // Take the reserve id from the sale, because the applied log may lack that reserve after a restart or a recovery.
-    const reserve = unreported[0] === undefined ? heldReserves.find((item) => this.mayEnd(item))?.id : reserveOfSale(unreported[0].sale);
+    const reserve = unreported[0] === undefined ? heldReserves.find((item) => this.mayEnd(item))?.id : deriveReserveId(unreported[0].sale);
     if (reserve === undefined) return null;
-    const reserveSales = unreported.filter(({ sale }) => reserveOfSale(sale) === reserve);
+    const reserveSales = unreported.filter(({ sale }) => deriveReserveId(sale) === reserve);
     const sales = reserveSales.slice(0, MAX_SALES_PER_SETTLE).map((sale) => (sale.own ? sale : ledger.toStandaloneSale(sale)));
     const isLast = sales.length === reserveSales.length && heldReserves.some((item) => item.id === reserve && this.mayEnd(item));
     return { op: 'settle', reserve, incarnation: this.deps.config.self.incarnation, sales, last: isLast };

@@ -8,11 +8,11 @@ import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { canonicalJson } from '../hash';
 import type { Bootstrap, Shop } from '../log/values';
 import type { BootstrapStatus, ReplicaConfig, ReplicaView } from '../paxos';
-import { cancelTarget } from '../tickets';
+import { findCancelTarget } from '../tickets';
 
 /** The callbacks in the replica's configuration that need only the command, and no application state. */
 export const COMMAND_TRAITS = {
-  cancels: cancelTarget,
+  cancels: findCancelTarget,
   // When a buy is committed, only the kiosk that submitted it is notified at once. Any other command is announced to all kiosks
   // immediately, so that a client that retries a buy at another kiosk sees whether the sale has been cancelled or voided.
   notifiesOriginOnly: ({ op }) => op === 'buy',

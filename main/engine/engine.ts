@@ -15,7 +15,7 @@ import type { Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import { commandsIn, type Shop, type Value } from '../log/values';
 import { type Entry, type Envelope, HASH_INTERVAL, type Identity, type Input, type Lsn, type Millis, type Ready, Replica } from '../paxos';
-import { newShift, type Tickets, toShiftView } from '../tickets';
+import { createOpenShift, type Tickets, toShiftView } from '../tickets';
 import { isAutomatic } from './automatic';
 import { COMMAND_TRAITS, createBootstrapCompleter, describeReplica, type EngineView } from './consensus';
 import type { Effect, EngineConfig, EngineDeps, Event, Stop } from './effects';
@@ -157,7 +157,7 @@ export class Engine {
   findOpenShift(clerk: string): ShiftView | null {
     const opening = this.escrow.ledger.unreportedOpening(clerk);
     if (opening?.action.kind !== 'open') return this.application.shifts.findOpen(this.config.self.kiosk, clerk);
-    return toShiftView(newShift(0, this.application.applied, opening, opening.action.float));
+    return toShiftView(createOpenShift(0, this.application.applied, opening, opening.action.float));
   }
 
   /** Returns the secret in a ticket's valid code, or null if neither the ledger nor the log has the sale. */

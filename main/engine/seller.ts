@@ -7,7 +7,7 @@ import type { LocalReserveView, Reserve } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import { CLOCK_SKEW_MAX_MS, type Millis } from '../paxos';
-import { createRefusal, deriveSubject, type Ledger, type Refused, saleId } from '../tickets';
+import { createRefusal, deriveSubject, formatSaleId, type Ledger, type Refused } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
 import type { LedgerWriter } from './ledgerWriter';
@@ -113,7 +113,7 @@ export class Seller {
         return this.asOwner(command, command.sale);
       case 'cancel': {
         const sale = tickets.sales.findByRequest(command.target);
-        return this.asOwner(command, sale === null ? String(tickets.applied) : saleId(sale));
+        return this.asOwner(command, sale === null ? String(tickets.applied) : formatSaleId(sale));
       }
       default:
         return command;
@@ -294,12 +294,13 @@ export class Seller {
   private refuseCancel({ target }: CancelCommand): Refused | null {
     const { ledger, deps } = this;
     const offlineSale = ledger.findByRequest(target);
-    const loggedSale = offlineSale === undefined ? deps.tickets().sales.findByRequest(target) : deps.tickets().sales.reported(offlineSale);
+    const loggedSale =
+      offlineSale === undefined ? deps.tickets().sales.findByRequest(target) : deps.tickets().sales.findReported(offlineSale);
     // The log finds the sale to cancel by its request id. Refuse the cancel if that lookup would fail: either the offline sale is not in
     // the log and no leader is reachable, or the sale was logged under another request id.
     if (offlineSale !== undefined && (loggedSale === null ? !deps.replica.canPropose : loggedSale.requestId !== target))
       return createRefusal('cancel', 'not_allowed', messageFields('sold_alone', offlineSale.sale));
-    const id = offlineSale?.sale ?? (loggedSale === null ? '' : saleId(loggedSale));
+    const id = offlineSale?.sale ?? (loggedSale === null ? '' : formatSaleId(loggedSale));
     const marks = ledger.findMarks(id);
     const isClaimed = marks !== null && (marks.receipts > 0 || marks.claims.some((claims) => claims > 0));
     return deps.rules.mayCancel(isClaimed) ? null : createRefusal('cancel', 'printed', messageFields('printed', id));

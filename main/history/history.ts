@@ -8,7 +8,7 @@ import { commandsIn } from '../log/values';
 import { SerialQueue } from '../serialQueue';
 import type { Archive } from '../storage';
 import { chainHash, FIRST_HASH } from '../tickets';
-import { logEntryView } from './logEntryView';
+import { toLogEntryView } from './logEntryView';
 
 /** The size of a page that is read from the archive, in bytes of JSON. */
 const READ_BYTES = 512 * 1024;
@@ -82,13 +82,13 @@ export class History {
 
   /** Returns the available entries in slots [from, to], oldest first. */
   async range(from: Slot, to: Slot): Promise<readonly LogEntryView[]> {
-    return (await this.entries(Math.max(from, this.firstSlot, 1), to)).map(logEntryView);
+    return (await this.entries(Math.max(from, this.firstSlot, 1), to)).map(toLogEntryView);
   }
 
   /** Returns the entries in slots [from, to] that have commands for the event. Their other commands are left out. */
-  async ofEvent(event: string, from: Slot, to: Slot): Promise<readonly LogEntryView[]> {
+  async rangeForEvent(event: string, from: Slot, to: Slot): Promise<readonly LogEntryView[]> {
     return (await this.range(from, to)).flatMap((view) => {
-      const commands = view.commands.filter((command) => itemsIn(command).some((item) => item.event === event));
+      const commands = view.commands.filter((command) => listItems(command).some((item) => item.event === event));
       return commands.length === 0 ? [] : [{ ...view, commands }];
     });
   }
@@ -167,7 +167,7 @@ export class History {
 }
 
 /** Returns the items that a command sold, lent to a kiosk's offline reserve, or took back from one. */
-function itemsIn(command: LoggedCommand): readonly { readonly event: string }[] {
+function listItems(command: LoggedCommand): readonly { readonly event: string }[] {
   const { op, result } = command;
   if (op === 'buy') return command.items;
   if ('lent' in result) return result.lent;

@@ -4,7 +4,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { ALPHA } from '../paxos';
 
 /** Returns the public form of an entry, for `show` and the window. It contains no PIN hashes or ticket secrets. */
-export function logEntryView(entry: AppliedEntry): LogEntryView {
+export function toLogEntryView(entry: AppliedEntry): LogEntryView {
   const { slot, value } = entry;
   const base = { slot, ballot: formatBallot(entry.ballot), kind: value.kind };
   const members = 'members' in value ? value.members.map(({ kiosk }) => kiosk) : [];

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Site } from '../../e2e/harness/site';
 import type { Response, ShowResponse } from '../../shared/api/responses';
-import { listPins } from '../../shared/domain/site';
+import { listPinnedEnrolments } from '../../shared/domain/site';
 import { writeKeyring } from '../site/keyFiles';
 import { EMPTY_KEYRING } from '../site/keyring';
 
@@ -111,7 +111,7 @@ describe('the only member of a site', () => {
   });
 
   it('does not found it again after losing its data, once it has enrolled a kiosk', LONG_TIMEOUT, async () => {
-    await writeKeyring(site.siteFolder, 1, { ...EMPTY_KEYRING, enrolments: listPins(await site.readSite()).slice(1, 2) });
+    await writeKeyring(site.siteFolder, 1, { ...EMPTY_KEYRING, enrolments: listPinnedEnrolments(await site.readSite()).slice(1, 2) });
     await site.start(1);
     expect(await buy(1, 'again')).toMatchObject({ ok: false, reason: 'no_majority' });
     expect(await site.status(1)).toMatchObject({ applied: 0 });

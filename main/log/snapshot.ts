@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
-import { newcomerFields } from '../../shared/commands/enrol';
+import { newKioskFields } from '../../shared/commands/enrol';
 import { clerkRecordSchema } from '../../shared/domain/clerks';
 import { holdSchema } from '../../shared/domain/events';
 import { clerkSchema, saleSecretSchema } from '../../shared/domain/ids';
@@ -63,7 +63,7 @@ const poolSchema = z.strictObject({
 export type PoolState = z.infer<typeof poolSchema>;
 
 /** A kiosk that was enrolled through the log. `clerk` approved the enrolment, and `at` is when it was logged, in ms since 1970. */
-const enrolledKioskSchema = z.strictObject({ ...newcomerFields, clerk: clerkSchema, at: z.int().min(0) });
+const enrolledKioskSchema = z.strictObject({ ...newKioskFields, clerk: clerkSchema, at: z.int().min(0) });
 export type EnrolledKiosk = Readonly<z.infer<typeof enrolledKioskSchema>>;
 
 const rosterSchema = z.strictObject({

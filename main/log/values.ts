@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { incarnationSchema, kioskIdSchema } from '../../shared/ballot';
 import { type Command, commandSchema } from '../../shared/commands';
 import { change } from '../../shared/commands/change';
-import { withheldRangesSchema } from '../../shared/commands/recover';
+import { heldBackRangesSchema } from '../../shared/commands/recover';
 import { requestIdSchema } from '../../shared/domain/ids';
 import { eventSchema, firstManagerSchema, hostSchema, localitySchema, portSchema } from '../../shared/domain/site';
 import * as paxos from '../paxos';
@@ -40,7 +40,7 @@ const recoverySchema = z.strictObject({
   kind: z.literal('recovery'),
   generation: z.int().min(2),
   members: z.array(memberSchema).length(1),
-  heldBack: withheldRangesSchema.optional(),
+  heldBack: heldBackRangesSchema.optional(),
   /** The time of the recovery, in milliseconds since 1970. */
   at: z.int().min(0),
 });

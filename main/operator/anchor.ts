@@ -2,7 +2,7 @@ import { createPublicKey } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
-import { listPins, type SiteFile } from '../../shared/domain/site';
+import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { readKeyring, readKeys } from '../site/keyFiles';
 import { EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
 import { encodeSigningKey, formatFingerprint } from '../site/keys';
@@ -34,7 +34,7 @@ export const NO_ANCHOR: Anchor = { uid: null, keyring: EMPTY_KEYRING, fingerprin
 export async function loadAnchor(siteFolder: string, site: SiteFile): Promise<Anchor> {
   const kiosks = (await readdir(path.join(siteFolder, 'keys')).catch(() => [])).flatMap((name) => /^kiosk-(\d+)$/.exec(name)?.[1] ?? []);
   const keyrings = kiosks.map((kiosk) => readKeyring(siteFolder, Number(kiosk))).flatMap((saved) => (saved.ok ? [saved.value] : []));
-  const keyring = new Keyring(site.uid, listPins(site), {
+  const keyring = new Keyring(site.uid, listPinnedEnrolments(site), {
     enrolments: keyrings.flatMap(({ enrolments }) => enrolments),
     stolen: keyrings.flatMap(({ stolen }) => stolen),
     lost: keyrings.flatMap(({ lost }) => lost),

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { listPins } from '../../shared/domain/site';
+import { listPinnedEnrolments } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { readKeyring, readKeys } from '../site/keyFiles';
@@ -47,7 +47,7 @@ export async function writeBackup(
   const keys = readKeys(path.dirname(siteFile), kiosk);
   const saved = readKeyring(path.dirname(siteFile), kiosk);
   // A damaged keyring must not prevent a backup. The log entries in the backup contain the same keys.
-  const keyring = new Keyring(uid, listPins(site), saved.ok ? saved.value : undefined).export();
+  const keyring = new Keyring(uid, listPinnedEnrolments(site), saved.ok ? saved.value : undefined).export();
   try {
     if (!(await mayReplace(file))) return refused(`${file} exists and is not a backup: choose another name`);
     const head = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keyring, oldTicketKeys, oldTicketsBefore };

@@ -9,7 +9,7 @@ import { NO_CURRENCY } from '../../shared/domain/money';
 import type { Note, ReserveSale } from '../../shared/domain/reserves';
 import { entryLine } from '../client/format';
 import { canonicalJson } from '../hash';
-import { logEntryView } from '../history/logEntryView';
+import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { appliedEntrySchema } from '../log/appliedEntry';
 import type { Bootstrap, Member } from '../log/values';
@@ -184,7 +184,7 @@ export class HistoryVerifier {
 /** Formats an entry as one line, as `show` does, or as JSON if it is invalid. */
 export function formatEntry(entry: unknown, currency: string): string {
   try {
-    return entryLine(logEntryView(entry as AppliedEntry), currency);
+    return entryLine(toLogEntryView(entry as AppliedEntry), currency);
   } catch {
     return JSON.stringify(entry)?.slice(0, 1_000) ?? String(entry);
   }

@@ -4,9 +4,9 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { sortByDate } from '../../shared/domain/eventTimes';
-import { listPins } from '../../shared/domain/site';
+import { listPinnedEnrolments } from '../../shared/domain/site';
 import { unwrap } from '../cli/command';
-import { logEntryView } from '../history/logEntryView';
+import { toLogEntryView } from '../history/logEntryView';
 import { RELEASES, unpackReleaseData } from '../kiosk/testing/keptRelease';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { verifyCode } from '../signing/code';
@@ -58,13 +58,13 @@ describe.each(RELEASES)('release %s', (version) => {
 
   it('has a log that `show --json` still prints with the same fields', async () => {
     const commandsBySlot = [];
-    for await (const entry of readArchive(path.join(folder, 'k1'))) commandsBySlot.push(logEntryView(entry).commands);
+    for await (const entry of readArchive(path.join(folder, 'k1'))) commandsBySlot.push(toLogEntryView(entry).commands);
     expect(commandsBySlot).toStrictEqual(release.said.show.log.map(({ commands }) => commands));
   });
 
   it('printed tickets that are still valid', async () => {
     const { uid, key, said } = release;
-    const pins = key === undefined ? listPins(unwrap(await loadSite(path.join(folder, 'site', 'site.json')))) : [];
+    const pins = key === undefined ? listPinnedEnrolments(unwrap(await loadSite(path.join(folder, 'site', 'site.json')))) : [];
     const oldKeys = key === undefined ? [] : [encodeSigningKey(createPublicKey(key))];
     expect(verifyCode(said.code, new Keyring(uid, pins), oldKeys)).toMatchObject({
       ok: true,

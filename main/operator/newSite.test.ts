@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { listPins } from '../../shared/domain/site';
+import { listPinnedEnrolments } from '../../shared/domain/site';
 import { unwrap } from '../cli/command';
 import { cli, failure } from '../cli/testing/run';
 import { unpackReleaseData } from '../kiosk/testing/keptRelease';
@@ -39,7 +39,7 @@ async function backUp(folder: string, kiosk: number, name: string) {
   const file = inRoot('media/STICK', name);
   const code = unwrap(readKeys(folder, kiosk)).backupCode;
   unwrap(await writeBackup(location, file, code));
-  return { file, code, fingerprint: formatFingerprint(location.site.uid, listPins(location.site)[0]!) };
+  return { file, code, fingerprint: formatFingerprint(location.site.uid, listPinnedEnrolments(location.site)[0]!) };
 }
 
 async function restoreIn(home: string, backup: string, code: string | null, soldUpTo = NOTHING_SINCE) {
@@ -139,7 +139,7 @@ describe('the data of version 0.1.0', () => {
     const { file, code } = await backUp(inRoot('site'), 1, 'later.backup');
     const { site, keyring: saved, folder, kiosk } = await restoreIn('next', file, code);
     expect(site.oldTicketKeys).toHaveLength(hasSiteFolder ? 1 : 0);
-    const files = { site, keyring: new Keyring(uid, listPins(site), saved) };
+    const files = { site, keyring: new Keyring(uid, listPinnedEnrolments(site), saved) };
     const tickets = new Tickets(await new SnapshotFolder(path.join(folder, `kiosk-${kiosk}`)).load());
     expect(readCodeAtGate(said.code, files, tickets)).toMatchObject({ ok: true, event: 'match' });
     // The limit is the slot of the first restore, not of the second.
@@ -156,7 +156,7 @@ describe('a backup that version 0.1.0 has written', () => {
   async function expectTicketValid(folder: string, kiosk: number): Promise<void> {
     const site = unwrap(await loadSite(siteFileIn(folder)));
     const tickets = new Tickets(await new SnapshotFolder(path.join(folder, `kiosk-${kiosk}`)).load());
-    const check = readCodeAtGate(oldBackup.ticket, { site, keyring: new Keyring(site.uid, listPins(site)) }, tickets);
+    const check = readCodeAtGate(oldBackup.ticket, { site, keyring: new Keyring(site.uid, listPinnedEnrolments(site)) }, tickets);
     expect(check).toMatchObject({ ok: true, event: 'match', number: 2, secret: tickets.sales.find('2.1')!.secret });
   }
 

@@ -35,7 +35,7 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
 }
 
 export function filterUnreported(tickets: Tickets, sales: readonly ReserveSale[]): readonly ReserveSale[] {
-  return sales.filter((sale) => tickets.sales.reported(sale) === null);
+  return sales.filter((sale) => tickets.sales.findReported(sale) === null);
 }
 
 /** Returns the batches of import commands that add the unreported sales to the log. */

@@ -3,7 +3,7 @@ import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { joinerNameSchema } from '../../shared/commands/invite';
 import { COMMANDS_VERSION, KIOSK_NAME_LENGTH_MAX, PROTOCOL_VERSION } from '../../shared/constants';
-import { hostSchema, listPins, portSchema, siteSchema } from '../../shared/domain/site';
+import { hostSchema, listPinnedEnrolments, portSchema, siteSchema } from '../../shared/domain/site';
 import { AppError, appError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { formatAddress, isLoopback } from '../mesh/addresses';
 import { connectTls, type LinkKeys, PAIRING_PROTOCOL } from '../mesh/tls';
@@ -188,7 +188,7 @@ function explainRefusal({ refusal, site, version }: JoinRefusal, expectedSite: s
  */
 function buildFiles({ kiosk, site, keyring, backupCode }: Welcome, keys: PrivateKeys, reachedAt: Address): KioskFiles {
   const { link, signing } = derivePublicKeys(keys);
-  const enrolment = listPins(site).find((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
+  const enrolment = listPinnedEnrolments(site).find((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
   if (enrolment === undefined) throw appError('join_interrupted');
   const kiosks = site.kiosks.map((spec) => (spec.id === enrolment.by ? { ...spec, ...reachedAt } : spec));
   // Keep the original site file in two cases: if `reachedAt` is a loopback address, because `listenHost` could then hide this kiosk from

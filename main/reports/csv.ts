@@ -47,11 +47,11 @@ export class CsvTable {
   }
 
   private quote(cell: CsvCell): string {
-    const text = this.cellText(cell);
+    const text = this.formatCell(cell);
     return /["\r\n]/.test(text) || text.includes(this.separator) ? `"${text.replaceAll('"', '""')}"` : text;
   }
 
-  private cellText(cell: CsvCell): string {
+  private formatCell(cell: CsvCell): string {
     const { decimalComma, currency, timeZone } = this.format;
     if (typeof cell === 'number') return String(cell);
     if (typeof cell === 'string') return DATE_PATTERN.test(cell) ? `\t${cell}` : escapeFormula(cell);

@@ -54,12 +54,12 @@ async function buildTable(query: ExportQuery, texts: CsvTexts, deps: ExportDeps)
     case 'sales':
       return salesTable(query.query, texts, deps);
     case 'report':
-      return createTable(REPORT_COLUMNS, texts, deps).add(reportRows(await deps.report(query.query), texts));
+      return createTable(REPORT_COLUMNS, texts, deps).add(toReportRows(await deps.report(query.query), texts));
     case 'shifts':
-      return createTable(SHIFT_COLUMNS, texts, deps).add(deps.shifts(null, SHIFTS_MAX).map(shiftRow));
+      return createTable(SHIFT_COLUMNS, texts, deps).add(deps.shifts(null, SHIFTS_MAX).map(toShiftRow));
     case 'pay-ins-and-outs': {
       const table = createTable(MOVEMENT_COLUMNS, texts, deps);
-      for (const shift of deps.shifts(null, SHIFTS_MAX)) table.add(movementRows(await deps.shiftReport(shift), texts));
+      for (const shift of deps.shifts(null, SHIFTS_MAX)) table.add(toMovementRows(await deps.shiftReport(shift), texts));
       return table;
     }
   }
@@ -77,7 +77,7 @@ async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, texts: C
   let before: number | null = null;
   do {
     const page: SearchPage = await deps.search({ ...query, limit: SALES_PER_PAGE, ...(before === null ? {} : { before }) });
-    table.add(page.sales.flatMap((sale) => toCsvRows(sale, texts)));
+    table.add(page.sales.flatMap((sale) => toSaleRows(sale, texts)));
     before = page.next;
     // Let other work run between pages.
     await setImmediate();
@@ -86,7 +86,7 @@ async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, texts: C
 }
 
 /** Returns a sale's rows. Each item gets one row for its unrefunded tickets, and one more for each refund of its tickets. */
-function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
+function toSaleRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
   return sale.items.flatMap((item) => {
     const liveTickets = item.tickets.filter((_, ticketIndex) => item.states[ticketIndex] !== 'void');
     const refundedGroups = sale.reversals.flatMap((reversal) =>
@@ -122,7 +122,7 @@ function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
   });
 }
 
-function reportRows({ totals, events, hours, kiosks, clerks, payments }: SalesReport, texts: CsvTexts): CsvCell[][] {
+function toReportRows({ totals, events, hours, kiosks, clerks, payments }: SalesReport, texts: CsvTexts): CsvCell[][] {
   const row = (group: keyof CsvTexts['groups'], key: CsvCell, name: string, figures: SalesReport['totals']): CsvCell[] => [
     texts.groups[group],
     key,
@@ -147,7 +147,7 @@ function reportRows({ totals, events, hours, kiosks, clerks, payments }: SalesRe
   ];
 }
 
-function shiftRow({ shift, kiosk, clerk, openedAt, float, totals, expected, closed }: ShiftView): CsvCell[] {
+function toShiftRow({ shift, kiosk, clerk, openedAt, float, totals, expected, closed }: ShiftView): CsvCell[] {
   return [
     shift,
     closed?.z ?? '',
@@ -175,7 +175,7 @@ function shiftRow({ shift, kiosk, clerk, openedAt, float, totals, expected, clos
 }
 
 /** Returns a row for each pay-in and pay-out; the latter are negative. If some are not known here, one more row has their balance. */
-function movementRows({ shift, closed, kiosk, totals, movements, hasAllMovements }: ShiftReport, texts: CsvTexts): CsvCell[][] {
+function toMovementRows({ shift, closed, kiosk, totals, movements, hasAllMovements }: ShiftReport, texts: CsvTexts): CsvCell[][] {
   const start = [shift, closed?.z ?? '', kiosk];
   let balance = totals.cashIn - totals.cashOut;
   const rows = movements.map(({ at, kind, cents, reason, clerk, approver }): CsvCell[] => {

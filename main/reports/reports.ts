@@ -65,7 +65,7 @@ export class Reports {
     const entries = [...this.deps.tickets().memberships].reverse().slice(0, CHANGES_MAX);
     return Promise.all(
       entries.map(async ({ slot, kind, members, generation }): Promise<MembershipChange> => {
-        const command = await this.commandAt(slot);
+        const command = await this.findCommandAt(slot);
         return {
           slot,
           kind,
@@ -80,7 +80,7 @@ export class Reports {
     );
   }
 
-  private async commandAt(slot: Slot) {
+  private async findCommandAt(slot: Slot) {
     const [entry] = this.changeCommands.has(slot) ? [] : await this.deps.history.range(slot, slot);
     if (entry?.slot === slot) this.changeCommands.set(slot, entry.commands[0]);
     return this.changeCommands.get(slot);

@@ -16,7 +16,7 @@ const TICKET_NUMBER_PATTERN = /^\d{1,7}$/;
  * The ranges of rows in which the last search found nothing. The map's keys are the ends of the ranges (exclusive), and its values are
  * their starts.
  */
-const lastGaps = new LastResultCache<Map<number, number>>();
+const emptyRangeCache = new LastResultCache<Map<number, number>>();
 
 export interface SearchDeps {
   readonly tickets: () => Tickets;
@@ -50,7 +50,7 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
   // The cached gaps (ranges of rows without a match) must be discarded after a refund or a corrected payment, so these counters are part of
   // the cache key. No other change can make an old row start to match.
   const changeCounters = [filters.status && tickets.reversals.count, filters.payment && tickets.sales.corrections];
-  const gaps = lastGaps.get(tickets, [text, event, filters, changeCounters], () => new Map());
+  const gaps = emptyRangeCache.get(tickets, [text, event, filters, changeCounters], () => new Map());
   const matches: SaleView[] = [];
   let next = Math.min(before ?? Number.POSITIVE_INFINITY, tickets.sales.count);
   let gapEnd: number | null = null;

@@ -5,7 +5,7 @@ import { invariant } from '../../shared/invariant';
 import type { Engine } from '../engine';
 import { type CodeVerification, signTicketCode, verifyCode } from '../signing/code';
 import type { SiteFiles } from '../site/siteFiles';
-import { hasUnknownSecret, reserveOfSale, type Tickets } from '../tickets';
+import { deriveReserveId, hasUnknownSecret, type Tickets } from '../tickets';
 
 type Verifier = Pick<SiteFiles, 'keyring'> & { readonly site: Pick<SiteFiles['site'], 'oldTicketKeys' | 'oldTicketsBefore'> };
 
@@ -40,7 +40,7 @@ export function readCodeAtGate(text: string, { keyring, site }: Verifier, ticket
   if (tickets.sales.find(ticket.sale) === null) {
     if (signer === null) return refuse(localized('old_ticket_unknown', ticket.sale));
     if (keyring.trust(signer) === 'stolen') return refuse(localized('ticket_of_thief', signer));
-    const holder = tickets.reserves.get(reserveOfSale(ticket.sale))?.kiosk ?? signer;
+    const holder = tickets.reserves.get(deriveReserveId(ticket.sale))?.kiosk ?? signer;
     if (holder !== signer) return refuse(localized('not_reported_by', holder, signer));
   } else if ((signer === null || keyring.trust(signer) === 'stolen') && hasUnknownSecret(tickets, ticket))
     return refuse(localized('ticket_forged', ticket.sale));

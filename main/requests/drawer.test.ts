@@ -5,7 +5,7 @@ import type { Approval } from '../../shared/api/session';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import { shifts } from '../../shared/commands/shifts';
 import type { Permission } from '../../shared/constants';
-import { logEntryView } from '../history/logEntryView';
+import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { Reports, type ReportsDeps } from '../reports/reports';
 import { Tickets } from '../tickets';
@@ -29,7 +29,7 @@ async function createKiosk() {
     const command = { requestId: `r${slot}`, kiosk: 1, clerk: 'ann', issued: 0, at: slot * 1_000, ...fields } as ShiftCommand;
     const value = batch(command);
     const results = state.tickets.apply(slot, value);
-    entries.push(logEntryView({ slot, ballot: { round: 1, kiosk: 1 }, value, results } as unknown as AppliedEntry));
+    entries.push(toLogEntryView({ slot, ballot: { round: 1, kiosk: 1 }, value, results } as unknown as AppliedEntry));
     return resultToResponse(command.op, command.requestId, results[0]!);
   };
   const pin = await hashPin(MIA.pin);

@@ -68,7 +68,7 @@ describe('unprinted sales (S23)', () => {
     for (let count = 0; count < 10 * UNPRINTED_LISTED_MAX; count += 1) sell(1);
     listSales();
     sell(1);
-    const [checkSpy, decodeSpy] = [vi.spyOn(engine.tickets.sales, 'kioskIfUnprinted'), vi.spyOn(engine.tickets.sales, 'at')];
+    const [checkSpy, decodeSpy] = [vi.spyOn(engine.tickets.sales, 'findKioskIfUnprinted'), vi.spyOn(engine.tickets.sales, 'read')];
     listSales();
     expect([checkSpy.mock.calls.length, decodeSpy.mock.calls.length]).toEqual([1, UNPRINTED_LISTED_MAX]);
   });

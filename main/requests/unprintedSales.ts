@@ -2,7 +2,7 @@ import type { SaleRef } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
 import type { Engine } from '../engine';
-import { needsPrinting, saleId, type Tickets } from '../tickets';
+import { formatSaleId, needsPrinting, type Tickets } from '../tickets';
 
 /** How many of the latest sales are scanned when the index is built. Older ones are skipped, because unprinted sales are recent. */
 const LOOK_BACK_SALES = 20_000;
@@ -27,7 +27,7 @@ export class UnprintedSales {
     // The kiosk that has replaced a ticket is the one that should print it.
     return [...sales.values()]
       .sort((a, b) => b.row - a.row)
-      .map((sale) => ({ sale: saleId(sale), requestId: sale.requestId, kiosk: (sale.replacements.at(-1) ?? sale).kiosk }));
+      .map((sale) => ({ sale: formatSaleId(sale), requestId: sale.requestId, kiosk: (sale.replacements.at(-1) ?? sale).kiosk }));
   }
 
   /**
@@ -37,8 +37,8 @@ export class UnprintedSales {
   private findNewest(rows: number[]) {
     const sales = [];
     while (rows.length > 0 && sales.length < UNPRINTED_LISTED_MAX) {
-      const sale = this.engine.tickets.sales.at(rows.pop()!);
-      if (needsPrinting({ ...sale, ...this.engine.escrow.ledger.findMarks(saleId(sale)) })) sales.push(sale);
+      const sale = this.engine.tickets.sales.read(rows.pop()!);
+      if (needsPrinting({ ...sale, ...this.engine.escrow.ledger.findMarks(formatSaleId(sale)) })) sales.push(sale);
     }
     rows.push(...sales.map(({ row }) => row).reverse());
     return sales;
@@ -55,7 +55,7 @@ export class UnprintedSales {
       this.nextRow = Math.max(sales.first, sales.count - LOOK_BACK_SALES);
     }
     for (; this.nextRow < sales.count; this.nextRow += 1) {
-      const kiosk = sales.kioskIfUnprinted(this.nextRow);
+      const kiosk = sales.findKioskIfUnprinted(this.nextRow);
       if (kiosk !== null) this.add(kiosk, this.nextRow);
     }
     for (const { kiosk, row } of sales.replacements.slice(this.nextReplacement)) this.add(kiosk, row);

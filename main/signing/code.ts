@@ -55,7 +55,7 @@ const VARINT_BASE = 128;
  */
 export function signTicketCode(ticket: TicketCode, { uid, kiosk, key }: TicketSigner): string {
   const payload = pack(ticket, uid, kiosk);
-  return CODE_PREFIX + toBase32(Buffer.concat([payload, sign(null, signedMessage(DOMAIN_SEPARATOR, uid, payload), key)]));
+  return CODE_PREFIX + toBase32(Buffer.concat([payload, sign(null, buildSignedMessage(DOMAIN_SEPARATOR, uid, payload), key)]));
 }
 
 /**
@@ -82,13 +82,13 @@ export function verifyCode(code: string, keyring: Keyring, oldKeys?: readonly st
   if (signer === null && oldKeys?.length === 0)
     return { ok: false, reason: 'unknown_signer', unchecked: contents, ...messageFields('old_ticket_keys_gone') };
   const keys = signer === null ? (oldKeys ?? []) : [keyring.get(signer)!.signing];
-  const message = signedMessage(isOld ? OLD_DOMAIN_SEPARATOR : DOMAIN_SEPARATOR, uid, payload);
+  const message = buildSignedMessage(isOld ? OLD_DOMAIN_SEPARATOR : DOMAIN_SEPARATOR, uid, payload);
   if (!keys.some((key) => isSignedBy(key, message, bytes.subarray(-SIGNATURE_BYTES))))
     return { ok: false, reason: 'forged', ...messageFields('code_forged') };
   return { ok: true, ...contents };
 }
 
-function signedMessage(separator: string, uid: string, payload: Uint8Array): Buffer {
+function buildSignedMessage(separator: string, uid: string, payload: Uint8Array): Buffer {
   return Buffer.concat([Buffer.from(`${separator}\0${uid}\0`), payload]);
 }
 

@@ -245,7 +245,7 @@ export class Checker {
   private checkResult(command: Command, result: CommandResult): void {
     // A request that was sold offline may have two sales, and so two results.
     if (this.reserves.requests.has(command.requestId)) return;
-    const versions = this.model.resultsOf(command);
+    const versions = this.model.findResults(command);
     assertRule(versions.length > 0, 'acknowledged means committed', `${command.requestId} was answered, but no slot holds it`);
     // The kiosk may lag behind the log, so accept any result that the request has had at some point.
     const version = versions.find((candidate) => matches(result, candidate.result));

@@ -256,7 +256,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   {
     name: 'returns tickets twice',
     firstSeed: 6,
-    variant: { corrupt: (tickets) => Object.assign(tickets.sales, { giveBack: () => {} }) },
+    variant: { corrupt: (tickets) => Object.assign(tickets.sales, { markReturned: () => {} }) },
     caughtBy:
       /refused as (already_void|cancelled)|expected [^:]*:true,"target":"\w+","sale":null|is returned but|more tickets .* came back|one answer|but it is not a live sale/,
   },
@@ -295,7 +295,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
     name: 'takes a reported sale for a repeated request',
     firstSeed: 20,
     variant: {
-      corrupt: ({ sales }) => Object.assign(sales, { reported: ({ requestId = '' }) => sales.findByRequest(requestId) }),
+      corrupt: ({ sales }) => Object.assign(sales, { findReported: ({ requestId = '' }) => sales.findByRequest(requestId) }),
     },
     caughtBy: /no ticket twice/,
   },
@@ -314,7 +314,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'enters a reported sale again',
-    variant: { corrupt: ({ sales }) => Object.assign(sales, { reported: () => null }) },
+    variant: { corrupt: ({ sales }) => Object.assign(sales, { findReported: () => null }) },
     caughtBy: /reported once/,
   },
   {

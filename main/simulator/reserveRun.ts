@@ -1,6 +1,6 @@
 import { MAX_RESERVE_PER_EVENT, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { commandsIn } from '../log/values';
-import { Ledger, numbersIn } from '../tickets';
+import { Ledger, listEventNumbers } from '../tickets';
 import { checkIdle } from './idle';
 import type { Random } from './random';
 import { drawManual } from './requests';
@@ -159,7 +159,8 @@ export function checkReserves(site: Site, random: Random, runningIds: readonly n
   const countUnreachable = () =>
     site
       .kiosk(kioskId)
-      .tickets.reserves.open.flatMap((reserve) => (liveIncarnations.has(reserve.incarnation) ? [] : numbersIn(reserve, 'demo'))).length;
+      .tickets.reserves.open.flatMap((reserve) => (liveIncarnations.has(reserve.incarnation) ? [] : listEventNumbers(reserve, 'demo')))
+      .length;
   for (
     let remaining = ticketsLeft(site, kioskId) - countUnreachable();
     remaining > 0;

@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { listPins } from '../../shared/domain/site';
+import { listPinnedEnrolments } from '../../shared/domain/site';
 import { fileSize } from '../storage/files';
 import { keysFile, keysFolder, loadKeys } from './keyFiles';
 import { verifyEnrolment } from './keys';
@@ -24,7 +24,7 @@ export async function checkSite(folder: string): Promise<Result<SiteCheck>> {
   const loaded = await loadSite(file);
   if (!loaded.ok) return loaded;
   const site = loaded.value;
-  const pins = listPins(site);
+  const pins = listPinnedEnrolments(site);
   const problems: string[] = [];
   for (const pin of pins) {
     // Check the signature only if the site file lists the signer. A kiosk that joined by pairing may have a signer that is not listed.

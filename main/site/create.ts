@@ -3,7 +3,7 @@ import { readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
-import { type EventSpec, type KioskSpec, listPins, parseSite, type SiteFile } from '../../shared/domain/site';
+import { type EventSpec, type KioskSpec, listPinnedEnrolments, parseSite, type SiteFile } from '../../shared/domain/site';
 import { FOLDER_MODE, fileSize, makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 import { generateBackupCode } from './backupCode';
@@ -61,7 +61,7 @@ export async function makeSiteKeys(folder: string, draft: SiteFile): Promise<Sit
   const [rootId, ...otherIds] = draft.kiosks.map(({ id }) => id) as [KioskId, ...KioskId[]];
   const root = { kiosk: rootId, keys: { ...generateKeys(), backupCode: generateBackupCode() }, keyring: EMPTY_KEYRING };
   let site = pinKeys(draft, enrolRoot(draft.uid, rootId, root.keys));
-  await writeKeys(folder, rootId, root.keys, new Keyring(site.uid, listPins(site)));
+  await writeKeys(folder, rootId, root.keys, new Keyring(site.uid, listPinnedEnrolments(site)));
   for (const id of otherIds) site = await makeKeys(folder, site, id, root);
   return site;
 }
@@ -75,7 +75,7 @@ export function pinKeys(site: SiteFile, { kiosk, ...keys }: Enrolment): SiteFile
 async function makeKeys(folder: string, site: SiteFile, kiosk: KioskId, signer: Omit<KioskFiles, 'site'>): Promise<SiteFile> {
   const keys = { ...generateKeys(), backupCode: signer.keys.backupCode };
   const pinnedSite = pinKeys(site, signEnrolment(site.uid, { kiosk, ...derivePublicKeys(keys), by: signer.kiosk }, signer.keys.signing));
-  await writeKeys(folder, kiosk, keys, new Keyring(site.uid, listPins(pinnedSite), signer.keyring));
+  await writeKeys(folder, kiosk, keys, new Keyring(site.uid, listPinnedEnrolments(pinnedSite), signer.keyring));
   return pinnedSite;
 }
 
@@ -91,7 +91,7 @@ export interface KioskFiles {
 /** Writes a kiosk's keys, its keyring and, last, the site file into a site's folder. @throws the system's error */
 export async function writeKioskFiles(folder: string, { site, kiosk, keys, keyring }: KioskFiles): Promise<void> {
   await makeSiteFolder(folder, FOLDER_MODE);
-  await writeKeys(folder, kiosk, keys, new Keyring(site.uid, listPins(site), keyring));
+  await writeKeys(folder, kiosk, keys, new Keyring(site.uid, listPinnedEnrolments(site), keyring));
   await writeKeyring(folder, kiosk, keyring);
   await writeSite(siteFileIn(folder), site);
 }

@@ -4,7 +4,7 @@ import { readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 import type { KioskId } from '../../shared/ballot';
-import { listPins, type SiteFile } from '../../shared/domain/site';
+import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
 import { FOLDER_MODE, fileSize, makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
@@ -107,7 +107,7 @@ export function loadKeys(
   kiosk: KioskId,
 ): Result<{ readonly keys: KioskKeys; readonly keyring: Keyring }> {
   const folder = keysFolder(siteFolder, kiosk);
-  const pins = listPins(site);
+  const pins = listPinnedEnrolments(site);
   if (pins.length === 0) {
     const remedy = replacementRemedy(folder, `restore its data as a new site (${toolCommand('restore')} --help), or make a new site`);
     const problem = `the site file in ${siteFolder} pins no keys, so it is a template or was made by version 0.1.0`;
@@ -129,7 +129,7 @@ export function loadKeys(
 /** Reports whether a site file pins these keys for a kiosk. */
 export function isPinned(site: SiteFile, kiosk: KioskId, keys: PrivateKeys): boolean {
   const { link, signing } = derivePublicKeys(keys);
-  return listPins(site).some((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
+  return listPinnedEnrolments(site).some((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
 }
 
 function describeReadError(what: string, file: string, error: unknown): Failure {

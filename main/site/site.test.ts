@@ -2,7 +2,7 @@ import { chmod, cp, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } fro
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { listPins, parseSite, type SiteFile } from '../../shared/domain/site';
+import { listPinnedEnrolments, parseSite, type SiteFile } from '../../shared/domain/site';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { unwrap } from '../cli/command';
 import { cli, failure } from '../cli/testing/run';
@@ -56,7 +56,7 @@ describe('create', () => {
     );
     expect(site.events).toEqual([{ id: 'demo', name: 'demo', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 1200 }] }]);
     expect((await readdir(folder)).sort()).toEqual(['.gitignore', 'keys', 'site.json']);
-    expect(listPins(site).map(({ by }) => by)).toEqual([null, 1, 1, 1, 1]);
+    expect(listPinnedEnrolments(site).map(({ by }) => by)).toEqual([null, 1, 1, 1, 1]);
     expectMode(await stat(path.join(folder, 'site.json')), 0o644 & ~process.umask());
     expectMode(await stat(keysFile(folder, 2)), 0o600);
     expectMode(await stat(keysFolder(folder, 2)), 0o700);
@@ -231,7 +231,7 @@ describe('add', () => {
     await writeKeyring(folder, 3, { ...EMPTY_KEYRING, stolen: [2] });
     expect(await run('add', folder, '--kiosk', '4')).toMatchObject({ status: 0 });
     const site = await readSite(folder);
-    expect(listPins(site).at(-1)).toMatchObject({ kiosk: 4, by: 3 });
+    expect(listPinnedEnrolments(site).at(-1)).toMatchObject({ kiosk: 4, by: 3 });
     const [signer, added] = [3, 4].map((kiosk) => unwrap(loadKeys(folder, site, kiosk)).keys.backupCode);
     expect(added).toBe(signer);
     await writeKeyring(folder, 3, { ...EMPTY_KEYRING, stolen: [2, 3, 4] });

@@ -2,7 +2,7 @@ import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
-import { type KioskSpec, listPins, type SiteFile } from '../../shared/domain/site';
+import { type KioskSpec, listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { withTimeout } from '../timeout';
 import { isPinned, type KioskKeys, loadKeys, writeKeyring } from './keyFiles';
 import type { Keyring } from './keyring';
@@ -111,7 +111,7 @@ export class SiteFiles {
     if (!siteResult.ok || siteResult.value.uid !== this.site.uid || !isPinned(siteResult.value, this.files.self.id, this.keys)) return;
     const site = siteResult.value;
     this.files = { ...this.files, site };
-    this.keyring.setSitePins(listPins(site));
+    this.keyring.setSitePins(listPinnedEnrolments(site));
     this.deps.onKeyring();
     this.deps.onSite(site);
   }

@@ -6,7 +6,7 @@ import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { describeNote } from '../../shared/i18n/reserveText';
 import type { Driver } from '../kiosk/driver';
 import type { Identity } from '../paxos';
-import { ALARM_MS, numbersOfReserve, type Tickets } from '../tickets';
+import { ALARM_MS, listReserveNumbers, type Tickets } from '../tickets';
 
 /** Returns the non-empty reserves, ordered by kiosk. `runningKiosks` lists this kiosk and its linked peers. */
 export function reserveViews(tickets: Tickets, runningKiosks: readonly Identity[]): readonly ReserveView[] {
@@ -14,7 +14,7 @@ export function reserveViews(tickets: Tickets, runningKiosks: readonly Identity[
     const { id, kiosk, incarnation, since, state } = reserve;
     const isLost =
       !tickets.isMember(incarnation) || runningKiosks.some((other) => other.kiosk === kiosk && other.incarnation !== incarnation);
-    return { id, kiosk, since, state: state === 'open' && isLost ? 'lost' : state, items: numbersOfReserve(reserve) };
+    return { id, kiosk, since, state: state === 'open' && isLost ? 'lost' : state, items: listReserveNumbers(reserve) };
   });
   return views.filter(({ items }) => items.length > 0).sort((a, b) => a.kiosk - b.kiosk);
 }

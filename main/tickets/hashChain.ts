@@ -18,7 +18,7 @@ export function withoutMessage(result: CommandResult | undefined): unknown {
   return { ...rest, message: '' };
 }
 
-interface Link {
+interface PendingEntry {
   readonly slot: Slot;
   readonly value: Value;
   readonly results: readonly CommandResult[];
@@ -28,7 +28,7 @@ interface Link {
 
 /** Computes the state hash of each applied slot lazily, so that hashing does not delay the response to a sale. */
 export class HashChain {
-  private pending: Link[] = [];
+  private pending: PendingEntry[] = [];
 
   /** @param newestHash the state hash of the last applied slot, from which the chain continues */
   constructor(private newestHash: string) {}
@@ -39,19 +39,19 @@ export class HashChain {
 
   /** Returns a function that computes the state hash of the current last slot, even if more slots are added before it is called. */
   lazyHash(): () => string {
-    const link = this.pending.at(-1);
+    const entry = this.pending.at(-1);
     const { newestHash } = this;
     return () => {
-      if (link === undefined) return newestHash;
-      if (link.hash === '') this.computeThrough(link);
-      return link.hash;
+      if (entry === undefined) return newestHash;
+      if (entry.hash === '') this.computeThrough(entry);
+      return entry.hash;
     };
   }
 
-  private computeThrough(last: Link): void {
-    for (const link of this.pending.splice(0, this.pending.indexOf(last) + 1)) {
-      this.newestHash = chainHash(this.newestHash, link.slot, link.value, link.results);
-      link.hash = this.newestHash;
+  private computeThrough(last: PendingEntry): void {
+    for (const entry of this.pending.splice(0, this.pending.indexOf(last) + 1)) {
+      this.newestHash = chainHash(this.newestHash, entry.slot, entry.value, entry.results);
+      entry.hash = this.newestHash;
     }
   }
 }

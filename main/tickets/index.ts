@@ -1,12 +1,12 @@
 export { hasUnknownSecret } from './commands/admit';
 export type { RecallingCommand } from './commands/recall';
-export { cancelTarget } from './commands/reversal';
+export { findCancelTarget } from './commands/reversal';
 export { checkTheft } from './commands/roster';
 export { chainHash, FIRST_HASH } from './hashChain';
 export { deriveSubject, Ledger } from './ledger';
 export { createRefusal, type Refused, unknownEventMessage } from './refusals';
-export { ALARM_MS, numbersIn, numbersOfReserve, parseSaleSlot, reserveOfSale } from './reserves';
+export { ALARM_MS, deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from './reserves';
 export { type SaleFacts, SaleMatcher } from './saleRow';
-export { needsPrinting, saleId } from './sales';
-export { newShift, toShiftView } from './shifts';
+export { formatSaleId, needsPrinting } from './sales';
+export { createOpenShift, toShiftView } from './shifts';
 export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, Tickets } from './tickets';

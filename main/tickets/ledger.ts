@@ -10,12 +10,12 @@ import type { PrintMarks, Reserve, ReserveSale } from '../../shared/domain/reser
 import { messageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
-import { categoryToCheck, checkAtGate, type Scan } from './commands/admit';
+import { checkAtGate, findCategoryToCheck, type Scan } from './commands/admit';
 import { resolveBuyPayment, resolveOrder } from './commands/buy';
 import { confirm, type PrintState, print } from './commands/print';
 import { createRefusal, type Refused, refuseCancelled, refuseReusedId, refuseUnknownSale } from './refusals';
-import { asPrinted, numbersIn, offlineSaleId, parseSaleSlot, reserveOfSale } from './reserves';
-import { type Sale, saleId, saleResult, saleView } from './sales';
+import { deriveReserveId, formatOfflineSaleId, listEventNumbers, markAsPrinted, parseSaleSlot } from './reserves';
+import { formatSaleId, type Sale, toBuyResult, toSaleView } from './sales';
 import { commandFingerprint, type Tickets } from './tickets';
 
 type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;
@@ -98,7 +98,8 @@ export class Ledger {
   unreportedSale(id: string): ReserveSale | null {
     if (!this.salesToReport.has(id)) return null;
     const { sale, opening } = this.sales.get(id)!;
-    if (this.state().sales.reported(sale) === null) return opening === undefined ? sale : { ...sale, shift: this.findShift(opening, sale) };
+    if (this.state().sales.findReported(sale) === null)
+      return opening === undefined ? sale : { ...sale, shift: this.findShift(opening, sale) };
     this.salesToReport.delete(id);
     return null;
   }
@@ -106,13 +107,13 @@ export class Ledger {
   /** Returns an unreported sale marked as printed and without an owner. It is used when this ledger's print commands can't be reported. */
   toStandaloneSale(sale: ReserveSale): ReserveSale {
     const tickets = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => `${event} ${number}`));
-    const commands = this.unreportedFor(deriveSubject({ op: 'print', sale: sale.sale }));
+    const commands = this.listUnreported(deriveSubject({ op: 'print', sale: sale.sale }));
     const printedTickets = commands.flatMap((command) =>
       command.op === 'confirm' && command.missing === undefined ? command.tickets : [],
     );
     const isPrinted = (ticket: string) => printedTickets.some(({ event, number }) => `${event} ${number}` === ticket);
     const confirmed = tickets.map((ticket, index) => sale.marks.confirmed[index]! || isPrinted(ticket));
-    return asPrinted({ ...sale, marks: { ...sale.marks, confirmed } });
+    return markAsPrinted({ ...sale, marks: { ...sale.marks, confirmed } });
   }
 
   /** Stops reporting a sale that the log can't record, along with that sale's print claims. Reporting is tried again after a restart. */
@@ -123,7 +124,7 @@ export class Ledger {
 
   /** Returns the offline commands that are not yet in the log. Commands with the same subject are listed oldest first. */
   unreportedCommands(): readonly OfflineCommand[] {
-    return [...this.commandsToReport.keys()].flatMap((subject) => this.unreportedFor(subject));
+    return [...this.commandsToReport.keys()].flatMap((subject) => this.listUnreported(subject));
   }
 
   /**
@@ -133,7 +134,7 @@ export class Ledger {
   nextReports(limit: number): readonly OfflineCommand[] {
     const reports: OfflineCommand[] = [];
     for (const subject of this.commandsToReport.keys()) {
-      const [oldest] = this.unreportedFor(subject);
+      const [oldest] = this.listUnreported(subject);
       if (oldest === undefined || (oldest.op !== 'shift' && this.unreportedSale(oldest.sale) !== null)) continue;
       if (reports.push(oldest) === limit) break;
     }
@@ -143,7 +144,7 @@ export class Ledger {
   /** Reports whether the ledger must decide this command, because it has unreported work on the same ticket, sale or drawer. */
   mustDecide(command: OfflineCommand): boolean {
     const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.unreportedSale(command.sale) !== null;
-    return isOwnPrint || this.unreportedFor(deriveSubject(command)).length > 0;
+    return isOwnPrint || this.listUnreported(deriveSubject(command)).length > 0;
   }
 
   /** Returns the command with which a clerk has opened a shift that the log does not have yet, or null. */
@@ -182,8 +183,9 @@ export class Ledger {
   missingSales(): readonly string[] {
     const missing = new Set<string>();
     for (const id of this.sales.keys()) {
-      const reserve = reserveOfSale(id);
-      for (let nth = 1; nth <= MAX_RESERVE_TOTAL && offlineSaleId(reserve, nth) !== id; nth += 1) missing.add(offlineSaleId(reserve, nth));
+      const reserve = deriveReserveId(id);
+      for (let nth = 1; nth <= MAX_RESERVE_TOTAL && formatOfflineSaleId(reserve, nth) !== id; nth += 1)
+        missing.add(formatOfflineSaleId(reserve, nth));
     }
     return [...missing].filter((id) => !this.sales.has(id));
   }
@@ -195,7 +197,7 @@ export class Ledger {
   /** The numbers of a reserve that are not sold, ascending. */
   unsoldNumbers(reserve: Reserve, event: string): readonly number[] {
     const soldUpTo = this.reserveUsage.get(reserve.id)?.soldUpTo.get(event) ?? 0;
-    return numbersIn(reserve, event).filter((number) => number > soldUpTo);
+    return listEventNumbers(reserve, event).filter((number) => number > soldUpTo);
   }
 
   /** Plans a buy from a reserve without changing anything. Returns the sale's ledger record, or a refusal. `at` is in ms since 1970. */
@@ -203,7 +205,7 @@ export class Ledger {
     const state = this.state();
     const order = resolveOrder(state, command);
     if ('ok' in order) return order;
-    const hasQuota = order.lines.some(({ pool, categoryIndex }) => pool.remainingIn(categoryIndex) !== null);
+    const hasQuota = order.lines.some(({ pool, categoryIndex }) => pool.remainingQuota(categoryIndex) !== null);
     if (hasQuota || command.hold !== undefined) return createRefusal('buy', 'not_allowed', messageFields('needs_network'));
     const unsoldByEvent = new Map<string, number[]>();
     for (const [{ spec, salesEnd }, n] of order.quantities) {
@@ -229,7 +231,7 @@ export class Ledger {
     const marks = { claims: tickets.map(() => 0), confirmed: tickets.map(() => false), receipts: 0 };
     const { requestId, kiosk, clerk, shift = null, secret } = command;
     invariant(secret !== undefined, `buy ${requestId} has no secret for its tickets`);
-    const id = offlineSaleId(reserve.id, (this.reserveUsage.get(reserve.id)?.sales ?? 0) + 1);
+    const id = formatOfflineSaleId(reserve.id, (this.reserveUsage.get(reserve.id)?.sales ?? 0) + 1);
     const remaining = unsoldByEvent.get(items[0]!.event)!.length;
     const ownership = state.commandsVersion >= OFFLINE_VERSION ? ({ own: true } as const) : {};
     const sale = { sale: id, requestId, kiosk, clerk, at, shift, secret, payment, remaining, items, marks, ...ownership };
@@ -247,17 +249,17 @@ export class Ledger {
     const command = { ...request, requestId, offline: request.requestId, at };
     const subject = deriveSubject(command);
     const claims = inFlight.filter((other) => other.op === 'print' || (other.op === 'admit' && other.action === 'in')) as OfflineCommand[];
-    const result = this.execute(command, [...claims.filter((other) => deriveSubject(other) === subject), ...this.unreportedFor(subject)]);
+    const result = this.execute(command, [...claims.filter((other) => deriveSubject(other) === subject), ...this.listUnreported(subject)]);
     return result.ok ? { t: 'command', command, result: { ...result, slot: this.state().applied, offline: true } } : result;
   }
 
   /** Decides a scan from the applied log and the earlier scans of its ticket, by default the unreported ones, without recording it. */
-  checkScan(scan: Scan, earlierScans = this.unreportedFor(deriveSubject({ op: 'admit', ...scan }))): ReturnType<typeof checkAtGate> {
+  checkScan(scan: Scan, earlierScans = this.listUnreported(deriveSubject({ op: 'admit', ...scan }))): ReturnType<typeof checkAtGate> {
     const result = checkAtGate(this.state(), scan, earlierScans as AdmitCommand[]);
     if (!result.ok || !result.unreported) return result;
     // The log does not know the category of an unreported ticket, but the kiosk that sold it does.
     const item = this.findSale(scan.sale)?.items.find(({ pool, tickets }) => pool.spec.id === scan.event && tickets.includes(scan.number));
-    return item === undefined ? result : { ...result, check: categoryToCheck(this.state(), item) };
+    return item === undefined ? result : { ...result, check: findCategoryToCheck(this.state(), item) };
   }
 
   /** Returns the result of a request that the ledger already has, or null if its id is unknown here. */
@@ -267,11 +269,11 @@ export class Ledger {
       return commandFingerprint(record.command) === commandFingerprint(command) ? record.result : refuseReusedId(command);
     const offlineSale = this.findByRequest(command.requestId);
     if (offlineSale === undefined) return null;
-    const result = unreportedResult(offlineSale);
-    if (command.op !== 'buy' || itemsText(command) !== itemsText(result)) return refuseReusedId(command);
-    const sale = this.state().sales.reported(offlineSale);
+    const result = toUnreportedResult(offlineSale);
+    if (command.op !== 'buy' || formatItems(command) !== formatItems(result)) return refuseReusedId(command);
+    const sale = this.state().sales.findReported(offlineSale);
     if (sale === null) return result;
-    return sale.status === 'cancelled' ? refuseCancelled(command) : saleResult(sale);
+    return sale.status === 'cancelled' ? refuseCancelled(command) : toBuyResult(sale);
   }
 
   /** Returns the view of a sale if the sale or its printing is not reported yet. Otherwise returns null, and the log's view applies. */
@@ -279,12 +281,12 @@ export class Ledger {
     const marks = this.findMarks(id);
     if (marks === null) return null;
     const sale = { ...this.findSale(id)!, ...marks };
-    return sale.row === NO_ROW.row ? { ...saleView(sale, [], () => undefined), unreported: true } : this.state().view(sale);
+    return sale.row === NO_ROW.row ? { ...toSaleView(sale, [], () => undefined), unreported: true } : this.state().view(sale);
   }
 
   /** Returns the print state of a sale if the sale or its printing is not reported yet, and otherwise null. */
   findMarks(id: string): PrintMarks | null {
-    const commands = this.unreportedFor(deriveSubject({ op: 'print', sale: id }));
+    const commands = this.listUnreported(deriveSubject({ op: 'print', sale: id }));
     const sale = commands.length > 0 || this.unreportedSale(id) !== null ? this.findSale(id) : null;
     return sale === null ? null : replayPrints(sale, commands).marks;
   }
@@ -314,7 +316,7 @@ export class Ledger {
     this.sales.set(sale, record);
     this.byRequest.set(requestId, sale);
     this.salesToReport.add(sale);
-    const reserve = reserveOfSale(sale);
+    const reserve = deriveReserveId(sale);
     const usage = this.reserveUsage.get(reserve) ?? { sales: 0, soldUpTo: new Map() };
     usage.sales += 1;
     for (const { event, tickets } of items) usage.soldUpTo.set(event, tickets.at(-1)!);
@@ -329,7 +331,7 @@ export class Ledger {
     if (command.op === 'shift') this.openings.set(command.clerk, command);
   }
 
-  private unreportedFor(subject: string): readonly OfflineCommand[] {
+  private listUnreported(subject: string): readonly OfflineCommand[] {
     const commands = this.commandsToReport.get(subject) ?? [];
     while (commands.length > 0 && this.isReported(commands[0]!)) commands.shift();
     if (commands.length === 0) this.commandsToReport.delete(subject);
@@ -357,11 +359,11 @@ export class Ledger {
 
   private findSale(id: string): Sale | null {
     const offlineSale = this.unreportedSale(id);
-    return offlineSale === null ? this.state().sales.find(id) : this.asSale(offlineSale);
+    return offlineSale === null ? this.state().sales.find(id) : this.toSale(offlineSale);
   }
 
   /** Converts an offline sale to a `Sale`. Returns null if the applied log is too old to know its events and categories. */
-  private asSale(offlineSale: ReserveSale): Sale | null {
+  private toSale(offlineSale: ReserveSale): Sale | null {
     const items = offlineSale.items.flatMap(({ event, category, price, tickets }) => {
       const pool = this.state().inventory.get(event);
       const categoryIndex = pool?.spec.categories.findIndex(({ id }) => id === category) ?? -1;
@@ -369,12 +371,12 @@ export class Ledger {
     });
     if (items.length < offlineSale.items.length) return null;
     const returned = offlineSale.marks.claims.map(() => false);
-    const { sale: name, marks } = offlineSale;
-    return { ...offlineSale, ...marks, ...NO_ROW, name, slot: parseSaleSlot(name), status: 'live', items, returned };
+    const { sale: offlineId, marks } = offlineSale;
+    return { ...offlineSale, ...marks, ...NO_ROW, offlineId, slot: parseSaleSlot(offlineId), status: 'live', items, returned };
   }
 }
 
-const NO_ROW = { row: -1, index: 0, claimsAt: 0, replacements: [] };
+const NO_ROW = { row: -1, index: 0, claimsOffset: 0, replacements: [] };
 
 /**
  * Returns the subject of a command: a key for the drawer, ticket or sale printout that it affects. Only earlier commands with the same
@@ -390,11 +392,11 @@ export function deriveSubject(
   return command.op === 'admit' ? `ticket ${command.sale} ${command.event} ${command.number}` : `paper ${command.sale}`;
 }
 
-function itemsText({ items }: BuyCommand | BuyResult): string {
+function formatItems({ items }: BuyCommand | BuyResult): string {
   return items.map(({ n, event, category }) => `${n} ${event}/${category}`).join();
 }
 
-function unreportedResult({ sale, items, payment, shift, remaining }: ReserveSale): BuyResult {
+function toUnreportedResult({ sale, items, payment, shift, remaining }: ReserveSale): BuyResult {
   const total = items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0);
   const soldItems = items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length, tickets }));
   return { ok: true, op: 'buy', sale, items: soldItems, total, payment, shift, remaining, slot: parseSaleSlot(sale), unreported: true };
@@ -415,7 +417,7 @@ function replayPrints(sale: Sale, commands: readonly OfflineCommand[]): { marks:
   };
   const results = commands.map((command) => {
     if (command.op === 'confirm') return confirm.apply({ sales }, command, sale.slot);
-    invariant(command.op === 'print', `a ${command.op} is applied to the paper of sale ${saleId(sale)}`);
+    invariant(command.op === 'print', `a ${command.op} is applied to the paper of sale ${formatSaleId(sale)}`);
     // The owner of the sale is taken to be the incarnation in the command, because only the owner prints offline. If the ledger may have
     // lost print claims, the command has no incarnation, so it does not count as the owner's and gets copies instead of originals.
     return print.apply({ sales, findOwner: () => command.incarnation ?? '' }, command, sale.slot);

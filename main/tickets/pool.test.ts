@@ -28,7 +28,7 @@ it('sells the same numbers as a plain list of free ones, after any returns, chan
           sold.push(...taken);
         } else if (kind === 'give back' && sold.length > 0) {
           const [number] = sold.splice(n % sold.length, 1);
-          pool.giveBack([number!], 0);
+          pool.restock([number!], 0);
           free = [...free, number!].sort((a, b) => a - b);
         } else if (kind === 'resize' && n >= Math.max(0, ...listTaken())) {
           pool.resize(n);

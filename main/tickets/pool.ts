@@ -1,4 +1,4 @@
-import type { WithheldRanges } from '../../shared/commands/recover';
+import type { HeldBackRanges } from '../../shared/commands/recover';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, isOver, salesEndTime, sortByDate } from '../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../shared/domain/site';
@@ -128,7 +128,7 @@ export class Pool {
   }
 
   /** Returns how many more tickets the quota of a category allows, or null if it has no quota. */
-  remainingIn(categoryIndex: number): number | null {
+  remainingQuota(categoryIndex: number): number | null {
     const { quota } = this.spec.categories[categoryIndex]!;
     return quota === undefined ? null : Math.max(0, quota - (this.soldByCategory[categoryIndex] ?? 0));
   }
@@ -261,13 +261,15 @@ export class Pool {
   }
 
   /** Reports whether the gate checked IDs for this category before version 5, when it checked all categories on sale except the first. */
-  hadIdCheck(categoryIndex: number): boolean {
+  hasLegacyIdCheck(categoryIndex: number): boolean {
     return categoryIndex > this.spec.categories.findIndex(({ retired }) => !retired);
   }
 
-  /** Turns the rule of `hadIdCheck` into settings, so that an update to version 5 does not change what the gate asks for. */
-  keepIdChecks(): void {
-    const categories = this.spec.categories.map((category, index) => (this.hadIdCheck(index) ? { ...category, checkId: true } : category));
+  /** Turns the rule of `hasLegacyIdCheck` into settings, so that an update to version 5 does not change what the gate asks for. */
+  migrateIdChecks(): void {
+    const categories = this.spec.categories.map((category, index) =>
+      this.hasLegacyIdCheck(index) ? { ...category, checkId: true } : category,
+    );
     this.currentSpec = { ...this.currentSpec, categories };
   }
 
@@ -307,7 +309,7 @@ export class Pool {
     return this.freeCount < previousCount;
   }
 
-  noteSoldTwice(number: number): void {
+  markSoldTwice(number: number): void {
     this.soldTwice.push(number);
   }
 
@@ -345,7 +347,7 @@ export class Pool {
   }
 
   /** Puts the numbers of refunded or cancelled tickets back on sale. */
-  giveBack(numbers: readonly number[], categoryIndex: number): void {
+  restock(numbers: readonly number[], categoryIndex: number): void {
     for (const number of numbers) {
       if (this.isSoldTwice(number)) this.soldTwice.splice(this.soldTwice.indexOf(number), 1);
       else this.add([number, 1]);
@@ -375,7 +377,7 @@ export class Pool {
     return {
       ...this.spec,
       categories: this.spec.categories.flatMap((category, index) => {
-        const left = this.remainingIn(index);
+        const left = this.remainingQuota(index);
         return category.retired ? [] : [left === null ? category : { ...category, left }];
       }),
       sold: this.spec.capacity - this.freeCount - heldBack - lent,
@@ -438,7 +440,7 @@ export class Pool {
   /** Adds a range to the free numbers. It throws InvariantError if a number is already free or does not exist. */
   private add([first, count]: Range): void {
     const end = first + count;
-    const index = this.indexAbove(first);
+    const index = this.findIndexAbove(first);
     const [below, above] = [this.free[index - 1], this.free[index]];
     const isNew = (below === undefined || below[0] + below[1] <= first) && (above === undefined || end <= above[0]);
     invariant(first >= 1 && end - 1 <= this.highestNumber && isNew, `ticket ${first} of ${this.spec.id} is returned but was not sold`);
@@ -451,8 +453,8 @@ export class Pool {
   }
 
   private remove(first: number, last: number): void {
-    const from = Math.max(0, this.indexAbove(first) - 1);
-    const to = this.indexAbove(last);
+    const from = Math.max(0, this.findIndexAbove(first) - 1);
+    const to = this.findIndexAbove(last);
     const overlapping = this.free.slice(from, to);
     const retained = subtractRange(overlapping, first, last);
     this.free.splice(from, to - from, ...retained);
@@ -460,7 +462,7 @@ export class Pool {
   }
 
   /** Returns the index of the first free range that starts above `number`, by binary search. */
-  private indexAbove(number: number): number {
+  private findIndexAbove(number: number): number {
     let low = 0;
     for (let high = this.free.length; low < high; ) {
       const middle = (low + high) >> 1;
@@ -523,7 +525,7 @@ export class Inventory {
    * Returns the pool for a buy that names no event: the next event that has tickets on sale. If there is none, it falls back to the next
    * open event, and then to the next event.
    */
-  defaultPool(now: number): Pool | undefined {
+  findDefaultPool(now: number): Pool | undefined {
     const soonest = (pools: readonly Pool[]) => {
       const events = pools.map((pool) => ({ ...pool.spec, pool }));
       return sortByDate(events, now)[0]?.pool;
@@ -543,7 +545,7 @@ export class Inventory {
    * has seen sold, or 0 for none. An event with reserves is included even if the operator saw no sales, because the lost part of the log
    * may have lent some of its numbers.
    */
-  computeHeldBack(seen: WithheldRanges): WithheldRanges {
+  computeHeldBack(seen: HeldBackRanges): HeldBackRanges {
     return seen.flatMap(({ event, upTo }) => {
       const pool = this.get(event);
       return upTo > 0 ? [{ event, upTo }] : pool?.spec.keep ? [{ event, upTo: pool.lastTaken }] : [];

@@ -3,7 +3,7 @@ import { findLoggedDefinition } from '../../shared/commands';
 import type { AppliedReason, CommandResult } from '../../shared/commands/results';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
 import type { Pool } from './pool';
-import { type Sale, saleId } from './sales';
+import { formatSaleId, type Sale } from './sales';
 
 export type Refused = Extract<CommandResult, { ok: false }>;
 
@@ -60,11 +60,11 @@ export function refuseUnknownSale(op: Command['op'], sale: string): Refused {
 
 /** Refuses a command on a ticket that was refunded, although the rest of its sale is valid. */
 export function refuseRefunded(op: Command['op'], sale: Sale): Refused {
-  return createRefusal(op, 'already_void', messageFields('ticket_refunded', saleId(sale)));
+  return createRefusal(op, 'already_void', messageFields('ticket_refunded', formatSaleId(sale)));
 }
 
 /** Refuses a command on a sale that was cancelled or completely refunded. */
 export function refuseNotLive(op: Command['op'], sale: Sale): Refused {
-  if (sale.status === 'void') return createRefusal(op, 'already_void', messageFields('already_void', saleId(sale)));
-  return createRefusal(op, 'cancelled', messageFields('sale_cancelled', saleId(sale)));
+  if (sale.status === 'void') return createRefusal(op, 'already_void', messageFields('already_void', formatSaleId(sale)));
+  return createRefusal(op, 'cancelled', messageFields('sale_cancelled', formatSaleId(sale)));
 }

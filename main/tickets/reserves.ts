@@ -15,13 +15,13 @@ const IDS_PER_RESERVE = MAX_RESERVE_TOTAL + 1;
 type Item = Reserve['items'][number];
 
 /** Returns the id of a reserve's nth sale, counting from 1. For example, the first sale of reserve 12.3 is 12.3001. */
-export function offlineSaleId(reserve: string, nth: number): string {
+export function formatOfflineSaleId(reserve: string, nth: number): string {
   const [slot, index] = reserve.split('.');
   return `${slot}.${Number(index) * IDS_PER_RESERVE + nth}`;
 }
 
 /** Returns the id of the reserve that made an offline sale. For an online sale, the result matches no reserve. */
-export function reserveOfSale(sale: string): string {
+export function deriveReserveId(sale: string): string {
   const [slot, index] = sale.split('.');
   return `${slot}.${Math.floor(Number(index) / IDS_PER_RESERVE)}`;
 }
@@ -32,16 +32,16 @@ export function parseSaleSlot(id: string): number {
 }
 
 /** Returns the sale with no owner and with all tickets marked as claimed, so that any later print is a copy and not an original. */
-export function asPrinted({ own: _, ...sale }: ReserveSale): ReserveSale {
+export function markAsPrinted({ own: _, ...sale }: ReserveSale): ReserveSale {
   return { ...sale, marks: { ...sale.marks, claims: sale.marks.claims.map((claims) => Math.max(1, claims)) } };
 }
 
 /** Returns a reserve's ticket numbers for one event, in ascending order. */
-export function numbersIn(reserve: Reserve | undefined, event: string): readonly number[] {
+export function listEventNumbers(reserve: Reserve | undefined, event: string): readonly number[] {
   return reserve?.items.find((item) => item.event === event)?.tickets ?? [];
 }
 
-export function numbersOfReserve({ items }: Reserve): TicketNumbers[] {
+export function listReserveNumbers({ items }: Reserve): TicketNumbers[] {
   return items.flatMap(({ event, tickets }) => (tickets.length === 0 ? [] : [{ event, tickets }]));
 }
 
@@ -86,7 +86,7 @@ export class Reserves {
   }
 
   findHolder(event: string, number: number): Reserve | undefined {
-    return this.all.find((reserve) => numbersIn(reserve, event).includes(number));
+    return this.all.find((reserve) => listEventNumbers(reserve, event).includes(number));
   }
 
   /** The id of a kiosk's newest reserve, settled or not; null for none. */

@@ -37,7 +37,7 @@ export class Reversals {
   }
 
   /** Rows of the sales that were cancelled after their shift was closed. */
-  *salesCancelledAfterClose(): Iterable<number> {
+  *listCancelledAfterClose(): Iterable<number> {
     for (let row = this.rows.first; row < this.rows.count; row += 1) {
       const reader = new RowReader(this.rows.read(row));
       const sale = reader.u32();

@@ -77,9 +77,9 @@ export class SaleMatcher {
       if (time < (from ?? 0) || time >= (to ?? Number.POSITIVE_INFINITY)) return false;
     }
     if (this.clerk === null && event === undefined && ticket === undefined) return true;
-    const clerkAt = at + ROW_OFFSETS.id + 1 + view.getUint8(at + ROW_OFFSETS.id);
-    if (this.clerk !== null && !equalsText(view, clerkAt, this.clerk)) return false;
-    return (event === undefined && ticket === undefined) || hasTicket(view, linesAt(view, clerkAt), event, ticket);
+    const clerkOffset = at + ROW_OFFSETS.id + 1 + view.getUint8(at + ROW_OFFSETS.id);
+    if (this.clerk !== null && !equalsText(view, clerkOffset, this.clerk)) return false;
+    return (event === undefined && ticket === undefined) || hasTicket(view, findLinesOffset(view, clerkOffset), event, ticket);
   }
 }
 
@@ -90,9 +90,9 @@ function equalsText(view: DataView, at: number, text: Uint8Array): boolean {
 }
 
 /** Offset of the sale's lines, after the clerk and the tickets' claims. */
-function linesAt(view: DataView, clerkAt: number): number {
-  const claimsAt = clerkAt + 2 + view.getUint16(clerkAt);
-  return claimsAt + 2 + view.getUint16(claimsAt);
+function findLinesOffset(view: DataView, clerkOffset: number): number {
+  const claimsOffset = clerkOffset + 2 + view.getUint16(clerkOffset);
+  return claimsOffset + 2 + view.getUint16(claimsOffset);
 }
 
 function hasTicket(view: DataView, itemsOffset: number, event: number | undefined, ticket: number | undefined): boolean {
@@ -131,9 +131,9 @@ export function readSaleFacts(rows: Rows, row: number): SaleFacts | null {
   if (unpackStatus(view.getUint8(at + ROW_OFFSETS.status)) === 'never') return null;
   const payment = PAYMENT_KINDS[view.getUint8(at + ROW_OFFSETS.payment)];
   invariant(payment !== undefined, 'a sale was paid in no known way');
-  const clerkAt = at + ROW_OFFSETS.id + 1 + view.getUint8(at + ROW_OFFSETS.id);
-  const clerk = decoder.decode(new Uint8Array(view.buffer, view.byteOffset + clerkAt + 2, view.getUint16(clerkAt)));
-  const itemsOffset = linesAt(view, clerkAt);
+  const clerkOffset = at + ROW_OFFSETS.id + 1 + view.getUint8(at + ROW_OFFSETS.id);
+  const clerk = decoder.decode(new Uint8Array(view.buffer, view.byteOffset + clerkOffset + 2, view.getUint16(clerkOffset)));
+  const itemsOffset = findLinesOffset(view, clerkOffset);
   let offset = itemsOffset + 1;
   const lines = Array.from({ length: view.getUint8(itemsOffset) }, () => {
     const event = view.getUint16(offset);

@@ -59,7 +59,7 @@ export interface NewSale {
   /** The position of the sale's command in its batch, starting at 1. */
   readonly index: number;
   /** The sale id, set only for an offline sale. For such a sale, `slot` and `index` refer to the command that reported it. */
-  readonly name?: string | undefined;
+  readonly offlineId?: string | undefined;
   /** True if only the kiosk that made the sale may print its originals or cancel it; see `State.findOwner`. */
   readonly own?: boolean | undefined;
   readonly kiosk: KioskId;
@@ -90,7 +90,7 @@ export interface Sale extends NewSale {
   /** The replacements of its tickets, oldest first. */
   readonly replacements: readonly Replacement[];
   /** Offset of the claims in the row. */
-  readonly claimsAt: number;
+  readonly claimsOffset: number;
 }
 
 /** All sales in log order. The table also has a row for each request that was cancelled before it made a sale. */
@@ -116,7 +116,7 @@ export class Sales {
     for (let row = rows.first; row < rows.count; row += 1) {
       const { view, at } = rows.read(row);
       this.index.addBytes(view, at + ROW_OFFSETS.id + 1, view.getUint8(at + ROW_OFFSETS.id), row);
-      if (view.getUint16(at + ROW_OFFSETS.index) & OFFLINE_FLAG) this.indexOfflineSale(this.at(row));
+      if (view.getUint16(at + ROW_OFFSETS.index) & OFFLINE_FLAG) this.indexOfflineSale(this.read(row));
     }
   }
 
@@ -127,30 +127,30 @@ export class Sales {
   /** Adds an offline sale together with its print marks. */
   addReported(reported: NewSale, { claims, confirmed, receipts }: PrintMarks): Sale {
     this.write(reported, 'live');
-    const sale = this.at(this.count - 1);
+    const sale = this.read(this.count - 1);
     this.indexOfflineSale(sale);
     for (const ticketIndex of sale.claims.keys())
       this.mark(sale, ticketIndex, confirmed[ticketIndex] ? CONFIRMED : 0, Math.min(CLAIMS_MAX, claims[ticketIndex] ?? 0));
     this.rows.setByte(sale.row, ROW_OFFSETS.status, packStatus('live', Math.min(RECEIPTS_MAX, receipts)));
-    return this.at(sale.row);
+    return this.read(sale.row);
   }
 
   /** Returns the recorded form of an offline sale, or null if it is not reported yet. */
-  reported(offlineSale: Pick<ReserveSale, 'sale' | 'secret'>): Sale | null {
-    return this.find(this.recordedId(offlineSale));
+  findReported(offlineSale: Pick<ReserveSale, 'sale' | 'secret'>): Sale | null {
+    return this.find(this.deriveRecordedId(offlineSale));
   }
 
   /**
    * Returns the id under which an offline sale is recorded. Normally this is the id on its tickets. A kiosk whose disk was restored from a
    * backup may use an id twice. The second sale is then recorded under that id followed by the sale's secret.
    */
-  recordedId({ sale, secret }: Pick<ReserveSale, 'sale' | 'secret'>): string {
+  deriveRecordedId({ sale, secret }: Pick<ReserveSale, 'sale' | 'secret'>): string {
     const existingSale = this.find(sale);
     return existingSale === null || existingSale.secret === secret ? sale : `${sale}${String(secret).padStart(10, '0')}`;
   }
 
   private indexOfflineSale(sale: Sale): void {
-    this.offlineById.set(saleId(sale), sale.row);
+    this.offlineById.set(formatSaleId(sale), sale.row);
     this.offlineByRequest.set(sale.requestId, sale.row);
   }
 
@@ -164,13 +164,13 @@ export class Sales {
     const row =
       this.offlineByRequest.get(id) ??
       this.index.find(id, (candidate) => new RowReader(this.rows.read(candidate)).skip(ROW_OFFSETS.id).matchesAscii(id));
-    return row === null ? null : this.at(row);
+    return row === null ? null : this.read(row);
   }
 
   /** Finds a sale by its id, by binary search: the rows are in log order. */
   find(id: string): Sale | null {
     const offlineRow = this.offlineById.get(id);
-    if (offlineRow !== undefined) return this.at(offlineRow);
+    if (offlineRow !== undefined) return this.read(offlineRow);
     const [, slotText, indexText] = /^([1-9]\d{0,15})\.([1-9]\d{0,15})$/.exec(id) ?? [];
     if (slotText === undefined || indexText === undefined) return null;
     const [slot, index] = [Number(slotText), Number(indexText)];
@@ -181,8 +181,8 @@ export class Sales {
       const reader = new RowReader(this.rows.read(middle));
       const comparison = reader.u53() - slot || (reader.u16() & ~FLAGS) - index;
       if (comparison === 0) {
-        const sale = this.at(middle);
-        return sale.status === 'never' || sale.name !== undefined ? null : sale;
+        const sale = this.read(middle);
+        return sale.status === 'never' || sale.offlineId !== undefined ? null : sale;
       }
       if (comparison < 0) low = middle + 1;
       else high = middle - 1;
@@ -191,9 +191,9 @@ export class Sales {
   }
 
   /** Marks tickets as returned, by their indexes in the sale. When the last one is returned, the sale gets the given status. */
-  giveBack(sale: Sale, ticketIndexes: readonly number[], status: Exclude<SaleStatus, 'live'>): void {
+  markReturned(sale: Sale, ticketIndexes: readonly number[], status: Exclude<SaleStatus, 'live'>): void {
     for (const ticketIndex of ticketIndexes) this.mark(sale, ticketIndex, RETURNED);
-    if (validTicketIndexes(sale).length === ticketIndexes.length)
+    if (listValidIndexes(sale).length === ticketIndexes.length)
       this.rows.setByte(sale.row, ROW_OFFSETS.status, packStatus(status, sale.receipts));
   }
 
@@ -201,9 +201,9 @@ export class Sales {
    * Gives a ticket a new secret, and marks it as not printed. Its original counts as claimed, because the sale's owner may have printed it
    * offline, and because a new code must never be on an unmarked original.
    */
-  replace({ row, claims, claimsAt }: Sale, replacement: Omit<Replacement, 'row' | 'copy'>): void {
+  replace({ row, claims, claimsOffset }: Sale, replacement: Omit<Replacement, 'row' | 'copy'>): void {
     const copy = Math.max(1, claims[replacement.ticketIndex]!);
-    this.rows.setByte(row, claimsAt + replacement.ticketIndex, copy);
+    this.rows.setByte(row, claimsOffset + replacement.ticketIndex, copy);
     this.addReplacement({ row, copy, ...replacement });
   }
 
@@ -267,7 +267,7 @@ export class Sales {
     const end = Math.max(this.rows.first, row - rowsMax);
     while (row > end && sales.length < limit) {
       row -= 1;
-      if (matcher.matches(this.rows.read(row))) sales.push(this.at(row));
+      if (matcher.matches(this.rows.read(row))) sales.push(this.read(row));
     }
     return { sales, next: row > this.rows.first ? row : null };
   }
@@ -277,7 +277,7 @@ export class Sales {
   }
 
   /** Returns the kiosk that made the sale in this row, or null if all of the sale's tickets have been printed, refunded or cancelled. */
-  kioskIfUnprinted(row: number): KioskId | null {
+  findKioskIfUnprinted(row: number): KioskId | null {
     const reader = new RowReader(this.rows.read(row));
     const kiosk = reader.skip(ROW_OFFSETS.kiosk).u8();
     const idBytes = reader.skip(ROW_OFFSETS.id - reader.offset).u8();
@@ -298,13 +298,13 @@ export class Sales {
 
   private mark(sale: Sale, ticketIndex: number, bit: number, claims = sale.claims[ticketIndex]!): void {
     const bits = (sale.confirmed[ticketIndex] ? CONFIRMED : 0) | (sale.returned[ticketIndex] ? RETURNED : 0) | bit;
-    this.rows.setByte(sale.row, sale.claimsAt + ticketIndex, bits | claims);
+    this.rows.setByte(sale.row, sale.claimsOffset + ticketIndex, bits | claims);
   }
 
   private write(sale: NewSale, status: Status): void {
     const ticketCount = countTickets(sale);
     const { writer } = this;
-    const index = sale.index | (sale.name === undefined ? 0 : OFFLINE_FLAG) | (sale.own ? OWNED_FLAG : 0);
+    const index = sale.index | (sale.offlineId === undefined ? 0 : OFFLINE_FLAG) | (sale.own ? OWNED_FLAG : 0);
     writer.begin().u53(sale.slot).u16(index).u8(sale.kiosk).u8(packStatus(status, 0)).u53(sale.at).u32(sale.remaining);
     writer
       .u8(PAYMENT_KINDS.indexOf(sale.payment.kind))
@@ -317,11 +317,11 @@ export class Sales {
       writer.u16(this.pools.indexOf(pool)).u16(categoryIndex).u32(price).u16(ranges.length);
       for (const [first, count] of ranges) writer.u32(first).u16(count);
     }
-    if (sale.name !== undefined) writer.ascii(sale.name);
+    if (sale.offlineId !== undefined) writer.ascii(sale.offlineId);
     this.index.add(sale.requestId, writer.addTo(this.rows));
   }
 
-  at(row: number): Sale {
+  read(row: number): Sale {
     const reader = new RowReader(this.rows.read(row));
     const slot = reader.u53();
     const indexWithFlags = reader.u16();
@@ -340,7 +340,7 @@ export class Sales {
     const requestId = reader.ascii();
     const clerk = reader.text();
     const ticketCount = reader.u16();
-    const claimsAt = reader.offset;
+    const claimsOffset = reader.offset;
     const marks = Array.from({ length: ticketCount }, () => reader.u8());
     const claims = marks.map((mark) => mark & CLAIMS_MAX);
     const confirmed = marks.map((mark) => (mark & CONFIRMED) !== 0);
@@ -353,13 +353,13 @@ export class Sales {
       const tickets = Array.from({ length: reader.u16() }, () => expandRange([reader.u32(), reader.u16()])).flat();
       return { pool, categoryIndex, price, tickets };
     });
-    const payment = computePaymentDetails(kind, given, totalPrice({ items }), this.currency());
+    const payment = computePaymentDetails(kind, given, computeTotal({ items }), this.currency());
     return {
       row,
       requestId,
       slot,
       index,
-      name: indexWithFlags & OFFLINE_FLAG ? reader.ascii() : undefined,
+      offlineId: indexWithFlags & OFFLINE_FLAG ? reader.ascii() : undefined,
       own: (indexWithFlags & OWNED_FLAG) !== 0,
       kiosk,
       clerk,
@@ -374,7 +374,7 @@ export class Sales {
       confirmed,
       returned,
       replacements: this.replacementsByRow.get(row) ?? [],
-      claimsAt,
+      claimsOffset,
       items,
     };
   }
@@ -383,19 +383,19 @@ export class Sales {
 const NOTHING_PAID: PaymentDetails = { kind: 'free', given: 0, change: 0, rounding: 0 };
 
 /** The category of an item, with its current name. */
-function itemCategory({ pool, categoryIndex }: SaleItem): CategorySpec {
+function findCategory({ pool, categoryIndex }: SaleItem): CategorySpec {
   return pool.spec.categories[categoryIndex]!;
 }
 
 /** Returns the id of a sale. For an online sale this is its slot and index, for example 2.1. */
-export function saleId({ name, slot, index }: NewSale): string {
-  return name ?? `${slot}.${index}`;
+export function formatSaleId({ offlineId, slot, index }: NewSale): string {
+  return offlineId ?? `${slot}.${index}`;
 }
 
 type Items = Pick<NewSale, 'items'>;
 
 /** Returns the indexes of the sale's tickets that have not been refunded. */
-export function validTicketIndexes({ returned }: Sale): number[] {
+export function listValidIndexes({ returned }: Sale): number[] {
   return returned.flatMap((isReturned, ticketIndex) => (isReturned ? [] : [ticketIndex]));
 }
 
@@ -417,10 +417,10 @@ export function selectTickets({ items }: Items, ticketIndexes: readonly number[]
   return { items: parts.filter(({ tickets }) => tickets.length > 0) };
 }
 
-export function soldItems({ items }: Items): SoldItem[] {
+export function toSoldItems({ items }: Items): SoldItem[] {
   return items.map((item) => ({
     event: item.pool.spec.id,
-    category: itemCategory(item).id,
+    category: findCategory(item).id,
     n: item.tickets.length,
     tickets: item.tickets,
   }));
@@ -430,18 +430,18 @@ export function countTickets({ items }: Items): number {
   return items.reduce((sum, { tickets }) => sum + tickets.length, 0);
 }
 
-export function totalPrice({ items }: Items): number {
+export function computeTotal({ items }: Items): number {
   return items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0);
 }
 
 /** Returns the original result of the buy, marked as `voided` if the sale has been refunded since. */
-export function saleResult(sale: NewSale & { readonly status?: Status }): CommandResult {
+export function toBuyResult(sale: NewSale & { readonly status?: Status }): CommandResult {
   return {
     ok: true,
     op: 'buy',
-    sale: saleId(sale),
-    items: soldItems(sale),
-    total: totalPrice(sale),
+    sale: formatSaleId(sale),
+    items: toSoldItems(sale),
+    total: computeTotal(sale),
     payment: sale.payment,
     shift: sale.shift,
     remaining: sale.remaining,
@@ -450,12 +450,12 @@ export function saleResult(sale: NewSale & { readonly status?: Status }): Comman
   };
 }
 
-export function sameItems({ items }: Sale, requestedItems: readonly BuyItem[]): boolean {
+export function hasSameItems({ items }: Sale, requestedItems: readonly BuyItem[]): boolean {
   return (
     requestedItems.length === items.length &&
     items.every((soldItem, index) => {
       const item = requestedItems[index]!;
-      return item.event === soldItem.pool.spec.id && item.category === itemCategory(soldItem).id && item.n === soldItem.tickets.length;
+      return item.event === soldItem.pool.spec.id && item.category === findCategory(soldItem).id && item.n === soldItem.tickets.length;
     })
   );
 }
@@ -466,7 +466,7 @@ export function sameItems({ items }: Sale, requestedItems: readonly BuyItem[]): 
  * @param isUsed reports whether somebody was admitted with the ticket at this index in the sale
  * @throws InvariantError if the row is a cancelled request and not a sale
  */
-export function saleView(
+export function toSaleView(
   sale: Sale,
   reversals: readonly Reversal[],
   findAdmission: (ticketIndex: number) => Admission | undefined,
@@ -476,7 +476,7 @@ export function saleView(
   let ticketIndex = 0;
   const items = sale.items.map((item) => {
     const { pool, price, tickets } = item;
-    const category = itemCategory(item);
+    const category = findCategory(item);
     const first = ticketIndex;
     ticketIndex += tickets.length;
     const admissions = tickets.map((_, index) => findAdmission(first + index));
@@ -499,24 +499,24 @@ export function saleView(
     };
   });
   return {
-    sale: saleId(sale),
+    sale: formatSaleId(sale),
     requestId,
     slot,
     kiosk,
     clerk,
     at,
     status,
-    total: totalPrice(sale),
+    total: computeTotal(sale),
     payment,
     shift,
     receipts,
     reversals: reversals.map(({ ticketIndexes, at, slot, kiosk, clerk, approver, reason }) => {
       const part = selectTickets(sale, ticketIndexes);
-      return { at, slot, kiosk, clerk, approver, reason, total: totalPrice(part), items: soldItems(part) };
+      return { at, slot, kiosk, clerk, approver, reason, total: computeTotal(part), items: toSoldItems(part) };
     }),
     ...(sale.replacements.length > 0 && {
       replacements: sale.replacements.map(({ ticketIndex, copy, slot, at, kiosk, clerk }) => {
-        const { event, tickets } = soldItems(selectTickets(sale, [ticketIndex]))[0]!;
+        const { event, tickets } = toSoldItems(selectTickets(sale, [ticketIndex]))[0]!;
         return { event, number: tickets[0]!, copy, slot, at, kiosk, clerk };
       }),
     }),

@@ -136,7 +136,7 @@ export class Shifts {
     const existing = this.findOpen(kiosk, clerk);
     if (existing !== null) return createRefusal('shift', 'not_allowed', messageFields('shift_elsewhere', clerk, existing.shift, kiosk));
     this.lastShift += 1;
-    this.open.set(this.lastShift, newShift(this.lastShift, slot, { kiosk, clerk, at }, float));
+    this.open.set(this.lastShift, createOpenShift(this.lastShift, slot, { kiosk, clerk, at }, float));
     return { ok: true, op: 'shift', shift: this.lastShift, expected: float, slot };
   }
 
@@ -185,7 +185,7 @@ export function refuseShiftNotOpen(op: Command['op'], shift: number, view: Shift
 }
 
 /** Returns a shift that has just been opened, with `float` cents in its drawer. */
-export function newShift(
+export function createOpenShift(
   shift: number,
   slot: Slot,
   { kiosk, clerk, at }: Pick<Command, 'kiosk' | 'clerk' | 'at'>,

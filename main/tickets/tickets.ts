@@ -37,7 +37,7 @@ import { ResultTable, type StoredResult } from './resultTable';
 import { Reversals } from './reversals';
 import { Roster } from './roster';
 import { Rows } from './rows';
-import { findTicketIndex, listSecrets, type Sale, Sales, saleResult, saleView, sameItems, soldItems } from './sales';
+import { findTicketIndex, hasSameItems, listSecrets, type Sale, Sales, toBuyResult, toSaleView, toSoldItems } from './sales';
 import { Shifts } from './shifts';
 
 /** For how many slots the result of a command is kept. Sales and membership changes are kept permanently. */
@@ -73,7 +73,7 @@ function findHandler({ op }: Command): CommandHandler<Command> {
 }
 
 /** If the command reports what a kiosk has executed offline, returns the client's original request. Otherwise it returns null. */
-function offlineRequest(command: Command): Command | null {
+function toOriginalRequest(command: Command): Command | null {
   if (!('offline' in command) || command.offline === undefined) return null;
   const { offline: requestId, ...rest } = command;
   return { ...rest, requestId };
@@ -140,7 +140,7 @@ export class Tickets implements State {
     this.roster = new Roster(head.roster);
     this.sales = new Sales(this.inventory.pools, () => this.siteLocality!.currency, restoreRows('sales'), head.replacements);
     this.reversals = new Reversals(restoreRows('undone'));
-    for (const row of this.reversals.salesCancelledAfterClose()) removeFromShift(this, this.sales.at(row));
+    for (const row of this.reversals.listCancelledAfterClose()) removeFromShift(this, this.sales.read(row));
     this.admissions = new Admissions(restoreRows('admissions'));
     this.permanentResults = new ResultTable(Number.POSITIVE_INFINITY, restoreRows('lasting'));
     this.recentResults = new ResultTable(RESULTS_KEPT_SLOTS, restoreRows('refusals'));
@@ -293,7 +293,7 @@ export class Tickets implements State {
   }
 
   view(sale: Sale): SaleView {
-    return saleView(
+    return toSaleView(
       sale,
       this.reversals.findBySale(sale.row),
       (ticketIndex) => this.admissions.find({ sale: sale.row, ticketIndex })?.admission,
@@ -335,7 +335,7 @@ export class Tickets implements State {
         resolved.push(originalItem);
         continue;
       }
-      const pool = event === undefined ? this.inventory.defaultPool(now) : this.inventory.get(event);
+      const pool = event === undefined ? this.inventory.findDefaultPool(now) : this.inventory.get(event);
       if (pool === undefined) return { ok: false, refusal: unknownEventMessage(event ?? '', this.inventory.ids) };
       const categoryId = category ?? pool.categories[0]?.id;
       if (categoryId === undefined || pool.indexOf(categoryId) === -1)
@@ -348,7 +348,7 @@ export class Tickets implements State {
   /** Returns the items of the buy with this id, or null if the log does not have it. */
   findItems(id: RequestId): readonly BuyItem[] | null {
     const sale = this.sales.findByRequest(id);
-    if (sale !== null) return sale.status === 'never' ? null : soldItems(sale).map(({ event, category, n }) => ({ event, category, n }));
+    if (sale !== null) return sale.status === 'never' ? null : toSoldItems(sale).map(({ event, category, n }) => ({ event, category, n }));
     const stored = this.findStoredResult(id);
     if (stored?.result.op !== 'buy') return null;
     const [, items] = JSON.parse(stored.fingerprint) as ['buy', BuyItem[]];
@@ -383,7 +383,7 @@ export class Tickets implements State {
         return [];
       case 'version':
         if (this.version < COUNTER_VERSION && value.version >= COUNTER_VERSION)
-          for (const pool of this.inventory.pools) pool.keepIdChecks();
+          for (const pool of this.inventory.pools) pool.migrateIdChecks();
         this.version = Math.max(this.version, value.version);
         return [];
       case 'configuration':
@@ -424,7 +424,7 @@ export class Tickets implements State {
     if (command.op === 'lend' || command.op === 'settle') return this.applyCommand(command, slot, index);
     const storedResult = this.findEarlierResult(command);
     if (storedResult !== null) return { ...storedResult, duplicate: true };
-    const request = offlineRequest(command);
+    const request = toOriginalRequest(command);
     if (request !== null) return this.applyReport(command, request, slot, index);
     const result = this.isExpired(command) ? refuseExpired(command) : this.applyCommand(command, slot, index);
     // Store the result, with two exceptions. A successful buy is already recorded among the sales, and a `lent` refusal is not final
@@ -454,9 +454,9 @@ export class Tickets implements State {
     const sale = this.sales.findByRequest(command.requestId);
     if (sale !== null) {
       if (sale.status === 'never') return command.op === 'change' ? refuseWithdrawn() : refuseCancelled(command);
-      if (command.op !== 'buy' || !sameItems(sale, command.items)) return refuseReusedId(command);
+      if (command.op !== 'buy' || !hasSameItems(sale, command.items)) return refuseReusedId(command);
       if (sale.status === 'cancelled') return refuseCancelled(command);
-      return saleResult(sale);
+      return toBuyResult(sale);
     }
     const stored = this.findStoredResult(command.requestId);
     if (stored === null) return null;

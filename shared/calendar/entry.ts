@@ -40,6 +40,6 @@ export interface CalendarFile {
 }
 
 /** Returns the prefix of the `uid` that is generated for an entry with this name if it has no UID of its own. */
-export function madeUpUidPrefix(name: string): string {
+export function formatGeneratedUidPrefix(name: string): string {
   return `~${name}/`;
 }

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { findSchoolPrefix, guessFixtures, matchesWords } from './games';
+import { findSchoolPrefix, guessMatchups, matchesWords } from './games';
 
 function listVenues(sitePlace: string, ...games: string[]): string {
   const entries = games.map((game) => ({ uid: game, starts: '', name: game.split('|')[0]!, place: game.split('|')[1] ?? '' }));
-  return guessFixtures(entries, sitePlace)
+  return guessMatchups(entries, sitePlace)
     .map(({ venue }) => venue)
     .join(' ');
 }

@@ -4,7 +4,7 @@ import type { CalendarEntry } from './entry';
 export type Venue = 'home' | 'away' | 'elsewhere';
 
 /** What a calendar shows about one of its games. */
-export interface Fixture {
+export interface Matchup {
   readonly venue: Venue;
   /** The other team or, if the entry is not a game, its whole name. */
   readonly opponent: string;
@@ -39,19 +39,19 @@ function splitTeams(name: string): { readonly first: string; readonly second: st
  * neutral ground, so it means home only at the site's place or, if no entry names that, in the most frequent town. Some feeds, such as
  * those of PrestoSports, name the visitor first with "vs" too.
  */
-export function guessFixtures(entries: readonly CalendarEntry[], sitePlace: string): Fixture[] {
+export function guessMatchups(entries: readonly CalendarEntry[], sitePlace: string): Matchup[] {
   const teams = entries.map(({ name }) => splitTeams(name));
   const ownTeam = findMostFrequent(teams.flatMap((pair) => (pair === null ? [] : [pair.first, pair.second])));
   const ownGames = teams.filter((pair) => pair?.first === ownTeam || pair?.second === ownTeam);
   const hasOwnTeam = ownGames.length > Math.max(2, teams.length / 2);
   const isOwnSecond = teams.map((pair) => hasOwnTeam && pair?.second === ownTeam);
   const isHost = teams.map((pair, index) => pair?.isAt === true && isOwnSecond[index]!);
-  const namesSite = (text: string) => toWords(sitePlace).length > 0 && matchesWords(text, sitePlace);
+  const mentionsSite = (text: string) => toWords(sitePlace).length > 0 && matchesWords(text, sitePlace);
   const isAway = entries.map(({ name }, index) => {
     const pair = teams[index];
-    return /[[(]away[\])]/i.test(name) || (pair?.isAt === true && !isHost[index] && !namesSite(pair.second));
+    return /[[(]away[\])]/i.test(name) || (pair?.isAt === true && !isHost[index] && !mentionsSite(pair.second));
   });
-  const isAtSite = entries.map(({ place }, index) => !isAway[index] && namesSite(place));
+  const isAtSite = entries.map(({ place }, index) => !isAway[index] && mentionsSite(place));
   const towns = entries.map(({ place }) => toWords(place.split(/[,/]/)[0]!).join(' '));
   const homeTown = findMostFrequent(towns.filter((_, index) => !isAway[index]));
   const isHome = [isAtSite, isHost].find((flags) => flags.includes(true)) ?? towns.map((town) => town === homeTown);

@@ -6,14 +6,14 @@ import { isOver } from '../domain/eventTimes';
 import type { EventSpec, Locality } from '../domain/site';
 import { makeSlug } from '../domain/slug';
 import { type LocalizedMessage, localized } from '../i18n/messages';
-import { type CalendarEntry, madeUpUidPrefix } from './entry';
-import { type Fixture, guessFixtures, matchesWords, toWords } from './games';
+import { type CalendarEntry, formatGeneratedUidPrefix } from './entry';
+import { guessMatchups, type Matchup, matchesWords, toWords } from './games';
 
 /** How many characters of a new event's id come from its name. Its month and day follow. A longer id makes a larger QR code. */
 const ID_NAME_LENGTH_MAX = 12;
 
 /** What importing an entry would do. */
-export type Game = Fixture & { readonly entry: CalendarEntry } & (
+export type Game = Matchup & { readonly entry: CalendarEntry } & (
     | {
         readonly status: 'new';
         /** The id that the event will get. */
@@ -47,15 +47,15 @@ export interface GameFilter {
 
 /** Compares a calendar with the site's events at `now`, in ms since 1970. */
 export function planImport(entries: readonly CalendarEntry[], events: readonly EventState[], site: Locality, now: number): Plan {
-  const fixtures = guessFixtures(entries, site.place);
-  const matches = matchEvents(entries, fixtures, events, site.timeZone, now);
+  const matchups = guessMatchups(entries, site.place);
+  const matches = matchEvents(entries, matchups, events, site.timeZone, now);
   const matched = new Set(matches.values());
   const unmatched = events.filter((event) => !matched.has(event) && !event.cancelled && !isOver(event, now));
   const typed = unmatched.filter(({ uid }) => uid === undefined);
   const ids = events.map(({ id }) => id);
   const games = entries.map((entry, index): Game => {
     const event = matches.get(entry);
-    const game = { entry, ...fixtures[index]! };
+    const game = { entry, ...matchups[index]! };
     if (isOver(entry, now) && (event === undefined || isOver(event, now))) return { ...game, status: 'past', event };
     if (entry.cancelled) return { ...game, status: 'cancelled', event };
     if (event === undefined) {
@@ -63,7 +63,7 @@ export function planImport(entries: readonly CalendarEntry[], events: readonly E
       const name = makeSlug(game.opponent, [], 'event').slice(0, ID_NAME_LENGTH_MAX);
       const id = makeSlug(`${name} ${entry.starts.slice(5, 10)}`, ids, 'event');
       ids.push(id);
-      const similar = typed.find((other) => measureGap(entry, other) === 0 || namesVisitor(other, game));
+      const similar = typed.find((other) => measureGap(entry, other) === 0 || mentionsOpponent(other, game));
       return { ...game, status: 'new', id, ...(similar === undefined ? {} : { similar }) };
     }
     if (event.cancelled) return { ...game, status: 'unchanged', event };
@@ -78,7 +78,7 @@ export function planImport(entries: readonly CalendarEntry[], events: readonly E
 /** Finds the event of each entry: by its UID, or else by its name and day. Each event belongs to at most one entry. */
 function matchEvents(
   entries: readonly CalendarEntry[],
-  fixtures: readonly Fixture[],
+  matchups: readonly Matchup[],
   events: readonly EventState[],
   timeZone: string,
   now: number,
@@ -96,10 +96,10 @@ function matchEvents(
     return entries.flatMap((entry, index) => {
       const isOnDay = day !== null && entry.starts.startsWith(day);
       // A made-up UID changes with the day, so the name alone has to find a game that has moved.
-      const hadName = event.uid?.startsWith(madeUpUidPrefix(entry.name)) === true && !isOver(entry, now);
-      const fixture = fixtures[index]!;
-      const isMatch = hadName || (isOnDay && (event.name === entry.name || (event.uid === undefined && namesVisitor(event, fixture))));
-      return isMatch ? [{ entry, event, gap: measureGap(entry, event), isElsewhere: Number(fixture.venue !== 'home') }] : [];
+      const hadName = event.uid?.startsWith(formatGeneratedUidPrefix(entry.name)) === true && !isOver(entry, now);
+      const matchup = matchups[index]!;
+      const isMatch = hadName || (isOnDay && (event.name === entry.name || (event.uid === undefined && mentionsOpponent(event, matchup))));
+      return isMatch ? [{ entry, event, gap: measureGap(entry, event), isElsewhere: Number(matchup.venue !== 'home') }] : [];
     });
   });
   // The nearest time wins, which tells the games of a double-header apart.
@@ -122,7 +122,7 @@ function isSameDay(entry: CalendarEntry, { starts }: EventState, timeZone: strin
 }
 
 /** Reports whether an event's name contains the opponent of a game that is not played away. */
-function namesVisitor(event: EventState, { venue, opponent }: Fixture): boolean {
+function mentionsOpponent(event: EventState, { venue, opponent }: Matchup): boolean {
   return venue !== 'away' && toWords(opponent).length > 0 && matchesWords(event.name, opponent);
 }
 

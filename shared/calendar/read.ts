@@ -2,7 +2,7 @@ import ICAL from 'ical.js';
 import { EVENT_NAME_LENGTH_MAX, UID_LENGTH_MAX } from '../constants';
 import { toLocalIso, toWallClock, wallTimeToEpoch } from '../domain/day';
 import { appError } from '../i18n/messages';
-import { CALENDAR_BYTES_MAX, CALENDAR_MEGABYTES_MAX, type Calendar, type CalendarEntry, madeUpUidPrefix } from './entry';
+import { CALENDAR_BYTES_MAX, CALENDAR_MEGABYTES_MAX, type Calendar, type CalendarEntry, formatGeneratedUidPrefix } from './entry';
 import { findTimeZone } from './timeZones';
 
 const DAY_MS = 86_400_000;
@@ -14,10 +14,10 @@ const HORIZON_MS = 366 * DAY_MS;
 const RESULT_MARK = /^\[[WLTDN]\]\s*/;
 /** The label that Sidearm's feeds put after a game even if it has no sponsor. */
 const EMPTY_SPONSOR = / - Presented by:?$/i;
-const CALLED_OFF = '(?:cancell?ed|postponed|abgesagt)';
-const CALLED_OFF_IN_NAME = new RegExp(`^[[(*]*${CALLED_OFF}\\b[\\])*:\\s–-]*|[\\s,–-]+[[(*]*${CALLED_OFF}[\\])*]*$`, 'i');
+const CANCELLED = '(?:cancell?ed|postponed|abgesagt)';
+const CANCELLED_IN_NAME = new RegExp(`^[[(*]*${CANCELLED}\\b[\\])*:\\s–-]*|[\\s,–-]+[[(*]*${CANCELLED}[\\])*]*$`, 'i');
 /** Matches a cancellation that is a whole line or the last item of a description. "Cancelled if it rains" does not match. */
-const CALLED_OFF_IN_DESCRIPTION = new RegExp(`(?:^|,) *${CALLED_OFF} *$`, 'im');
+const CANCELLED_IN_DESCRIPTION = new RegExp(`(?:^|,) *${CANCELLED} *$`, 'im');
 const ENTITIES = new Map(
   Object.entries({
     amp: '&',
@@ -42,11 +42,11 @@ const ACCENTS = new Map(
 );
 
 /** A date or time as the calendar gives it. */
-interface Stamp {
+interface CalendarTime {
   /** The wall-clock time, as in `toWallClock`. */
   readonly wall: number;
   readonly isDate: boolean;
-  /** Converts a wall-clock time in this stamp's time zone to ms since 1970. */
+  /** Converts a wall-clock time in this time's time zone to ms since 1970. */
   readonly toEpoch: (wall: number) => number;
 }
 
@@ -125,7 +125,7 @@ class EntryReader {
   readonly events: readonly ICAL.Component[];
   /** The VEVENTs that each replace one date of a series, by UID. */
   private readonly exceptions = new Map<string, ICAL.Component[]>();
-  private readonly zones = new Map<string, Stamp['toEpoch']>();
+  private readonly zones = new Map<string, CalendarTime['toEpoch']>();
   /** The time zone of times that name none. */
   private readonly defaultZone: string;
 
@@ -152,7 +152,7 @@ class EntryReader {
 
   /** Yields an entry for each date of an event. @throws Error if the event is unreadable */
   *read(event: ICAL.Component): Generator<CalendarEntry> {
-    const [start] = this.readStamps(event, 'dtstart');
+    const [start] = this.readTimes(event, 'dtstart');
     const name = readName(event);
     if (start === undefined || name === '') throw new Error('an event needs a name and a start');
     // A week without a game is listed like a game.
@@ -161,31 +161,31 @@ class EntryReader {
     const description = readRawValue(event, 'description');
     const isCancelled =
       /^cancell?ed$/i.test(readText(event, 'status')) ||
-      removeCalledOff(readSummary(event)) !== readSummary(event) ||
-      CALLED_OFF_IN_DESCRIPTION.test(description);
+      removeCancelledRemark(readSummary(event)) !== readSummary(event) ||
+      CANCELLED_IN_DESCRIPTION.test(description);
     const details = { name, place: shorten(readText(event, 'location')), ...(isCancelled ? { cancelled: true as const } : {}) };
     const lengthMs = this.readLength(event, start);
-    const saysTba = /\bTB[AD]\b/.test(`${name} ${description}`);
-    const [replaced] = this.readStamps(event, 'recurrence-id');
+    const isTimeTba = /\bTB[AD]\b/.test(`${name} ${description}`);
+    const [replaced] = this.readTimes(event, 'recurrence-id');
     const isSeries = replaced === undefined && (event.hasProperty('rrule') || event.hasProperty('rdate'));
     for (const date of isSeries ? this.expandSeries(event, start) : [start]) {
       const dateInSeries = isSeries ? date : replaced;
       const suffix = dateInSeries === undefined || uid === '' ? '' : `/${this.toSiteDay(dateInSeries)}`;
-      yield { uid: uid + suffix, ...details, ...this.toTimes(date, lengthMs, saysTba) };
+      yield { uid: uid + suffix, ...details, ...this.toTimes(date, lengthMs, isTimeTba) };
     }
   }
 
   /** Yields the dates of a series from today on, without those that are excluded or replaced. */
-  private *expandSeries(event: ICAL.Component, start: Stamp): Generator<Stamp> {
-    const replaced = (this.exceptions.get(readText(event, 'uid')) ?? []).flatMap((other) => this.readStamps(other, 'recurrence-id'));
-    const excluded = new Set([...this.readStamps(event, 'exdate'), ...replaced].map((stamp) => this.toSiteDay(stamp)));
-    const isWanted = (date: Stamp) => date.wall > this.now - 2 * DAY_MS && !excluded.has(this.toSiteDay(date));
+  private *expandSeries(event: ICAL.Component, start: CalendarTime): Generator<CalendarTime> {
+    const replaced = (this.exceptions.get(readText(event, 'uid')) ?? []).flatMap((other) => this.readTimes(other, 'recurrence-id'));
+    const excluded = new Set([...this.readTimes(event, 'exdate'), ...replaced].map((time) => this.toSiteDay(time)));
+    const isWanted = (date: CalendarTime) => date.wall > this.now - 2 * DAY_MS && !excluded.has(this.toSiteDay(date));
     const rule = event.getFirstPropertyValue('rrule');
     if (rule !== null && !(rule instanceof ICAL.Recur)) throw new Error('invalid rule');
-    yield* [start, ...this.readStamps(event, 'rdate')].filter(isWanted);
+    yield* [start, ...this.readTimes(event, 'rdate')].filter(isWanted);
     if (rule === null) return;
     // ical.js gets only wall-clock times, so it can't compare them with an end in UTC.
-    const until = rule.until && this.toStamp(rule.until.toString(), start.toEpoch);
+    const until = rule.until && this.parseTime(rule.until.toString(), start.toEpoch);
     const last = until ? until.toEpoch(until.wall + (until.isDate ? DAY_MS - 1 : 0)) : rule.count ? Infinity : this.now + HORIZON_MS;
     rule.until = null;
     const iterator = rule.iterator(toIcalTime(start.wall));
@@ -197,14 +197,14 @@ class EntryReader {
   }
 
   /** Returns how long an event lasts, in ms, or 0 if it does not say. */
-  private readLength(event: ICAL.Component, start: Stamp): number {
-    const [end] = this.readStamps(event, 'dtend');
+  private readLength(event: ICAL.Component, start: CalendarTime): number {
+    const [end] = this.readTimes(event, 'dtend');
     if (end !== undefined) return start.isDate ? end.wall - start.wall : end.toEpoch(end.wall) - start.toEpoch(start.wall);
     const duration = readText(event, 'duration');
     return /^\+?P.*\d/.test(duration) ? ICAL.Duration.fromString(duration).toSeconds() * 1_000 : 0;
   }
 
-  private toTimes(start: Stamp, lengthMs: number, saysTba: boolean): Pick<CalendarEntry, 'starts' | 'ends' | 'allDay'> {
+  private toTimes(start: CalendarTime, lengthMs: number, isTimeTba: boolean): Pick<CalendarEntry, 'starts' | 'ends' | 'allDay'> {
     const format = (at: number) => toLocalIso(at, this.siteZone);
     const hasEnd = lengthMs >= 60_000 && lengthMs <= HORIZON_MS;
     const days = Math.round(lengthMs / DAY_MS);
@@ -214,26 +214,26 @@ class EntryReader {
     if (!start.isDate && !(midnight % DAY_MS === 0 && isWholeDays)) {
       const at = start.toEpoch(start.wall);
       midnight = toWallClock(at, this.siteZone);
-      const isAllDay = midnight % DAY_MS === 0 && (saysTba || !hasEnd || days >= 1);
+      const isAllDay = midnight % DAY_MS === 0 && (isTimeTba || !hasEnd || days >= 1);
       if (!isAllDay) return { starts: format(at), ...(hasEnd ? { ends: format(at + lengthMs) } : {}) };
     }
     const formatDay = (day: number) => format(wallTimeToEpoch(midnight + day * DAY_MS, this.siteZone));
     return { starts: formatDay(0), allDay: true, ...(hasEnd && days > 1 ? { ends: formatDay(days) } : {}) };
   }
 
-  private toSiteDay({ wall, isDate, toEpoch }: Stamp): string {
+  private toSiteDay({ wall, isDate, toEpoch }: CalendarTime): string {
     return new Date(isDate ? wall : toWallClock(toEpoch(wall), this.siteZone)).toISOString().slice(0, 10);
   }
 
-  private readStamps(event: ICAL.Component, name: string): Stamp[] {
+  private readTimes(event: ICAL.Component, name: string): CalendarTime[] {
     return event.getAllProperties(name).flatMap((property) => {
       const [, { tzid }, , ...values] = property.toJSON();
-      return values.map((value: unknown) => this.toStamp(String(value), (wall) => this.findZone(tzid || this.defaultZone)(wall)));
+      return values.map((value: unknown) => this.parseTime(String(value), (wall) => this.findZone(tzid || this.defaultZone)(wall)));
     });
   }
 
   /** Parses a time in ical.js's notation. Unlike ical.js, it accepts a date that is not marked as one, and refuses February 30. */
-  private toStamp(text: string, toEpoch: Stamp['toEpoch']): Stamp {
+  private parseTime(text: string, toEpoch: CalendarTime['toEpoch']): CalendarTime {
     const [, date, time, utc] = /^(2\d{3}-\d\d-\d\d|19\d\d-\d\d-\d\d)(?:T(\d\d:\d\d):\d{0,2}(Z)?)?/.exec(text) ?? [];
     const wall = Date.parse(`${date}T${time ?? '00:00'}:00Z`);
     if (new Date(wall).toISOString().slice(0, 10) !== date) throw new Error('no such date');
@@ -241,7 +241,7 @@ class EntryReader {
   }
 
   /** @throws Error if the zone is neither well known nor defined in the file */
-  private findZone(tzid: string): Stamp['toEpoch'] {
+  private findZone(tzid: string): CalendarTime['toEpoch'] {
     if (!this.zones.has(tzid)) {
       const own = this.calendar.getTimeZoneByID(tzid);
       const hasRules = Boolean(own?.component.getFirstSubcomponent());
@@ -271,15 +271,15 @@ function readSummary(event: ICAL.Component): string {
 }
 
 /** Removes a remark such as "CANCELLED" if punctuation, capitals or "A vs B" set it apart from the name. "Cancelled Culture" is kept. */
-function removeCalledOff(summary: string): string {
-  const remark = CALLED_OFF_IN_NAME.exec(summary)?.[0] ?? '';
-  const name = summary.replace(CALLED_OFF_IN_NAME, '');
+function removeCancelledRemark(summary: string): string {
+  const remark = CANCELLED_IN_NAME.exec(summary)?.[0] ?? '';
+  const name = summary.replace(CANCELLED_IN_NAME, '');
   const isSetApart = /[^\p{L}\s]/u.test(remark) || (remark === remark.toUpperCase() && name !== name.toUpperCase());
   return isSetApart || /^$|\s(vs?\.?|gegen)\s/i.test(name) ? name : summary;
 }
 
 function readName(event: ICAL.Component): string {
-  return shorten(removeCalledOff(readSummary(event)));
+  return shorten(removeCancelledRemark(readSummary(event)));
 }
 
 /** Decodes HTML entities, which feeds copy from their web pages, and replaces control characters and runs of white space by one space. */
@@ -309,7 +309,7 @@ function makeUidsUnique(entries: readonly CalendarEntry[]): CalendarEntry[] {
   for (const { uid } of distinct) count(uid);
   return distinct.map((entry) => {
     if (counts.get(entry.uid) === 1 && entry.uid !== '' && entry.uid.length <= UID_LENGTH_MAX) return entry;
-    const nameAndDay = madeUpUidPrefix(entry.name) + entry.starts.slice(0, 10);
+    const nameAndDay = formatGeneratedUidPrefix(entry.name) + entry.starts.slice(0, 10);
     return { ...entry, uid: `${nameAndDay}/${count(nameAndDay)}` };
   });
 }

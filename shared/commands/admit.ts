@@ -34,7 +34,7 @@ const ticketNumberSchema = z
     replacement: z.int().min(0).optional(),
   })
   .refine(({ sale, number }) => (sale ?? number) !== undefined, 'give a sale or a ticket number');
-/** How a request names a ticket. It has exactly one of these fields; see `namesOneTicket`. */
+/** How a request names a ticket. It has exactly one of these fields; see `hasCodeOrTicket`. */
 export const ticketFields = { code: codeSchema.optional(), ticket: ticketNumberSchema.optional() };
 const requestSchema = z
   .strictObject({
@@ -47,7 +47,7 @@ const requestSchema = z
     gate: nameIdSchema.optional(),
     ...requestFields,
   })
-  .refine(namesOneTicket, 'give either a code or a ticket');
+  .refine(hasCodeOrTicket, 'give either a code or a ticket');
 export const gateQuerySchema = z.strictObject({ ticket: ticketNumberSchema, action: actionSchema, gate: nameIdSchema.optional() });
 const commandSchema = z.strictObject({
   op: opSchema,
@@ -125,7 +125,7 @@ export const admit = {
     };
   },
   formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported, offline, manual }: ResponseTo<AdmitResult>) =>
-    `${ACTION_TEXTS[action]}${manual ? ' (manual)' : ''}${action === 'in' ? idCheckText(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`} (${requestId})`,
+    `${ACTION_TEXTS[action]}${manual ? ' (manual)' : ''}${action === 'in' ? formatIdCheck(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`} (${requestId})`,
   view: defineLogView({
     command: ({ sale, event, number, action, manual }: AdmitCommand) => ({
       sale,
@@ -140,7 +140,7 @@ export const admit = {
   }),
 } as const satisfies LoggedDefinition;
 
-export function namesOneTicket({ code, ticket }: { readonly code?: unknown; readonly ticket?: unknown }): boolean {
+export function hasCodeOrTicket({ code, ticket }: { readonly code?: unknown; readonly ticket?: unknown }): boolean {
   return (code === undefined) !== (ticket === undefined);
 }
 
@@ -163,6 +163,6 @@ export function parseCodeOrNumber(
   };
 }
 
-export function idCheckText(check: string | null): string {
+export function formatIdCheck(check: string | null): string {
   return check === null ? '' : `, ${check}: check ID`;
 }

@@ -120,12 +120,12 @@ export const buy = {
     if (lines.length > MAX_ITEMS_PER_BUY) throw new ParseError(`one buy takes at most ${MAX_ITEMS_PER_BUY} lines, not ${lines.length}`);
     const items = lines.map(parseItem);
     const ticketCount = items.reduce((total, item) => total + item.n, 0);
-    if (ticketCount > MAX_TICKETS_PER_BUY) throw new ParseError(tooManyTicketsText(String(ticketCount)));
+    if (ticketCount > MAX_TICKETS_PER_BUY) throw new ParseError(formatTooManyTickets(String(ticketCount)));
     return { op: 'buy', items, ...parsePayment(options, currency), ...parseHold(options), ...parseRequestOptions(options) };
   },
   formatResponse({ items, sale, total, payment, remaining, event, requestId, unreported }: BuyResponse, currency): string {
     const itemsText = items.map((item) => `${formatTickets(item.tickets)} ${item.event}/${item.category}`).join(' + ');
-    return `sold ${itemsText} -> sale ${sale}, total ${formatPlainAmount(total, currency)}${paymentText(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
+    return `sold ${itemsText} -> sale ${sale}, total ${formatPlainAmount(total, currency)}${formatPayment(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
   },
   view: defineLogView({
     command: ({ items, own }: BuyCommand) => ({
@@ -155,13 +155,13 @@ function parseItem([countText, target, ...extra]: readonly string[], index: numb
   const quantity = parseDigits(countText);
   if (Number.isNaN(quantity) || quantity < 1)
     throw new ParseError(`the number of tickets is a whole number from 1 to ${MAX_TICKETS_PER_BUY}, not ${quote(countText)}`);
-  if (quantity > MAX_TICKETS_PER_BUY) throw new ParseError(tooManyTicketsText(countText));
+  if (quantity > MAX_TICKETS_PER_BUY) throw new ParseError(formatTooManyTickets(countText));
   if (target !== undefined) return { n: quantity, ...parseEventCategory(target) };
   if (index > 0) throw new ParseError(`after + comes a number and event/category, for example + ${quantity} match/child`);
   return { n: quantity };
 }
 
-function tooManyTicketsText(countText: string): string {
+function formatTooManyTickets(countText: string): string {
   return `one buy takes at most ${MAX_TICKETS_PER_BUY} tickets, not ${countText}`;
 }
 
@@ -191,7 +191,7 @@ function parsePayment(options: ReadonlyMap<string, string>, currency: string | n
 }
 
 /** Describes a payment as a suffix for a line of text. Returns an empty string if the exact amount was paid in cash. */
-export function paymentText({ kind, given, change, rounding }: PaymentDetails, total: number, currency: string): string {
+export function formatPayment({ kind, given, change, rounding }: PaymentDetails, total: number, currency: string): string {
   if (kind === 'card') return ' by card';
   if (kind === 'split') return ` (${formatPlainAmount(given, currency)} in cash, ${formatPlainAmount(total - given, currency)} by card)`;
   const roundedCashText = rounding === 0 ? '' : `, in cash ${formatPlainAmount(given - change, currency)}`;

@@ -4,7 +4,7 @@ import type { RequestId } from '../domain/ids';
 import { hostSchema, portSchema } from '../domain/site';
 import { type AppliedResult, type Definition, defineLogView, type LoggedDefinition } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
-import { ParseError, parseKioskAndAddress, parseRequestOptions, REQUEST_OPTIONS, splitOptions, unexpectedWordText } from './parsing';
+import { formatUnexpectedWord, ParseError, parseKioskAndAddress, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 import { quote } from './typedText';
 
 const CHANGES = ['add', 'remove', 'readmit', 'leader', 'address'] as const;
@@ -66,7 +66,7 @@ export const change = {
   ],
   parse([word, ...words]): ChangeRequest {
     const kind = CHANGES.find((candidate) => candidate === word);
-    if (kind === undefined) throw new ParseError(`say which change: change ${CHANGES.join('|')} <kiosk_id>${unexpectedWordText(word)}`);
+    if (kind === undefined) throw new ParseError(`say which change: change ${CHANGES.join('|')} <kiosk_id>${formatUnexpectedWord(word)}`);
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
     if (kind !== 'add' && kind !== 'address' && positional.length > 1)
       throw new ParseError(`change ${kind} takes a kiosk id alone; what is ${quote(positional.slice(1).join(' '))}?`);

@@ -6,6 +6,7 @@ import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
 import { defineLogView } from './definition';
 import { commandFields, requestFields } from './fields';
 import {
+  formatUnexpectedWord,
   idToDisplayName,
   NAME_LENGTH_MAX,
   ParseError,
@@ -14,7 +15,6 @@ import {
   requireOneArgument,
   splitFreeText,
   splitOptions,
-  unexpectedWordText,
 } from './parsing';
 import { quote } from './typedText';
 
@@ -105,12 +105,12 @@ export const clerk = {
         return { op: 'clerk', action: { kind: 'change', target, active: kind === 'enable' }, ...requestOptions };
       }
       default:
-        throw new ParseError(`say what to do with which clerk: clerk add|change|disable|enable <id>${unexpectedWordText(kind)}`);
+        throw new ParseError(`say what to do with which clerk: clerk add|change|disable|enable <id>${formatUnexpectedWord(kind)}`);
     }
   },
   formatResponse: ({ clerk: id, requestId }: ResponseTo<ClerkResult>) => `clerk ${id}: done (${requestId})`,
   view: defineLogView({
-    command: ({ op, action }: ClerkCommand) => ({ change: describeClerkAction(action), action: { op, action: withoutPin(action) } }),
+    command: ({ op, action }: ClerkCommand) => ({ change: formatClerkAction(action), action: { op, action: withoutPin(action) } }),
     result: (_: ClerkResult) => ({}),
     commandText: ({ change }) => `clerk ${change}`,
   }),
@@ -144,7 +144,7 @@ function withoutPin(action: ClerkAction): ClerkActionView {
   return { ...rest, newPin: action.kind === 'change' && pin !== undefined };
 }
 
-function describeClerkAction(action: ClerkAction): string {
+function formatClerkAction(action: ClerkAction): string {
   const { kind, target, name, permissions, pin } = action;
   const parts = [
     name === undefined ? '' : `name ${name}`,

@@ -6,9 +6,9 @@ import { type AppliedResult, defineLogView, type EntryDefinition } from './defin
 import { commandFields } from './fields';
 
 /** The fields that describe a new kiosk: its keys, its name, and the address that it had when it joined. */
-export const newcomerFields = { enrolment: enrolmentSchema, name: z.string().min(1).max(80), host: hostSchema, port: portSchema };
+export const newKioskFields = { enrolment: enrolmentSchema, name: z.string().min(1).max(80), host: hostSchema, port: portSchema };
 
-const commandSchema = z.strictObject({ op: z.literal('enrol'), ...commandFields, ...newcomerFields });
+const commandSchema = z.strictObject({ op: z.literal('enrol'), ...commandFields, ...newKioskFields });
 
 export type EnrolCommand = z.infer<typeof commandSchema>;
 

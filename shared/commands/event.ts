@@ -6,6 +6,7 @@ import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
 import { defineLogView } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import {
+  formatUnexpectedWord,
   idToDisplayName,
   NAME_LENGTH_MAX,
   ParseError,
@@ -17,7 +18,6 @@ import {
   requireOneArgument,
   splitFreeText,
   splitOptions,
-  unexpectedWordText,
 } from './parsing';
 import { quote } from './typedText';
 
@@ -113,7 +113,7 @@ export const event = {
     if (kind === 'import') throw new ParseError('in the window, import a calendar under Events');
     const hasDetails = kind === 'create' || kind === 'change';
     if (!hasDetails && kind !== 'open' && kind !== 'close' && kind !== 'cancel')
-      throw new ParseError(`say what to do with which event: event create|open|close|cancel|change <id>${unexpectedWordText(kind)}`);
+      throw new ParseError(`say what to do with which event: event create|open|close|cancel|change <id>${formatUnexpectedWord(kind)}`);
     const { before, text } = hasDetails ? splitFreeText(words, 'name', NAME_LENGTH_MAX) : { before: words, text: undefined };
     const { positional, options } = splitOptions(before, [
       ...REQUEST_OPTIONS,
@@ -130,7 +130,7 @@ export const event = {
       action: { op, action },
     }),
     result: (_: EventResult) => ({}),
-    commandText: ({ event, action: { action } }, currency) => `event ${action.kind} ${event}${eventDetailsText(action, currency)}`,
+    commandText: ({ event, action: { action } }, currency) => `event ${action.kind} ${event}${formatEventDetails(action, currency)}`,
   }),
 } as const satisfies LoggedDefinition;
 
@@ -252,10 +252,10 @@ function parseEventTime(text: string, option: string): string {
   return parsed.data;
 }
 
-function eventDetailsText(action: EventAction, currency: string): string {
+function formatEventDetails(action: EventAction, currency: string): string {
   if (action.kind === 'create') {
     const { capacity, categories, keep } = action.event;
-    return `: ${capacity} tickets, ${priceListText(categories, currency)}${keep ? `, keep ${keep} at each kiosk` : ''}`;
+    return `: ${capacity} tickets, ${formatPriceList(categories, currency)}${keep ? `, keep ${keep} at each kiosk` : ''}`;
   }
   if (action.kind !== 'change') return '';
   const parts = [
@@ -267,12 +267,12 @@ function eventDetailsText(action: EventAction, currency: string): string {
     action.capacity === undefined ? '' : `${action.capacity} tickets`,
     action.reentry === undefined ? '' : action.reentry ? 'people may come back' : 'nobody comes back',
     action.keep === undefined ? '' : `keep ${action.keep} at each kiosk`,
-    priceListText(action.categories ?? [], currency),
-    priceListText(
+    formatPriceList(action.categories ?? [], currency),
+    formatPriceList(
       (action.prices ?? []).map(({ category, price }) => ({ id: category, price })),
       currency,
     ),
-    (action.quotas ?? []).map(({ category, quota }) => `${category} ${quotaText(quota)}`).join(', '),
+    (action.quotas ?? []).map(({ category, quota }) => `${category} ${formatQuota(quota)}`).join(', '),
     action.idChecks === undefined ? '' : `check ID for ${action.idChecks.join(' and ') || 'nobody'}`,
   ];
   return `: ${parts.filter((part) => part !== '').join(', ')}`;
@@ -283,15 +283,15 @@ export function formatStart({ starts, allDay }: Pick<Extract<EventAction, { kind
   return allDay ? `${starts?.split('T')[0]} (time TBA)` : (starts ?? 'no date');
 }
 
-function quotaText(quota: number | null): string {
+function formatQuota(quota: number | null): string {
   return quota === null ? 'without a quota' : `at most ${quota}`;
 }
 
-function priceListText(categories: readonly Omit<CategorySpec, 'name'>[], currency: string): string {
+function formatPriceList(categories: readonly Omit<CategorySpec, 'name'>[], currency: string): string {
   return categories
     .map(
       ({ id, price, quota, checkId }) =>
-        `${id} ${formatPlainAmount(price, currency)}${quota === undefined ? '' : ` (${quotaText(quota)})`}${checkId ? ' (check ID)' : ''}`,
+        `${id} ${formatPlainAmount(price, currency)}${quota === undefined ? '' : ` (${formatQuota(quota)})`}${checkId ? ' (check ID)' : ''}`,
     )
     .join(', ');
 }

@@ -5,7 +5,7 @@ import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
 import { defineLogView } from './definition';
 import { commandFields, requestFields } from './fields';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
-import { type OfflineSalesReport, reportText } from './settle';
+import { formatSalesReport, type OfflineSalesReport } from './settle';
 
 const opSchema = z.literal('import');
 /** `file` is a full path on the kiosk's machine. */
@@ -34,11 +34,11 @@ export const importLedger = {
     if (positional.length === 0) throw new ParseError('say which file: import <full path of ledger.db>');
     return { op: 'import', file: positional.join(' '), ...parseRequestOptions(options) };
   },
-  formatResponse: (response: ResponseTo<ImportResult>) => `imported: ${reportText(response)} (${response.requestId})`,
+  formatResponse: (response: ResponseTo<ImportResult>) => `imported: ${formatSalesReport(response)} (${response.requestId})`,
   view: defineLogView({
     command: (_: ImportCommand) => ({}),
     result: ({ sales, notes }: ImportResult) => ({ sales, notes }),
     commandText: () => 'import',
-    resultText: reportText,
+    resultText: formatSalesReport,
   }),
 } as const satisfies LoggedDefinition;

@@ -149,7 +149,7 @@ export function idToDisplayName(id: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-export function unexpectedWordText(word: string | undefined): string {
+export function formatUnexpectedWord(word: string | undefined): string {
   return word === undefined ? '' : `, not ${quote(word)}`;
 }
 

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { saleIdSchema } from '../domain/ids';
 import { formatPlainAmount } from '../domain/money';
 import { type PaymentDetails, paymentSchema } from '../domain/payment';
-import { paymentText } from './buy';
+import { formatPayment } from './buy';
 import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
 import { defineLogView } from './definition';
 import { commandFields, requestFields } from './fields';
@@ -36,7 +36,7 @@ export const payment = {
     return { op: 'payment', sale: parseSaleId(sale), payment: parsePaymentKind(kind, currency), ...parseRequestOptions(options) };
   },
   formatResponse: ({ sale, total, payment: paid, requestId }: ResponseTo<PaymentResult>, currency) =>
-    `sale ${sale}: ${formatPlainAmount(total, currency)}${paymentText(paid, total, currency) || ' in cash'} (${requestId})`,
+    `sale ${sale}: ${formatPlainAmount(total, currency)}${formatPayment(paid, total, currency) || ' in cash'} (${requestId})`,
   view: defineLogView({
     command: ({ sale }: PaymentCommand) => ({ sale }),
     result: ({ sale, total, payment }: PaymentResult) => ({ sale, total, payment }),

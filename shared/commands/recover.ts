@@ -22,8 +22,8 @@ const requestSchema = z.strictObject({
  * The tickets that a recovery withholds from sale, because they may have been sold in the lost part of the log. For each event, all free
  * numbers are withheld from the start of the selling order up to `upTo`.
  */
-export const withheldRangesSchema = z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(1).max(MAX_CAPACITY) })).max(200);
-export type WithheldRanges = z.infer<typeof withheldRangesSchema>;
+export const heldBackRangesSchema = z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(1).max(MAX_CAPACITY) })).max(200);
+export type HeldBackRanges = z.infer<typeof heldBackRangesSchema>;
 
 export type RecoverRequest = z.infer<typeof requestSchema>;
 export interface RecoverResponse {

@@ -60,11 +60,11 @@ export const settle = {
     command: ({ reserve }: SettleCommand) => ({ reserve }),
     result: ({ sales, notes, freed }: SettleResult) => ({ sales, notes, freed }),
     commandText: ({ reserve }) => `settle ${reserve}`,
-    resultText: (result) => `${formatTicketNumbers(result.freed)} back, ${reportText(result)}`,
+    resultText: (result) => `${formatTicketNumbers(result.freed)} back, ${formatSalesReport(result)}`,
   }),
 } as const satisfies EntryDefinition;
 
-export function reportText({ sales, notes }: OfflineSalesReport): string {
+export function formatSalesReport({ sales, notes }: OfflineSalesReport): string {
   const saleTexts = sales.map(
     ({ sale, items }) => `sale ${sale} ${items.map(({ event, tickets }) => `${event} ${formatTicketRanges(tickets)}`).join(' + ')}`,
   );

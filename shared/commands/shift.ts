@@ -8,6 +8,7 @@ import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
 import { defineLogView } from './definition';
 import { commandFields, offlineFields, requestFields } from './fields';
 import {
+  formatUnexpectedWord,
   ParseError,
   parseAmount,
   parseInteger,
@@ -16,7 +17,6 @@ import {
   requireOneArgument,
   splitFreeText,
   splitOptions,
-  unexpectedWordText,
 } from './parsing';
 
 const buildActionSchema = <Shift extends z.ZodType>(shift: Shift) =>
@@ -86,12 +86,12 @@ export const shift = {
         return { op: 'shift', action: { kind, ...parseShiftNumber(options), cents, reason }, ...parseRequestOptions(options) };
       }
       default:
-        throw new ParseError(`say what to do with the drawer: shift open|close|in|out <money>${unexpectedWordText(kind)}`);
+        throw new ParseError(`say what to do with the drawer: shift open|close|in|out <money>${formatUnexpectedWord(kind)}`);
     }
   },
   formatResponse({ shift: number, expected, closed, requestId }: ShiftResponse, currency) {
     const openText = expected === undefined ? 'done' : `${formatPlainAmount(expected, currency)} in the drawer`;
-    return `shift ${number || 'opened offline'}: ${closed === undefined ? openText : drawerCountText(closed, currency)} (${requestId})`;
+    return `shift ${number || 'opened offline'}: ${closed === undefined ? openText : formatDrawerCount(closed, currency)} (${requestId})`;
   },
   view: defineLogView({
     command: ({ op, action }: ShiftCommand) => ({ action: { op, action } }),
@@ -101,7 +101,7 @@ export const shift = {
       if (action.kind === 'close') return `shift close ${action.shift}`;
       return `shift ${action.kind} ${formatPlainAmount(action.cents, currency)} (${action.reason})`;
     },
-    resultText: ({ shift, closed }, currency) => (closed === undefined ? `shift ${shift}` : drawerCountText(closed, currency)),
+    resultText: ({ shift, closed }, currency) => (closed === undefined ? `shift ${shift}` : formatDrawerCount(closed, currency)),
   }),
 } as const satisfies LoggedDefinition;
 
@@ -114,7 +114,7 @@ function parseShiftNumber(options: ReadonlyMap<string, string>): { shift?: numbe
   return number === undefined ? {} : { shift: parseInteger(number, '--shift', 1, 0xffff_ffff) };
 }
 
-function drawerCountText({ z: reportNumber, expected, counted, difference }: DrawerCount, currency: string): string {
+function formatDrawerCount({ z: reportNumber, expected, counted, difference }: DrawerCount, currency: string): string {
   const [expectedText, countedText, differenceText] = [expected, counted, difference].map((cents) => formatPlainAmount(cents, currency));
   return `closed, Z report ${reportNumber}: ${expectedText} expected, ${countedText} counted, difference ${differenceText}`;
 }

@@ -42,16 +42,16 @@ export const stolen = {
     return { op: 'stolen', kiosks: [...new Set(kiosks)], ...parseRequestOptions(options) };
   },
   formatResponse: ({ kiosks, reserves, enrolled, requestId }: StolenResponse) =>
-    `kiosk ${kiosks.join(', ')}: ${outcomeText({ reserves })} (${requestId})` +
+    `kiosk ${kiosks.join(', ')}: ${formatOutcome({ reserves })} (${requestId})` +
     (enrolled.length === 0 ? '' : `\nit enrolled kiosk ${enrolled.join(', ')}; mark any that is not yours as stolen too`),
   view: defineLogView({
     command: ({ kiosks }: StolenCommand) => ({ kiosks }),
     result: ({ reserves }: StolenResult) => ({ reserves }),
     commandText: ({ kiosks }) => `stolen ${kiosks.join(' ')}`,
-    resultText: outcomeText,
+    resultText: formatOutcome,
   }),
 } as const satisfies LoggedDefinition;
 
-function outcomeText({ reserves }: Pick<StolenResult, 'reserves'>): string {
+function formatOutcome({ reserves }: Pick<StolenResult, 'reserves'>): string {
   return reserves.length === 0 ? 'locked out' : `locked out, reserve ${reserves.join(', ')} written off`;
 }

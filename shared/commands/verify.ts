@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { nameIdSchema } from '../domain/site';
-import { GATE_OPTIONS, idCheckText, namesOneTicket, parseCodeOrNumber, ticketFields } from './admit';
+import { formatIdCheck, GATE_OPTIONS, hasCodeOrTicket, parseCodeOrNumber, ticketFields } from './admit';
 import type { Definition } from './definition';
 import { parseGateOption, splitOptions } from './parsing';
 
 const requestSchema = z
   .strictObject({ op: z.literal('verify'), ...ticketFields, gate: nameIdSchema.optional() })
-  .refine(namesOneTicket, 'give either a code or a ticket');
+  .refine(hasCodeOrTicket, 'give either a code or a ticket');
 
 export type VerifyRequest = z.infer<typeof requestSchema>;
 export interface VerifyResponse {
@@ -37,5 +37,5 @@ export const verify = {
     return { op: 'verify', ...parseCodeOrNumber(positional, options, 'verify'), ...parseGateOption(options) };
   },
   formatResponse: ({ number, event, sale, check, checked, unreported }: VerifyResponse) =>
-    `good${idCheckText(check)}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; this kiosk has no record of this code yet'}`,
+    `good${formatIdCheck(check)}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; this kiosk has no record of this code yet'}`,
 } as const satisfies Definition;

@@ -86,7 +86,7 @@ export const voidSale = {
     };
   },
   formatResponse: ({ sale, tickets, used, refund, requestId }: VoidResponse, currency) =>
-    `sale ${sale}: refunded ${refundText(refund, currency)} for ${formatTickets(tickets)}${usedText(used)} (${requestId})`,
+    `sale ${sale}: refunded ${formatRefund(refund, currency)} for ${formatTickets(tickets)}${formatUsedTickets(used)} (${requestId})`,
   view: defineLogView({
     command: ({ sale, tickets, reason }: VoidCommand) => ({
       sale,
@@ -99,12 +99,12 @@ export const voidSale = {
   }),
 } as const satisfies LoggedDefinition;
 
-function refundText({ cash, card }: Takings, currency: string): string {
+function formatRefund({ cash, card }: Takings, currency: string): string {
   const parts = [cash > 0 ? formatPlainAmount(cash, currency) : '', card > 0 ? `${formatPlainAmount(card, currency)} by card` : ''];
   return parts.filter((part) => part !== '').join(' and ') || 'nothing';
 }
 
-function usedText(used: readonly SoldItem[]): string {
+function formatUsedTickets(used: readonly SoldItem[]): string {
   const numbers = used.flatMap(({ tickets }) => tickets);
   return numbers.length === 0 ? '' : `; ${numbers.length} of them were used, and their places stay taken`;
 }

@@ -56,7 +56,7 @@ export const writeOff = {
     return { op: 'write-off', reserve, soldUpTo, ...parseRequestOptions(options) };
   },
   formatResponse: (response: ResponseTo<WriteOffResult>) =>
-    `reserve ${response.reserve} is written off: ${outcomeText(response)} (${response.requestId})`,
+    `reserve ${response.reserve} is written off: ${formatOutcome(response)} (${response.requestId})`,
   view: defineLogView({
     command: ({ reserve, soldUpTo }: WriteOffCommand) => ({
       reserve,
@@ -64,10 +64,10 @@ export const writeOff = {
     }),
     result: ({ freed, heldBack }: WriteOffResult) => ({ freed, heldBack }),
     commandText: ({ reserve, change }) => `write-off ${reserve} ${change}`,
-    resultText: outcomeText,
+    resultText: formatOutcome,
   }),
 } as const satisfies LoggedDefinition;
 
-function outcomeText({ freed, heldBack }: Pick<WriteOffResult, 'freed' | 'heldBack'>): string {
+function formatOutcome({ freed, heldBack }: Pick<WriteOffResult, 'freed' | 'heldBack'>): string {
   return `${formatTicketNumbers(freed)} back, ${formatTicketNumbers(heldBack)} out of sale`;
 }

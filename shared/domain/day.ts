@@ -43,19 +43,19 @@ export interface Day {
 }
 
 /** Returns the day that begins at `midnight`, a wall-clock time as in `toWallClock`. */
-function dayFrom(midnight: number, timeZone: string): Day {
+function toDay(midnight: number, timeZone: string): Day {
   return { from: wallTimeToEpoch(midnight, timeZone), to: wallTimeToEpoch(midnight + MS_PER_DAY, timeZone) };
 }
 
 /** Returns the calendar day, in the given time zone, that lies `daysAgo` days before `now`. */
 export function dayRange(now: number, timeZone: string, daysAgo: number): Day {
-  return dayFrom(Math.floor(toWallClock(now, timeZone) / MS_PER_DAY) * MS_PER_DAY - daysAgo * MS_PER_DAY, timeZone);
+  return toDay(Math.floor(toWallClock(now, timeZone) / MS_PER_DAY) * MS_PER_DAY - daysAgo * MS_PER_DAY, timeZone);
 }
 
 /** Parses the value of a date input, such as `2026-11-28`. Returns null if the date is incomplete. */
 export function parseDay(date: string, timeZone: string): Day | null {
   const midnight = /^\d{4}-\d{2}-\d{2}$/.test(date) ? Date.parse(`${date}T00:00:00Z`) : Number.NaN;
-  return Number.isNaN(midnight) ? null : dayFrom(midnight, timeZone);
+  return Number.isNaN(midnight) ? null : toDay(midnight, timeZone);
 }
 
 /** Formats a time, in ms since 1970, as the value of a date input. */

@@ -59,9 +59,9 @@ export function eventPhase(event: EventTimes & { readonly open: boolean; readonl
 
 /** Sorts events for display at `now` (ms since 1970): upcoming ones by date, then undated ones, then past ones with the latest first. */
 export function sortByDate<E extends EventTimes>(events: readonly E[], now: number): readonly E[] {
-  const rankOf = (event: E) => (isOver(event, now) ? 2 : event.starts === undefined ? 1 : 0);
-  const startOf = ({ starts, ends }: E) => Date.parse(starts ?? ends ?? '1970-01-01T00:00:00Z');
-  return [...events].sort((a, b) => rankOf(a) - rankOf(b) || (rankOf(a) === 2 ? startOf(b) - startOf(a) : startOf(a) - startOf(b)));
+  const rank = (event: E) => (isOver(event, now) ? 2 : event.starts === undefined ? 1 : 0);
+  const parseStart = ({ starts, ends }: E) => Date.parse(starts ?? ends ?? '1970-01-01T00:00:00Z');
+  return [...events].sort((a, b) => rank(a) - rank(b) || (rank(a) === 2 ? parseStart(b) - parseStart(a) : parseStart(a) - parseStart(b)));
 }
 
 /** What a gate admits: the event with this id, or all events of a day. */

@@ -167,7 +167,7 @@ export const siteSchema = z
 export type SiteFile = z.infer<typeof siteSchema>;
 
 /** Returns the enrolments of the kiosks whose keys are listed (pinned) in a site file. */
-export function listPins({ kiosks }: SiteFile): readonly Enrolment[] {
+export function listPinnedEnrolments({ kiosks }: SiteFile): readonly Enrolment[] {
   return kiosks.flatMap(({ id, keys }) => (keys === undefined ? [] : [{ kiosk: id, ...keys }]));
 }
 

@@ -1,4 +1,4 @@
-import { logEntryView } from '../../../main/history/logEntryView';
+import { toLogEntryView } from '../../../main/history/logEntryView';
 import type { Value } from '../../../main/log/values';
 import { ALPHA } from '../../../main/paxos';
 import { Tickets } from '../../../main/tickets';
@@ -71,7 +71,7 @@ export class HistoryBuilder {
     const slot = this.entries.length + 1;
     const results = this.tickets.apply(slot, value);
     const { hash } = this.tickets;
-    this.entries.push(logEntryView({ slot, ballot: ZERO_BALLOT, value, results, hash }));
+    this.entries.push(toLogEntryView({ slot, ballot: ZERO_BALLOT, value, results, hash }));
     this.states.push({ applied: slot, hash, events: this.tickets.events().map((state) => ({ ...state, lent: 0 })) });
     return results;
   }

@@ -1,7 +1,7 @@
 import { type Command, commandSchema } from '../../../shared/commands';
 import type { CommandResult } from '../../../shared/commands/results';
 import type { LedgerRecord } from '../../log/ledger';
-import { cancelTarget } from '../../tickets';
+import { findCancelTarget } from '../../tickets';
 import { batch, buy } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
 import type { Effect, EngineConfig, EngineDeps, Event } from '../effects';
@@ -68,7 +68,7 @@ export class EscrowRig {
       {
         onInFlight: (id) => this.inFlight.push(id),
         onLedgerResult: (_command, result) => this.results.push(result),
-        isBeingCancelled: (id) => this.pending.some((candidate) => cancelTarget(candidate) === id),
+        isBeingCancelled: (id) => this.pending.some((candidate) => findCancelTarget(candidate) === id),
       },
       this.guard,
       this.fences,

@@ -9,7 +9,7 @@ import { dayRange } from '../../../shared/domain/day';
 import type { Gate } from '../../../shared/domain/eventTimes';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { currentLocality } from '../../status/status';
-import { hasUnknownSecret, parseSaleSlot, reserveOfSale } from '../../tickets';
+import { deriveReserveId, hasUnknownSecret, parseSaleSlot } from '../../tickets';
 import { readCodeAtGate } from '../codes';
 import type { Submitter } from '../outbox';
 import { findByNumber, type GateState, readNumber } from '../ticketNumbers';
@@ -44,7 +44,7 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   const { ok: _, ...ticket } = code;
   const { sale, event, number } = ticket;
   const tickets = deps.engine.tickets;
-  const isKnown = tickets.sale(sale) !== null || tickets.reserves.get(reserveOfSale(sale)) !== undefined;
+  const isKnown = tickets.sale(sale) !== null || tickets.reserves.get(deriveReserveId(sale)) !== undefined;
   // A stolen kiosk can sign tickets that were never sold. A sale id starts with its log slot, so if this kiosk has applied that slot and
   // doesn't know the sale, the ticket is forged.
   if (!isKnown && parseSaleSlot(sale) <= tickets.applied)

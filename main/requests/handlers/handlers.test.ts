@@ -83,7 +83,7 @@ it.each([
   const deps = {
     engine,
     driver: { engine, now: () => 0, view: () => ({ members: [], leader: null, peers: [] }) },
-    history: { last: LAST_SLOT, firstSlot: 1, range, ofEvent: (_event: string, from: number, to: number) => range(from, to) },
+    history: { last: LAST_SLOT, firstSlot: 1, range, rangeForEvent: (_event: string, from: number, to: number) => range(from, to) },
   } as unknown as HandlerDeps;
   const slots: number[] = [];
   let responseCount = 0;

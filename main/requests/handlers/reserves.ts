@@ -9,7 +9,7 @@ import { messageFields } from '../../../shared/i18n/messages';
 import { listFolder, listMountPoints, mediaFolders } from '../../operator/drives';
 import { readLedger } from '../../storage';
 import { LEDGER_FILE } from '../../storage/ledgerFile';
-import { Ledger, reserveOfSale } from '../../tickets';
+import { deriveReserveId, Ledger } from '../../tickets';
 import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
 
@@ -45,7 +45,7 @@ export async function handleImport(
   const ledger = new Ledger(() => engine.tickets, contents?.records ?? []);
   const header = contents?.records.find((record) => record.t === 'begun');
   // The ledger must come from this site. If its header, which names the site, is damaged, a sale from a known reserve counts as proof.
-  const isFromKnownReserve = ({ sale, kiosk }: ReserveSale) => engine.tickets.reserves.get(reserveOfSale(sale))?.kiosk === kiosk;
+  const isFromKnownReserve = ({ sale, kiosk }: ReserveSale) => engine.tickets.reserves.get(deriveReserveId(sale))?.kiosk === kiosk;
   if (contents === null || !(header === undefined ? ledger.unreportedSales().some(isFromKnownReserve) : header.uid === files.site.uid))
     return refuse('bad_request', messageFields('no_ledger', file));
 

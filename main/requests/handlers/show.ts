@@ -43,7 +43,7 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promi
     const chunkEnd = Math.min(end, chunkStart + SLOTS_PER_READ - 1);
     const entries = await (request.event === undefined
       ? history.range(chunkStart, chunkEnd)
-      : history.ofEvent(request.event, chunkStart, chunkEnd));
+      : history.rangeForEvent(request.event, chunkStart, chunkEnd));
     for (const entry of entries) {
       log.push(entry);
       commandCount += entry.commands.length;

@@ -7,7 +7,7 @@ import { messageFields } from '../../../shared/i18n/messages';
 import type { LastAdmission, TicketKey } from '../admissions';
 import type { Pool } from '../pool';
 import { createRefusal, type Refused, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
-import { numbersIn, parseSaleSlot, reserveOfSale } from '../reserves';
+import { deriveReserveId, listEventNumbers, parseSaleSlot } from '../reserves';
 import type { SaleItem } from '../sales';
 import { findTicketIndex, listReplacements, listSecrets } from '../sales';
 import type { CommandHandler, State } from './handler';
@@ -55,7 +55,7 @@ export const admit: CommandHandler<AdmitCommand> = {
       if (wasRefused || (admission !== undefined && admission.slot > command.issued))
         return createRefusal('admit', 'not_inside', messageFields('not_inside', number, event));
     }
-    const ticket = checkScan(state, isReport && action === 'in' ? atTimeOfScan(lookup, command) : lookup, command);
+    const ticket = checkScan(state, isReport && action === 'in' ? rewindToScan(lookup, command) : lookup, command);
     if (!ticket.ok) {
       if (isReport && action === 'in') raiseAlarm(state, command, ticket);
       return ticket;
@@ -80,14 +80,14 @@ export function checkAtGate(state: State, scan: Scan, earlierScans: readonly Adm
   const secrets = state.ticketSecrets(scan);
   const isUnknownCode = hasUnknownSecret(state, scan);
   const lookup = isNewer
-    ? unreportedTicket(state, event, number)
+    ? toUnreportedTicket(state, event, number)
     : findTicket(state, isUnknownCode ? { ...scan, secret: secrets.at(-1) } : scan);
   // Ignore scans of older codes, so that they don't lock out the holder of a newer one. Reporting them raises an alarm instead. An unknown
   // code counts as the newest, so each unknown code admits one person.
   const isOlderScan = ({ secret }: AdmitCommand) =>
     secret !== undefined && secret !== scan.secret && (isUnknownCode || secrets.slice(0, -1).includes(secret));
   const scans = earlierScans.filter((other) => !isOlderScan(other));
-  const ticket = checkScan<KnownAdmission>(state, lookup.ok ? { ...lookup, last: scans.reduce(afterScan, lookup.last) } : lookup, scan);
+  const ticket = checkScan<KnownAdmission>(state, lookup.ok ? { ...lookup, last: scans.reduce(applyScan, lookup.last) } : lookup, scan);
   if (!ticket.ok) return ticket;
   return {
     ok: true,
@@ -105,7 +105,7 @@ export function checkAtGate(state: State, scan: Scan, earlierScans: readonly Adm
 
 /** Reports whether a code has a secret that the applied log does not know. The code is then either newer than that log, or forged. */
 export function hasUnknownSecret(state: State, { sale, event, number, secret }: Pick<Scan, keyof TicketCode>): boolean {
-  if (secret === undefined || state.sales.reported({ sale, secret }) !== null) return false;
+  if (secret === undefined || state.sales.findReported({ sale, secret }) !== null) return false;
   return !state.ticketSecrets({ sale, event, number }).includes(secret);
 }
 
@@ -113,7 +113,7 @@ export function hasUnknownSecret(state: State, { sale, event, number, secret }: 
  * Returns a ticket's state at the time when an offline gate scanned it. Suppose that another gate admitted the holder during the outage,
  * and checked them out only after this scan. The holder was then still inside, so this scan is a conflict and not a re-entry.
  */
-function atTimeOfScan(ticket: FoundTicket | Refused, { kiosk, issued, at }: AdmitCommand): FoundTicket | Refused {
+function rewindToScan(ticket: FoundTicket | Refused, { kiosk, issued, at }: AdmitCommand): FoundTicket | Refused {
   if (!ticket.ok || ticket.last?.leftAt === undefined) return ticket;
   const { admission, leftAt } = ticket.last;
   const wasInside = admission.kiosk !== kiosk && admission.slot > issued && at < leftAt;
@@ -121,7 +121,7 @@ function atTimeOfScan(ticket: FoundTicket | Refused, { kiosk, issued, at }: Admi
 }
 
 /** Returns what a ticket's last admission becomes after this scan has succeeded. */
-function afterScan(last: KnownAdmission | null, scan: AdmitCommand): KnownAdmission | null {
+function applyScan(last: KnownAdmission | null, scan: AdmitCommand): KnownAdmission | null {
   const { action, issued: slot, at, kiosk, clerk } = scan;
   if (action === 'in') return { presence: 'in', isReentry: last !== null, admission: { slot, at, kiosk, clerk, ...manualField(scan) } };
   return last !== null && (action === 'out' || last.isReentry) ? { ...last, presence: 'out' } : null;
@@ -136,7 +136,7 @@ function checkScan<L extends KnownAdmission>(state: State, ticket: FoundTicket<L
   if (!ticket.ok) return ticket;
   const { action, event, number, clerk, at, manager } = scan;
   const { pool, reversalRefusal, last } = ticket;
-  if (action === 'in') return refusalAtGate(state, ticket, scan) ?? ticket;
+  if (action === 'in') return checkEntry(state, ticket, scan) ?? ticket;
   if (action === 'out' && pool.spec.reentry !== true)
     return createRefusal('admit', 'not_allowed', messageFields('no_reentry', pool.spec.name));
   // The admission of a refunded ticket can't be undone: because the ticket was used, the refund did not put its number back on sale. The
@@ -171,7 +171,7 @@ function withdrawAlarm({ reserves: { alarms } }: State, { sale, event, number, k
 /** Looks up a scanned ticket, and refuses it if it was never sold or its code was replaced. */
 function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   const { sale: id, event, number, secret = 0 } = scan;
-  const sale = state.sales.reported({ sale: id, secret }) ?? state.sales.find(id);
+  const sale = state.sales.findReported({ sale: id, secret }) ?? state.sales.find(id);
   if (sale === null) return findUnreportedTicket(state, scan);
   const ticketIndex = findTicketIndex(sale, event, number);
   const generation = listSecrets(sale, ticketIndex).lastIndexOf(secret);
@@ -192,7 +192,7 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
     pool: item.pool,
     key,
     reversalRefusal,
-    details: { check: categoryToCheck(state, item) },
+    details: { check: findCategoryToCheck(state, item) },
     last: state.admissions.find(key),
   };
 }
@@ -202,15 +202,15 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
  * does not know the sale's secret yet, so the code's signature is the only proof.
  */
 function findUnreportedTicket(state: State, { sale, event, number }: Scan): FoundTicket | Refused {
-  const reserve = state.reserves.get(reserveOfSale(sale));
-  if (reserve === undefined || !numbersIn(reserve, event).includes(number)) return refuseUnknownSale('admit', sale);
+  const reserve = state.reserves.get(deriveReserveId(sale));
+  if (reserve === undefined || !listEventNumbers(reserve, event).includes(number)) return refuseUnknownSale('admit', sale);
   if (reserve.state === 'stolen') return createRefusal('admit', 'bad_code', messageFields('ticket_of_thief', reserve.kiosk));
-  return unreportedTicket(state, event, number);
+  return toUnreportedTicket(state, event, number);
 }
 
 /** Builds the lookup result for a ticket whose sale is not in the applied log. The event must exist. */
-function unreportedTicket(state: State, event: string, number: number): FoundTicket {
-  const key = unreportedKey(state, event, number);
+function toUnreportedTicket(state: State, event: string, number: number): FoundTicket {
+  const key = deriveUnreportedKey(state, event, number);
   const pool = state.inventory.get(event)!;
   return { ok: true, pool, key, reversalRefusal: null, details: { check: null, unreported: true }, last: state.admissions.find(key) };
 }
@@ -219,17 +219,17 @@ function unreportedTicket(state: State, event: string, number: number): FoundTic
  * Returns the admission key of a ticket whose sale is not reported yet. Such a sale has no row, so the key is derived from the event and
  * the ticket number, in a range above all row numbers.
  */
-export function unreportedKey({ inventory }: State, event: string, number: number): TicketKey {
+export function deriveUnreportedKey({ inventory }: State, event: string, number: number): TicketKey {
   return { sale: 2 ** 31 + inventory.ids.indexOf(event) * MAX_CAPACITY + number, ticketIndex: 0 };
 }
 
 /** Reports whether a gate has admitted a ticket with this number whose offline sale has not been reported yet. */
 export function wasAdmittedUnreported(state: State, event: string, number: number): boolean {
-  return state.admissions.find(unreportedKey(state, event, number)) !== null;
+  return state.admissions.find(deriveUnreportedKey(state, event, number)) !== null;
 }
 
 /** Returns the reason to refuse this ticket at the gate, or null if its holder may enter. */
-function refusalAtGate(state: State, ticket: FoundTicket<KnownAdmission>, { event, number, gate, at }: Scan): Refused | null {
+function checkEntry(state: State, ticket: FoundTicket<KnownAdmission>, { event, number, gate, at }: Scan): Refused | null {
   const { pool, reversalRefusal, last } = ticket;
   if (reversalRefusal !== null) return reversalRefusal;
   const { spec, cancelled } = pool;
@@ -258,10 +258,10 @@ function findDuplicateAdmission({ reserves, sales, admissions }: State, event: s
 }
 
 /** Returns the name of a category, such as Student, if the gate checks IDs for it, and otherwise null. */
-export function categoryToCheck(
+export function findCategoryToCheck(
   { commandsVersion }: State,
   { pool, categoryIndex }: Pick<SaleItem, 'pool' | 'categoryIndex'>,
 ): string | null {
   const { name, checkId } = pool.spec.categories[categoryIndex]!;
-  return (commandsVersion < COUNTER_VERSION ? pool.hadIdCheck(categoryIndex) : checkId) ? name : null;
+  return (commandsVersion < COUNTER_VERSION ? pool.hasLegacyIdCheck(categoryIndex) : checkId) ? name : null;
 }

@@ -6,7 +6,7 @@ import { computePaymentDetails, computeTakings } from '../../../shared/domain/ta
 import { messageFields } from '../../../shared/i18n/messages';
 import type { Pool } from '../pool';
 import { checkOnSale, createRefusal, type Refused, refuseUnknownHold, unknownCategoryMessage, unknownEventMessage } from '../refusals';
-import { countTickets, type NewSale, type SaleItem, saleResult } from '../sales';
+import { countTickets, type NewSale, type SaleItem, toBuyResult } from '../sales';
 import { refuseShiftNotOpen } from '../shifts';
 import type { CommandHandler, State } from './handler';
 import { checkAvailability, recallIfNeeded } from './recall';
@@ -34,7 +34,7 @@ export const buy: CommandHandler<BuyCommand> = {
       if (refusal !== null) return refusal;
     }
     for (const { pool, categoryIndex } of lines) {
-      const quotaRemaining = pool.remainingIn(categoryIndex);
+      const quotaRemaining = pool.remainingQuota(categoryIndex);
       if (quotaRemaining === null) continue;
       const { name } = pool.spec.categories[categoryIndex]!;
       const n = command.items.reduce((sum, item, position) => {
@@ -66,7 +66,7 @@ export const buy: CommandHandler<BuyCommand> = {
         tickets: countTickets(sale),
         takings: computeTakings(payment, total, currency),
       });
-    return saleResult(sale);
+    return toBuyResult(sale);
   },
 };
 

@@ -2,7 +2,7 @@ import type { ChangeCommand } from '../../../shared/commands/change';
 import { messageFields } from '../../../shared/i18n/messages';
 import { createRefusal, refuseWithdrawn } from '../refusals';
 import type { CommandHandler } from './handler';
-import { lentResult } from './recall';
+import { refuseAsLent } from './recall';
 
 /** Records the outcome of a membership change. The leader decides the outcome and writes it into the command. */
 export const change: CommandHandler<ChangeCommand> = {
@@ -23,7 +23,7 @@ export const change: CommandHandler<ChangeCommand> = {
         return createRefusal('change', 'unknown_kiosk', messageFields('no_member', kiosk));
       case 'lent':
         reserves.recallFrom(kiosk, now);
-        return lentResult(
+        return refuseAsLent(
           'change',
           reserves.open.filter((reserve) => reserve.kiosk === kiosk),
         );

@@ -18,8 +18,8 @@ export const event: CommandHandler<EventCommand> = {
   apply(state, command, slot) {
     const { inventory, now } = state;
     const { action } = command;
-    const twin = findCalendarTwin(inventory.pools, action);
-    if (twin !== undefined) return createRefusal('event', 'not_allowed', messageFields('event_imported', twin.spec.name));
+    const imported = findEventWithSameUid(inventory.pools, action);
+    if (imported !== undefined) return createRefusal('event', 'not_allowed', messageFields('event_imported', imported.spec.name));
     if (action.kind === 'create') {
       const { event } = action;
       if (inventory.get(event.id) !== undefined) return createRefusal('event', 'not_allowed', messageFields('event_exists', event.id));
@@ -115,7 +115,7 @@ function change(pool: Pool, action: EventChange, now: number): CommandResult | n
 }
 
 /** Finds another event with the action's calendar entry. This check keeps two kiosks that import at once from adding a game twice. */
-function findCalendarTwin(pools: readonly Pool[], action: EventCommand['action']): Pool | undefined {
+function findEventWithSameUid(pools: readonly Pool[], action: EventCommand['action']): Pool | undefined {
   const uid = action.kind === 'create' ? action.event.uid : action.kind === 'change' ? action.uid : undefined;
   return uid === undefined ? undefined : pools.find(({ spec }) => spec.uid === uid && spec.id !== action.event);
 }

@@ -3,7 +3,7 @@ import type { PaymentDetails } from '../../../shared/domain/payment';
 import { computeTakings } from '../../../shared/domain/takings';
 import { messageFields } from '../../../shared/i18n/messages';
 import { createRefusal, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
-import { countTickets, saleId, totalPrice } from '../sales';
+import { computeTotal, countTickets, formatSaleId } from '../sales';
 import { refuseShiftNotOpen } from '../shifts';
 import { resolvePayment } from './buy';
 import type { CommandHandler } from './handler';
@@ -23,7 +23,7 @@ export const payment: CommandHandler<PaymentCommand> = {
     const { shift } = sale;
     if (shift !== null && !shifts.isOpen(shift)) return refuseShiftNotOpen('payment', shift, shifts.view(shift));
     const { currency } = locality!;
-    const total = totalPrice(sale);
+    const total = computeTotal(sale);
     const paid = resolvePayment('payment', command.payment, total, currency);
     if ('ok' in paid) return paid;
     const tickets = countTickets(sale);
@@ -36,6 +36,6 @@ export const payment: CommandHandler<PaymentCommand> = {
       shifts.addTransaction(shift, 'sold', after);
     }
     sales.correctPayment(sale, paid);
-    return { ok: true, op: 'payment', sale: saleId(sale), total, payment: paid, slot };
+    return { ok: true, op: 'payment', sale: formatSaleId(sale), total, payment: paid, slot };
   },
 };

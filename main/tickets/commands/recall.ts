@@ -4,7 +4,7 @@ import type { Reserve } from '../../../shared/domain/reserves';
 import { messageFields } from '../../../shared/i18n/messages';
 import { type Pool, RECALL_MS } from '../pool';
 import { createRefusal, type Refused } from '../refusals';
-import { numbersIn } from '../reserves';
+import { listEventNumbers } from '../reserves';
 import type { State } from './handler';
 
 /** A command that may have to recall reserves. */
@@ -22,7 +22,7 @@ export function checkAvailability(state: State, { op, without = [] }: RecallingC
   if (n <= available) return null;
   const { id, name } = pool.spec;
   const unreachable = findReservesWith(state, [pool]).filter((reserve) => without.includes(reserve.id));
-  const blockedCount = unreachable.reduce((sum, reserve) => sum + numbersIn(reserve, id).length, 0);
+  const blockedCount = unreachable.reduce((sum, reserve) => sum + listEventNumbers(reserve, id).length, 0);
   const remaining = available + pool.lent - blockedCount;
   if (n <= remaining) return null;
   const kiosks = [...new Set(unreachable.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
@@ -43,13 +43,13 @@ export function recallIfNeeded(state: State, { op }: RecallingCommand, demands: 
   if (pools.length === 0) return null;
   for (const pool of pools) pool.recall(state.now, state.commandsVersion >= OFFLINE_VERSION ? RECALL_MS : undefined);
   state.inventory.updateDeadline();
-  return lentResult(op, findReservesWith(state, pools));
+  return refuseAsLent(op, findReservesWith(state, pools));
 }
 
-export function lentResult(op: RecallingCommand['op'], reserves: readonly Reserve[]): Refused {
+export function refuseAsLent(op: RecallingCommand['op'], reserves: readonly Reserve[]): Refused {
   return { ...createRefusal(op, 'lent', messageFields('lent')), reserves: reserves.map(({ id }) => id) };
 }
 
 function findReservesWith({ reserves }: State, pools: readonly Pool[]): readonly Reserve[] {
-  return reserves.open.filter((reserve) => pools.some(({ spec }) => numbersIn(reserve, spec.id).length > 0));
+  return reserves.open.filter((reserve) => pools.some(({ spec }) => listEventNumbers(reserve, spec.id).length > 0));
 }

@@ -2,7 +2,7 @@ import type { ReplaceCommand } from '../../../shared/commands/replace';
 import { messageFields } from '../../../shared/i18n/messages';
 import { hashText } from '../../hash';
 import { createRefusal } from '../refusals';
-import { selectTickets, soldItems } from '../sales';
+import { selectTickets, toSoldItems } from '../sales';
 import type { CommandHandler } from './handler';
 import { findLiveSale, findValidTickets } from './reversal';
 
@@ -29,7 +29,7 @@ export const replace: CommandHandler<ReplaceCommand> = {
     }
     for (const { ticketIndex, pool, number } of tickets)
       state.sales.replace(sale, { ticketIndex, secret: deriveSecret(seed, pool.spec.id, number), slot, at, kiosk, clerk });
-    return { ok: true, op: 'replace', sale: command.sale, items: soldItems(selectTickets(sale, ticketIndexes)), slot };
+    return { ok: true, op: 'replace', sale: command.sale, items: toSoldItems(selectTickets(sale, ticketIndexes)), slot };
   },
 };
 

@@ -10,10 +10,10 @@ import { computeTakings } from '../../../shared/domain/takings';
 import { messageFields } from '../../../shared/i18n/messages';
 import type { Pool } from '../pool';
 import { createRefusal } from '../refusals';
-import { asPrinted, numbersOfReserve, reserveOfSale } from '../reserves';
+import { deriveReserveId, listReserveNumbers, markAsPrinted } from '../reserves';
 import { SaleMatcher } from '../saleRow';
-import { countTickets, findTicketIndex, type Sale, saleId, sameItems, soldItems, totalPrice } from '../sales';
-import { unreportedKey, wasAdmittedUnreported } from './admit';
+import { computeTotal, countTickets, findTicketIndex, formatSaleId, hasSameItems, type Sale, toSoldItems } from '../sales';
+import { deriveUnreportedKey, wasAdmittedUnreported } from './admit';
 import type { CommandHandler, State } from './handler';
 import { cancel, isUsed } from './reversal';
 
@@ -27,7 +27,7 @@ export const lend: CommandHandler<LendCommand> = {
     if (shares.size === 0 || !state.isMember(incarnation) || state.roster.isStolen(kiosk) || !reserves.isNext(command))
       return { ok: true, op: 'lend', reserve: null, lent: [], slot };
     const reserve = reserves.lend({ id: `${slot}.${index}`, kiosk, incarnation, since: now }, shares);
-    return { ok: true, op: 'lend', reserve: reserve.id, lent: numbersOfReserve(reserve), slot };
+    return { ok: true, op: 'lend', reserve: reserve.id, lent: listReserveNumbers(reserve), slot };
   },
 };
 
@@ -58,7 +58,7 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
       isStolen ? 'stolen' : 'written_off',
       (event, number) => !isStolen && number > lastSold.get(event)!,
     );
-    return { ok: true, op: 'write-off', reserve: id, freed, heldBack: numbersOfReserve(reserve), slot };
+    return { ok: true, op: 'write-off', reserve: id, freed, heldBack: listReserveNumbers(reserve), slot };
   },
 };
 
@@ -72,7 +72,7 @@ export const settle: CommandHandler<SettleCommand> = {
     // If the reporting incarnation is no longer a member, record its sales as printed and without an owner. Otherwise a new incarnation of
     // the same kiosk would become their owner without knowing which tickets were printed.
     const mayOwn = state.isMember(command.incarnation);
-    const reports = command.sales.map((sale) => recordOfflineSale(state, sale.own && !mayOwn ? asPrinted(sale) : sale, slot, index));
+    const reports = command.sales.map((sale) => recordOfflineSale(state, sale.own && !mayOwn ? markAsPrinted(sale) : sale, slot, index));
     const reserve = state.reserves.get(command.reserve);
     const endsReserve = command.last && reserve?.incarnation === command.incarnation;
     const isUnsold = (event: string, number: number) => reserve?.state !== 'stolen' && !wasAdmittedUnreported(state, event, number);
@@ -87,14 +87,14 @@ export const importSale: CommandHandler<ImportCommand> = {
   fingerprint: ({ sale }) => [sale.sale, sale.secret],
   apply(state, { sale }, slot, index) {
     // Treat the tickets as printed, because the imported ledger may be a copy that was made before they were printed.
-    return { ok: true, op: 'import', ...recordOfflineSale(state, asPrinted(sale), slot, index), slot };
+    return { ok: true, op: 'import', ...recordOfflineSale(state, markAsPrinted(sale), slot, index), slot };
   },
 };
 
 /** Records an offline sale with its original time, clerk, shift and prices. Does nothing if the sale is already recorded. */
 function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, index: number): OfflineSalesReport {
   const { sales, inventory, shifts, reserves } = state;
-  if (sales.reported(offlineSale) !== null) return { sales: [], notes: [] };
+  if (sales.findReported(offlineSale) !== null) return { sales: [], notes: [] };
   const unknownItem = offlineSale.items.find(({ event }) => inventory.get(event) === undefined);
   if (unknownItem !== undefined) {
     const note: Note = { kind: 'event_lost', sale: offlineSale.sale, event: unknownItem.event };
@@ -104,11 +104,13 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
 
   // Admissions for an unreported sale are keyed by ticket number. Collect these keys, in order to move the admissions to the sale below.
   // Skip a number that was written off and lent again, because its admission belongs to another kiosk's ticket.
-  const reserve = reserves.get(reserveOfSale(offlineSale.sale));
+  const reserve = reserves.get(deriveReserveId(offlineSale.sale));
   const admissionKeys = offlineSale.items.flatMap(({ event, tickets }) =>
-    tickets.map((number) => ((reserves.findHolder(event, number) ?? reserve) === reserve ? unreportedKey(state, event, number) : null)),
+    tickets.map((number) =>
+      (reserves.findHolder(event, number) ?? reserve) === reserve ? deriveUnreportedKey(state, event, number) : null,
+    ),
   );
-  const recordedId = sales.recordedId(offlineSale);
+  const recordedId = sales.deriveRecordedId(offlineSale);
   const { requestId, notes } = claimRequest(state, offlineSale, recordedId, slot, index);
   const items = offlineSale.items.map(({ event, category, price, tickets }) => {
     const pool = inventory.get(event)!;
@@ -116,15 +118,15 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
     pool.addSoldCount(categoryIndex, tickets.length);
     for (const number of tickets) {
       const other = claimNumber(state, pool, number);
-      if (other !== null) notes.push({ kind: 'sold_twice', sale: recordedId, other: saleId(other), event, number });
+      if (other !== null) notes.push({ kind: 'sold_twice', sale: recordedId, other: formatSaleId(other), event, number });
     }
     return { pool, categoryIndex, price, tickets };
   });
   // Check that the shift is still this clerk's at this kiosk. A recovery may have lost it, and its number may have been reused.
   const drawer = offlineSale.shift === null ? null : shifts.view(offlineSale.shift);
   const shift = drawer?.kiosk === offlineSale.kiosk && drawer.clerk === offlineSale.clerk ? offlineSale.shift : null;
-  const sale = sales.addReported({ ...offlineSale, name: recordedId, requestId, slot, index, shift, items }, offlineSale.marks);
-  const total = totalPrice(sale);
+  const sale = sales.addReported({ ...offlineSale, offlineId: recordedId, requestId, slot, index, shift, items }, offlineSale.marks);
+  const total = computeTotal(sale);
 
   for (const [ticketIndex, key] of admissionKeys.entries()) if (key !== null) state.admissions.move(key, { sale: sale.row, ticketIndex });
   if (shift !== null) {
@@ -133,7 +135,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
   }
   notes.push(...describeChanges(state, sale));
   for (const note of notes) if (ALARM_KINDS.has(note.kind)) reserves.alarms.push({ note, at: state.now });
-  return { sales: [{ sale: recordedId, requestId: offlineSale.requestId, items: soldItems(sale), total }], notes };
+  return { sales: [{ sale: recordedId, requestId: offlineSale.requestId, items: toSoldItems(sale), total }], notes };
 }
 
 /**
@@ -153,14 +155,17 @@ function claimRequest(
   if (earlierSale === null) return { requestId: state.findStoredResult(requestId)?.result.ok ? altId : requestId, notes: [] };
   if (earlierSale.status === 'never' || earlierSale.status === 'cancelled')
     return { requestId: altId, notes: [{ kind: 'request_cancelled', sale }] };
-  const other = saleId(earlierSale);
+  const other = formatSaleId(earlierSale);
   // The kiosk may have sent the request before it went offline, and then sold from its reserve instead. If the first attempt also made a
   // sale, cancel that sale here. A separate `cancel` command would not be reliable, because it could expire.
-  const wasGivenUp =
-    offlineSale.gaveUp && earlierSale.kiosk === kiosk && earlierSale.name === undefined && sameItems(earlierSale, toBuyItems(offlineSale));
+  const wasAbandoned =
+    offlineSale.gaveUp &&
+    earlierSale.kiosk === kiosk &&
+    earlierSale.offlineId === undefined &&
+    hasSameItems(earlierSale, toBuyItems(offlineSale));
   const incarnation = state.findOwner(earlierSale) ?? undefined;
   const command = { op: 'cancel', target: requestId, requestId: altId, kiosk, clerk, issued: slot, at: state.now, incarnation } as const;
-  if (wasGivenUp && cancel.apply(state, command, slot, index).ok) return { requestId, notes: [{ kind: 'replaced', sale, other }] };
+  if (wasAbandoned && cancel.apply(state, command, slot, index).ok) return { requestId, notes: [{ kind: 'replaced', sale, other }] };
   return { requestId: altId, notes: [{ kind: 'repeated', sale, other }] };
 }
 
@@ -178,14 +183,14 @@ function claimNumber(state: State, pool: Pool, number: number): Sale | null {
     return !sale.returned[ticketIndex] || isUsed(state, sale, ticketIndex);
   });
   if (other === undefined) pool.heldBack -= 1;
-  else pool.noteSoldTwice(number);
+  else pool.markSoldTwice(number);
   return other ?? null;
 }
 
 /** Returns notes on what has changed about a sale's events, prices, shift and clerk since its kiosk went offline. */
 function describeChanges({ shifts, clerks, commandsVersion }: State, record: Sale): Note[] {
   const { items, shift } = record;
-  const sale = saleId(record);
+  const sale = formatSaleId(record);
   const cancelledEvents = new Set(items.filter(({ pool }) => pool.cancelled).map(({ pool }) => pool.spec.id));
   const notes = [...cancelledEvents].map((event): Note => ({ kind: 'event_cancelled', sale, event }));
   if (items.some(({ pool, categoryIndex, price }) => pool.spec.categories[categoryIndex]!.price !== price))

@@ -9,8 +9,17 @@ import type { RequestId } from '../../../shared/domain/ids';
 import { computeRefund, computeTakings } from '../../../shared/domain/takings';
 import { messageFields } from '../../../shared/i18n/messages';
 import { createRefusal, type Refused, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
-import { reserveOfSale } from '../reserves';
-import { countTickets, findTicketIndex, type Sale, saleId, selectTickets, soldItems, totalPrice, validTicketIndexes } from '../sales';
+import { deriveReserveId } from '../reserves';
+import {
+  computeTotal,
+  countTickets,
+  findTicketIndex,
+  formatSaleId,
+  listValidIndexes,
+  type Sale,
+  selectTickets,
+  toSoldItems,
+} from '../sales';
 import { refuseShiftNotOpen } from '../shifts';
 import type { CommandHandler, State } from './handler';
 
@@ -29,28 +38,28 @@ export const cancel: CommandHandler<CancelCommand> = {
       ok: true,
       op: 'cancel',
       target,
-      sale: cancelledSale === null ? null : saleId(cancelledSale),
-      items: cancelledSale === null ? [] : soldItems(cancelledSale),
+      sale: cancelledSale === null ? null : formatSaleId(cancelledSale),
+      items: cancelledSale === null ? [] : toSoldItems(cancelledSale),
       slot,
     });
-    if (target === requestId) return notCancellable(target);
+    if (target === requestId) return refuseNotCancellable(target);
     const sale = sales.findByRequest(target);
     if (sale === null) {
       const storedResult = state.findStoredResult(target);
-      if (storedResult?.result.ok) return notCancellable(target);
+      if (storedResult?.result.ok) return refuseNotCancellable(target);
       if (storedResult === null) sales.addCancelled(target, slot, index, kiosk, clerk, at);
       return succeed(null);
     }
     if (sale.status === 'cancelled' || sale.status === 'never') return succeed(null);
     if (sale.status === 'void') return refuseNotLive('cancel', sale);
-    if (sale.returned.includes(true)) return createRefusal('cancel', 'already_void', messageFields('refunded_in_part', saleId(sale)));
-    const ticketIndexes = validTicketIndexes(sale);
+    if (sale.returned.includes(true)) return createRefusal('cancel', 'already_void', messageFields('refunded_in_part', formatSaleId(sale)));
+    const ticketIndexes = listValidIndexes(sale);
     const isUnissued = sale.receipts === 0 && sale.claims.every((claims, ticketIndex) => claims === 0 && !isUsed(state, sale, ticketIndex));
-    if (!isUnissued) return createRefusal('cancel', 'printed', messageFields('printed', saleId(sale)));
+    if (!isUnissued) return createRefusal('cancel', 'printed', messageFields('printed', formatSaleId(sale)));
     const owner = state.findOwner(sale);
     if (owner !== null && owner !== command.incarnation)
-      return createRefusal('cancel', 'printed', messageFields('may_be_printed', saleId(sale), sale.kiosk));
-    const { cash } = computeTakings(sale.payment, totalPrice(sale), locality!.currency);
+      return createRefusal('cancel', 'printed', messageFields('may_be_printed', formatSaleId(sale), sale.kiosk));
+    const { cash } = computeTakings(sale.payment, computeTotal(sale), locality!.currency);
     if (sale.shift !== null && !state.shifts.hasCash(sale.shift, cash))
       return createRefusal('cancel', 'not_allowed', messageFields('refund_short'));
     reverseTickets(state, slot, sale, ticketIndexes, command);
@@ -60,11 +69,11 @@ export const cancel: CommandHandler<CancelCommand> = {
 };
 
 /** Returns the id of the request that a command cancels, or null if it is not a `cancel`. */
-export function cancelTarget(command: Command): RequestId | null {
+export function findCancelTarget(command: Command): RequestId | null {
   return command.op === 'cancel' ? command.target : null;
 }
 
-function notCancellable(target: string): CommandResult {
+function refuseNotCancellable(target: string): CommandResult {
   return createRefusal('cancel', 'not_allowed', messageFields('not_cancellable', target));
 }
 
@@ -85,7 +94,7 @@ export const voidSale: CommandHandler<VoidCommand> = {
     if (usedIndexes.length > 0 && command.manager !== true)
       return createRefusal('void', 'already_used', messageFields('used_refund', command.sale));
     const part = selectTickets(sale, ticketIndexes);
-    const [validTotal, total] = [totalPrice(selectTickets(sale, validTicketIndexes(sale))), totalPrice(part)];
+    const [validTotal, total] = [computeTotal(selectTickets(sale, listValidIndexes(sale))), computeTotal(part)];
     const refund = computeRefund(sale.payment, validTotal, validTotal - total, locality!.currency);
     const { expects, shift } = command;
     if (expects !== undefined && (expects.cash !== refund.cash || expects.card !== refund.card))
@@ -99,9 +108,9 @@ export const voidSale: CommandHandler<VoidCommand> = {
     return {
       ok: true,
       op: 'void',
-      sale: saleId(sale),
-      items: soldItems(part),
-      used: soldItems(selectTickets(sale, usedIndexes)),
+      sale: formatSaleId(sale),
+      items: toSoldItems(part),
+      used: toSoldItems(selectTickets(sale, usedIndexes)),
       total,
       refund,
       slot,
@@ -113,7 +122,7 @@ export const voidSale: CommandHandler<VoidCommand> = {
 export function findLiveSale({ sales, reserves }: State, { op, sale: id }: VoidCommand | ReplaceCommand): Sale | Refused {
   const sale = sales.find(id);
   if (sale !== null) return sale.status === 'live' ? sale : refuseNotLive(op, sale);
-  const reserve = reserves.get(reserveOfSale(id));
+  const reserve = reserves.get(deriveReserveId(id));
   return reserve === undefined
     ? refuseUnknownSale(op, id)
     : createRefusal(op, 'unknown_sale', messageFields('sale_unreported', id, reserve.kiosk));
@@ -121,7 +130,7 @@ export function findLiveSale({ sales, reserves }: State, { op, sale: id }: VoidC
 
 /** Returns the indexes of the tickets that a command names, by default all valid ones, or a refusal if one is unknown or refunded. */
 export function findValidTickets(sale: Sale, { op, sale: id, tickets }: VoidCommand | ReplaceCommand): readonly number[] | Refused {
-  if (tickets === undefined) return validTicketIndexes(sale);
+  if (tickets === undefined) return listValidIndexes(sale);
   const ticketIndexes = [...new Set(tickets.map(({ event, number }) => findTicketIndex(sale, event, number)))];
   if (ticketIndexes.includes(-1)) return createRefusal(op, 'unknown_sale', messageFields('not_all_of_sale', id));
   return ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex]) ? refuseRefunded(op, sale) : ticketIndexes;
@@ -143,8 +152,8 @@ function reverseTickets(
   const { sales, shifts, reversals } = state;
   const status = command.op === 'cancel' ? 'cancelled' : 'void';
   const unusedIndexes = ticketIndexes.filter((ticketIndex) => !isUsed(state, sale, ticketIndex));
-  for (const { pool, tickets, categoryIndex } of selectTickets(sale, unusedIndexes).items) pool.giveBack(tickets, categoryIndex);
-  sales.giveBack(sale, ticketIndexes, status);
+  for (const { pool, tickets, categoryIndex } of selectTickets(sale, unusedIndexes).items) pool.restock(tickets, categoryIndex);
+  sales.markReturned(sale, ticketIndexes, status);
   const { at, kiosk, clerk, approver = null } = command;
   const reason = command.op === 'void' ? (command.reason ?? null) : null;
   const afterClose = status === 'cancelled' && sale.shift !== null && !shifts.isOpen(sale.shift);
@@ -154,6 +163,6 @@ function reverseTickets(
 /** Removes a cancelled sale from the totals of its shift. */
 export function removeFromShift({ shifts, locality }: Pick<State, 'shifts' | 'locality'>, sale: Sale): void {
   const { kind } = sale.payment;
-  const takings = computeTakings(sale.payment, totalPrice(sale), locality!.currency);
+  const takings = computeTakings(sale.payment, computeTotal(sale), locality!.currency);
   if (sale.shift !== null) shifts.subtractSale(sale.shift, { kind, tickets: countTickets(sale), takings });
 }

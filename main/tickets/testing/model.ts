@@ -170,11 +170,11 @@ export class Model {
     this.position = position;
     // `lend` and `settle` are idempotent, so their request ids are not recorded.
     if (command.op === 'lend' || command.op === 'settle') return this.run(command, actual);
-    const latest = this.resultsOf(command).at(-1);
+    const latest = this.findResults(command).at(-1);
     if (latest !== undefined) return { ...latest.result, duplicate: true };
     // An offline command may enter the log both as a report and as the client's original request, but takes effect only once.
     const requestId = ('offline' in command && command.offline) || command.requestId;
-    const attempt = this.resultsOf({ ...command, requestId }).at(-1)?.result;
+    const attempt = this.findResults({ ...command, requestId }).at(-1)?.result;
     const result = attempt?.ok ? attempt : this.run(command, actual);
     for (const id of [command.requestId, requestId])
       if (result.reason !== 'lent' && !this.requests.has(id))
@@ -183,7 +183,7 @@ export class Model {
   }
 
   /** Returns every result that a client may have been given for this command so far, oldest first. It is empty for a new request. */
-  resultsOf(command: Command): readonly ResultVersion[] {
+  findResults(command: Command): readonly ResultVersion[] {
     const request = this.requests.get(command.requestId);
     if (request === undefined) return [];
     if (request.fingerprint === fingerprint(command)) return request.results;
@@ -722,8 +722,8 @@ function totalPrice(tickets: readonly Ticket[]): number {
   return sum(tickets, ({ price }) => price);
 }
 
-function sum<T>(list: readonly T[], amountOf: (element: T) => number): number {
-  return list.reduce((total, element) => total + amountOf(element), 0);
+function sum<T>(list: readonly T[], toAmount: (element: T) => number): number {
+  return list.reduce((total, element) => total + toAmount(element), 0);
 }
 
 function refuse(reason: AppliedReason): ExpectedResult {

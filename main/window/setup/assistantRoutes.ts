@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { type AssistantState, type MachineChoices, machineChoicesSchema, newSiteSchema } from '../../../shared/api/assistant';
 import { MAX_CAPACITY } from '../../../shared/constants';
 import { chooseSheet, SHEETS, type Sheet } from '../../../shared/domain/paper';
-import { listPins, nameIdSchema } from '../../../shared/domain/site';
+import { listPinnedEnrolments, nameIdSchema } from '../../../shared/domain/site';
 import { AppError, appError } from '../../../shared/i18n/messages';
 import { findBackups, findBackupsIn } from '../../operator/findBackups';
 import { type InspectedBackup, inspectBackup, restoreAsNewSite } from '../../operator/newSite';
@@ -59,7 +59,7 @@ export function createAssistantRoutes({ pdf, drivers, documentsFolder, chooseFol
     try {
       const files = await makeFiles();
       const { site, kiosk, keys } = files;
-      const sheet = buildRecoverySheet({ site, keys, keyring: new Keyring(site.uid, listPins(site), files.keyring) }, kiosk);
+      const sheet = buildRecoverySheet({ site, keys, keyring: new Keyring(site.uid, listPinnedEnrolments(site), files.keyring) }, kiosk);
       const { printer, paper, ...installationChoices } = machineChoices;
       const installation = await install(files, installationChoices, { data }).catch((error: NodeJS.ErrnoException) => {
         throw appError('setup_unwritable', homeFolder(), error.code ?? error.message);
