@@ -4,10 +4,9 @@ import type { CancelCommand } from '../../shared/commands/cancel';
 import { OFFLINE_VERSION } from '../../shared/constants';
 import type { RequestId } from '../../shared/domain/ids';
 import type { LocalReserveView, Reserve } from '../../shared/domain/reserves';
-import { messageFields } from '../../shared/i18n/messages';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import { CLOCK_SKEW_MAX_MS, type Millis } from '../paxos';
-import { createRefusal, deriveSubject, formatSaleId, type Ledger, type Refused } from '../tickets';
+import { deriveSubject, formatSaleId, type Ledger, type Refused, refuse } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
 import type { LedgerWriter } from './ledgerWriter';
@@ -273,7 +272,7 @@ export class Seller {
     const { ledger, deps } = this;
     const sale = command.op === 'print' ? (ledger.unreportedSale(command.sale) ?? deps.tickets().sales.find(command.sale)) : null;
     if (command.op === 'print' && sale !== null && this.requests.isBeingCancelled(sale.requestId)) {
-      this.finish(command, createRefusal('print', 'cancelled', messageFields('being_cancelled', command.sale)));
+      this.finish(command, refuse('print', 'cancelled', 'being_cancelled', command.sale));
       return;
     }
     const isUndecided = (other: Command) =>
@@ -299,11 +298,11 @@ export class Seller {
     // The log finds the sale to cancel by its request id. Refuse the cancel if that lookup would fail: either the offline sale is not in
     // the log and no leader is reachable, or the sale was logged under another request id.
     if (offlineSale !== undefined && (loggedSale === null ? !deps.replica.canPropose : loggedSale.requestId !== target))
-      return createRefusal('cancel', 'not_allowed', messageFields('sold_alone', offlineSale.sale));
+      return refuse('cancel', 'not_allowed', 'sold_alone', offlineSale.sale);
     const id = offlineSale?.sale ?? (loggedSale === null ? '' : formatSaleId(loggedSale));
     const marks = ledger.findMarks(id);
     const isClaimed = marks !== null && (marks.receipts > 0 || marks.claims.some((claims) => claims > 0));
-    return deps.rules.mayCancel(isClaimed) ? null : createRefusal('cancel', 'printed', messageFields('printed', id));
+    return deps.rules.mayCancel(isClaimed) ? null : refuse('cancel', 'printed', 'printed', id);
   }
 
   /** Marks a command as coming from the sale's owner by adding this kiosk's incarnation, unless the ledger may have lost print claims. */

@@ -4,7 +4,7 @@ export { findCancelTarget } from './commands/reversal';
 export { checkTheft } from './commands/roster';
 export { chainHash, FIRST_HASH } from './hashChain';
 export { deriveSubject, Ledger } from './ledger';
-export { createRefusal, type Refused, unknownEventMessage } from './refusals';
+export { type Refused, refuse, unknownEventMessage } from './refusals';
 export { ALARM_MS, deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from './reserves';
 export { type SaleFacts, SaleMatcher } from './saleRow';
 export { formatSaleId, needsPrinting } from './sales';

@@ -7,13 +7,12 @@ import type { ShiftCommand } from '../../shared/commands/shift';
 import { MAX_RESERVE_TOTAL, OFFLINE_VERSION } from '../../shared/constants';
 import type { RequestId } from '../../shared/domain/ids';
 import type { PrintMarks, Reserve, ReserveSale } from '../../shared/domain/reserves';
-import { messageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import { checkAtGate, findCategoryToCheck, type Scan } from './commands/admit';
 import { resolveBuyPayment, resolveOrder } from './commands/buy';
 import { confirm, type PrintState, print } from './commands/print';
-import { createRefusal, type Refused, refuseCancelled, refuseReusedId, refuseUnknownSale } from './refusals';
+import { type Refused, refuse, refuseCancelled, refuseReusedId, refuseUnknownSale } from './refusals';
 import { deriveReserveId, formatOfflineSaleId, listEventNumbers, markAsPrinted, parseSaleSlot } from './reserves';
 import { formatSaleId, type Sale, toBuyResult, toSaleView } from './sales';
 import { commandFingerprint, type Tickets } from './tickets';
@@ -206,17 +205,16 @@ export class Ledger {
     const order = resolveOrder(state, command);
     if ('ok' in order) return order;
     const hasQuota = order.lines.some(({ pool, categoryIndex }) => pool.remainingQuota(categoryIndex) !== null);
-    if (hasQuota || command.hold !== undefined) return createRefusal('buy', 'not_allowed', messageFields('needs_network'));
+    if (hasQuota || command.hold !== undefined) return refuse('buy', 'not_allowed', 'needs_network');
     const unsoldByEvent = new Map<string, number[]>();
     for (const [{ spec, salesEnd }, n] of order.quantities) {
       // The log's time stands still while the kiosk is offline, so the end of sales is checked against the local clock.
-      if (salesEnd !== null && at >= salesEnd) return createRefusal('buy', 'closed', messageFields('sales_ended', spec.name));
+      if (salesEnd !== null && at >= salesEnd) return refuse('buy', 'closed', 'sales_ended', spec.name);
       const numbers = [...this.unsoldNumbers(reserve, spec.id)];
       const remaining = numbers.length;
-      if (!reserve.items.some(({ event }) => event === spec.id))
-        return createRefusal('buy', 'not_allowed', messageFields('no_reserve_here', spec.name));
-      if (remaining === 0) return { ...createRefusal('buy', 'sold_out', messageFields('none_left_here', spec.name)), remaining };
-      if (remaining < n) return { ...createRefusal('buy', 'not_enough', messageFields('few_left_here', spec.name, remaining)), remaining };
+      if (!reserve.items.some(({ event }) => event === spec.id)) return refuse('buy', 'not_allowed', 'no_reserve_here', spec.name);
+      if (remaining === 0) return { ...refuse('buy', 'sold_out', 'none_left_here', spec.name), remaining };
+      if (remaining < n) return { ...refuse('buy', 'not_enough', 'few_left_here', spec.name, remaining), remaining };
       unsoldByEvent.set(spec.id, numbers);
     }
     const payment = resolveBuyPayment(command, order.total, state.locality!.currency);
@@ -301,7 +299,7 @@ export class Ledger {
         const { action, kiosk, clerk } = command;
         invariant(action.kind === 'open', `a drawer's ${action.kind} is executed offline`);
         if (earlierCommands.length > 0 || state.shifts.findOpen(kiosk, clerk) !== null)
-          return createRefusal('shift', 'not_allowed', messageFields('shift_open_already', clerk));
+          return refuse('shift', 'not_allowed', 'shift_open_already', clerk);
         return { ok: true, op: 'shift', shift: 0, expected: action.float, slot: state.applied };
       }
       default: {

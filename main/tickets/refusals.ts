@@ -1,7 +1,7 @@
 import type { Command } from '../../shared/commands';
 import { findLoggedDefinition } from '../../shared/commands';
 import type { AppliedReason, CommandResult } from '../../shared/commands/results';
-import { type MessageFields, messageFields } from '../../shared/i18n/messages';
+import { type MessageCode, type MessageFields, messageFields, type Values } from '../../shared/i18n/messages';
 import type { Pool } from './pool';
 import { formatSaleId, type Sale } from './sales';
 
@@ -23,48 +23,57 @@ export function unknownCategoryMessage({ spec, categories }: Pool, category: str
   return messageFields('unknown_category', spec.id, category, ...truncateNames(categories.map(({ id }) => id)));
 }
 
-export function createRefusal(op: Command['op'], reason: AppliedReason, message: MessageFields): Refused {
-  return { ok: false, op, reason, ...message };
+/** Creates a refusal. Clients act on `reason`, whereas `code` and `values` make up the message for the clerk. */
+export function refuse<C extends MessageCode>(op: Command['op'], reason: AppliedReason, code: C, ...values: Values<C>): Refused {
+  return { ok: false, op, reason, ...messageFields(code, ...values) };
+}
+
+export function refuseUnknownEvent(op: Command['op'], event: string, eventIds: readonly string[]): Refused {
+  return { ok: false, op, reason: 'unknown_event', ...unknownEventMessage(event, eventIds) };
+}
+
+export function refuseUnknownCategory(op: Command['op'], pool: Pool, category: string): Refused {
+  return { ok: false, op, reason: 'unknown_category', ...unknownCategoryMessage(pool, category) };
 }
 
 /** Returns a refusal if an event is not on sale, and null otherwise. */
 export function checkOnSale(op: Command['op'], { spec, open, ended, cancelled }: Pool): Refused | null {
-  if (cancelled) return createRefusal(op, 'closed', messageFields('event_cancelled', spec.name));
-  return open ? null : createRefusal(op, 'closed', messageFields(ended ? 'sales_ended' : 'closed', spec.name));
+  if (cancelled) return refuse(op, 'closed', 'event_cancelled', spec.name);
+  return open ? null : refuse(op, 'closed', ended ? 'sales_ended' : 'closed', spec.name);
 }
 
 export function refuseUnknownHold(op: Command['op'], hold: string): Refused {
-  return createRefusal(op, 'unknown_hold', messageFields('unknown_hold', hold));
+  return refuse(op, 'unknown_hold', 'unknown_hold', hold);
 }
 
 export function refuseExpired({ op }: Command): CommandResult {
-  return createRefusal(op, 'expired', messageFields('expired', findLoggedDefinition(op).notDone));
+  return refuse(op, 'expired', 'expired', findLoggedDefinition(op).notDone);
 }
 
 export function refuseReusedId({ op, requestId }: Command): CommandResult {
-  return createRefusal(op, 'id_reused', messageFields('id_reused', requestId));
+  return refuse(op, 'id_reused', 'id_reused', requestId);
 }
 
 /** Refuses a request that was cancelled, whether before or after it took effect. */
 export function refuseCancelled({ op, requestId }: Command): CommandResult {
-  return createRefusal(op, 'cancelled', messageFields('cancelled', requestId));
+  return refuse(op, 'cancelled', 'cancelled', requestId);
 }
 
 export function refuseWithdrawn(): CommandResult {
-  return createRefusal('change', 'withdrawn', messageFields('withdrawn'));
+  return refuse('change', 'withdrawn', 'withdrawn');
 }
 
 export function refuseUnknownSale(op: Command['op'], sale: string): Refused {
-  return createRefusal(op, 'unknown_sale', messageFields('unknown_sale', sale));
+  return refuse(op, 'unknown_sale', 'unknown_sale', sale);
 }
 
 /** Refuses a command on a ticket that was refunded, although the rest of its sale is valid. */
 export function refuseRefunded(op: Command['op'], sale: Sale): Refused {
-  return createRefusal(op, 'already_void', messageFields('ticket_refunded', formatSaleId(sale)));
+  return refuse(op, 'already_void', 'ticket_refunded', formatSaleId(sale));
 }
 
 /** Refuses a command on a sale that was cancelled or completely refunded. */
 export function refuseNotLive(op: Command['op'], sale: Sale): Refused {
-  if (sale.status === 'void') return createRefusal(op, 'already_void', messageFields('already_void', formatSaleId(sale)));
-  return createRefusal(op, 'cancelled', messageFields('sale_cancelled', formatSaleId(sale)));
+  if (sale.status === 'void') return refuse(op, 'already_void', 'already_void', formatSaleId(sale));
+  return refuse(op, 'cancelled', 'sale_cancelled', formatSaleId(sale));
 }

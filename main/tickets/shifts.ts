@@ -5,9 +5,8 @@ import type { ShiftCommand } from '../../shared/commands/shift';
 import type { PaymentKind } from '../../shared/domain/money';
 import type { DrawerCount, ShiftTotals, ShiftView, Sums, SumsByKind } from '../../shared/domain/shifts';
 import type { Takings } from '../../shared/domain/takings';
-import { messageFields } from '../../shared/i18n/messages';
 import type { OpenShift } from '../log/snapshot';
-import { createRefusal } from './refusals';
+import { refuse } from './refusals';
 import { RowReader, type Rows, RowWriter } from './rows';
 
 const ZERO_SUMS: Sums = { sales: 0, tickets: 0, cents: 0 };
@@ -124,8 +123,7 @@ export class Shifts {
     const shift = this.open.get(action.shift);
     if (shift === undefined) return refuseShiftNotOpen('shift', action.shift, this.view(action.shift));
     if (action.kind === 'close') return this.close(slot, shift, { clerk, at, counted: action.counted });
-    if (action.kind === 'out' && !this.hasCash(action.shift, action.cents))
-      return createRefusal('shift', 'not_allowed', messageFields('drawer_short'));
+    if (action.kind === 'out' && !this.hasCash(action.shift, action.cents)) return refuse('shift', 'not_allowed', 'drawer_short');
     const side = action.kind === 'in' ? 'cashIn' : 'cashOut';
     const updated = { ...shift, totals: { ...shift.totals, [side]: shift.totals[side] + action.cents } };
     this.open.set(shift.shift, updated);
@@ -134,7 +132,7 @@ export class Shifts {
 
   private begin(slot: Slot, kiosk: KioskId, clerk: string, at: number, float: number): CommandResult {
     const existing = this.findOpen(kiosk, clerk);
-    if (existing !== null) return createRefusal('shift', 'not_allowed', messageFields('shift_elsewhere', clerk, existing.shift, kiosk));
+    if (existing !== null) return refuse('shift', 'not_allowed', 'shift_elsewhere', clerk, existing.shift, kiosk);
     this.lastShift += 1;
     this.open.set(this.lastShift, createOpenShift(this.lastShift, slot, { kiosk, clerk, at }, float));
     return { ok: true, op: 'shift', shift: this.lastShift, expected: float, slot };
@@ -180,8 +178,7 @@ function addToSums(sums: SumsByKind, { kind, tickets, takings }: Transaction, si
 
 /** Refuses a command because its shift is closed or does not exist. */
 export function refuseShiftNotOpen(op: Command['op'], shift: number, view: ShiftView | null): CommandResult {
-  const message = view?.closed == null ? messageFields('unknown_shift', shift) : messageFields('shift_closed', shift, view.closed.z);
-  return createRefusal(op, 'no_shift', message);
+  return view?.closed ? refuse(op, 'no_shift', 'shift_closed', shift, view.closed.z) : refuse(op, 'no_shift', 'unknown_shift', shift);
 }
 
 /** Returns a shift that has just been opened, with `float` cents in its drawer. */

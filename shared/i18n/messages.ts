@@ -5,7 +5,7 @@ export { type LocalizedMessage, type MessageCode, toEnglish };
 
 export const MESSAGE_CODES = Object.keys(errors) as readonly MessageCode[];
 
-type Values<C extends MessageCode> = Parameters<(typeof errors)[C]>;
+export type Values<C extends MessageCode> = Parameters<(typeof errors)[C]>;
 
 /** The two fields in which a response carries a message. */
 export interface MessageFields {

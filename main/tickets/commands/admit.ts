@@ -3,10 +3,9 @@ import { COUNTER_VERSION, MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/c
 import type { TicketCode } from '../../../shared/domain/codes';
 import { isAdmittedAt } from '../../../shared/domain/eventTimes';
 import type { Note } from '../../../shared/domain/reserves';
-import { messageFields } from '../../../shared/i18n/messages';
 import type { LastAdmission, TicketKey } from '../admissions';
 import type { Pool } from '../pool';
-import { createRefusal, type Refused, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
+import { type Refused, refuse, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
 import { deriveReserveId, listEventNumbers, parseSaleSlot } from '../reserves';
 import type { SaleItem } from '../sales';
 import { findTicketIndex, listReplacements, listSecrets } from '../sales';
@@ -53,7 +52,7 @@ export const admit: CommandHandler<AdmitCommand> = {
       // Also refuse the undo or check-out if another gate admitted the ticket after this gate went offline. This gate did not know of that
       // admission, so it can't have meant to end it.
       if (wasRefused || (admission !== undefined && admission.slot > command.issued))
-        return createRefusal('admit', 'not_inside', messageFields('not_inside', number, event));
+        return refuse('admit', 'not_inside', 'not_inside', number, event);
     }
     const ticket = checkScan(state, isReport && action === 'in' ? rewindToScan(lookup, command) : lookup, command);
     if (!ticket.ok) {
@@ -137,16 +136,15 @@ function checkScan<L extends KnownAdmission>(state: State, ticket: FoundTicket<L
   const { action, event, number, clerk, at, manager } = scan;
   const { pool, reversalRefusal, last } = ticket;
   if (action === 'in') return checkEntry(state, ticket, scan) ?? ticket;
-  if (action === 'out' && pool.spec.reentry !== true)
-    return createRefusal('admit', 'not_allowed', messageFields('no_reentry', pool.spec.name));
+  if (action === 'out' && pool.spec.reentry !== true) return refuse('admit', 'not_allowed', 'no_reentry', pool.spec.name);
   // The admission of a refunded ticket can't be undone: because the ticket was used, the refund did not put its number back on sale. The
   // holder of such a ticket can still be scanned out.
   if (action === 'undo' && reversalRefusal !== null) return reversalRefusal;
-  if (last?.presence !== 'in') return createRefusal('admit', 'not_inside', messageFields('not_inside', number, event));
+  if (last?.presence !== 'in') return refuse('admit', 'not_inside', 'not_inside', number, event);
   if (action === 'out' || manager === true) return ticket;
-  if (at - last.admission.at > UNDO_WINDOW_MS) return createRefusal('admit', 'too_late', messageFields('undo_late'));
+  if (at - last.admission.at > UNDO_WINDOW_MS) return refuse('admit', 'too_late', 'undo_late');
   // Clerks may undo only their own scans. Otherwise a clerk could mark a friend's used ticket as unused, and then refund it.
-  return last.admission.clerk === clerk ? ticket : createRefusal('admit', 'too_late', messageFields('undo_other', last.admission.clerk));
+  return last.admission.clerk === clerk ? ticket : refuse('admit', 'too_late', 'undo_other', last.admission.clerk);
 }
 
 /** Raises an alarm for the manager, because an offline gate has admitted somebody whose scan the log refuses. */
@@ -176,14 +174,14 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   const ticketIndex = findTicketIndex(sale, event, number);
   const generation = listSecrets(sale, ticketIndex).lastIndexOf(secret);
   // Refuse a code with the wrong secret as forged, even though its signature is valid.
-  if (generation === -1) return createRefusal('admit', 'bad_code', messageFields('ticket_forged', id));
+  if (generation === -1) return refuse('admit', 'bad_code', 'ticket_forged', id);
   const replacement = listReplacements(sale, ticketIndex)[generation];
   if (replacement !== undefined) {
     const { slot, at, kiosk, clerk } = replacement;
-    return { ...createRefusal('admit', 'replaced', messageFields('ticket_replaced', number, id)), replaced: { slot, at, kiosk, clerk } };
+    return { ...refuse('admit', 'replaced', 'ticket_replaced', number, id), replaced: { slot, at, kiosk, clerk } };
   }
   const item = sale.items.find(({ pool, tickets }) => pool.spec.id === event && tickets.includes(number));
-  if (item === undefined) return createRefusal('admit', 'unknown_sale', messageFields('not_of_sale', id, number, event));
+  if (item === undefined) return refuse('admit', 'unknown_sale', 'not_of_sale', id, number, event);
   const key = { sale: sale.row, ticketIndex };
   const reversalRefusal =
     sale.status !== 'live' ? refuseNotLive('admit', sale) : sale.returned[ticketIndex] ? refuseRefunded('admit', sale) : null;
@@ -204,7 +202,7 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
 function findUnreportedTicket(state: State, { sale, event, number }: Scan): FoundTicket | Refused {
   const reserve = state.reserves.get(deriveReserveId(sale));
   if (reserve === undefined || !listEventNumbers(reserve, event).includes(number)) return refuseUnknownSale('admit', sale);
-  if (reserve.state === 'stolen') return createRefusal('admit', 'bad_code', messageFields('ticket_of_thief', reserve.kiosk));
+  if (reserve.state === 'stolen') return refuse('admit', 'bad_code', 'ticket_of_thief', reserve.kiosk);
   return toUnreportedTicket(state, event, number);
 }
 
@@ -233,13 +231,13 @@ function checkEntry(state: State, ticket: FoundTicket<KnownAdmission>, { event, 
   const { pool, reversalRefusal, last } = ticket;
   if (reversalRefusal !== null) return reversalRefusal;
   const { spec, cancelled } = pool;
-  if (cancelled) return createRefusal('admit', 'cancelled', messageFields('event_cancelled', spec.name));
-  if (!isAdmittedAt(gate, spec, at)) return { ...createRefusal('admit', 'wrong_event', messageFields('wrong_event', spec.name)), event };
+  if (cancelled) return refuse('admit', 'cancelled', 'event_cancelled', spec.name);
+  if (!isAdmittedAt(gate, spec, at)) return { ...refuse('admit', 'wrong_event', 'wrong_event', spec.name), event };
   if (last?.presence === 'out' && spec.reentry === true) return null;
   const firstAdmission = (last ?? (pool.isSoldTwice(number) ? findDuplicateAdmission(state, event, number) : null))?.admission;
   if (firstAdmission === undefined) return null;
   return {
-    ...createRefusal('admit', 'already_used', messageFields('used_before', number, event, firstAdmission.kiosk)),
+    ...refuse('admit', 'already_used', 'used_before', number, event, firstAdmission.kiosk),
     first: firstAdmission,
   };
 }

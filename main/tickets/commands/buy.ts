@@ -3,9 +3,8 @@ import type { BuyCommand } from '../../../shared/commands/buy';
 import { roundToCoins } from '../../../shared/domain/money';
 import type { Payment, PaymentDetails } from '../../../shared/domain/payment';
 import { computePaymentDetails, computeTakings } from '../../../shared/domain/takings';
-import { messageFields } from '../../../shared/i18n/messages';
 import type { Pool } from '../pool';
-import { checkOnSale, createRefusal, type Refused, refuseUnknownHold, unknownCategoryMessage, unknownEventMessage } from '../refusals';
+import { checkOnSale, type Refused, refuse, refuseUnknownCategory, refuseUnknownEvent, refuseUnknownHold } from '../refusals';
 import { countTickets, type NewSale, type SaleItem, toBuyResult } from '../sales';
 import { refuseShiftNotOpen } from '../shifts';
 import type { CommandHandler, State } from './handler';
@@ -41,9 +40,8 @@ export const buy: CommandHandler<BuyCommand> = {
         const line = lines[position]!;
         return line.pool === pool && line.categoryIndex === categoryIndex ? sum + item.n : sum;
       }, 0);
-      if (quotaRemaining === 0) return createRefusal('buy', 'sold_out', messageFields('category_sold_out', name, pool.spec.name));
-      if (n > quotaRemaining)
-        return createRefusal('buy', 'not_enough', messageFields('category_not_enough', name, pool.spec.name, quotaRemaining, n));
+      if (quotaRemaining === 0) return refuse('buy', 'sold_out', 'category_sold_out', name, pool.spec.name);
+      if (n > quotaRemaining) return refuse('buy', 'not_enough', 'category_not_enough', name, pool.spec.name, quotaRemaining, n);
     }
     const { currency } = locality!;
     const payment = resolveBuyPayment(command, total, currency);
@@ -86,11 +84,11 @@ export function resolveOrder({ inventory }: State, command: BuyCommand): Order |
   let total = 0;
   for (const { event, category, n } of command.items) {
     const pool = inventory.get(event);
-    if (pool === undefined) return createRefusal('buy', 'unknown_event', unknownEventMessage(event, inventory.ids));
+    if (pool === undefined) return refuseUnknownEvent('buy', event, inventory.ids);
     const closedRefusal = checkOnSale('buy', pool);
     if (closedRefusal !== null) return closedRefusal;
     const categoryIndex = pool.indexOf(category);
-    if (categoryIndex === -1) return createRefusal('buy', 'unknown_category', unknownCategoryMessage(pool, category));
+    if (categoryIndex === -1) return refuseUnknownCategory('buy', pool, category);
     const { price } = pool.spec.categories[categoryIndex]!;
     quantities.set(pool, (quantities.get(pool) ?? 0) + n);
     lines.push({ pool, categoryIndex, price });
@@ -101,23 +99,22 @@ export function resolveOrder({ inventory }: State, command: BuyCommand): Order |
 
 /** Computes the payment of a buy, and refuses it if the customer was quoted a different total. */
 export function resolveBuyPayment({ expects, payment }: BuyCommand, total: number, currency: string): PaymentDetails | Refused {
-  if (expects !== undefined && expects !== total)
-    return createRefusal('buy', 'price_changed', messageFields('price_changed', total, expects, currency));
+  if (expects !== undefined && expects !== total) return refuse('buy', 'price_changed', 'price_changed', total, expects, currency);
   return resolvePayment('buy', payment, total, currency);
 }
 
 /** Computes the change and rounding for a total in cents, and refuses a payment that does not cover it. */
 export function resolvePayment(op: Command['op'], payment: Payment | undefined, total: number, currency: string): PaymentDetails | Refused {
   const kind = payment?.kind ?? (total === 0 ? 'free' : 'cash');
-  if (kind === 'free' && total > 0) return createRefusal(op, 'not_paid', messageFields('not_free', total, currency));
+  if (kind === 'free' && total > 0) return refuse(op, 'not_paid', 'not_free', total, currency);
   if (payment?.kind === 'split') {
     const isValidSplit = payment.cash < total && roundToCoins(payment.cash, currency) === payment.cash;
     return isValidSplit
       ? computePaymentDetails(kind, payment.cash, total, currency)
-      : createRefusal(op, 'not_paid', messageFields('part_unfit', total, payment.cash, currency));
+      : refuse(op, 'not_paid', 'part_unfit', total, payment.cash, currency);
   }
   const due = roundToCoins(total, currency);
   const given = (payment?.kind === 'cash' ? payment.given : undefined) ?? due;
-  if (given < due) return createRefusal(op, 'not_paid', messageFields('not_paid', due, given, currency));
+  if (given < due) return refuse(op, 'not_paid', 'not_paid', due, given, currency);
   return computePaymentDetails(kind, given, total, currency);
 }

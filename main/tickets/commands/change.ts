@@ -1,6 +1,5 @@
 import type { ChangeCommand } from '../../../shared/commands/change';
-import { messageFields } from '../../../shared/i18n/messages';
-import { createRefusal, refuseWithdrawn } from '../refusals';
+import { refuse, refuseWithdrawn } from '../refusals';
 import type { CommandHandler } from './handler';
 import { refuseAsLent } from './recall';
 
@@ -18,9 +17,9 @@ export const change: CommandHandler<ChangeCommand> = {
       case 'done':
         return { ok: true, op: 'change', slot };
       case 'change_pending':
-        return createRefusal('change', 'change_pending', messageFields('change_pending'));
+        return refuse('change', 'change_pending', 'change_pending');
       case 'unknown_kiosk':
-        return createRefusal('change', 'unknown_kiosk', messageFields('no_member', kiosk));
+        return refuse('change', 'unknown_kiosk', 'no_member', kiosk);
       case 'lent':
         reserves.recallFrom(kiosk, now);
         return refuseAsLent(
@@ -30,11 +29,10 @@ export const change: CommandHandler<ChangeCommand> = {
       case 'withdrawn':
         return refuseWithdrawn();
       case 'not_allowed':
-        if (kind !== 'remove' && roster.isStolen(kiosk))
-          return createRefusal('change', 'not_allowed', messageFields('kiosk_stolen', kiosk));
-        return createRefusal('change', 'not_allowed', messageFields('change_not_allowed', kind, kiosk));
+        if (kind !== 'remove' && roster.isStolen(kiosk)) return refuse('change', 'not_allowed', 'kiosk_stolen', kiosk);
+        return refuse('change', 'not_allowed', 'change_not_allowed', kind, kiosk);
       case undefined:
-        return createRefusal('change', 'not_allowed', messageFields('change_alone'));
+        return refuse('change', 'not_allowed', 'change_alone');
     }
   },
 };

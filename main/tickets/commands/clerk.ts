@@ -1,7 +1,6 @@
 import type { ClerkCommand } from '../../../shared/commands/clerk';
 import { type Clerk, MAX_CLERKS } from '../../../shared/domain/clerks';
-import { messageFields } from '../../../shared/i18n/messages';
-import { createRefusal } from '../refusals';
+import { refuse } from '../refusals';
 import type { CommandHandler } from './handler';
 
 /** Adds or changes a clerk. Once a site has clerks, it always keeps at least one active manager. */
@@ -15,14 +14,14 @@ export const clerk: CommandHandler<ClerkCommand> = {
     if (action.kind === 'add') {
       const { name, permissions, pin, first } = action;
       const { length } = clerks.all();
-      if (first && length > 0) return createRefusal('clerk', 'not_allowed', messageFields('clerks_exist'));
-      if (length === 0 && !permissions.includes('clerks')) return createRefusal('clerk', 'not_allowed', messageFields('first_is_manager'));
-      if (before !== undefined) return createRefusal('clerk', 'not_allowed', messageFields('clerk_exists', target));
-      if (length >= MAX_CLERKS) return createRefusal('clerk', 'not_allowed', messageFields('clerks_full', MAX_CLERKS));
+      if (first && length > 0) return refuse('clerk', 'not_allowed', 'clerks_exist');
+      if (length === 0 && !permissions.includes('clerks')) return refuse('clerk', 'not_allowed', 'first_is_manager');
+      if (before !== undefined) return refuse('clerk', 'not_allowed', 'clerk_exists', target);
+      if (length >= MAX_CLERKS) return refuse('clerk', 'not_allowed', 'clerks_full', MAX_CLERKS);
       clerks.set({ id: target, name, permissions, active: true, pin });
       return { ok: true, op: 'clerk', clerk: target, slot };
     }
-    if (before === undefined) return createRefusal('clerk', 'unknown_clerk', messageFields('unknown_clerk', target));
+    if (before === undefined) return refuse('clerk', 'unknown_clerk', 'unknown_clerk', target);
     const after: Clerk = {
       id: target,
       name: action.name ?? before.name,
@@ -31,7 +30,7 @@ export const clerk: CommandHandler<ClerkCommand> = {
       pin: action.pin ?? before.pin,
     };
     if (!isManager(after) && !clerks.all().some((other) => other !== before && isManager(other)))
-      return createRefusal('clerk', 'not_allowed', messageFields('last_manager', target));
+      return refuse('clerk', 'not_allowed', 'last_manager', target);
     clerks.set(after);
     return { ok: true, op: 'clerk', clerk: target, slot };
   },

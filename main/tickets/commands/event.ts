@@ -3,9 +3,8 @@ import type { CommandResult } from '../../../shared/commands/results';
 import { MAX_EVENTS, OFFLINE_VERSION } from '../../../shared/constants';
 import { parseTime } from '../../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../../shared/domain/site';
-import { messageFields } from '../../../shared/i18n/messages';
 import { Pool } from '../pool';
-import { createRefusal, unknownCategoryMessage, unknownEventMessage } from '../refusals';
+import { refuse, refuseUnknownCategory, refuseUnknownEvent } from '../refusals';
 import type { CommandHandler, State } from './handler';
 import { checkAvailability, recallIfNeeded } from './recall';
 
@@ -19,25 +18,25 @@ export const event: CommandHandler<EventCommand> = {
     const { inventory, now } = state;
     const { action } = command;
     const imported = findEventWithSameUid(inventory.pools, action);
-    if (imported !== undefined) return createRefusal('event', 'not_allowed', messageFields('event_imported', imported.spec.name));
+    if (imported !== undefined) return refuse('event', 'not_allowed', 'event_imported', imported.spec.name);
     if (action.kind === 'create') {
       const { event } = action;
-      if (inventory.get(event.id) !== undefined) return createRefusal('event', 'not_allowed', messageFields('event_exists', event.id));
-      if (inventory.pools.length >= MAX_EVENTS) return createRefusal('event', 'not_allowed', messageFields('events_full', MAX_EVENTS));
+      if (inventory.get(event.id) !== undefined) return refuse('event', 'not_allowed', 'event_exists', event.id);
+      if (inventory.pools.length >= MAX_EVENTS) return refuse('event', 'not_allowed', 'events_full', MAX_EVENTS);
       const duplicate = findDuplicateId(event.categories);
-      if (duplicate !== null) return createRefusal('event', 'not_allowed', messageFields('category_twice', duplicate));
-      if (endsBeforeStart(event)) return createRefusal('event', 'not_allowed', messageFields('ends_first'));
+      if (duplicate !== null) return refuse('event', 'not_allowed', 'category_twice', duplicate);
+      if (endsBeforeStart(event)) return refuse('event', 'not_allowed', 'ends_first');
       inventory.add(new Pool(event));
       return { ok: true, op: 'event', event: event.id, slot };
     }
     const pool = inventory.get(action.event);
-    if (pool === undefined) return createRefusal('event', 'unknown_event', unknownEventMessage(action.event, inventory.ids));
+    if (pool === undefined) return refuseUnknownEvent('event', action.event, inventory.ids);
     switch (action.kind) {
       case 'cancel':
         pool.cancel();
         break;
       case 'open':
-        if (pool.cancelled) return createRefusal('event', 'not_allowed', messageFields('event_cancelled', pool.spec.name));
+        if (pool.cancelled) return refuse('event', 'not_allowed', 'event_cancelled', pool.spec.name);
         pool.reopen(now);
         break;
       case 'close':
@@ -62,44 +61,43 @@ type EventChange = Extract<EventCommand['action'], { kind: 'change' }>;
  */
 function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity = pool.spec.capacity): CommandResult | null {
   const demand = { pool, n: pool.spec.capacity - capacity, available: pool.available };
-  const refuse = (minCapacity: number, code: 'below_lent' | 'below_sold') =>
-    createRefusal('event', 'not_allowed', messageFields(code, minCapacity, pool.spec.name));
+  const refuseBelow = (minCapacity: number, code: 'below_lent' | 'below_sold') =>
+    refuse('event', 'not_allowed', code, minCapacity, pool.spec.name);
   if (state.commandsVersion < OFFLINE_VERSION) {
     // Before version 3, the capacity was also the highest ticket number.
     const minCapacity = Math.max(pool.highestSold, pool.spec.capacity - pool.available);
-    return capacity < minCapacity ? refuse(minCapacity, pool.lent > 0 ? 'below_lent' : 'below_sold') : null;
+    return capacity < minCapacity ? refuseBelow(minCapacity, pool.lent > 0 ? 'below_lent' : 'below_sold') : null;
   }
   const remaining = checkAvailability(state, command, demand)?.remaining;
   if (remaining === undefined) return recallIfNeeded(state, command, [demand]);
-  return refuse(pool.spec.capacity - remaining, remaining < pool.remaining ? 'below_lent' : 'below_sold');
+  return refuseBelow(pool.spec.capacity - remaining, remaining < pool.remaining ? 'below_lent' : 'below_sold');
 }
 
 /** Applies all changes to an event and returns null, or changes nothing and returns the refusal. */
 function change(pool: Pool, action: EventChange, now: number): CommandResult | null {
   const { name, starts, ends, salesEnd, capacity, categories, prices, quotas, idChecks } = action;
   const duplicate = findDuplicateId(categories ?? []);
-  if (duplicate !== null) return createRefusal('event', 'not_allowed', messageFields('category_twice', duplicate));
+  if (duplicate !== null) return refuse('event', 'not_allowed', 'category_twice', duplicate);
   const times = Object.entries({ starts, ends, salesEnd }).filter(([, time]) => time !== undefined);
   if (times.length > 0 && endsBeforeStart({ ...pool.spec, ...Object.fromEntries(times) }))
-    return createRefusal('event', 'not_allowed', messageFields('ends_first'));
+    return refuse('event', 'not_allowed', 'ends_first');
   const categoryIds = new Set([...pool.spec.categories, ...(categories ?? [])].map(({ id }) => id));
-  if (categoryIds.size > MAX_CATEGORIES)
-    return createRefusal('event', 'not_allowed', messageFields('categories_full', pool.spec.id, MAX_CATEGORIES));
+  if (categoryIds.size > MAX_CATEGORIES) return refuse('event', 'not_allowed', 'categories_full', pool.spec.id, MAX_CATEGORIES);
   const categoriesById = new Map((categories ?? pool.categories).map((category) => [category.id, category]));
   for (const { category: id, price } of prices ?? []) {
     const category = categoriesById.get(id);
-    if (category === undefined) return createRefusal('event', 'unknown_category', unknownCategoryMessage(pool, id));
+    if (category === undefined) return refuseUnknownCategory('event', pool, id);
     categoriesById.set(id, { ...category, price });
   }
   for (const { category: id, quota } of quotas ?? []) {
     const category = categoriesById.get(id);
-    if (category === undefined) return createRefusal('event', 'unknown_category', unknownCategoryMessage(pool, id));
+    if (category === undefined) return refuseUnknownCategory('event', pool, id);
     const { quota: _, ...rest } = category;
     categoriesById.set(id, quota === null ? rest : { ...rest, quota });
   }
   if (idChecks !== undefined) {
     const unknown = idChecks.find((id) => !categoriesById.has(id));
-    if (unknown !== undefined) return createRefusal('event', 'unknown_category', unknownCategoryMessage(pool, unknown));
+    if (unknown !== undefined) return refuseUnknownCategory('event', pool, unknown);
     for (const [id, { checkId: _, ...rest }] of categoriesById)
       categoriesById.set(id, idChecks.includes(id) ? { ...rest, checkId: true } : rest);
   }

@@ -1,7 +1,6 @@
 import type { HoldCommand } from '../../../shared/commands/hold';
 import { parseTime } from '../../../shared/domain/eventTimes';
-import { messageFields } from '../../../shared/i18n/messages';
-import { checkOnSale, createRefusal, refuseUnknownHold, unknownEventMessage } from '../refusals';
+import { checkOnSale, refuse, refuseUnknownEvent, refuseUnknownHold } from '../refusals';
 import type { CommandHandler } from './handler';
 import { checkAvailability, recallIfNeeded } from './recall';
 
@@ -25,15 +24,14 @@ export const hold: CommandHandler<HoldCommand> = {
     }
     const { event, n, until } = action;
     const pool = inventory.get(event);
-    if (pool === undefined) return createRefusal('hold', 'unknown_event', unknownEventMessage(event, inventory.ids));
+    if (pool === undefined) return refuseUnknownEvent('hold', event, inventory.ids);
     const demand = { pool, n, available: pool.available };
     const refusal = checkOnSale('hold', pool) ?? checkAvailability(state, command, demand);
     if (refusal !== null) return refusal;
-    if (now >= parseTime(until)) return createRefusal('hold', 'too_late', messageFields('hold_past'));
+    if (now >= parseTime(until)) return refuse('hold', 'too_late', 'hold_past');
     if (parseTime(until) > (pool.salesEnd ?? Number.POSITIVE_INFINITY))
-      return createRefusal('hold', 'too_late', messageFields('hold_after_sales', pool.spec.name));
-    if (pool.holds.all.length >= MAX_HOLDS)
-      return createRefusal('hold', 'not_allowed', messageFields('holds_full', pool.spec.name, MAX_HOLDS));
+      return refuse('hold', 'too_late', 'hold_after_sales', pool.spec.name);
+    if (pool.holds.all.length >= MAX_HOLDS) return refuse('hold', 'not_allowed', 'holds_full', pool.spec.name, MAX_HOLDS);
     const recallResult = recallIfNeeded(state, command, [demand]);
     if (recallResult !== null) return recallResult;
     const id = `${slot}.${index}`;

@@ -1,8 +1,7 @@
 import type { PaymentCommand } from '../../../shared/commands/payment';
 import type { PaymentDetails } from '../../../shared/domain/payment';
 import { computeTakings } from '../../../shared/domain/takings';
-import { messageFields } from '../../../shared/i18n/messages';
-import { createRefusal, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
+import { refuse, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
 import { computeTotal, countTickets, formatSaleId } from '../sales';
 import { refuseShiftNotOpen } from '../shifts';
 import { resolvePayment } from './buy';
@@ -30,7 +29,7 @@ export const payment: CommandHandler<PaymentCommand> = {
     const toTransaction = (method: PaymentDetails) => ({ kind: method.kind, tickets, takings: computeTakings(method, total, currency) });
     const [before, after] = [toTransaction(sale.payment), toTransaction(paid)];
     if (shift !== null && !shifts.hasCash(shift, before.takings.cash - after.takings.cash))
-      return createRefusal('payment', 'not_allowed', messageFields('drawer_short'));
+      return refuse('payment', 'not_allowed', 'drawer_short');
     if (shift !== null) {
       shifts.subtractSale(shift, before);
       shifts.addTransaction(shift, 'sold', after);

@@ -1,8 +1,7 @@
 import type { ConfirmCommand } from '../../../shared/commands/confirm';
 import type { PrintCommand } from '../../../shared/commands/print';
 import type { CommandResult } from '../../../shared/commands/results';
-import { messageFields } from '../../../shared/i18n/messages';
-import { createRefusal, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
+import { refuse, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
 import type { PrintTable } from '../sales';
 import { findTicketIndex, listReplacements } from '../sales';
 import type { CommandHandler, State } from './handler';
@@ -51,8 +50,7 @@ export const confirm = {
     if (sale === null || ticketIndexes.includes(-1)) return refuseUnknownSale('confirm', id);
     if (receipt === true && missing?.[0] === sale.receipts - 1) sales.unclaimReceipt(sale);
     // A ticket without a claim can't have been sent to a printer.
-    if (ticketIndexes.some((ticketIndex) => sale.claims[ticketIndex] === 0))
-      return createRefusal('confirm', 'not_allowed', messageFields('not_claimed', id));
+    if (ticketIndexes.some((ticketIndex) => sale.claims[ticketIndex] === 0)) return refuse('confirm', 'not_allowed', 'not_claimed', id);
     for (const [index, ticketIndex] of ticketIndexes.entries()) {
       // A page with an old code says nothing about the replacement.
       const replacement = listReplacements(sale, ticketIndex).at(-1);

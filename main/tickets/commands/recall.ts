@@ -1,9 +1,8 @@
 import type { Command } from '../../../shared/commands';
 import { OFFLINE_VERSION } from '../../../shared/constants';
 import type { Reserve } from '../../../shared/domain/reserves';
-import { messageFields } from '../../../shared/i18n/messages';
 import { type Pool, RECALL_MS } from '../pool';
-import { createRefusal, type Refused } from '../refusals';
+import { type Refused, refuse } from '../refusals';
 import { listEventNumbers } from '../reserves';
 import type { State } from './handler';
 
@@ -27,14 +26,11 @@ export function checkAvailability(state: State, { op, without = [] }: RecallingC
   if (n <= remaining) return null;
   const kiosks = [...new Set(unreachable.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
   if (remaining === 0) {
-    const message = blockedCount === 0 ? messageFields('sold_out', name) : messageFields('sold_out_but_lent', name, kiosks, blockedCount);
-    return { ...createRefusal(op, 'sold_out', message), remaining };
+    if (blockedCount === 0) return { ...refuse(op, 'sold_out', 'sold_out', name), remaining };
+    return { ...refuse(op, 'sold_out', 'sold_out_but_lent', name, kiosks, blockedCount), remaining };
   }
-  const message =
-    blockedCount === 0
-      ? messageFields('not_enough', name, remaining, n)
-      : messageFields('not_enough_but_lent', name, remaining, kiosks, blockedCount);
-  return { ...createRefusal(op, 'not_enough', message), remaining };
+  if (blockedCount === 0) return { ...refuse(op, 'not_enough', 'not_enough', name, remaining, n), remaining };
+  return { ...refuse(op, 'not_enough', 'not_enough_but_lent', name, remaining, kiosks, blockedCount), remaining };
 }
 
 /** Recalls the reserves that are needed to meet the demands, and returns the result `lent`. Returns null if no recall is needed. */
@@ -47,7 +43,7 @@ export function recallIfNeeded(state: State, { op }: RecallingCommand, demands: 
 }
 
 export function refuseAsLent(op: RecallingCommand['op'], reserves: readonly Reserve[]): Refused {
-  return { ...createRefusal(op, 'lent', messageFields('lent')), reserves: reserves.map(({ id }) => id) };
+  return { ...refuse(op, 'lent', 'lent'), reserves: reserves.map(({ id }) => id) };
 }
 
 function findReservesWith({ reserves }: State, pools: readonly Pool[]): readonly Reserve[] {

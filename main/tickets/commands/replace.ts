@@ -1,7 +1,6 @@
 import type { ReplaceCommand } from '../../../shared/commands/replace';
-import { messageFields } from '../../../shared/i18n/messages';
 import { hashText } from '../../hash';
-import { createRefusal } from '../refusals';
+import { refuse } from '../refusals';
 import { selectTickets, toSoldItems } from '../sales';
 import type { CommandHandler } from './handler';
 import { findLiveSale, findValidTickets } from './reversal';
@@ -22,10 +21,10 @@ export const replace: CommandHandler<ReplaceCommand> = {
     const allTickets = sale.items.flatMap(({ pool, tickets }) => tickets.map((number) => ({ pool, number })));
     const tickets = ticketIndexes.map((ticketIndex) => ({ ticketIndex, ...allTickets[ticketIndex]! }));
     for (const { ticketIndex, pool, number } of tickets) {
-      if (pool.cancelled) return createRefusal('replace', 'cancelled', messageFields('event_cancelled', pool.spec.name));
+      if (pool.cancelled) return refuse('replace', 'cancelled', 'event_cancelled', pool.spec.name);
       const last = state.admissions.find({ sale: sale.row, ticketIndex });
       if (last !== null && (last.presence === 'in' || pool.spec.reentry !== true))
-        return createRefusal('replace', 'already_used', messageFields('used_replace', number, last.admission.kiosk));
+        return refuse('replace', 'already_used', 'used_replace', number, last.admission.kiosk);
     }
     for (const { ticketIndex, pool, number } of tickets)
       state.sales.replace(sale, { ticketIndex, secret: deriveSecret(seed, pool.spec.id, number), slot, at, kiosk, clerk });

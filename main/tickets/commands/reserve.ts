@@ -7,9 +7,8 @@ import { OFFLINE_VERSION } from '../../../shared/constants';
 import { salesEndTime } from '../../../shared/domain/eventTimes';
 import { type Note, type ReserveSale, toBuyItems } from '../../../shared/domain/reserves';
 import { computeTakings } from '../../../shared/domain/takings';
-import { messageFields } from '../../../shared/i18n/messages';
 import type { Pool } from '../pool';
-import { createRefusal } from '../refusals';
+import { refuse } from '../refusals';
 import { deriveReserveId, listReserveNumbers, markAsPrinted } from '../reserves';
 import { SaleMatcher } from '../saleRow';
 import { computeTotal, countTickets, findTicketIndex, formatSaleId, hasSameItems, type Sale, toSoldItems } from '../sales';
@@ -41,7 +40,7 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
     const reserve = state.reserves.get(id);
     const isStolen = soldUpTo === 'stolen';
     if (reserve === undefined || (reserve.state === 'stolen' && !isStolen))
-      return createRefusal('write-off', 'not_allowed', messageFields('unknown_reserve', id));
+      return refuse('write-off', 'not_allowed', 'unknown_reserve', id);
     const lastSold = new Map<string, number>();
     for (const { event, first, tickets } of reserve.items) {
       if (isStolen || tickets.length === 0) continue;
@@ -49,7 +48,7 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
       const upTo = limits.length === 1 ? limits[0]!.upTo : undefined;
       // A number below the reserve's range suggests that the operator typed a count instead of a ticket number.
       if (upTo === undefined || (upTo > 0 && upTo < first))
-        return createRefusal('write-off', 'not_allowed', messageFields('write_off_asks', event, first, tickets.at(-1)!));
+        return refuse('write-off', 'not_allowed', 'write_off_asks', event, first, tickets.at(-1)!);
       // A ticket that a gate has admitted must have been sold, so raise the operator's number to cover it.
       lastSold.set(event, Math.max(upTo, ...tickets.filter((number) => wasAdmittedUnreported(state, event, number))));
     }

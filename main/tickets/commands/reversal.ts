@@ -7,8 +7,7 @@ import type { VoidCommand } from '../../../shared/commands/void';
 import { UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { RequestId } from '../../../shared/domain/ids';
 import { computeRefund, computeTakings } from '../../../shared/domain/takings';
-import { messageFields } from '../../../shared/i18n/messages';
-import { createRefusal, type Refused, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
+import { type Refused, refuse, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
 import { deriveReserveId } from '../reserves';
 import {
   computeTotal,
@@ -52,16 +51,15 @@ export const cancel: CommandHandler<CancelCommand> = {
     }
     if (sale.status === 'cancelled' || sale.status === 'never') return succeed(null);
     if (sale.status === 'void') return refuseNotLive('cancel', sale);
-    if (sale.returned.includes(true)) return createRefusal('cancel', 'already_void', messageFields('refunded_in_part', formatSaleId(sale)));
+    if (sale.returned.includes(true)) return refuse('cancel', 'already_void', 'refunded_in_part', formatSaleId(sale));
     const ticketIndexes = listValidIndexes(sale);
     const isUnissued = sale.receipts === 0 && sale.claims.every((claims, ticketIndex) => claims === 0 && !isUsed(state, sale, ticketIndex));
-    if (!isUnissued) return createRefusal('cancel', 'printed', messageFields('printed', formatSaleId(sale)));
+    if (!isUnissued) return refuse('cancel', 'printed', 'printed', formatSaleId(sale));
     const owner = state.findOwner(sale);
     if (owner !== null && owner !== command.incarnation)
-      return createRefusal('cancel', 'printed', messageFields('may_be_printed', formatSaleId(sale), sale.kiosk));
+      return refuse('cancel', 'printed', 'may_be_printed', formatSaleId(sale), sale.kiosk);
     const { cash } = computeTakings(sale.payment, computeTotal(sale), locality!.currency);
-    if (sale.shift !== null && !state.shifts.hasCash(sale.shift, cash))
-      return createRefusal('cancel', 'not_allowed', messageFields('refund_short'));
+    if (sale.shift !== null && !state.shifts.hasCash(sale.shift, cash)) return refuse('cancel', 'not_allowed', 'refund_short');
     reverseTickets(state, slot, sale, ticketIndexes, command);
     removeFromShift(state, sale);
     return succeed(sale);
@@ -74,7 +72,7 @@ export function findCancelTarget(command: Command): RequestId | null {
 }
 
 function refuseNotCancellable(target: string): CommandResult {
-  return createRefusal('cancel', 'not_allowed', messageFields('not_cancellable', target));
+  return refuse('cancel', 'not_allowed', 'not_cancellable', target);
 }
 
 /** Refunds tickets. Cash is paid from the drawer of the clerk who makes the refund, even if the sale was paid into another drawer. */
@@ -87,21 +85,19 @@ export const voidSale: CommandHandler<VoidCommand> = {
     if ('ok' in sale) return sale;
     const { clerk, kiosk, at } = command;
     if (command.undo === true && (sale.clerk !== clerk || sale.kiosk !== kiosk || at - sale.at > UNDO_WINDOW_MS))
-      return createRefusal('void', 'too_late', messageFields('void_late'));
+      return refuse('void', 'too_late', 'void_late');
     const ticketIndexes = findValidTickets(sale, command);
     if ('ok' in ticketIndexes) return ticketIndexes;
     const usedIndexes = ticketIndexes.filter((ticketIndex) => isUsed(state, sale, ticketIndex));
-    if (usedIndexes.length > 0 && command.manager !== true)
-      return createRefusal('void', 'already_used', messageFields('used_refund', command.sale));
+    if (usedIndexes.length > 0 && command.manager !== true) return refuse('void', 'already_used', 'used_refund', command.sale);
     const part = selectTickets(sale, ticketIndexes);
     const [validTotal, total] = [computeTotal(selectTickets(sale, listValidIndexes(sale))), computeTotal(part)];
     const refund = computeRefund(sale.payment, validTotal, validTotal - total, locality!.currency);
     const { expects, shift } = command;
     if (expects !== undefined && (expects.cash !== refund.cash || expects.card !== refund.card))
-      return createRefusal('void', 'price_changed', messageFields('refund_changed', command.sale));
+      return refuse('void', 'price_changed', 'refund_changed', command.sale);
     if (shift !== undefined && !shifts.isOpen(shift)) return refuseShiftNotOpen('void', shift, shifts.view(shift));
-    if (shift !== undefined && !shifts.hasCash(shift, refund.cash))
-      return createRefusal('void', 'not_allowed', messageFields('refund_short'));
+    if (shift !== undefined && !shifts.hasCash(shift, refund.cash)) return refuse('void', 'not_allowed', 'refund_short');
     reverseTickets(state, slot, sale, ticketIndexes, command);
     if (shift !== undefined)
       shifts.addTransaction(shift, 'back', { kind: sale.payment.kind, tickets: countTickets(part), takings: refund });
@@ -123,16 +119,14 @@ export function findLiveSale({ sales, reserves }: State, { op, sale: id }: VoidC
   const sale = sales.find(id);
   if (sale !== null) return sale.status === 'live' ? sale : refuseNotLive(op, sale);
   const reserve = reserves.get(deriveReserveId(id));
-  return reserve === undefined
-    ? refuseUnknownSale(op, id)
-    : createRefusal(op, 'unknown_sale', messageFields('sale_unreported', id, reserve.kiosk));
+  return reserve === undefined ? refuseUnknownSale(op, id) : refuse(op, 'unknown_sale', 'sale_unreported', id, reserve.kiosk);
 }
 
 /** Returns the indexes of the tickets that a command names, by default all valid ones, or a refusal if one is unknown or refunded. */
 export function findValidTickets(sale: Sale, { op, sale: id, tickets }: VoidCommand | ReplaceCommand): readonly number[] | Refused {
   if (tickets === undefined) return listValidIndexes(sale);
   const ticketIndexes = [...new Set(tickets.map(({ event, number }) => findTicketIndex(sale, event, number)))];
-  if (ticketIndexes.includes(-1)) return createRefusal(op, 'unknown_sale', messageFields('not_all_of_sale', id));
+  if (ticketIndexes.includes(-1)) return refuse(op, 'unknown_sale', 'not_all_of_sale', id);
   return ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex]) ? refuseRefunded(op, sale) : ticketIndexes;
 }
 

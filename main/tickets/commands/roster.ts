@@ -1,9 +1,8 @@
 import type { KioskId } from '../../../shared/ballot';
 import type { EnrolCommand } from '../../../shared/commands/enrol';
 import type { StolenCommand } from '../../../shared/commands/stolen';
-import { messageFields } from '../../../shared/i18n/messages';
 import { MEMBERS_MAX } from '../../log/values';
-import { createRefusal, type Refused } from '../refusals';
+import { type Refused, refuse } from '../refusals';
 import type { CommandHandler, State } from './handler';
 
 /**
@@ -17,12 +16,11 @@ export const enrol: CommandHandler<EnrolCommand> = {
     const { kiosk, link, signing, by } = enrolment;
     const refusal = checkIssuer(state, 'enrol', issuer);
     if (refusal !== null) return refusal;
-    if (by !== issuer) return createRefusal('enrol', 'not_allowed', messageFields('enrolment_of_other', issuer));
+    if (by !== issuer) return refuse('enrol', 'not_allowed', 'enrolment_of_other', issuer);
     const earlier = roster.get(kiosk)?.enrolment ?? roster.findByKey(enrolment);
     const hasOtherKeys = earlier !== undefined && (earlier.kiosk !== kiosk || earlier.link !== link || earlier.signing !== signing);
-    if (hasOtherKeys || roster.isStolen(kiosk) || state.wasEverMember(kiosk))
-      return createRefusal('enrol', 'not_allowed', messageFields('number_taken', kiosk));
-    if (members.length >= MEMBERS_MAX) return createRefusal('enrol', 'not_allowed', messageFields('site_full', MEMBERS_MAX));
+    if (hasOtherKeys || roster.isStolen(kiosk) || state.wasEverMember(kiosk)) return refuse('enrol', 'not_allowed', 'number_taken', kiosk);
+    if (members.length >= MEMBERS_MAX) return refuse('enrol', 'not_allowed', 'site_full', MEMBERS_MAX);
     roster.add({ enrolment, name, host, port, clerk: approver ?? clerk, at });
     return { ok: true, op: 'enrol', slot };
   },
@@ -47,11 +45,11 @@ export const stolen: CommandHandler<StolenCommand> = {
  * itself. This ensures that the site always keeps at least one member that is not stolen.
  */
 export function checkTheft(state: State, issuer: KioskId, kiosks: readonly KioskId[]): Refused | null {
-  if (kiosks.includes(issuer)) return createRefusal('stolen', 'not_allowed', messageFields('stolen_self', issuer));
+  if (kiosks.includes(issuer)) return refuse('stolen', 'not_allowed', 'stolen_self', issuer);
   return checkIssuer(state, 'stolen', issuer);
 }
 
 function checkIssuer({ roster, members }: State, op: 'enrol' | 'stolen', issuer: KioskId): Refused | null {
-  if (roster.isStolen(issuer)) return createRefusal(op, 'not_allowed', messageFields('kiosk_stolen', issuer));
-  return members.some(({ kiosk }) => kiosk === issuer) ? null : createRefusal(op, 'not_allowed', messageFields('members_only', issuer));
+  if (roster.isStolen(issuer)) return refuse(op, 'not_allowed', 'kiosk_stolen', issuer);
+  return members.some(({ kiosk }) => kiosk === issuer) ? null : refuse(op, 'not_allowed', 'members_only', issuer);
 }
