@@ -27,8 +27,8 @@ export function define(command: Command): void {
 
 async function runHeadless(args: KioskArguments): Promise<never> {
   installFailStop();
-  const onFolder = (folder: string) => attachLogFile(new LogFile(folder));
-  const startResult = await startKiosk({ ...args, log, onFolder, onStopping: armShutdownWatchdog });
+  const onFolderLocked = (folder: string) => attachLogFile(new LogFile(folder));
+  const startResult = await startKiosk({ ...args, log, onFolderLocked, onStopping: armShutdownWatchdog });
   if (!startResult.ok) {
     printError(startResult.message);
     flushLog();

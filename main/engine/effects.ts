@@ -101,7 +101,7 @@ export type Effect =
   | { readonly type: 'read-response'; readonly id: RequestId; readonly confirmed: boolean }
   | { readonly type: 'log'; readonly line: string }
   /** The engine has stopped itself and will send nothing more. Waiting clients get their responses when the `halt` event arrives. */
-  | { readonly type: 'stop'; readonly why: Stop };
+  | { readonly type: 'stop'; readonly why: StopReason };
 
 /** What a client is told about its request. */
 export type Outcome =
@@ -120,11 +120,11 @@ export type Outcome =
   /** The outcome is unknown. The command may still take effect. */
   | { readonly kind: 'timeout' };
 
-export type Stop =
+export type StopReason =
   /** The disk has lost some of this kiosk's Paxos votes or its ledger, so the kiosk must not vote again. */
-  | { readonly kind: 'forgot'; readonly why: LocalizedMessage }
+  | { readonly kind: 'amnesia'; readonly why: LocalizedMessage }
   /** A majority of the members has a different application state from this kiosk, so this kiosk's data must not be used again. */
-  | { readonly kind: 'contradicted'; readonly why: string }
+  | { readonly kind: 'divergence'; readonly why: string }
   /** The log holds commands that this version does not know. */
   | { readonly kind: 'too_old'; readonly version: number };
 

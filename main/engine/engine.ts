@@ -18,7 +18,7 @@ import { type Entry, type Envelope, HASH_INTERVAL, type Identity, type Input, ty
 import { createOpenShift, type Tickets, toShiftView } from '../tickets';
 import { isAutomatic } from './automatic';
 import { COMMAND_TRAITS, createBootstrapCompleter, describeReplica, type EngineView } from './consensus';
-import type { Effect, EngineConfig, EngineDeps, Event, Stop } from './effects';
+import type { Effect, EngineConfig, EngineDeps, Event, StopReason } from './effects';
 import { Escrow } from './escrow';
 import { Fences } from './fences';
 import { PendingRequests } from './pendingRequests';
@@ -293,7 +293,7 @@ export class Engine {
   private advance(checkpoint: boolean): void {
     this.replica.step(this.now, ...this.inputs.splice(0));
     this.drain(checkpoint);
-    if (!this.stopped && this.escrow.isLedgerLost) this.stop({ kind: 'forgot', why: localized('ledger_gone') });
+    if (!this.stopped && this.escrow.isLedgerLost) this.stop({ kind: 'amnesia', why: localized('ledger_gone') });
     if (this.stopped) return;
     this.escrow.tick();
     if (this.inputs.length > 0) this.advance(false);
@@ -401,15 +401,15 @@ export class Engine {
     if (divergence !== null) {
       const { slot, hash } = divergence;
       const why = `kiosk ${this.config.self.kiosk} stops: a majority of the members holds another state at slot ${slot} (state hash ${hash})`;
-      this.stop({ kind: 'contradicted', why });
+      this.stop({ kind: 'divergence', why });
     } else if (amnesia !== null) {
       const { peer, observed, stored } = amnesia;
       const why = localized('disk_forgot', peer, observed.ballot.round, observed.slot, stored.ballot.round, stored.slot);
-      this.stop({ kind: 'forgot', why });
+      this.stop({ kind: 'amnesia', why });
     }
   }
 
-  private stop(why: Stop): void {
+  private stop(why: StopReason): void {
     this.stopped = true;
     this.effects.push({ type: 'stop', why });
   }
@@ -436,7 +436,7 @@ export class Engine {
   }
 
   private send(envelope: Envelope<Shop>): void {
-    if (!this.rules.mayLeave(envelope.after, this.durableLsn)) this.heldMessages.push(envelope);
+    if (!this.rules.maySend(envelope.after, this.durableLsn)) this.heldMessages.push(envelope);
     else this.effects.push({ type: 'send', to: envelope.to, message: envelope.message });
   }
 

@@ -1,8 +1,8 @@
 export { TICK_MS } from '../paxos';
 export { COMMAND_TRAITS, type EngineView } from './consensus';
-export type { Effect, EngineConfig, Event, Outcome, Stop } from './effects';
+export type { Effect, EngineConfig, Event, Outcome, StopReason } from './effects';
 export { Engine } from './engine';
 export { haveLogsDiverged } from './otherLogs';
 export { NO_MAJORITY_MS } from './pendingRequests';
 export { ENGINE_RULES, type EngineRules } from './rules';
-export { DISK_STALL_MS, recoveryTime } from './splitBrainGuard';
+export { chooseRecoveryTime, DISK_STALL_MS } from './splitBrainGuard';

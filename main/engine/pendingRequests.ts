@@ -25,7 +25,7 @@ interface PendingRequest {
 }
 
 /** Where results are looked up. The engine implements this. */
-export interface Results {
+export interface ResultLookup {
   /** Returns the applied log's result for the command. Returns null if the log has none, or if the ledger has a result instead. */
   findResult(command: Command): CommandResult | null;
   /** Reports whether the ledger has served the request. If so, any result in the log belongs to an abandoned attempt and is ignored. */
@@ -49,7 +49,7 @@ export class PendingRequests {
 
   constructor(
     private readonly deps: Pick<EngineDeps, 'rules' | 'now' | 'submit' | 'emit'>,
-    private readonly results: Results,
+    private readonly results: ResultLookup,
   ) {}
 
   /** Adds the commands that were in flight when the previous run ended. */

@@ -5,7 +5,7 @@ import { type Lsn, RULES, type Rules } from '../paxos';
 /** The engine's safety-critical decisions. Mutation tests break one rule at a time, and check that the error is detected. */
 export interface EngineRules extends Rules {
   /** Whether a message may be sent. It may once the journal records that it depends on, up to `after`, are durable. */
-  mayLeave(after: Lsn, durable: Lsn): boolean;
+  maySend(after: Lsn, durable: Lsn): boolean;
   /** Whether the application may be restored from another kiosk's snapshot: only once that snapshot is on disk. */
   mayInstall(saved: boolean): boolean;
   /** Whether a response may be sent. It may once the ledger records that it reveals, up to `after`, are durable. */
@@ -38,7 +38,7 @@ export interface EngineRules extends Rules {
 
 export const ENGINE_RULES: EngineRules = {
   ...RULES,
-  mayLeave: (after, durable) => after <= durable,
+  maySend: (after, durable) => after <= durable,
   mayInstall: (saved) => saved,
   mayRespond: (after, durable) => after <= durable,
   maySettle: (written, durable) => written <= durable,

@@ -6,7 +6,7 @@ import type { Effect, EngineDeps } from './effects';
 import { Fences } from './fences';
 import { OTHER_LOG_TTL_MS } from './otherLogs';
 import { ENGINE_RULES } from './rules';
-import { recoveryTime, SplitBrainGuard } from './splitBrainGuard';
+import { chooseRecoveryTime, SplitBrainGuard } from './splitBrainGuard';
 
 const HOUR = 3_600_000;
 const EPOCH = 1_000 * HOUR;
@@ -45,9 +45,9 @@ it('the age of a recovery is right even if the wall clock was ahead when it was 
 });
 
 it('a recovery is dated after the last sale, even if the wall clock is behind', () => {
-  expect(recoveryTime(null, EPOCH)).toBe(EPOCH);
-  expect(recoveryTime(EPOCH - HOUR, EPOCH)).toBe(EPOCH);
-  expect(recoveryTime(EPOCH + HOUR, EPOCH)).toBeGreaterThan(EPOCH + HOUR);
+  expect(chooseRecoveryTime(null, EPOCH)).toBe(EPOCH);
+  expect(chooseRecoveryTime(EPOCH - HOUR, EPOCH)).toBe(EPOCH);
+  expect(chooseRecoveryTime(EPOCH + HOUR, EPOCH)).toBeGreaterThan(EPOCH + HOUR);
 });
 
 it('a blocker stops all sales, also from the reserve, only for as long as it lasts', () => {

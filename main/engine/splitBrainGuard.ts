@@ -195,7 +195,7 @@ export class SplitBrainGuard {
  * Returns the time to record for a recovery. This is `now`, unless a slow wall clock would put the recovery before the last known sale
  * (`soldAt`). All times are in ms since 1970.
  */
-export function recoveryTime(soldAt: number | null, now: number): number {
+export function chooseRecoveryTime(soldAt: number | null, now: number): number {
   return soldAt === null || soldAt < now ? now : soldAt + MIN_ESTABLISHED_MS;
 }
 

@@ -4,7 +4,7 @@ import { ZERO_BALLOT } from '../../shared/ballot';
 import type { BuyCommand } from '../../shared/commands/buy';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
 import { LOCALITY } from '../../shared/testing/locality';
-import { type Effect, Engine, type Event, type Stop, TICK_MS } from '../engine';
+import { type Effect, Engine, type Event, type StopReason, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn } from '../log/values';
 import { ALPHA } from '../paxos';
@@ -41,7 +41,7 @@ async function settle(): Promise<void> {
 async function bootstrapDriver() {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const appliedEntries: AppliedEntry[] = [];
-  const stops: Stop[] = [];
+  const stops: StopReason[] = [];
   const faults: Error[] = [];
   const engine = new Engine(
     {

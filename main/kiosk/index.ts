@@ -9,7 +9,7 @@ import type { FencesByKind } from '../../shared/domain/fences';
 import type { KioskSpec } from '../../shared/domain/site';
 import { appError, describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { type Endpoint, startEndpoint } from '../client/endpoint';
-import { Engine, type Stop } from '../engine';
+import { Engine, type StopReason } from '../engine';
 import { History } from '../history/history';
 import { commandsIn } from '../log/values';
 import { Links } from '../mesh/links';
@@ -18,10 +18,10 @@ import { listAddresses } from '../pairing/invitations';
 import { HourBuckets } from '../reports/hours';
 import { Reports } from '../reports/reports';
 import { SalesTotals } from '../reports/salesTotals';
-import { readCode, writeCode } from '../requests/codes';
+import { readCode, signCode } from '../requests/codes';
 import type { EnqueueReprint } from '../requests/handlers/reprint';
 import { learnRoster } from '../requests/handlers/roster';
-import type { Actions } from '../requests/outbox';
+import type { Outbox } from '../requests/outbox';
 import { Requests } from '../requests/requests';
 import type { ClerkSession } from '../requests/session';
 import { UnprintedSales } from '../requests/unprintedSales';
@@ -37,7 +37,7 @@ import { readFences, type Store } from '../storage';
 import { TimeoutError, withTimeout } from '../timeout';
 import { APP_VERSION } from '../version';
 import { Driver, type DriverListener, type KioskEffect } from './driver';
-import { engineConfig } from './engineConfig';
+import { createEngineConfig } from './engineConfig';
 import { FATAL_STATUS } from './failStop';
 import { openStore } from './openStore';
 import {
@@ -63,9 +63,9 @@ export interface KioskOptions {
   /** The address at which to serve metrics, or null to disable them. */
   readonly metrics: MetricsAddress | null;
   /** Called once the data folder is locked, so that files may be opened in it. If it returns a promise, the start waits for it. */
-  readonly onFolder: (folder: string) => unknown;
+  readonly onFolderLocked: (folder: string) => unknown;
   /** Called as soon as the window can show the kiosk. At that point the kiosk has no links yet, and may still fail to start. */
-  readonly onMade?: (kiosk: Pick<RunningKiosk, 'service' | 'session' | 'dataFolder'>) => void;
+  readonly onCreated?: (kiosk: Pick<RunningKiosk, 'service' | 'session' | 'dataFolder'>) => void;
   readonly onStopping?: () => void;
 }
 
@@ -83,10 +83,10 @@ export async function startKiosk(options: KioskOptions): Promise<KioskStartResul
   let store: Store | null = null;
   try {
     store = await openStore({ folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, rejoin }, log);
-    await options.onFolder(folder);
+    await options.onFolderLocked(folder);
     for (const note of store.notes) log(note);
     const kiosk = new Kiosk(options, files.value, folder, store, await readFences(folder));
-    options.onMade?.(kiosk);
+    options.onCreated?.(kiosk);
     await kiosk.open();
     log(
       `kiosk ${id} of site ${site.site} runs: version ${APP_VERSION}, incarnation ${store.incarnation}, port ${kiosk.readyInfo.port}, process ${process.pid}`,
@@ -101,7 +101,7 @@ export async function startKiosk(options: KioskOptions): Promise<KioskStartResul
 /** A running kiosk. It creates the components, passes the engine's effects to them, and starts and stops them in order. */
 class Kiosk implements DriverListener {
   readonly service: KioskService;
-  readonly actions: Actions;
+  readonly actions: Outbox;
   readonly session: ClerkSession;
   readonly reports: Reports;
   readonly unprinted: UnprintedSales;
@@ -151,7 +151,7 @@ class Kiosk implements DriverListener {
       log,
     });
     this.history = new History(store.archive, { slot, hash }, (error) => this.driver.fail(error));
-    this.engine = new Engine(engineConfig(this.files, self, store, dataFolder), { ...persisted, fences });
+    this.engine = new Engine(createEngineConfig(this.files, self, store, dataFolder), { ...persisted, fences });
     this.driver = new Driver(this.engine, store, this.history, this);
     const { files, history, engine, driver, feed } = this;
     this.backups = new AutomaticBackups({
@@ -205,7 +205,7 @@ class Kiosk implements DriverListener {
 
   /** Returns the text of a ticket's QR code. */
   encodeTicket(ticket: Omit<TicketCode, 'secret'>): string {
-    return writeCode(ticket, this.options.kiosk, this.files, this.engine);
+    return signCode(ticket, this.options.kiosk, this.files, this.engine);
   }
 
   setReprintHandler(enqueue: EnqueueReprint): void {
@@ -275,7 +275,7 @@ class Kiosk implements DriverListener {
       throw error;
     }
     const { metrics, log } = this.options;
-    const renderMetrics = () => this.requests.meter.render(this.feed.view, process.memoryUsage.rss());
+    const renderMetrics = () => this.requests.metrics.render(this.feed.view, process.memoryUsage.rss());
     if (metrics !== null) this.metrics = await startMetrics(metrics, renderMetrics, log);
     this.tick();
     this.housekeepingTimer = setInterval(() => this.tick(), HOUSEKEEPING_MS);
@@ -331,14 +331,14 @@ class Kiosk implements DriverListener {
     this.resolveStopped(FATAL_STATUS);
   }
 
-  private async onEngineStopped(stop: Stop): Promise<void> {
+  private async onEngineStopped(stop: StopReason): Promise<void> {
     const { driver, store } = this;
     switch (stop.kind) {
-      case 'forgot':
+      case 'amnesia':
         // Mark the data as unusable first, because the message tells the operator to restart the kiosk.
         await store.retire(toEnglish(stop.why)).catch((error: Error) => driver.fail(error));
         return driver.fail(appError('start_again', stop.why, this.options.kiosk));
-      case 'contradicted':
+      case 'divergence':
         // End the process even if the disk fails.
         return store.retire(stop.why).finally(() => this.onFatal(new Error(stop.why)));
       case 'too_old':

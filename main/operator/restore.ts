@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import type { Ballot } from '../../shared/ballot';
-import { recoveryTime } from '../engine';
+import { chooseRecoveryTime } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn, type Member, type Recovery, type Value } from '../log/values';
 import { highWaterMarkFolder } from '../site/folders';
@@ -138,7 +138,7 @@ export async function writeDataFolder({ data, source, audit, self, soldUpTo }: R
       kind: 'recovery',
       generation,
       members: [{ ...self, incarnation }],
-      at: recoveryTime(lastCommandAt, Date.now()),
+      at: chooseRecoveryTime(lastCommandAt, Date.now()),
       ...(heldBack.length === 0 ? {} : { heldBack }),
     };
     const ballot: Ballot = { round: maxRound + 1, priority: self.priority, kiosk: self.kiosk, incarnation };

@@ -6,7 +6,7 @@ import { Configurations, isMember, type LogId, toMembershipEntry, type VoterKey 
 import type { Amnesia, Envelope, LogStart, Lsn, Ready, StateHash, WriteRequest } from './io';
 import type { JournalRecord, ObservedVote } from './journal';
 import type { Message } from './messages';
-import { ObservedVotes } from './peerMemory';
+import { ObservedVotes } from './observedVotes';
 import type { Rules } from './rules';
 import { type Millis, SLOW_DISK_MS } from './timing';
 import { type Bootstrap, type Command, type Entry, type Member, type RequestId, type Snapshot, sameValue, type Value } from './values';

@@ -21,7 +21,7 @@ export function createRecordSchema<A extends App>(app: AppSchemas<A>) {
     z.strictObject({ t: z.literal('pending'), command: app.command }),
     /** This node has begun to learn the log with this `LogId`, and must continue with the same one after a restart. */
     z.strictObject({ t: z.literal('follow'), generation: z.int().min(1), recovery: z.string().max(80) }),
-    /** The highest vote that this node has seen from a peer; see `peerMemory.ts`. */
+    /** The highest vote that this node has seen from a peer; see `observedVotes.ts`. */
     z.strictObject({ t: z.literal('peer'), kiosk: kioskIdSchema, incarnation: incarnationSchema, ballot: ballotSchema, slot: slotSchema }),
   ]);
 }

@@ -69,7 +69,7 @@ export class Leadership {
   private barrierLsn: Lsn | null = null;
   private barrierSentAt: Millis = Number.NEGATIVE_INFINITY;
   /** The last slot that `announceCommits` has examined. */
-  private scannedTo: Slot;
+  private lastScannedSlot: Slot;
   /** The commit index last sent to each node, and the nodes that are due to be sent a newer one. */
   private readonly sentCommitIndexes = new Map<KioskId, Slot>();
   private readonly commitRecipients = new Set<KioskId>();
@@ -90,7 +90,7 @@ export class Leadership {
     this.from = log.commitIndex + 1;
     this.nextSlot = this.from;
     this.lastAdoptedSlot = log.commitIndex;
-    this.scannedTo = log.commitIndex;
+    this.lastScannedSlot = log.commitIndex;
     this.preparedConfigurationSlot = log.configurations.newest?.slot ?? 0;
     core.promise(ballot);
     this.promiseLsn = core.out.lastLsn;
@@ -256,7 +256,7 @@ export class Leadership {
       const configuration = this.core.log.configurations.governing(slot);
       invariant(configuration !== null, `slot ${slot} is proposed before the bootstrap`);
       if (!this.mayPropose(configuration)) break;
-      const value = this.valueFor(slot, configuration);
+      const value = this.chooseValue(slot, configuration);
       if (value === null) break;
       this.propose(slot, value);
       proposals.push({ slot, value });
@@ -336,7 +336,7 @@ export class Leadership {
   }
 
   /** Returns the value to propose in a slot: the adopted value, a no-op to fill a gap, or new work. Returns null if there is none. */
-  private valueFor(slot: Slot, configuration: Configuration): Value | null {
+  private chooseValue(slot: Slot, configuration: Configuration): Value | null {
     if (slot <= this.lastAdoptedSlot) return this.core.rules.valueToRepropose(this.adopted.get(slot)?.value, NO_OP);
     const newValue = this.core.leaving || this.successor !== null || this.isPipelineFull(slot) ? null : this.work.next();
     if (newValue !== null) return newValue;
@@ -499,8 +499,8 @@ export class Leadership {
    */
   private announceCommits(): void {
     const { log } = this.core;
-    for (; this.scannedTo < log.commitIndex; this.scannedTo += 1) {
-      const value = log.get(this.scannedTo + 1)?.value;
+    for (; this.lastScannedSlot < log.commitIndex; this.lastScannedSlot += 1) {
+      const value = log.get(this.lastScannedSlot + 1)?.value;
       if (value === undefined || value.kind === 'no-op') continue;
       const recipients =
         value.kind === 'batch' && value.commands.every(this.core.config.notifiesOriginOnly)

@@ -11,7 +11,7 @@ import type { Election } from './election';
 import { ballot, batch, bootstrap, change, member, PAGE_BYTES } from './fixtures';
 import type { JournalRecord } from './journal';
 import { entryBytes, type PeerStatus, takePage } from './messages';
-import { ObservedVotes } from './peerMemory';
+import { ObservedVotes } from './observedVotes';
 import { replayJournal } from './replay';
 import { ALPHA, CHUNK_BYTES, CHUNK_MS, HEARTBEAT_MS } from './timing';
 import { type Entry, type Member, NO_OP, type Value } from './values';

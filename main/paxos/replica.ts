@@ -47,7 +47,7 @@ export class Replica<A extends App = App> {
   /** The peers that have connected since this run started. */
   private readonly seenPeers = new Set<KioskId>();
   /** The last slot that `takeReady` has returned. */
-  private takenTo: Slot = 0;
+  private lastTakenSlot: Slot = 0;
   private hadHealthyLeader = false;
   private votesSavedAt: Millis = Number.NEGATIVE_INFINITY;
 
@@ -69,7 +69,7 @@ export class Replica<A extends App = App> {
       rules,
       replayJournal(records as readonly JournalRecord[], start, promised),
     );
-    this.takenTo = this.core.log.base;
+    this.lastTakenSlot = this.core.log.base;
     this.election = new Election(this.core, () => ({
       claims: this.leadership !== null,
       serves: this.leadership?.isServing === true && !this.core.leaving,
@@ -99,11 +99,11 @@ export class Replica<A extends App = App> {
   /** Returns the work that has accumulated since the last call. Call it again if it returned committed entries, as there may be more. */
   takeReady(): Ready<A> {
     const committed: Entry[] = [];
-    while (this.takenTo < this.core.log.commitIndex && committed.length < COMMITTED_MAX) {
-      this.takenTo += 1;
-      const stored = this.core.log.get(this.takenTo);
-      invariant(stored !== undefined, `chosen slot ${this.takenTo} is not held`);
-      committed.push({ slot: this.takenTo, ballot: stored.ballot, value: stored.value });
+    while (this.lastTakenSlot < this.core.log.commitIndex && committed.length < COMMITTED_MAX) {
+      this.lastTakenSlot += 1;
+      const stored = this.core.log.get(this.lastTakenSlot);
+      invariant(stored !== undefined, `chosen slot ${this.lastTakenSlot} is not held`);
+      committed.push({ slot: this.lastTakenSlot, ballot: stored.ballot, value: stored.value });
       for (const command of commandsIn(stored.value)) {
         this.routing.onCommitted(command.requestId);
         this.work.onCommitted(command);
@@ -517,7 +517,7 @@ export class Replica<A extends App = App> {
     core.applied = start.slot;
     core.savedCommitIndex = Math.max(core.savedCommitIndex, start.slot);
     core.installing = false;
-    this.takenTo = start.slot;
+    this.lastTakenSlot = start.slot;
     this.snapshots.onInstalled();
     for (const [id, command] of core.pending) if (core.isSettled(command)) this.routing.onCommitted(id);
   }

@@ -201,15 +201,15 @@ export class Routing {
     // A node that is far behind does not send new commands, because it would not see their results for a long time. As long as a command is
     // unsent, it can be withdrawn and its client told that nothing was done.
     const isBehind = this.catchUp.lag > 0;
-    const mayLeave = (queued: QueuedCommand) =>
+    const maySend = (queued: QueuedCommand) =>
       (!isBehind || queued.inFlight || this.resumesAfterRestart(queued.command)) && this.ensureJournaled(queued);
     const unsentCommands = this.unsent.filter((queued) => this.commands.get(queued.command.requestId) === queued);
-    const dueCommands = unsentCommands.filter(mayLeave);
+    const dueCommands = unsentCommands.filter(maySend);
     this.unsent = unsentCommands.filter(({ lsn }) => lsn !== undefined && !this.core.out.isDurable(lsn));
     for (const queued of dueCommands) queued.sentAt = now;
     if (now - this.tickedAt < TICK_MS) return dueCommands;
     this.tickedAt = now;
-    for (const queued of this.commands.values()) if (mayLeave(queued) && markSentIfDue(queued, now)) dueCommands.push(queued);
+    for (const queued of this.commands.values()) if (maySend(queued) && markSentIfDue(queued, now)) dueCommands.push(queued);
     return dueCommands;
   }
 

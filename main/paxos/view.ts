@@ -61,7 +61,7 @@ export interface ReplicaView<A extends App = App> {
   }[];
 }
 
-export interface ReplicaDeps {
+export interface ReplicaComponents {
   readonly core: Core;
   readonly election: Election;
   readonly bootstrapper: Bootstrapper;
@@ -69,7 +69,7 @@ export interface ReplicaDeps {
   readonly leadership: Leadership | null;
 }
 
-export function buildView(deps: ReplicaDeps, canPropose: boolean, now: Millis): ReplicaView {
+export function buildView(deps: ReplicaComponents, canPropose: boolean, now: Millis): ReplicaView {
   const { core, election, bootstrapper, catchUp, leadership } = deps;
   const { newest } = core.log.configurations;
   return {
@@ -106,12 +106,12 @@ export function buildView(deps: ReplicaDeps, canPropose: boolean, now: Millis): 
   };
 }
 
-function findLeader({ core, election }: ReplicaDeps): KioskId | null {
+function findLeader({ core, election }: ReplicaComponents): KioskId | null {
   if (election.hasHealthyLeader()) return core.promised.kiosk;
   return election.servingNeighbour()?.peer.kiosk ?? null;
 }
 
-function currentRole({ core, election, bootstrapper, leadership }: ReplicaDeps): ReplicaView['role'] {
+function currentRole({ core, election, bootstrapper, leadership }: ReplicaComponents): ReplicaView['role'] {
   if (!core.isBootstrapped) return bootstrapper.isInitialMember ? 'bootstrapping' : 'learner';
   if (leadership !== null) return leadership.isServing ? 'leader' : 'candidate';
   if (!core.isVoter) return core.isRemoved ? 'removed' : 'learner';

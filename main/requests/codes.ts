@@ -48,7 +48,7 @@ export function readCodeAtGate(text: string, { keyring, site }: Verifier, ticket
 }
 
 /** Returns the code of a sold ticket, signed by this kiosk. @throws if the sale is unknown, which is a bug in the caller */
-export function writeCode(
+export function signCode(
   ticket: Omit<TicketCode, 'secret'>,
   kiosk: KioskId,
   files: SiteFiles,

@@ -57,7 +57,7 @@ async function createKiosk() {
     kiosk: 1,
     demo: false,
     engine: { tickets: state.tickets, findOpenShift: (clerk) => state.tickets.shifts.findOpen(1, clerk) },
-    requests: { handle: vi.fn(), openCommand: () => null },
+    requests: { handle: vi.fn(), findOpenCommand: () => null },
     driver: { confirm: async () => true, now: () => 0 },
     feed: { changedUrgently: () => {} },
   });

@@ -6,7 +6,7 @@ import type { Reason, Response } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
 import { tempPath } from '../../shared/testing/folder';
 import { quarantine } from '../storage/quarantine';
-import { Actions, RETRY_MS, type Resubmit } from './outbox';
+import { Outbox, RETRY_MS, type Resubmit } from './outbox';
 
 const BASE = { kiosk: 1, clerk: 'ann', issued: 7, at: 0 };
 const PAY_OUT: Command = { ...BASE, op: 'shift', requestId: 'a', action: { kind: 'out', cents: 5_000, reason: 'ice', shift: 1 } };
@@ -27,7 +27,7 @@ const readSaved = (): unknown => JSON.parse(readFileSync(file, 'utf8'));
 /** Creates the outbox as a new process would. Its retries get the given responses in order. */
 function start(...retryResponses: Response[]) {
   const resubmit = vi.fn<Resubmit>(async () => retryResponses.shift()!);
-  const actions = new Actions(file, resubmit, () => undefined);
+  const actions = new Outbox(file, resubmit, () => undefined);
   actions.restore();
   const run = (command: Command, send: () => Response | Promise<Response>) =>
     actions.run(command.requestId, command, async () => (await actions.save(command)) ?? send());

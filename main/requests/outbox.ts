@@ -1,4 +1,4 @@
-/** How a command leaves this kiosk. `Actions` keeps a clerk's commands until they are done, and `Submitter` makes one attempt. */
+/** How a command leaves this kiosk. `Outbox` keeps a clerk's commands until they are done, and `Submitter` makes one attempt. */
 
 import { randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
@@ -55,7 +55,7 @@ interface Action {
  * id until its outcome is final, and is kept until the clerk has seen that outcome. So each action takes effect at most once and the
  * clerk learns how it ended, whether the network stalls, the page reloads or the kiosk restarts.
  */
-export class Actions extends EventEmitter<{ change: [] }> {
+export class Outbox extends EventEmitter<{ change: [] }> {
   /** Set if the actions of an earlier process were lost. */
   warning: LocalizedMessage | null = null;
   private readonly byId = new Map<RequestId, Action>();
@@ -132,7 +132,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
   }
 
   /** Registers an action and starts it. `attempt` is null for an action restored from disk. */
-  private add(id: RequestId, { clerk, op }: Pick<Action, 'clerk' | 'op'>, attempt: Parameters<Actions['run']>[2] | null): Action {
+  private add(id: RequestId, { clerk, op }: Pick<Action, 'clerk' | 'op'>, attempt: Parameters<Outbox['run']>[2] | null): Action {
     const outcome = Promise.resolve().then(async () => {
       const onProgress = (progress: ProgressResponse) => this.update(action, { progress, delayed: true });
       const firstResponse = attempt === null ? null : await this.tryOnce(id, action, () => attempt(onProgress));
@@ -251,7 +251,7 @@ export class Submitter {
 
   constructor(
     private readonly deps: HandlerDeps,
-    private readonly outbox: Pick<Actions, 'save'>,
+    private readonly outbox: Pick<Outbox, 'save'>,
   ) {}
 
   newRequestId(): string {

@@ -23,7 +23,7 @@ import { toBuyItems } from '../../shared/domain/reserves';
 import { describeError, messageFields, toMessageFields } from '../../shared/i18n/messages';
 import { createInviter, handleInvite } from '../pairing/invitations';
 import type { Inviter } from '../pairing/inviter';
-import { Meter } from '../status/meter';
+import { MetricsCollector } from '../status/metricsCollector';
 import { currentLocality } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
 import { DRAWER_DEADLINE_MS, movesCash } from './cashDrawer';
@@ -37,7 +37,7 @@ import { handleImport, handleWriteOff } from './handlers/reserves';
 import { handleStolen } from './handlers/roster';
 import { handleShow } from './handlers/show';
 import { handleStatus } from './handlers/status';
-import { Actions, resultToResponse, Submitter } from './outbox';
+import { Outbox, resultToResponse, Submitter } from './outbox';
 import { hashPin } from './pins';
 import { ClerkSession } from './session';
 
@@ -58,11 +58,11 @@ type OnProgress = (progress: ProgressResponse) => void;
  * and requests that take several steps have their own files in `handlers/`.
  */
 export class Requests implements KioskService {
-  readonly actions: Actions;
+  readonly actions: Outbox;
   readonly session: ClerkSession;
   readonly reprinter: Reprinter;
   readonly inviter: Inviter;
-  readonly meter = new Meter(Date.now());
+  readonly metrics = new MetricsCollector(Date.now());
   /** Opens the cash drawer. It does nothing if the kiosk runs without a window. */
   onCash = () => {};
   private readonly submitter: Submitter;
@@ -70,7 +70,7 @@ export class Requests implements KioskService {
 
   constructor(private readonly deps: HandlerDeps) {
     const { self, files, engine, driver, feed, log } = deps;
-    this.actions = new Actions(path.join(engine.config.dataFolder, 'actions.json'), (...args) => this.resubmit(...args), log);
+    this.actions = new Outbox(path.join(engine.config.dataFolder, 'actions.json'), (...args) => this.resubmit(...args), log);
     this.session = new ClerkSession({ kiosk: self.id, demo: files.site.demo ?? false, engine, driver, feed, requests: this });
     this.submitter = new Submitter(deps, this.actions);
     this.membership = new MembershipHandler(deps, this.actions);
@@ -110,12 +110,12 @@ export class Requests implements KioskService {
     if ('ok' in authorization) return authorization;
     const startedAt = performance.now();
     const response = await this.execute(authorization.request, authorization.approver, onProgress);
-    this.meter.record(response, performance.now() - startedAt);
+    this.metrics.record(response, performance.now() - startedAt);
     return response;
   }
 
   /** Returns this kiosk's command with this id if its outcome is still unknown, or else null. A retry of a completed sale gives null. */
-  openCommand(id: string): Command | null {
+  findOpenCommand(id: string): Command | null {
     const { engine } = this.deps;
     const command = this.actions.findOpenCommand(id) ?? engine.findPending(id);
     if (command === null || engine.wasServedOffline(id)) return null;

@@ -223,7 +223,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     const isCopy = receipt ? receipts > 0 : claimedTickets.some((ticket) => tickets === undefined || includesTicket(tickets, ticket));
     return isCopy ? ['reprint'] : PRINT_ACCESS;
   };
-  const jobOfFile = (file: string) => queue.view().jobs.find((job) => job.file === file);
+  const findJobByFile = (file: string) => queue.view().jobs.find((job) => job.file === file);
   const rejoin = async () => {
     if (isOnlyMember(service.view())) throw appError('only_member_rejoins');
     await kiosk.abandonData();
@@ -326,7 +326,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     }),
     openFile: route(
       (file) => {
-        const job = jobOfFile(file);
+        const job = findJobByFile(file);
         if (job === undefined) return ['sell', 'reports'];
         if (job.kind === 'report') return job.clerk === session.clerk?.id ? ['sell', 'reports'] : ['reports'];
         return job.clerk === session.clerk?.id ? PRINT_ACCESS : ['reprint'];
@@ -336,7 +336,7 @@ export function createRunningRoutes(deps: RouteDeps) {
         // Open only the kiosk's own tickets and exports, because any other path could start a program. In kiosk mode, open nothing, because
         // even a PDF viewer would let the clerk escape to the desktop.
         const isAllowed =
-          mode !== 'counter' && (jobOfFile(file) !== undefined || (file === lastExport?.file && currentClerkId() === lastExport.clerk));
+          mode !== 'counter' && (findJobByFile(file) !== undefined || (file === lastExport?.file && currentClerkId() === lastExport.clerk));
         if (!isAllowed || (await desktop.openPath(file)) !== '') throw appError('file_not_opened', file);
       },
     ),

@@ -50,7 +50,7 @@ async function createKiosk({ demo = false, hasLog = true } = {}) {
     kiosk: 1,
     demo,
     engine: { tickets, findOpenShift: (clerk) => tickets.shifts.findOpen(1, clerk) },
-    requests: { handle: (request) => execute({ request }), openCommand: (id) => (OPEN_COMMANDS[id] as Command | undefined) ?? null },
+    requests: { handle: (request) => execute({ request }), findOpenCommand: (id) => (OPEN_COMMANDS[id] as Command | undefined) ?? null },
     driver: {
       confirm: async () => {
         fake.catchUp?.();

@@ -29,7 +29,7 @@ export interface ClerkSessionDeps {
   readonly feed: Pick<ViewFeed, 'changedUrgently'>;
   readonly requests: Pick<KioskService, 'handle'> & {
     /** Returns a command of this kiosk whose outcome is unknown, or null. */
-    openCommand(id: string): Command | null;
+    findOpenCommand(id: string): Command | null;
   };
 }
 
@@ -175,7 +175,7 @@ export class ClerkSession {
     return permission(request as never, {
       id,
       shift: this.findShift(id)?.shift ?? null,
-      openCommand: (target) => this.deps.requests.openCommand(target),
+      findOpenCommand: (target) => this.deps.requests.findOpenCommand(target),
     });
   }
 

@@ -1,7 +1,7 @@
 import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import type { FencesByKind } from '../../shared/domain/fences';
 import { toEnglish } from '../../shared/i18n/messages';
-import { type Effect, Engine, type EngineConfig, type EngineRules, type Event, type Outcome, type Stop } from '../engine';
+import { type Effect, Engine, type EngineConfig, type EngineRules, type Event, type Outcome, type StopReason } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
 import { findLedgerFault, type LedgerFault, type LedgerOnDisk, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
@@ -368,9 +368,9 @@ export class SimulatedKiosk {
     }
   }
 
-  private stop(why: Stop): void {
-    if (why.kind === 'contradicted') throw new Error(why.why);
-    this.stopped = why.kind === 'forgot' ? toEnglish(why.why) : 'update this kiosk';
+  private stop(why: StopReason): void {
+    if (why.kind === 'divergence') throw new Error(why.why);
+    this.stopped = why.kind === 'amnesia' ? toEnglish(why.why) : 'update this kiosk';
     this.site.crash(this.id, `stops: ${this.stopped}`);
     this.site.checker.onStopped(this);
   }

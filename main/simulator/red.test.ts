@@ -28,10 +28,10 @@ const USED_TWICE = /should be refused as already_used|got .*"reason":"not_inside
 const HOLD_IGNORED = /(hold|buy) should (succeed|be refused as (sold_out|not_enough|unknown_hold))/;
 
 const RED_VARIANTS: readonly RedVariant[] = [
-  { name: 'votes before the disk has synced', rules: { mayLeave: () => true }, caughtBy: /durable first/ },
+  { name: 'votes before the disk has synced', rules: { maySend: () => true }, caughtBy: /durable first/ },
   {
     name: 'sends a vote once the record before it is durable',
-    rules: { mayLeave: (after, durable) => after <= durable + 1 },
+    rules: { maySend: (after, durable) => after <= durable + 1 },
     caughtBy: /durable first/,
   },
   {

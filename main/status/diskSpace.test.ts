@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { DiskSpace, MEASURE_INTERVAL_MS, SILENT_MS } from './diskSpace';
+import { DiskSpace, HUNG_AFTER_MS, MEASURE_INTERVAL_MS } from './diskSpace';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['performance', 'setTimeout'] }));
 afterEach(() => void vi.useRealTimers());
@@ -21,7 +21,7 @@ it('reports a hanging disk, and asks it nothing more until it responds', async (
   const measure = vi.fn(() => new Promise<number>((resolve) => (respond = resolve)));
   const disk = new DiskSpace(measure);
   disk.read();
-  for (const ms of [SILENT_MS, 10 * MEASURE_INTERVAL_MS]) {
+  for (const ms of [HUNG_AFTER_MS, 10 * MEASURE_INTERVAL_MS]) {
     await vi.advanceTimersByTimeAsync(ms);
     expect(disk.read()).toBe('silent');
   }

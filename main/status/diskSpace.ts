@@ -4,7 +4,7 @@ import type { KioskReport } from '../../shared/api/kioskReport';
 const BYTES_PER_MB = 1_000_000;
 export const MEASURE_INTERVAL_MS = 60_000;
 /** The disk counts as hung if a query for its free space takes this long. */
-export const SILENT_MS = 5_000;
+export const HUNG_AFTER_MS = 5_000;
 
 /**
  * Returns the free megabytes on a folder's disk, rounded to two significant digits so that the figure rarely changes.
@@ -27,7 +27,7 @@ export class DiskSpace {
   read(): KioskReport['disk'] {
     const elapsedMs = performance.now() - this.startedAt;
     // Run one measurement at a time. If the disk hangs, overlapping ones would use up the I/O threads that the journal needs.
-    if (this.isMeasuring) return elapsedMs >= SILENT_MS ? 'silent' : this.latest;
+    if (this.isMeasuring) return elapsedMs >= HUNG_AFTER_MS ? 'silent' : this.latest;
     if (elapsedMs >= MEASURE_INTERVAL_MS) void this.update();
     return this.latest;
   }

@@ -2,9 +2,9 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { findFreePorts } from '../../scripts/ports.mjs';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
-import { Meter } from './meter';
 import { type MetricsServer, startMetrics } from './metrics';
 import { parseMetricsAddress } from './metricsAddress';
+import { MetricsCollector } from './metricsCollector';
 
 const servers: MetricsServer[] = [];
 afterEach(() => Promise.all(servers.splice(0).map((metrics) => metrics.close())));
@@ -37,11 +37,11 @@ async function get(port: number, path: string, method = 'GET') {
 
 describe('metrics', () => {
   it("have Prometheus' text format: each family is described once, and labels are escaped", () => {
-    const meter = new Meter(1_790_000_000_000);
-    meter.record({ ok: true, op: 'buy' } as Response, 4);
-    meter.record({ ok: true, op: 'buy' } as Response, 700);
-    meter.record({ ok: false, op: 'buy', reason: 'sold_out', message: '' }, 1);
-    const text = meter.render(VIEW, 1_000_000);
+    const metrics = new MetricsCollector(1_790_000_000_000);
+    metrics.record({ ok: true, op: 'buy' } as Response, 4);
+    metrics.record({ ok: true, op: 'buy' } as Response, 700);
+    metrics.record({ ok: false, op: 'buy', reason: 'sold_out', message: '' }, 1);
+    const text = metrics.render(VIEW, 1_000_000);
     const families = [...text.matchAll(/^# TYPE (\S+) (gauge|counter|histogram)$/gm)].map(([, name]) => name);
     expect(new Set(families).size).toBe(families.length);
     for (const line of text.trimEnd().split('\n'))

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { buy, event } from '../tickets/fixtures';
 import { TestBoxOffice } from '../tickets/testing/office';
-import { missingReserveWarnings, reserveAlarms } from './reserveViews';
+import { listMissingReserveWarnings, listReserveAlarms } from './reserveViews';
 
-const alarmCodes = ({ tickets }: TestBoxOffice) => reserveAlarms(tickets, []).map(({ code }) => code);
+const alarmCodes = ({ tickets }: TestBoxOffice) => listReserveAlarms(tickets, []).map(({ code }) => code);
 
 it('ends the alarm of a number that was sold twice when one ticket is refunded, even a used one', () => {
   const office = new TestBoxOffice();
@@ -37,16 +37,16 @@ it('lists conflicts at the gates in the order in which they happened, not in the
     { at: tickets.now, note: { kind: 'admitted_invalid', ...ticket, number: 2, scan: scan(-2) } },
     { at: tickets.now, note: { kind: 'admitted_twice', ...ticket, number: 1, scan: scan(-3), otherScan: scan(-4) } },
   );
-  expect(reserveAlarms(tickets, []).map(({ values }) => values[0])).toEqual([1, 2, 3]);
+  expect(listReserveAlarms(tickets, []).map(({ values }) => values[0])).toEqual([1, 2, 3]);
 });
 
 it('warns of events that get no reserve: those with quotas only, and the last ones if there is no room', () => {
   const office = new TestBoxOffice();
-  expect(missingReserveWarnings(office.tickets)).toEqual([]);
+  expect(listMissingReserveWarnings(office.tickets)).toEqual([]);
   office.changeEvent({ quotas: ['adult', 'child'].map((category) => ({ category, quota: 50 })) });
   for (const day of [9, 1, 2, 3, 4, 5, 6, 7, 8]) {
     const newEvent = { ...event(`day${day}`, 5_000), name: `Day ${day}`, keep: 150, starts: `2030-01-0${day}T18:00:00Z` };
     office.execute({ op: 'event', action: { kind: 'create', event: newEvent } });
   }
-  expect(missingReserveWarnings(office.tickets)).toMatchObject([{ code: 'reserve_quotas' }, { values: [999, 'Day 9, Day 7, Day 8'] }]);
+  expect(listMissingReserveWarnings(office.tickets)).toMatchObject([{ code: 'reserve_quotas' }, { values: [999, 'Day 9, Day 7, Day 8'] }]);
 });

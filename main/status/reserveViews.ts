@@ -19,22 +19,22 @@ export function reserveViews(tickets: Tickets, runningKiosks: readonly Identity[
   return views.filter(({ items }) => items.length > 0).sort((a, b) => a.kiosk - b.kiosk);
 }
 
-export function currentReserves(driver: Driver): readonly ReserveView[] {
+export function listReserves(driver: Driver): readonly ReserveView[] {
   return reserveViews(driver.engine.tickets, [driver.engine.config.self, ...driver.view().peers]);
 }
 
 /** Returns when the cause of an alarm happened. For a conflict at the gates, that is its later scan and not the time of its report. */
-function causeTime({ note, at }: Tickets['reserves']['alarms'][number]): number {
+function findCauseTime({ note, at }: Tickets['reserves']['alarms'][number]): number {
   if (!('scan' in note)) return at;
   return 'otherScan' in note ? Math.max(note.scan.at, note.otherScan.at) : note.scan.at;
 }
 
 /** Returns the unresolved problems with offline sales and scans, oldest first, followed by the lost reserves. */
-export function reserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]): readonly LocalizedMessage[] {
+export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]): readonly LocalizedMessage[] {
   return [
     ...tickets.reserves.alarms
       .filter(({ note, at }) => isUnresolved(tickets, note, at))
-      .sort((a, b) => causeTime(a) - causeTime(b))
+      .sort((a, b) => findCauseTime(a) - findCauseTime(b))
       .map(({ note }) => ('scan' in note ? { ...note, event: tickets.inventory.get(note.event)?.spec.name ?? note.event } : note))
       .map((note) => describeNote(note, tickets.locality?.timeZone)),
     ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => localized('reserve_lost', id, kiosk)),
@@ -47,7 +47,7 @@ export function lostReserveWarning(reserve: Reserve | null): LocalizedMessage | 
 }
 
 /** Returns warnings about events that get a smaller offline reserve than configured, or none, because of quotas or the size limit. */
-export function missingReserveWarnings({ inventory, reserves, memberships, now }: Tickets): readonly LocalizedMessage[] {
+export function listMissingReserveWarnings({ inventory, reserves, memberships, now }: Tickets): readonly LocalizedMessage[] {
   const reservePools = inventory.pools.filter(({ open, spec }) => open && spec.keep);
   if (reservePools.length === 0) return [];
   const { members } = memberships.at(-1)!;

@@ -8,13 +8,13 @@ import type { History } from '../history/history';
 import type { Driver } from '../kiosk/driver';
 import type { Links } from '../mesh/links';
 import type { AutomaticBackups } from '../operator/automaticBackups';
-import type { Actions } from '../requests/outbox';
+import type { Outbox } from '../requests/outbox';
 import type { ClerkSession } from '../requests/session';
 import type { SiteFiles } from '../site/siteFiles';
 import { findStalledWrite } from '../storage/files';
 import { APP_VERSION } from '../version';
 import { DiskSpace, readFreeSpace } from './diskSpace';
-import { currentReserves, lostReserveWarning, missingReserveWarnings, reserveAlarms } from './reserveViews';
+import { listMissingReserveWarnings, listReserveAlarms, listReserves, lostReserveWarning } from './reserveViews';
 import { buildView } from './view';
 import { FOLLOW_UP_VIEW_MS, type ViewFeed } from './viewFeed';
 
@@ -52,7 +52,7 @@ export class Status {
 
   constructor(
     private readonly deps: StatusDeps,
-    private readonly requests: { readonly session: ClerkSession; readonly actions: Actions },
+    private readonly requests: { readonly session: ClerkSession; readonly actions: Outbox },
   ) {}
 
   onOpen(): void {
@@ -129,7 +129,7 @@ export class Status {
       problem: engine.problem,
       session: this.requests.session.view(),
       warnings: this.warnings(),
-      reserves: currentReserves(driver),
+      reserves: listReserves(driver),
       reserve: engine.escrow.view(),
       backup: this.deps.backups.state,
       unplugged: links.isUnplugged,
@@ -158,14 +158,14 @@ export class Status {
     const { files, engine, driver } = this.deps;
     const stalledFile = findStalledWrite(WRITE_STALLED_MS);
     return [
-      ...reserveAlarms(engine.tickets, currentReserves(driver)),
-      ...missingReserveWarnings(engine.tickets),
+      ...listReserveAlarms(engine.tickets, listReserves(driver)),
+      ...listMissingReserveWarnings(engine.tickets),
       ...this.linkWarnings(),
       lostReserveWarning(engine.escrow.lostReserve),
       stalledFile === null ? null : localized('write_stalled', stalledFile),
       this.requests.actions.warning,
-      clockWarning(driver.view().clockOffMs),
-      localityWarning(files.site, engine.tickets.locality),
+      checkClock(driver.view().clockOffMs),
+      checkLocality(files.site, engine.tickets.locality),
     ].filter((warning) => warning !== null);
   }
 }
@@ -179,7 +179,7 @@ export function currentLocality({ engine, files }: Pick<StatusDeps, 'engine' | '
  * Returns a warning about a wrong clock, or null if `offsetMs` is 0. `offsetMs` is how far this machine's clock is ahead of the site's
  * time.
  */
-function clockWarning(offsetMs: number): LocalizedMessage | null {
+function checkClock(offsetMs: number): LocalizedMessage | null {
   if (offsetMs === 0) return null;
   const minutes = Math.round(Math.abs(offsetMs) / MINUTE_MS);
   return offsetMs > 0
@@ -188,7 +188,7 @@ function clockWarning(offsetMs: number): LocalizedMessage | null {
 }
 
 /** Returns a warning if the site file and the log disagree on currency, time zone or place, and otherwise null. */
-export function localityWarning(file: Locality, log: Locality | null): LocalizedMessage | null {
+export function checkLocality(file: Locality, log: Locality | null): LocalizedMessage | null {
   const values = (locality: Locality) => Object.values(pickLocality(locality));
   const [fileValues, logValues] = [values(file), values(log ?? file)];
   const differs = fileValues.map((value, index) => value !== logValues[index]);

@@ -43,7 +43,7 @@ export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve' | 'b
 /** Builds everything that a kiosk's screen shows. It only reads its sources. */
 export function buildView(sources: ViewSources): Omit<KioskView, 'version'> {
   const { replica, site, locality, self, events, problem } = sources;
-  const reached = reachedMembers(replica, self.id);
+  const reached = listReachedMembers(replica, self.id);
   const connection = classifyConnection(sources, reached);
   const why = connection === 'selling' ? null : explainNotSelling(sources, reached);
   return {
@@ -86,7 +86,7 @@ function displayedRole({ replica, reportedRemovedFrom }: ViewSources): KioskView
   return reportedRemovedFrom === null ? replica.role : 'removed';
 }
 
-function reachedMembers(replica: EngineView, self: number): readonly number[] {
+function listReachedMembers(replica: EngineView, self: number): readonly number[] {
   const isReached = ({ kiosk, incarnation }: Member) =>
     replica.peers.some((peer) => peer.kiosk === kiosk && peer.incarnation === incarnation && peer.reached);
   return replica.members.filter((member) => member.kiosk === self || isReached(member)).map(({ kiosk }) => kiosk);
@@ -132,11 +132,11 @@ function listKiosks({ replica, addresses, keyring, roster, reports, msSinceHeard
       id: kiosk,
       name,
       address: `${host}:${port}`,
-      standing: membershipStatus(replica, kiosk, isSelf, peer?.incarnation),
+      standing: classifyMembership(replica, kiosk, isSelf, peer?.incarnation),
       leader: replica.leader === kiosk,
       self: isSelf,
       linked: isSelf || peer !== undefined,
-      chosen: isSelf ? replica.commitIndex : (reachedPeer?.commitIndex ?? null),
+      commitIndex: isSelf ? replica.commitIndex : (reachedPeer?.commitIndex ?? null),
       lag: kioskCommitIndex === undefined ? null : highestCommitIndex - kioskCommitIndex,
       heardMs: isSelf ? 0 : roundElapsed(peer === undefined ? msSinceHeard(kiosk) : peer.heardMs),
       reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (reachedPeer?.reaches ?? null),
@@ -169,7 +169,12 @@ function roundElapsed(ms: number | null): number | null {
   return Math.floor(ms / stepMs) * stepMs;
 }
 
-function membershipStatus(replica: EngineView, kiosk: number, isSelf: boolean, incarnation: string | undefined): KioskSummary['standing'] {
+function classifyMembership(
+  replica: EngineView,
+  kiosk: number,
+  isSelf: boolean,
+  incarnation: string | undefined,
+): KioskSummary['standing'] {
   const member = replica.members.find((other) => other.kiosk === kiosk);
   if (isSelf) {
     if (replica.role === 'removed') return 'removed';

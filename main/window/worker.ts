@@ -3,7 +3,7 @@ import { parentPort } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import type { IpcReply, Update, WindowMode } from '../../shared/api/ipc';
-import { chosenPrinter } from '../../shared/api/printing';
+import { toChosenPrinter } from '../../shared/api/printing';
 import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { CATALOGUES } from '../../shared/i18n';
@@ -112,12 +112,12 @@ async function start(options: StartOptions): ReturnType<KioskThread['start']> {
   const startResult = await startKiosk({
     ...options.args,
     log,
-    async onFolder(folder) {
+    async onFolderLocked(folder) {
       void main.onFolderLocked(folder);
       savedData = await loadSavedData(folder, options.installed);
     },
     // Serve the first routes early, so that the window can show the kiosk while it is still connecting to the others.
-    onMade(kiosk) {
+    onCreated(kiosk) {
       routes = createStartupRoutes(kiosk, savedData.settings, options.mode);
       router = createRouter(routes, () => kiosk.session.view(), log);
       unsubscribe = kiosk.service.subscribe(() => void publisher.publish('view'));
@@ -187,7 +187,7 @@ function serve(
     const clerk = kiosk.service.view().session.clerk?.id ?? OPERATOR;
     return queue.add({ ...order, clerk, ...queue.view().choice });
   });
-  queue.subscribe((view) => kiosk.setPrinter(chosenPrinter(view)));
+  queue.subscribe((view) => kiosk.setPrinter(toChosenPrinter(view)));
   publishQueue(queue);
   const unsubscribe = queue.subscribe(({ choice }) => {
     if (!isReceiptPrinter(choice.printer)) return;

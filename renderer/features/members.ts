@@ -4,7 +4,7 @@ import type { Slot } from '../../shared/ballot';
 export { isMember, isOnline } from '../../shared/readiness/members';
 
 /** Returns whether a kiosk has committed this slot, is still behind it, or is unreachable, according to the kiosk's last heartbeat. */
-export function replicationState({ chosen }: KioskSummary, slot: Slot): 'has' | 'behind' | 'away' {
-  if (chosen === null) return 'away';
-  return chosen >= slot ? 'has' : 'behind';
+export function replicationState({ commitIndex }: KioskSummary, slot: Slot): 'has' | 'behind' | 'away' {
+  if (commitIndex === null) return 'away';
+  return commitIndex >= slot ? 'has' : 'behind';
 }

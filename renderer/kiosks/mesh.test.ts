@@ -11,7 +11,7 @@ function kiosk(id: number, reaches: readonly number[] | null): KioskSummary {
     leader: false,
     self: id === 1,
     linked: true,
-    chosen: 0,
+    commitIndex: 0,
     lag: 0,
     heardMs: 0,
     reaches,

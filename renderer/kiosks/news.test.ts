@@ -4,11 +4,11 @@ import { replicationState } from '../features/members';
 import { diffKiosks } from './news';
 
 const kiosk = (id: number, overrides: Partial<KioskSummary> = {}) =>
-  ({ id, standing: 'member', linked: true, chosen: 7, ...overrides }) as KioskSummary;
+  ({ id, standing: 'member', linked: true, commitIndex: 7, ...overrides }) as KioskSummary;
 const news = (before: KioskSummary[], after: KioskSummary[]) => diffKiosks(before, after, 0).map((item) => `${item.kiosk} ${item.kind}`);
 
 it('tells of a dead leader, and then of the next one', () => {
-  expect(news([kiosk(1), kiosk(2, { leader: true })], [kiosk(1, { leader: true }), kiosk(2, { chosen: null })])).toEqual([
+  expect(news([kiosk(1), kiosk(2, { leader: true })], [kiosk(1, { leader: true }), kiosk(2, { commitIndex: null })])).toEqual([
     '2 offline',
     '1 leader',
   ]);
@@ -25,5 +25,5 @@ it('tells once of a kiosk that joins or leaves, and not of the other members', (
 });
 
 it('a kiosk agrees once it has the slot, and is away if it is linked but silent', () => {
-  expect([8, 7, 6, null].map((chosen) => replicationState(kiosk(1, { chosen }), 7))).toEqual(['has', 'has', 'behind', 'away']);
+  expect([8, 7, 6, null].map((commitIndex) => replicationState(kiosk(1, { commitIndex }), 7))).toEqual(['has', 'has', 'behind', 'away']);
 });

@@ -139,7 +139,7 @@ export interface PrintQueueView {
 }
 
 /** Returns what other kiosks are told about this kiosk's printer. */
-export function chosenPrinter({ printers, choice }: PrintQueueView): ChosenPrinter {
+export function toChosenPrinter({ printers, choice }: PrintQueueView): ChosenPrinter {
   const printer = printers.find(({ name }) => name === choice.printer);
   return { label: choice.printer === null ? null : (printer?.label ?? choice.printer), state: printer?.state ?? 'none' };
 }

@@ -34,7 +34,7 @@ export interface KioskSummary {
   /** True if the local kiosk is connected to this one. */
   readonly linked: boolean;
   /** The commit index that the kiosk last reported, or null if it is not responding. */
-  readonly chosen: Slot | null;
+  readonly commitIndex: Slot | null;
   /** How many slots the kiosk is behind the most up-to-date one, or null if it is not connected. */
   readonly lag: number | null;
   /** The time since the kiosk was last heard from, coarsely rounded, or null if it has been silent since the local kiosk started. */

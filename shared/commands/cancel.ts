@@ -30,7 +30,7 @@ export const cancel = {
   op: 'cancel',
   // Clerks can cancel only pending requests. A completed sale must be refunded instead, so that it shows up in the shift's report.
   permission: ({ target }: CancelRequest, context): RequiredPermission => {
-    const pending = context.openCommand(target);
+    const pending = context.findOpenCommand(target);
     if (pending === null) return 'operator';
     if (pending.op === 'change') return 'kiosks';
     return pending.clerk === context.id ? 'clerk' : 'clerks';

@@ -15,7 +15,7 @@ export interface ClerkContext {
   readonly id: string;
   readonly shift: number | null;
   /** Looks up one of this kiosk's pending commands by its request id. Returns null if no such command is pending. */
-  readonly openCommand: (id: RequestId) => { readonly op: string; readonly clerk: string } | null;
+  readonly findOpenCommand: (id: RequestId) => { readonly op: string; readonly clerk: string } | null;
 }
 
 /**

@@ -6,11 +6,11 @@ import type { SiteFacts } from './checks';
 /** How a kiosk differs from a member without faults. */
 export type Differences = Partial<Omit<KioskSummary, 'report'>> & { readonly report?: Partial<KioskReport> | null };
 
-export const AWAY = { linked: false, chosen: null, lag: null, reaches: null, heardMs: 180_000 } as const;
+export const AWAY = { linked: false, commitIndex: null, lag: null, reaches: null, heardMs: 180_000 } as const;
 
 /** Returns what kiosk 1 knows of a site in which all running kiosks are linked with each other. The kiosks are numbered from 1. */
 export function createSite(kiosks: readonly Differences[], site: Partial<SiteFacts> = {}): SiteFacts {
-  const running = kiosks.flatMap(({ chosen }, index) => (chosen === null ? [] : [index + 1]));
+  const running = kiosks.flatMap(({ commitIndex }, index) => (commitIndex === null ? [] : [index + 1]));
   const summaries = kiosks.map(({ report, ...differences }, index): KioskSummary => {
     const id = index + 1;
     return {
@@ -21,7 +21,7 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
       leader: id === 1,
       self: id === 1,
       linked: true,
-      chosen: 1_000,
+      commitIndex: 1_000,
       lag: 0,
       heardMs: 0,
       reaches: running.filter((other) => other !== id),

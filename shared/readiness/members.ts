@@ -14,8 +14,8 @@ export function isMember({ standing }: KioskSummary): boolean {
 /**
  * Whether a kiosk responds. An open connection does not prove that, because it stays open for a while after a kiosk hangs or is unplugged.
  */
-export function isOnline({ chosen }: KioskSummary): boolean {
-  return chosen !== null;
+export function isOnline({ commitIndex }: KioskSummary): boolean {
+  return commitIndex !== null;
 }
 
 /** Reports whether a kiosk is known to be at most `LAG_MAX_SLOTS` behind in the log. */
@@ -24,11 +24,11 @@ export function isCaughtUp({ lag }: KioskSummary): boolean {
 }
 
 /** The message codes that mean that another kiosk has continued the site, although it is not a member according to this kiosk's log. */
-const OVERTAKEN: readonly string[] = ['recovery_was_needless', 'recovered_twice', 'older_generation'];
+const SUPERSEDED_CODES: readonly string[] = ['recovery_was_needless', 'recovered_twice', 'older_generation'];
 
 /** Reports whether this kiosk has stopped selling because the site has continued elsewhere, without it. */
-export function isOvertaken({ why }: KioskView): boolean {
-  return why !== null && 'said' in why && OVERTAKEN.includes(why.said.code);
+export function isSuperseded({ why }: KioskView): boolean {
+  return why !== null && 'said' in why && SUPERSEDED_CODES.includes(why.said.code);
 }
 
 /**
@@ -38,5 +38,5 @@ export function isOvertaken({ why }: KioskView): boolean {
 export function isOnlyMember(view: KioskView): boolean {
   if (view.memberCount === 0) return false;
   const withData = view.kiosks.filter((kiosk) => isMember(kiosk) && kiosk.standing !== 'lost');
-  return withData.some(({ self }) => self) && !withData.some(({ self, stolen }) => !self && stolen === null) && !isOvertaken(view);
+  return withData.some(({ self }) => self) && !withData.some(({ self, stolen }) => !self && stolen === null) && !isSuperseded(view);
 }

@@ -2,7 +2,7 @@ import type { KioskSummary } from '../api/service';
 import type { Check, Finding } from '../domain/findings';
 import { type CheckName, checkSales, checkSiteBackup, KIOSK_CHECKS, type SiteFacts, type Texts } from './checks';
 import { isMember, isOnline } from './members';
-import { judgeSwitchOff, type SwitchOff } from './switchOff';
+import { assessSwitchOff, type SwitchOff } from './switchOff';
 
 const WORST_FIRST = ['bad', 'warning', 'good'] as const;
 
@@ -60,7 +60,7 @@ function assessKiosk(site: SiteFacts, kiosk: KioskSummary, now: number, texts: T
     const finding = KIOSK_CHECKS[name]({ site, kiosk, now }, texts);
     return finding === null ? [] : [{ name, ...finding, isLastKnown: name !== 'links' && !isOnline(kiosk) }];
   });
-  const switchOff = judgeSwitchOff(site, kiosk);
+  const switchOff = assessSwitchOff(site, kiosk);
   const reasons = texts.ready.switchOff;
   const text = 'awaited' in switchOff ? reasons[switchOff.kind](switchOff.awaited.join(', ')) : reasons[switchOff.kind];
   return { kiosk, state: findWorstState(checks), checks, switchOff: { kind: switchOff.kind, text } };

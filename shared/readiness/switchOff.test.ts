@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { SiteFacts } from './checks';
 import { AWAY, createSite, type Differences } from './fixtures';
-import { judgeSwitchOff } from './switchOff';
+import { assessSwitchOff } from './switchOff';
 
 /**
  * Every state that a kiosk can be in. `seat` means that the kiosk is a member, `vote` that it can vote now, and `history` that it has the
@@ -27,7 +27,7 @@ function combinations<T>(choices: readonly T[], length: number): T[][] {
 }
 
 function judge(site: SiteFacts, id: number) {
-  return judgeSwitchOff(site, site.kiosks[id - 1]!);
+  return assessSwitchOff(site, site.kiosks[id - 1]!);
 }
 
 it.each([1, 2, 3, 4, 5])('says yes exactly if the others outvote all absent members and lack nothing, for all states of %i kiosks', (n) => {
@@ -68,7 +68,7 @@ it.each<[string, readonly Differences[], object]>([
   ['a site of two, with a third that is no member yet', [{}, {}, { standing: 'learner' }], { kind: 'twoKiosks' }],
   ['four members, one of them off', [{}, {}, {}, AWAY], { kind: 'majority', awaited: [4] }],
   ['three members and two that were retired', [{}, {}, {}, { ...AWAY, standing: 'none' }, { ...AWAY, standing: 'none' }], { kind: 'yes' }],
-  ['a kiosk that hangs with its link open', [{}, { chosen: null }, {}], { kind: 'majority', awaited: [2] }],
+  ['a kiosk that hangs with its link open', [{}, { commitIndex: null }, {}], { kind: 'majority', awaited: [2] }],
   ['a hanging disk', [{}, {}, { report: { disk: 'silent' } }], { kind: 'majority', awaited: [3] }],
   ['a full disk', [{}, {}, { report: { disk: 0 } }], { kind: 'majority', awaited: [3] }],
   ['a disk that is not measured yet', [{}, {}, { report: { disk: null } }], { kind: 'yes' }],

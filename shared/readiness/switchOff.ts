@@ -20,7 +20,7 @@ export type SwitchOff =
  * Decides whether the site would keep selling, and keep all its data, if `kiosk` were switched off. The answer assumes that no other kiosk
  * is switched off at the same time.
  */
-export function judgeSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 'pending'>, kiosk: KioskSummary): SwitchOff {
+export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 'pending'>, kiosk: KioskSummary): SwitchOff {
   // An unreachable kiosk may still be running and selling from its reserve, so it is not known to be safe to switch off.
   if (!isOnline(kiosk)) return { kind: 'unreachable' };
   const members = kiosks.filter(isMember);

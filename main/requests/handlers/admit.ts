@@ -24,7 +24,7 @@ export async function handleAdmit(
 ): Promise<Response> {
   const base = submitter.baseFields(request, approver);
   const code = await readTicket(request, deps);
-  if (!code.ok) return refusalFactory('admit', base.requestId)(unreadReason(request), toMessageFields(code.why));
+  if (!code.ok) return refusalFactory('admit', base.requestId)(reasonIfNotFound(request), toMessageFields(code.why));
   const { ok: _, ...ticket } = code;
   const { action = 'in', manager, timeoutMs } = request;
   const gate = resolveGate(request, deps);
@@ -40,7 +40,7 @@ export async function submitAdmit(command: AdmitCommand, submitter: Submitter, d
 /** Verifies a code's signature, and checks the ticket against this kiosk's copy of the log. */
 export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): Promise<VerifyResponse | Refusal> {
   const code = await readTicket(request, deps);
-  if (!code.ok) return { ok: false, op: 'verify', reason: unreadReason(request), ...toMessageFields(code.why) };
+  if (!code.ok) return { ok: false, op: 'verify', reason: reasonIfNotFound(request), ...toMessageFields(code.why) };
   const { ok: _, ...ticket } = code;
   const { sale, event, number } = ticket;
   const tickets = deps.engine.tickets;
@@ -82,7 +82,7 @@ async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDe
 }
 
 /** Returns the reason for refusing a request whose ticket `readTicket` can't find. */
-function unreadReason({ ticket }: AdmitRequest | VerifyRequest): Refusal['reason'] {
+function reasonIfNotFound({ ticket }: AdmitRequest | VerifyRequest): Refusal['reason'] {
   return ticket === undefined ? 'bad_code' : 'unknown_sale';
 }
 

@@ -5,7 +5,7 @@ import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import type { EngineView } from '../../engine';
 import { ALPHA } from '../../paxos';
-import type { Actions } from '../outbox';
+import type { Outbox } from '../outbox';
 import { explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handler';
 
 const PROGRESS_INTERVAL_MS = 100;
@@ -14,7 +14,7 @@ const PROGRESS_INTERVAL_MS = 100;
 export class MembershipHandler {
   constructor(
     private readonly deps: HandlerDeps,
-    private readonly outbox: Pick<Actions, 'save'>,
+    private readonly outbox: Pick<Outbox, 'save'>,
   ) {}
 
   /**

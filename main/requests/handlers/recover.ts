@@ -2,7 +2,7 @@ import type { Refusal, Response } from '../../../shared/api/responses';
 import type { RecoverRequest } from '../../../shared/commands/recover';
 import { countHeld } from '../../../shared/domain/holds';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
-import { recoveryTime } from '../../engine';
+import { chooseRecoveryTime } from '../../engine';
 import { unknownEventMessage } from '../../tickets';
 import type { HandlerDeps } from './handler';
 
@@ -32,7 +32,7 @@ export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequ
     return refuse('bad_request', messageFields('recover_asks', site, eventsToAsk, unreachableKiosks));
   }
   const withheldRanges = deps.engine.tickets.inventory.computeHeldBack(heldBack);
-  const at = recoveryTime(deps.engine.guard.soldAt, Date.now());
+  const at = chooseRecoveryTime(deps.engine.guard.soldAt, Date.now());
   deps.driver.input({ type: 'recover', at, ...(withheldRanges.length === 0 ? {} : { heldBack: withheldRanges }) });
   const { generation } = deps.driver.view();
   deps.log(`RECOVERY: generation ${generation} of the site begins at kiosk ${deps.self.id}`);

@@ -3,7 +3,7 @@ import type { ShowResponse } from '../../../shared/api/responses';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/show';
 import { sortByDate } from '../../../shared/domain/eventTimes';
 import { toEnglish } from '../../../shared/i18n/messages';
-import { currentReserves, reserveAlarms } from '../../status/reserveViews';
+import { listReserveAlarms, listReserves } from '../../status/reserveViews';
 import type { HandlerDeps } from './handler';
 
 /** A page of `show` ends once it has this many commands, because a larger page would block the kiosk for too long. */
@@ -24,8 +24,8 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promi
     (event) => request.event === undefined || event.id === request.event,
   );
   const to = from + limit - 1;
-  const reserves = currentReserves(deps.driver);
-  const alarms = reserveAlarms(tickets, reserves).map(toEnglish);
+  const reserves = listReserves(deps.driver);
+  const alarms = listReserveAlarms(tickets, reserves).map(toEnglish);
   const state = {
     events,
     members: replica.members.map(({ kiosk }) => kiosk),

@@ -4,7 +4,7 @@ import { pickLocality } from '../../../shared/domain/site';
 import * as texts from '../../../shared/i18n/en';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { listOwnChecks } from '../../../shared/readiness/readiness';
-import { currentReserves } from '../../status/reserveViews';
+import { listReserves } from '../../status/reserveViews';
 import { RUNTIME } from '../../status/view';
 import { APP_VERSION } from '../../version';
 import type { HandlerDeps } from './handler';
@@ -14,7 +14,7 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
   const problem = deps.engine.problem;
   const { view } = deps.feed;
   const { role, reason, kiosks, warnings, site } = view;
-  const [reserves, reserve] = [currentReserves(deps.driver), deps.engine.escrow.view()];
+  const [reserves, reserve] = [listReserves(deps.driver), deps.engine.escrow.view()];
   return {
     ok: true,
     op: 'status',

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
 import { localized } from '../../../shared/i18n/messages';
-import { isOnlyMember, isOvertaken } from '../../../shared/readiness/members';
+import { isOnlyMember, isSuperseded } from '../../../shared/readiness/members';
 import { useCall } from '../../api/queries';
 import { isMember } from '../../features/members';
 import { messages } from '../../messages';
@@ -39,7 +39,7 @@ export function RejoinFlow() {
         <li>{texts.load}</li>
         <li>{texts.readmit(view.kiosk.id)}</li>
       </ol>
-      {isOvertaken(view) && <Warning text={texts.ownSales} />}
+      {isSuperseded(view) && <Warning text={texts.ownSales} />}
       <Warning text={describeUnreported(view)} />
       <Checkbox label={texts.othersHaveSales} checked={isConfirmed} onChecked={setIsConfirmed} />
     </FlowDialog>

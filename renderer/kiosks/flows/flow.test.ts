@@ -19,7 +19,7 @@ function kiosk(id: number, fields: Partial<KioskSummary> = {}): KioskSummary {
     name: `Kiosk ${id}`,
     standing: 'member',
     self: id === 1,
-    chosen: 10,
+    commitIndex: 10,
     joining: false,
     stolen: null,
     ...fields,
@@ -41,14 +41,14 @@ it('offers a recovery only to a healthy member without a majority', () => {
 });
 
 it('sends a recovery to the member with the longest log', () => {
-  const others = [kiosk(2, { chosen: 11 }), kiosk(3, { chosen: 12 }), kiosk(4, { chosen: 13, standing: 'learner' })];
+  const others = [kiosk(2, { commitIndex: 11 }), kiosk(3, { commitIndex: 12 }), kiosk(4, { commitIndex: 13, standing: 'learner' })];
   expect(findKioskAhead(view({ kiosks: [kiosk(1), ...others] }))?.id).toBe(3);
-  expect(findKioskAhead(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { chosen: null })] }))).toBeUndefined();
+  expect(findKioskAhead(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { commitIndex: null })] }))).toBeUndefined();
 });
 
 it('keeps a kiosk from rejoining while the majority depends on it', () => {
   expect(isIndispensable(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3)] }))).toBe(false);
-  expect(isIndispensable(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { chosen: null })] }))).toBe(true);
+  expect(isIndispensable(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { commitIndex: null })] }))).toBe(true);
   expect(isIndispensable(view({ kiosks: [kiosk(1)], memberCount: 1 }))).toBe(true);
   expect(isIndispensable(view({ kiosks: [kiosk(1)], memberCount: 1, connection: 'cut_off' }))).toBe(false);
 });
@@ -56,7 +56,7 @@ it('keeps a kiosk from rejoining while the majority depends on it', () => {
 it('knows when locking kiosks out would take the majority away', () => {
   const three = view({ kiosks: [kiosk(1), kiosk(2), kiosk(3), kiosk(4, { standing: 'learner' })] });
   expect([[2], [4], [2, 3]].map((ids) => holdsMajority(three, ids))).toEqual([false, false, true]);
-  const oneOff = view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { chosen: null })] });
+  const oneOff = view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { commitIndex: null })] });
   expect([[2], [3]].map((ids) => holdsMajority(oneOff, ids))).toEqual([true, false]);
   expect(holdsMajority(view({ kiosks: [kiosk(1), kiosk(2, { standing: 'joining' })], memberCount: 2 }), [2])).toBe(true);
 });
@@ -81,7 +81,7 @@ it('recognises a kiosk that has just joined with a code of this kiosk', () => {
 });
 
 it('follows a newcomer until it votes', () => {
-  const stages = [undefined, kiosk(4, { standing: 'learner', chosen: 5 }), kiosk(4, { standing: 'joining' }), kiosk(4)];
+  const stages = [undefined, kiosk(4, { standing: 'learner', commitIndex: 5 }), kiosk(4, { standing: 'joining' }), kiosk(4)];
   expect(stages.map((stage) => findJoinProgress(view({}), stage))).toEqual([
     { progress: 'contacting', percent: 0 },
     { progress: 'catching_up', percent: 50 },

@@ -77,9 +77,9 @@ export function holdsMajority({ connection, kiosks, memberCount }: KioskView, id
 
 /** Returns the connected member with the longest log, if its log is longer than this kiosk's. A recovery must be run on that member. */
 export function findKioskAhead({ kiosks }: KioskView): KioskSummary | undefined {
-  const ownSlot = kiosks.find(({ self }) => self)?.chosen ?? 0;
-  const ahead = kiosks.filter(({ standing, chosen }) => standing === 'member' && (chosen ?? 0) > ownSlot);
-  return ahead.toSorted((a, b) => b.chosen! - a.chosen!)[0];
+  const ownSlot = kiosks.find(({ self }) => self)?.commitIndex ?? 0;
+  const ahead = kiosks.filter(({ standing, commitIndex }) => standing === 'member' && (commitIndex ?? 0) > ownSlot);
+  return ahead.toSorted((a, b) => b.commitIndex! - a.commitIndex!)[0];
 }
 
 /** Returns the kiosk that has joined under the same name as `old` in order to replace it. If there are several, it returns the newest. */
@@ -101,8 +101,8 @@ export function findInheritedName({ name }: KioskSummary): string | undefined {
 export function findJoinProgress({ applied }: KioskView, kiosk: KioskSummary | undefined): Progress | null {
   if (kiosk?.standing === 'member') return null;
   if (kiosk?.standing === 'joining') return { progress: 'voting', percent: 0 };
-  if (kiosk === undefined || kiosk.chosen === null) return { progress: 'contacting', percent: 0 };
-  return { progress: 'catching_up', percent: Math.min(100, Math.floor((100 * kiosk.chosen) / applied)) };
+  if (kiosk === undefined || kiosk.commitIndex === null) return { progress: 'contacting', percent: 0 };
+  return { progress: 'catching_up', percent: Math.min(100, Math.floor((100 * kiosk.commitIndex) / applied)) };
 }
 
 /**

@@ -12,7 +12,7 @@ interface Histogram {
 }
 
 /** Counts requests, and renders the counts and the kiosk's state in the Prometheus text format. */
-export class Meter {
+export class MetricsCollector {
   /** The number of responses, keyed by operation and then by outcome. */
   private readonly responseCounts = new Map<string, Map<string, number>>();
   private readonly saleLatency: Histogram = { buckets: BUCKETS_S.map(() => 0), sum: 0, count: 0 };
