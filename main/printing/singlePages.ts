@@ -1,6 +1,6 @@
+import type { RecoverySheet } from '../../shared/api/backups';
 import { isPrinterUsable } from '../../shared/api/printing';
 import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
-import type { RecoverySheet } from '../../shared/api/recoverySheet';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import { appError } from '../../shared/i18n/messages';

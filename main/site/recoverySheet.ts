@@ -1,4 +1,4 @@
-import type { RecoverySheet } from '../../shared/api/recoverySheet';
+import type { RecoverySheet } from '../../shared/api/backups';
 import type { KioskId } from '../../shared/ballot';
 import { toDateInput } from '../../shared/domain/day';
 import type { SiteFile } from '../../shared/domain/site';

@@ -1,4 +1,4 @@
-import type { RecoverySheet } from '../../shared/api/recoverySheet';
+import type { RecoverySheet } from '../../shared/api/backups';
 import { messages } from '../messages';
 import './recoverySheet.css';
 

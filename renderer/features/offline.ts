@@ -1,7 +1,7 @@
-import { isHolderAway } from '../../shared/api/reserveHolders';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import { salesEndTime } from '../../shared/domain/eventTimes';
+import { mayBeSellingOffline } from '../../shared/readiness/members';
 import { siteTime } from '../api/clock';
 
 type View = Pick<KioskView, 'reserve' | 'connection' | 'events'>;
@@ -38,7 +38,7 @@ export function localTicketsLeft(view: View): number {
 
 /** Whether the given kiosk might be offline and selling from its reserve, as far as this kiosk can tell. */
 export function mightBeOffline(view: KioskView, kiosk: number): boolean {
-  return kiosk === view.kiosk.id ? isOffline(view) : isHolderAway(view, kiosk);
+  return kiosk === view.kiosk.id ? isOffline(view) : mayBeSellingOffline(view, kiosk);
 }
 
 /** Whether a warning is about a ticket that an offline gate admitted in error. */

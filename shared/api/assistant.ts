@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { clerkIdSchema, clerkNameSchema, pinSchema } from '../domain/clerks';
 import { PAPERS } from '../domain/paper';
 import { eventSchema, localitySchema, siteIdSchema } from '../domain/site';
-import type { RecoverySheet } from './recoverySheet';
+import type { RecoverySheet } from './backups';
 import { settingsSchema } from './settings';
 
 const counterSchema = z.strictObject({

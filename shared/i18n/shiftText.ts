@@ -1,9 +1,9 @@
 // The parts of an X or Z report that the screen and the paper share. This file imports no schemas, because the page loads it.
 
-import { isHolderAway } from '../api/reserveHolders';
 import type { KioskView, SaleView } from '../api/service';
 import { type BlindShiftReport, SHIFT_PAYMENT_KINDS, type ShiftReport, type ShiftView, type SumsByKind } from '../domain/shifts';
 import { computeTakings } from '../domain/takings';
+import { mayBeSellingOffline } from '../readiness/members';
 import type { Catalogue } from './catalogue';
 
 export interface ReportLine {
@@ -71,7 +71,7 @@ export function describeMissingSales(
   formatCash: (cents: number) => string,
 ): string | null {
   if (closed !== null) return null;
-  if (kiosk !== view.kiosk.id) return isHolderAway(view, kiosk) ? texts.holderAway(kiosk) : null;
+  if (kiosk !== view.kiosk.id) return mayBeSellingOffline(view, kiosk) ? texts.holderAway(kiosk) : null;
   const count = view.reserve?.unreported.length ?? 0;
   if (count === 0) return null;
   const cents = unreportedSales

@@ -40,3 +40,9 @@ export function isOnlyMember(view: KioskView): boolean {
   const withData = view.kiosks.filter((kiosk) => isMember(kiosk) && kiosk.standing !== 'lost');
   return withData.some(({ self }) => self) && !withData.some(({ self, stolen }) => !self && stolen === null) && !isSuperseded(view);
 }
+
+/** Reports whether another kiosk has an open reserve and can't be reached, so that it might be selling offline. */
+export function mayBeSellingOffline({ reserves, kiosks }: KioskView, id: number): boolean {
+  const hasOpenReserve = reserves.some((reserve) => reserve.kiosk === id && reserve.state === 'open');
+  return hasOpenReserve && !kiosks.some((kiosk) => kiosk.id === id && isOnline(kiosk));
+}
