@@ -8,7 +8,7 @@ import type { Site } from './site';
 import { TIMEOUT_MS, waitFor } from './system';
 
 export const SOLD_SELECTOR = '[data-testid="result"][data-state="sold"]';
-export const PRINTED_SELECTOR = '[data-testid="print-job"][data-stage="printed"]';
+export const PRINTED_SELECTOR = '[data-testid="print-job"][data-stage="finished"]';
 const POLL_MS = 200;
 
 /**

@@ -177,7 +177,7 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     await goToScreen(page(1), 'Sell');
     await cups.setMode('ok');
     await cups.enablePrinter('front');
-    await expect(dialog.getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
+    await expect(dialog.getByTestId('print-job')).toHaveAttribute('data-stage', 'finished');
     await dialog.getByRole('button', { name: 'Done' }).click();
   });
 

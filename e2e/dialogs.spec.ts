@@ -99,7 +99,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await writeFile(ticketFolder, '');
   await sell(page, 1, 'Cal Poly');
   await dialog.getByRole('button', { name: 'Print', exact: true }).click();
-  await expect(dialog.getByTestId('print-job')).toHaveAttribute('data-stage', 'trouble');
+  await expect(dialog.getByTestId('print-job')).toHaveAttribute('data-stage', 'needs_clerk');
   await expectCode(dialog.getByTestId('print-job'), 'not_written');
   await checkLayout('not-printed');
   await closeWith('Later');

@@ -64,7 +64,7 @@ test('a page that was printed although the printer reported an error: "Already p
   // In the print dialog, the clerk decides about all failed pages with one tap.
   const firstSale = await sellAndJam(2);
   await printDialog(page).getByRole('button', { name: 'Already printed' }).click();
-  await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
+  await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'finished');
   await printDialog(page).getByRole('button', { name: 'Done' }).click();
   await expect.poll(() => readPrintState(page, firstSale)).toEqual([{ printed: [1, 1], confirmed: [true, true] }]);
 
@@ -84,7 +84,7 @@ test('a page that was printed although the printer reported an error: "Already p
   const { page: reopenedPage } = await openSoloKiosk(soloSite);
   await sell(reopenedPage, 1);
   await printButton(reopenedPage).click();
-  await expect(printDialog(reopenedPage).getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
+  await expect(printDialog(reopenedPage).getByTestId('print-job')).toHaveAttribute('data-stage', 'finished');
   await printDialog(reopenedPage).getByRole('button', { name: 'Done' }).click();
   await expect(reopenedPage.getByTestId('open-sales')).toBeHidden();
   await goToScreen(reopenedPage, 'Printing');
@@ -101,13 +101,13 @@ test('the Printing screen lists questions first, then printers, jobs in progress
     await page.keyboard.press('Escape');
     await expect(printDialog(page)).toBeHidden();
   };
-  await sellAndPrint(1, 'printed');
-  await sellAndPrint(2, 'printed');
+  await sellAndPrint(1, 'finished');
+  await sellAndPrint(2, 'finished');
   await cups.setMode('cancel');
-  await sellAndPrint(3, 'trouble');
+  await sellAndPrint(3, 'needs_clerk');
   await waitForFailedJobs(page, 3);
   await cups.setMode('paper');
-  await sellAndPrint(4, 'under_way');
+  await sellAndPrint(4, 'in_progress');
   await goToScreen(page, 'Printing');
   await expect(page.getByTestId('printer').filter({ hasText: 'The front printer' })).toHaveAttribute('data-state', 'out_of_paper');
   const rows = page.locator('[data-testid=print-row], [data-testid=printer]');
@@ -139,13 +139,13 @@ test('a double tap sells once, prints once, and makes one copy', async ({ soloSi
   const sale = await waitForSale(page);
   await expect(eventTile(page, 'match')).toContainText('98 of 100 left');
   await doubleTap(printButton(page));
-  await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
+  await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'finished');
   // The second tap is ignored without an error.
   await expect(printDialog(page).getByRole('alert')).toBeHidden();
   expect(await readPrintState(page, sale)).toMatchObject([{ printed: [1, 1] }]);
   await doubleTap(printDialog(page).getByRole('button', { name: 'Print copies' }));
   await expect.poll(() => readPrinted(cups)).toEqual(['1', '1 COPY 1', '2', '2 COPY 1']);
-  await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
+  await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'finished');
   await printDialog(page).getByRole('button', { name: 'Done' }).click();
   await cups.setMode('cancel');
   await sell(page, 1);
@@ -168,7 +168,7 @@ test('a ticket that was refunded meanwhile is not printed, and the others are', 
   // Refund a ticket while the dialog is open, as another kiosk might.
   await execute(page, { op: 'void', sale, tickets: [{ number: 1 }] });
   await printButton(page).click();
-  await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
+  await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'finished');
   await expect(printDialog(page)).toContainText('2 tickets · 1 refunded');
   expect(await readPrinted(cups)).toEqual(['2', '3']);
 });

@@ -56,7 +56,7 @@ export async function print(page: Page, pause?: () => Promise<void>): Promise<vo
   const dialog = printDialog(page);
   await dialog.locator('button:focus', { hasText: /^Print/ }).waitFor();
   await page.keyboard.press('Enter');
-  await dialog.locator('[data-testid=print-job][data-stage=printed]').waitFor();
+  await dialog.locator('[data-testid=print-job][data-stage=finished]').waitFor();
   await pause?.();
   await dialog.locator('button:focus', { hasText: 'Done' }).waitFor();
   await page.keyboard.press('Enter');

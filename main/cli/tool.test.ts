@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { writeInstallation } from '../site/installation';
-import { toolArguments } from '../window/commandLine';
+import { findToolArguments } from '../window/commandLine';
 import { capture, cli } from './testing/run';
 import { runTool } from './tool';
 
@@ -27,8 +27,8 @@ async function run(...args: string[]): Promise<{ status: number; text: string }>
 
 describe("the operator's programs of an installed kiosk", () => {
   it('are chosen by a switch, after those of Chromium', () => {
-    expect(toolArguments(['--disable-gpu', '--tool', 'client', '3', 'buy', '1'])).toEqual(['client', '3', 'buy', '1']);
-    expect(toolArguments(['--kiosk-mode', '3'])).toBeNull();
+    expect(findToolArguments(['--disable-gpu', '--tool', 'client', '3', 'buy', '1'])).toEqual(['client', '3', 'buy', '1']);
+    expect(findToolArguments(['--kiosk-mode', '3'])).toBeNull();
   });
 
   it('are listed, and each has a help text', async () => {

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
+import type { PrintJob } from '../../shared/api/printing';
 import type { Reason } from '../../shared/api/responses';
 import { needsNetwork, type QueueDeps } from './deps';
 import type { Jobs } from './jobs';
 import { isSameTicket, type TicketRef } from './jobs';
-import type { PrintJob } from './records';
 
 /** A claim that has been sent and has no response yet. It is retried with the same id and tickets. */
 interface Claim {

@@ -1,10 +1,9 @@
-import type { PrintReason } from '../../shared/api/printing';
+import type { PrintJob, PrintReason } from '../../shared/api/printing';
 import type { Refusal } from '../../shared/api/responses';
 import { SerialQueue } from '../serialQueue';
 import { needsNetwork, type QueueDeps } from './deps';
 import type { Jobs } from './jobs';
 import { findTicketStatus, hasOldCode } from './jobs';
-import type { PrintJob } from './records';
 
 /** How long a printed ticket waits for the rest of its sale to print, so that they can all be confirmed in one request. */
 const CONFIRM_BATCH_MS = 2_000;

@@ -36,7 +36,9 @@ describe('a real CUPS', () => {
   async function submit(): Promise<string> {
     jobCount += 1;
     const name = `test-${jobCount}`;
-    expect(await spooler.submit({ name, printer: 'front', size: { widthMm: 72, heightMm: 90 }, document: PDF })).toEqual({ kind: 'taken' });
+    expect(await spooler.submit({ name, printer: 'front', size: { widthMm: 72, heightMm: 90 }, document: PDF })).toEqual({
+      kind: 'accepted',
+    });
     return name;
   }
 

@@ -38,10 +38,12 @@ export class CupsSpooler implements Spooler {
   readonly tracksJobs = true;
 
   async printers(): Promise<readonly PrinterView[] | null> {
-    const response = await sendRequest('CUPS-Get-Printers', '/', { 'requested-attributes': PRINTER_ATTRIBUTES }).catch(nullIfSilent);
+    const response = await sendRequest('CUPS-Get-Printers', '/', { 'requested-attributes': PRINTER_ATTRIBUTES }).catch(nullIfNoResponse);
     if (response === null) return null;
     if (!isSuccessful(response)) return [];
-    const defaultResponse = await sendRequest('CUPS-Get-Default', '/', { 'requested-attributes': ['printer-name'] }).catch(nullIfSilent);
+    const defaultResponse = await sendRequest('CUPS-Get-Default', '/', { 'requested-attributes': ['printer-name'] }).catch(
+      nullIfNoResponse,
+    );
     if (defaultResponse === null) return null;
     const defaultName = toGroups(defaultResponse['printer-attributes-tag'])[0]?.['printer-name'];
     return toGroups(response['printer-attributes-tag']).flatMap((group) => parsePrinter(group, defaultName));
@@ -55,12 +57,12 @@ export class CupsSpooler implements Spooler {
         { 'job-name': name, 'document-format': 'application/pdf' },
         { job: { media: formatMedia(size), copies: 1 }, data: document },
       );
-      if (isSuccessful(response)) return { kind: 'taken' };
+      if (isSuccessful(response)) return { kind: 'accepted' };
       const message = response['operation-attributes-tag']?.['status-message'];
       return { kind: 'refused', detail: typeof message === 'string' ? message : response.statusCode };
     } catch (error) {
       if (!(error instanceof NoResponseError)) throw error;
-      return error.sent ? { kind: 'unclear' } : { kind: 'refused', detail: localized('spooler_silent', error.message) };
+      return error.sent ? { kind: 'unknown' } : { kind: 'refused', detail: localized('spooler_silent', error.message) };
     }
   }
 
@@ -72,7 +74,7 @@ export class CupsSpooler implements Spooler {
   async cancel(printer: string, name: string): Promise<void> {
     const id = (await this.findJobs(printer, [name]))?.get(name)?.['job-id'];
     if (typeof id !== 'number') return;
-    await sendRequest('Cancel-Job', printerPath(printer), { 'job-id': id }).catch(nullIfSilent);
+    await sendRequest('Cancel-Job', printerPath(printer), { 'job-id': id }).catch(nullIfNoResponse);
   }
 
   /** Looks up jobs by name. Active jobs are queried first, because there are few of them and they usually contain every match. */
@@ -83,7 +85,7 @@ export class CupsSpooler implements Spooler {
         limit: JOBS_MAX,
         'which-jobs': jobFilter,
         'requested-attributes': JOB_ATTRIBUTES,
-      }).catch(nullIfSilent);
+      }).catch(nullIfNoResponse);
       if (response === null) return null;
       for (const group of isSuccessful(response) ? toGroups(response['job-attributes-tag']) : []) {
         const name = group['job-name'];
@@ -96,7 +98,7 @@ export class CupsSpooler implements Spooler {
 }
 
 /** A `catch` handler that returns null if the spooler did not respond, and rethrows any other error. */
-function nullIfSilent(error: unknown): null {
+function nullIfNoResponse(error: unknown): null {
   if (!(error instanceof NoResponseError)) throw error;
   return null;
 }
@@ -114,7 +116,7 @@ function printerPath(printer: string): string {
 function parseJobState(group: Group): SpooledState {
   const state = JOB_STATES[String(group['job-state'])] ?? 'submitted';
   if (state !== 'cancelled' && state !== 'aborted') return { state };
-  return { state: 'failed', reason: state, detail: attributeText(group['job-printer-state-message']) };
+  return { state: 'failed', reason: state, detail: parseText(group['job-printer-state-message']) };
 }
 
 function parsePrinter(group: Group, defaultName: unknown): readonly PrinterView[] {
@@ -123,16 +125,16 @@ function parsePrinter(group: Group, defaultName: unknown): readonly PrinterView[
   return [
     {
       name,
-      label: attributeText(group['printer-info']) ?? name.replaceAll('_', ' '),
+      label: parseText(group['printer-info']) ?? name.replaceAll('_', ' '),
       isDefault: name === defaultName,
-      state: printerState(group),
-      detail: attributeText(group['printer-state-message']),
+      state: parsePrinterState(group),
+      detail: parseText(group['printer-state-message']),
     },
   ];
 }
 
 /** Derives a printer's state. IPP's state reasons end in a severity, as in media-empty-error (RFC 8011, 5.4.12), which is ignored. */
-function printerState(group: Group): PrinterState {
+function parsePrinterState(group: Group): PrinterState {
   const value = group['printer-state-reasons'];
   const reasons = (Array.isArray(value) ? value : [value]).map((reason) => String(reason).replace(/-(error|warning|report)$/, ''));
   if (reasons.includes('cover-open') || reasons.includes('door-open')) return 'cover_open';
@@ -142,6 +144,6 @@ function printerState(group: Group): PrinterState {
   return 'ready';
 }
 
-function attributeText(value: Group[string] | undefined): string | null {
+function parseText(value: Group[string] | undefined): string | null {
   return typeof value === 'string' && value.trim() !== '' ? value.trim() : null;
 }

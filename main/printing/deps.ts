@@ -1,13 +1,13 @@
-import { NO_SALE } from '../../shared/api/printing';
+import { NO_SALE, type PrintJob } from '../../shared/api/printing';
 import type { Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { ConfirmRequest } from '../../shared/commands/confirm';
 import type { PrintRequest } from '../../shared/commands/print';
 import type { Paper } from '../../shared/domain/paper';
 import type { TicketRef } from './jobs';
-import type { PrintJob, SavedQueue } from './records';
 import type { Slip } from './slip';
 import type { Printout, Spooler } from './spooler';
+import type { SavedQueue } from './store';
 
 export interface QueueDeps {
   readonly kiosk: number;

@@ -1,7 +1,7 @@
 import { access } from 'node:fs/promises';
 import path from 'node:path';
+import type { PrintJob } from '../../shared/api/printing';
 import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
-import type { PrintJob } from './records';
 
 export type WriteResult = { readonly ok: true; readonly file: string } | { readonly ok: false; readonly detail: string };
 

@@ -1,9 +1,9 @@
 export { CupsSpooler } from './cups';
 export { ReceiptSpooler } from './escpos/spooler';
-export { type DocumentPrinter, type PageDeps, printOnPaper, renderJob, renderTicketPreviews } from './pages';
+export { type DocumentRenderer, type PageDeps, renderJob, renderSlips, renderTicketPreviews } from './pages';
 export { PrintQueue } from './queue';
-export type { SavedQueue } from './records';
 export { layOutShiftReport } from './shiftReport';
-export { drawRecoverySheet, drawTestPage, type PageTarget, printPage } from './singlePages';
+export { layOutRecoverySheet, layOutTestPage, type PageTarget, printPage } from './singlePages';
 export type { Slip } from './slip';
-export type { Printout, SpooledState, Spooler, Submission, SubmitResult as Submitted } from './spooler';
+export type { Printout, SpooledState, Spooler, Submission, SubmitResult } from './spooler';
+export type { SavedQueue } from './store';

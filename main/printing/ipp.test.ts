@@ -76,7 +76,7 @@ describe.each(['says nothing', 'answers too slowly'])('a spooler that %s runs in
     ['for its printers', 5_000, null, () => spooler.printers()],
     ['for a job', 5_000, null, () => spooler.find('front', ['job'])],
     ['to cancel a job', 5_000, undefined, () => spooler.cancel('front', 'job')],
-    ['to print a page, which it may have got', 10_000, { kind: 'unclear' }, () => spooler.submit(page)],
+    ['to print a page, which it may have got', 10_000, { kind: 'unknown' }, () => spooler.submit(page)],
   ] as const)('when asked %s', async (_, limitMs, result, query) => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const connected = once(server, 'connection');

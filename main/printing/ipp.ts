@@ -34,7 +34,7 @@ export class NoResponseError extends Error {
 type Address = { readonly socketPath: string } | { readonly host: string; readonly port: number };
 
 /** Returns the addresses to try, in the order that CUPS' own tools use: CUPS_SERVER, the system's socket, and local port 631. */
-function spoolerAddresses(): readonly Address[] {
+function listSpoolerAddresses(): readonly Address[] {
   const { CUPS_SERVER } = process.env;
   if (CUPS_SERVER?.startsWith('/')) return [{ socketPath: CUPS_SERVER }];
   if (CUPS_SERVER) {
@@ -62,14 +62,14 @@ export async function sendRequest(
       'attributes-charset': 'utf-8',
       'attributes-natural-language': 'en',
       ...(target === '/' ? {} : { 'printer-uri': `ipp://localhost${target}` }),
-      'requesting-user-name': userName(),
+      'requesting-user-name': getUserName(),
       ...operationAttributes,
     },
     ...(options.job === undefined ? {} : { 'job-attributes-tag': options.job }),
     ...(options.data === undefined ? {} : { data: Buffer.from(options.data) }),
   });
   let firstError: NoResponseError | null = null;
-  for (const address of spoolerAddresses()) {
+  for (const address of listSpoolerAddresses()) {
     try {
       return parseResponse(ipp, await post(address, target, body, options.data === undefined ? RESPONSE_TIMEOUT_MS : SUBMIT_TIMEOUT_MS));
     } catch (error) {
@@ -100,7 +100,7 @@ export function toGroups(value: Group | readonly Group[] | undefined): readonly 
   return Array.isArray(value) ? (value as readonly Group[]) : [value as Group];
 }
 
-function userName(): string {
+function getUserName(): string {
   try {
     return os.userInfo().username;
   } catch {

@@ -1,8 +1,8 @@
-import { isInProgress, needsClerk, type PrintState } from '../../shared/api/printing';
+import { isInProgress, needsClerk, type PrintJob, type PrintState } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
 import { findReplacements } from '../../shared/domain/sales';
 import { SerialQueue } from '../serialQueue';
-import type { PrintJob, PrintQueueStore } from './records';
+import type { PrintQueueStore } from './store';
 
 /** An index of the jobs that meet a condition, grouped by sale, in the order in which the sales were added. `Jobs` keeps it up to date. */
 export class JobGroup {
@@ -48,13 +48,13 @@ export class Jobs {
   private readonly groups = new Map<string, JobGroup>();
   readonly all = new JobGroup(() => true);
   readonly inProgress = this.group('in progress', isInProgress);
-  readonly needClerk = this.group('need a clerk', needsClerk);
+  readonly needingClerk = this.group('need a clerk', needsClerk);
   /** Jobs that have been added but are not durable yet. */
   private unsavedJobs: readonly PrintJob[] = [];
   private readonly changes = new SerialQueue();
 
   constructor(
-    private readonly records: PrintQueueStore,
+    private readonly store: PrintQueueStore,
     savedJobs: readonly PrintJob[],
     private readonly onChange: () => void,
   ) {
@@ -72,7 +72,7 @@ export class Jobs {
     return group;
   }
 
-  ofSale(sale: string): readonly PrintJob[] {
+  forSale(sale: string): readonly PrintJob[] {
     return this.all.sales.get(sale) ?? [];
   }
 
@@ -87,14 +87,14 @@ export class Jobs {
 
   /** Returns a sale's unfinished jobs, including those that are still being saved. Their tickets can't be queued a second time. */
   unfinishedForSale(sale: string): readonly PrintJob[] {
-    return [...this.ofSale(sale).filter(isInProgress), ...this.unsavedJobs.filter((job) => job.sale === sale)];
+    return [...this.forSale(sale).filter(isInProgress), ...this.unsavedJobs.filter((job) => job.sale === sale)];
   }
 
   /** Resolves once the jobs are durable. Rejects with a message for the clerk if they can't be saved. */
   async add(jobs: readonly PrintJob[]): Promise<void> {
     this.unsavedJobs = [...this.unsavedJobs, ...jobs];
     try {
-      await this.records.add(jobs);
+      await this.store.add(jobs);
       this.append(jobs);
     } finally {
       this.unsavedJobs = this.unsavedJobs.filter((job) => !jobs.includes(job));
@@ -105,13 +105,13 @@ export class Jobs {
   /** Applies a change to the latest version of a job. A job that was removed in the meantime stays removed. */
   update(job: PrintJob, change: Partial<PrintJob>): Promise<PrintJob> {
     return this.changes.run(async () => {
-      const current = this.ofSale(job.sale).find(({ id }) => id === job.id);
+      const current = this.forSale(job.sale).find(({ id }) => id === job.id);
       if (current === undefined) return { ...job, ...change };
       const updated = { ...current, ...change };
-      await this.records.save(updated);
-      this.store(
+      await this.store.save(updated);
+      this.index(
         job.sale,
-        this.ofSale(job.sale).map((other) => (other.id === job.id ? updated : other)),
+        this.forSale(job.sale).map((other) => (other.id === job.id ? updated : other)),
       );
       this.onChange();
       return updated;
@@ -119,26 +119,26 @@ export class Jobs {
   }
 
   async remove(job: PrintJob): Promise<void> {
-    this.store(
+    this.index(
       job.sale,
-      this.ofSale(job.sale).filter(({ id }) => id !== job.id),
+      this.forSale(job.sale).filter(({ id }) => id !== job.id),
     );
     await this.removeFromDisk(job).finally(this.onChange);
   }
 
   /** Removes the job from disk only. It stays in memory, so the clerk can still see it in the queue. */
   removeFromDisk(job: PrintJob): Promise<void> {
-    return this.changes.run(() => this.records.remove(job.id));
+    return this.changes.run(() => this.store.remove(job.id));
   }
 
   private append(jobs: readonly PrintJob[]): void {
     for (const job of jobs) {
       this.printers.add(job.printer);
-      this.store(job.sale, [...this.ofSale(job.sale), job]);
+      this.index(job.sale, [...this.forSale(job.sale), job]);
     }
   }
 
-  private store(sale: string, jobs: readonly PrintJob[]): void {
+  private index(sale: string, jobs: readonly PrintJob[]): void {
     for (const group of [this.all, ...this.groups.values()]) group.update(sale, jobs);
   }
 }

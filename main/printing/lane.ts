@@ -8,8 +8,8 @@ import type { Spooler } from './spooler';
 export class Lane {
   private timer: NodeJS.Timeout;
   private currentRound: Promise<void> | null = null;
-  private wakeRequested = false;
-  private ended = false;
+  private isWakeRequested = false;
+  private isStopped = false;
 
   /**
    * @param serves whether a printer belongs to this lane. Null stands for the PDF folder
@@ -28,21 +28,21 @@ export class Lane {
 
   /** Runs a round as soon as possible. */
   wake(): void {
-    if (this.ended) return;
-    this.wakeRequested = this.currentRound !== null;
-    if (this.wakeRequested) return;
+    if (this.isStopped) return;
+    this.isWakeRequested = this.currentRound !== null;
+    if (this.isWakeRequested) return;
     clearTimeout(this.timer);
     this.currentRound = Promise.resolve(this)
       .then(this.runRound)
       .then((pauseMs) => {
         this.currentRound = null;
-        if (!this.ended) this.timer = setTimeout(() => this.wake(), this.wakeRequested ? 0 : pauseMs);
+        if (!this.isStopped) this.timer = setTimeout(() => this.wake(), this.isWakeRequested ? 0 : pauseMs);
       });
   }
 
-  /** Resolves once the current round has ended. */
+  /** Resolves once the current round has isStopped. */
   async stop(): Promise<void> {
-    this.ended = true;
+    this.isStopped = true;
     clearTimeout(this.timer);
     await this.currentRound;
   }

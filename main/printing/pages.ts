@@ -1,11 +1,11 @@
 import type { TicketDocument } from '../../shared/api/ipc';
+import type { PrintJob } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
 import { chooseSheet, DOTS_PER_MM, type PageSize, type Paper, ROLL_WIDTHS_MM, SHEET_SIZES, type Sheet } from '../../shared/domain/paper';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import type { PrintContext } from './format';
 import { layOutReceipt } from './receipt';
-import type { PrintJob } from './records';
 import { divideSlip, drawSlip, measureSlip, type Slip, WIDTH } from './slip';
 import type { Printout } from './spooler';
 import { box, INK } from './svg';
@@ -15,7 +15,7 @@ import { layOutTicket } from './ticket';
  * Turns SVG pages into a printable document, such as a PDF. Each SVG has the width and height in `size`. On a roll, each page is one piece
  * of paper, and both lengths are whole millimetres. The implementations are in `main/window/print`.
  */
-export type DocumentPrinter = (pages: readonly string[], size: PageSize) => Promise<Uint8Array>;
+export type DocumentRenderer = (pages: readonly string[], size: PageSize) => Promise<Uint8Array>;
 
 /** Returns the signed code of a ticket. */
 export type TicketEncoder = (ticket: { readonly event: string; readonly number: number; readonly sale: string }) => string;
@@ -66,20 +66,20 @@ export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwn
  * Renders a job as a document. Its errors have a message for the clerk.
  * @param subject the job's sale, or its report
  */
-export function renderJob(job: PrintJob, subject: SaleView | Slip, deps: PageDeps, printDocument: DocumentPrinter): Promise<Printout> {
+export function renderJob(job: PrintJob, subject: SaleView | Slip, deps: PageDeps, renderDocument: DocumentRenderer): Promise<Printout> {
   const slips =
     'body' in subject
       ? [subject]
       : job.kind === 'receipt'
         ? [layOutReceipt(subject, requireCopyNumber(job), deps)]
         : job.tickets.map((ticket) => layOutClaimedTicket(ticket, subject, deps));
-  return printOnPaper(slips, { paper: job.paper, sheet: chooseSheet(deps.site), language: deps.language }, printDocument);
+  return renderSlips(slips, { paper: job.paper, sheet: chooseSheet(deps.site), language: deps.language }, renderDocument);
 }
 
 /** Makes a printable document. On a roll, each slip is one page. A sheet holds four tickets, or a long slip in two columns. */
-export async function printOnPaper(slips: readonly Slip[], format: PageFormat, printDocument: DocumentPrinter): Promise<Printout> {
+export async function renderSlips(slips: readonly Slip[], format: PageFormat, renderDocument: DocumentRenderer): Promise<Printout> {
   const { pages, size } = format.paper === 'sheet' ? drawSheets(slips, format) : drawRoll(slips, ROLL_WIDTHS_MM[format.paper]);
-  return { document: await printDocument(pages, size), size };
+  return { document: await renderDocument(pages, size), size };
 }
 
 function requireCopyNumber({ sale, copy }: PrintJob): number {

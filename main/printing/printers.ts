@@ -24,7 +24,7 @@ const IN_FLIGHT_MAX: Readonly<Record<PrinterState, number>> = {
 /** The printers of this machine as the spoolers last reported them, plus "PDF to a folder". */
 export class Printers {
   private readonly reported = new Map<Spooler, readonly PrinterView[]>();
-  private readonly silentSpoolers = new Set<Spooler>();
+  private readonly unresponsiveSpoolers = new Set<Spooler>();
 
   constructor(
     private readonly deps: Pick<QueueDeps, 'spooler' | 'receiptSpooler'>,
@@ -36,14 +36,14 @@ export class Printers {
   }
 
   isSpoolerResponding(printer: string): boolean {
-    return !this.silentSpoolers.has(this.findSpooler(printer));
+    return !this.unresponsiveSpoolers.has(this.findSpooler(printer));
   }
 
   async refresh(spooler: Spooler): Promise<void> {
     const printers = await spooler.printers();
-    if (printers === null) this.silentSpoolers.add(spooler);
+    if (printers === null) this.unresponsiveSpoolers.add(spooler);
     else {
-      this.silentSpoolers.delete(spooler);
+      this.unresponsiveSpoolers.delete(spooler);
       this.reported.set(spooler, printers);
     }
   }
@@ -63,7 +63,7 @@ export class Printers {
   }
 
   /** Replaces the paper of a choice with the one that its printer holds, if that is known. */
-  fitPaper({ printer, paper }: PrintChoice): PrintChoice {
+  withLoadedPaper({ printer, paper }: PrintChoice): PrintChoice {
     return { printer, paper: this.find(printer)?.receipt?.paper ?? paper };
   }
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import type { PrintJob } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
 import { type PageSize, SHEET_SIZES, SHEETS } from '../../shared/domain/paper';
 import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { formatAmount } from './format';
-import { drawRecoverySheet, drawTestPage, type PageDeps, printOnPaper, renderTicketPreviews } from './index';
-import { type DocumentPrinter, type PageFormat, renderJob } from './pages';
+import { layOutRecoverySheet, layOutTestPage, type PageDeps, renderSlips, renderTicketPreviews } from './index';
+import { type DocumentRenderer, type PageFormat, renderJob } from './pages';
 import { layOutReceipt } from './receipt';
-import type { PrintJob } from './records';
 import { drawSlip, type Slip } from './slip';
 import { makeItem, makeSale, makeJob as queuedJob } from './testing/job';
 import { extractText, findFaults, readSlip } from './testing/slip';
@@ -43,7 +43,7 @@ const makeTicket = (content: Partial<TicketContent> = {}, deps = DEPS) =>
   layOutTicket({ sale: SALE, item: ITEM, number: 4, code: CODE, copy: 0, ...content }, deps);
 
 /** Returns the pages that `print` hands to a printer, and their size. */
-async function capture(print: (printer: DocumentPrinter) => Promise<{ readonly size: PageSize }>) {
+async function capture(print: (printer: DocumentRenderer) => Promise<{ readonly size: PageSize }>) {
   let pages: readonly string[] = [];
   const { size } = await print(async (printed) => {
     pages = printed;
@@ -53,7 +53,7 @@ async function capture(print: (printer: DocumentPrinter) => Promise<{ readonly s
 }
 
 const printSlips = (slips: readonly Slip[], format: Partial<PageFormat>) =>
-  capture((printer) => printOnPaper(slips, { paper: 'sheet', sheet: 'letter', language: 'en', ...format }, printer));
+  capture((printer) => renderSlips(slips, { paper: 'sheet', sheet: 'letter', language: 'en', ...format }, printer));
 
 const NAMES = [
   'X',
@@ -292,8 +292,8 @@ describe('a receipt', () => {
 
 it.each(LANGUAGES)('the test page and the recovery sheet fit the paper, with whole codes: %s', (language) => {
   const codes = { fingerprint: 'WWWW-'.repeat(6).slice(0, -1), backupCode: 'WWWWW-'.repeat(4).slice(0, -1) };
-  const sheet = drawRecoverySheet({ ...codes, site: NAMES[3]!, date: '2026-11-20' }, language);
-  expect([sheet, drawTestPage(language)].flatMap(findFaults)).toEqual([]);
+  const sheet = layOutRecoverySheet({ ...codes, site: NAMES[3]!, date: '2026-11-20' }, language);
+  expect([sheet, layOutTestPage(language)].flatMap(findFaults)).toEqual([]);
   for (const code of Object.values(codes)) expect(readSlip(sheet).replaceAll('- ', '-')).toContain(code);
 });
 

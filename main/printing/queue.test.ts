@@ -3,7 +3,7 @@ import { cp, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { PrinterState, PrintJobView } from '../../shared/api/printing';
+import type { PrinterState, PrintJob } from '../../shared/api/printing';
 import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { skipAllBecause } from '../../shared/testing/skip';
@@ -12,8 +12,8 @@ import type { QueueDeps } from './deps';
 import { encodeBand } from './escpos/band';
 import { ReceiptSpooler } from './escpos/spooler';
 import { PrintQueue } from './queue';
-import { PrintQueueStore } from './records';
 import type { Spooler, SubmitResult } from './spooler';
+import { PrintQueueStore } from './store';
 import { cupsSkipReason, type PrinterMode, TestCupsServer } from './testing/cups';
 import { FakeLog } from './testing/fakeLog';
 import { makeJob as queuedJob } from './testing/job';
@@ -48,7 +48,7 @@ it('a long queue looks up a few sales in each round, and all of them in turn', a
   };
   log = new FakeLog(1);
   await openQueue({
-    saved: { records: {} as PrintQueueStore, jobs, choice: null, receiptPrinters: [] },
+    saved: { store: {} as PrintQueueStore, jobs, choice: null, receiptPrinters: [] },
     spooler: { tracksJobs: false, printers: () => Promise.resolve().then(printers), submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
     sale: (id) => {
       rounds.at(-1)!.push(id);
@@ -69,7 +69,7 @@ it.each([false, true])('an order costs the same work, however many jobs are wait
     const printers = vi.fn(async () => []);
     const { sale } = new FakeLog(1);
     const queue = new PrintQueue({
-      saved: { records: { add: async () => {}, save: async () => {} }, jobs: jobs.map(countReads), choice: null },
+      saved: { store: { add: async () => {}, save: async () => {} }, jobs: jobs.map(countReads), choice: null },
       spooler: { printers, find: async () => null },
       receiptSpooler: NO_PRINTERS,
       sale: () => ++reads && sale,
@@ -87,7 +87,11 @@ it.each([false, true])('an order costs the same work, however many jobs are wait
     // biome-ignore lint/complexity/useLiteralKeys: the method is private
     await queue['runRound'](queue['lanes'][0]!);
     const { jobs: listedJobs, ...counts } = queue.view();
-    expect(counts).toMatchObject({ needClerk: backlogSize, inProgress: backlogSize + 1, blockedSales: offline ? backlogSize + 1 : 0 });
+    expect(counts).toMatchObject({
+      needsClerkCount: backlogSize,
+      inProgressCount: backlogSize + 1,
+      blockedSaleCount: offline ? backlogSize + 1 : 0,
+    });
     expect(listedJobs.at(-1)!.sale).toBe('1.1');
     return { reads, listed: listedJobs.length };
   };
@@ -125,8 +129,8 @@ function add(printer: string | null = 'front', numbers?: readonly number[]) {
 
 const jobs = () => queue.view().jobs;
 const states = () => jobs().map(({ state }) => state);
-const waitForStates = (...expectedStates: PrintJobView['state'][]) => vi.waitFor(() => expect(states()).toEqual(expectedStates), WAIT);
-const describeTickets = ({ tickets }: PrintJobView) => tickets.map(({ number, copy }) => `ticket ${number} copy ${copy}`).join(' ');
+const waitForStates = (...expectedStates: PrintJob['state'][]) => vi.waitFor(() => expect(states()).toEqual(expectedStates), WAIT);
+const describeTickets = ({ tickets }: PrintJob) => tickets.map(({ number, copy }) => `ticket ${number} copy ${copy}`).join(' ');
 
 describe('the print queue of a kiosk that is cut off', () => {
   let ledger: FakeLog;
@@ -212,7 +216,7 @@ describe('the print queue of a kiosk that is cut off', () => {
 
 describe('the print queue on a system that reports nothing about its jobs', () => {
   const sentDocuments: string[] = [];
-  let submitResult: SubmitResult = { kind: 'taken' };
+  let submitResult: SubmitResult = { kind: 'accepted' };
   let hangs = false;
   let findCalls = 0;
   let state: PrinterState = 'untold';
@@ -237,7 +241,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
   beforeEach(async () => {
     log = new FakeLog(2);
     sentDocuments.length = 0;
-    submitResult = { kind: 'taken' };
+    submitResult = { kind: 'accepted' };
     hangs = false;
     state = 'untold';
     await open();
@@ -340,7 +344,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     const content = kind === 'receipt' ? { receipt: true } : { tickets: [{ event: 'match', number: 1 }] };
     const [id = ''] = await queue.add({ sale: log.sale, clerk: 'ann', ...content, printer: 'front', paper: 'roll80' });
     await waitForStates('failed');
-    submitResult = { kind: 'taken' };
+    submitResult = { kind: 'accepted' };
     sentDocuments.length = 0;
     await queue.setChoice({ printer: 'front', paper: 'roll80' });
     await Promise.all([queue.decide(id, 'copy'), queue.decide(id, 'copy')]);
@@ -353,7 +357,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await Promise.all([queue.setChoice({ printer: 'front', paper: 'sheet' }), queue.setChoice({ printer: 'front', paper: 'roll80' })]);
     await add();
     await waitForStates('unknown', 'unknown');
-    const [{ id }] = jobs() as [PrintJobView];
+    const [{ id }] = jobs() as [PrintJob];
     await Promise.all([queue.decide(id, 'printed'), queue.decide(id, 'printed')]);
     await queue.stop();
     await open();
@@ -402,7 +406,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
   });
 
   it('asks the clerk if the page may have been taken, and reports a failure if it certainly was not', async () => {
-    submitResult = { kind: 'unclear' };
+    submitResult = { kind: 'unknown' };
     await add('front', [1]);
     await waitForStates('unknown');
     submitResult = { kind: 'refused', detail: 'Invalid deviceName provided' };
@@ -429,7 +433,7 @@ describe('the print queue with a real CUPS', () => {
     for (const page of await cups.printedPages()) await rm(page);
   });
 
-  const open = (render = async (job: PrintJobView) => toPrintout(makePdf(describeTickets(job)))) =>
+  const open = (render = async (job: PrintJob) => toPrintout(makePdf(describeTickets(job)))) =>
     openQueue({ spooler: new CupsSpooler(), render });
   /** Opens the queue while the printers are in this mode, and orders the first ticket. */
   const orderFirstTicket = async (mode: PrinterMode, printer = 'front') => {

@@ -7,6 +7,7 @@ import {
   needsClerk,
   type PrintChoice,
   type PrintDecision,
+  type PrintJob,
   type PrintQueueView,
 } from '../../shared/api/printing';
 import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
@@ -20,7 +21,6 @@ import { pdfExists, writePdf } from './folder';
 import { hasOldCode, includesTicket, isObsolete, isVoid, Jobs, type TicketRef } from './jobs';
 import { Lane } from './lane';
 import { Printers } from './printers';
-import type { PrintJob } from './records';
 import type { Slip } from './slip';
 import type { Printout, Spooler } from './spooler';
 
@@ -55,8 +55,8 @@ export class PrintQueue {
   private readonly listeners = new Set<(view: PrintQueueView) => void>();
 
   constructor(private readonly deps: QueueDeps) {
-    const { records, jobs, choice } = deps.saved;
-    this.jobs = new Jobs(records, jobs, () => this.publish());
+    const { store, jobs, choice } = deps.saved;
+    this.jobs = new Jobs(store, jobs, () => this.publish());
     this.printers = new Printers(deps, this.jobs);
     this.confirmations = new Confirmations(this.jobs, deps);
     this.choice = choice;
@@ -80,8 +80,8 @@ export class PrintQueue {
   }
 
   /** Returns all jobs of a sale, including those that the view omits. */
-  ofSale(sale: string): readonly PrintJob[] {
-    return this.jobs.ofSale(sale);
+  forSale(sale: string): readonly PrintJob[] {
+    return this.jobs.forSale(sale);
   }
 
   subscribe(listener: (view: PrintQueueView) => void): () => void {
@@ -91,7 +91,7 @@ export class PrintQueue {
 
   /** Calls `wake` if the queue has not run yet or has unfinished work. An idle queue need not poll the spooler after each sale. */
   resume(): void {
-    if (this.version === 0 || this.confirmations.hasPending || this.jobs.isBusy || this.jobs.needClerk.size > 0) this.wake();
+    if (this.version === 0 || this.confirmations.hasPending || this.jobs.isBusy || this.jobs.needingClerk.size > 0) this.wake();
   }
 
   /** Runs a round of the queue as soon as possible. Call it when something has happened that jobs may be waiting for. */
@@ -104,7 +104,7 @@ export class PrintQueue {
    * @throws Error with a message for the clerk
    */
   async add({ sale, clerk, tickets, receipt = false, skipQueued = false, ...target }: PrintOrder): Promise<readonly string[]> {
-    const { printer, paper } = this.printers.fitPaper(target);
+    const { printer, paper } = this.printers.withLoadedPaper(target);
     if (isReceiptPrinter(printer) && this.printers.find(printer) === undefined) throw appError('printer_removed');
     await this.confirmations.releaseUnprintedClaims();
     const requestedTickets = receipt
@@ -140,7 +140,7 @@ export class PrintQueue {
     await this.jobs.add(jobs);
     // Printing these tickets again supersedes any earlier jobs for them that failed or whose outcome is unknown.
     const supersededJobs = this.jobs
-      .ofSale(sale.sale)
+      .forSale(sale.sale)
       .filter((job) => job.kind === 'tickets' && needsClerk(job) && job.tickets.every((ticket) => includesTicket(uniqueTickets, ticket)));
     for (const job of supersededJobs) await this.remove(job);
     this.findLane(printer).wake();
@@ -159,7 +159,7 @@ export class PrintQueue {
     const job: PrintJob = { ...this.createJob(NO_SALE, clerk, this.buildView().choice), kind: 'report', report };
     this.reports.set(job.id, slip);
     await this.jobs.add([job]);
-    for (const failedJob of this.ofSale(NO_SALE).filter(isSameShift).filter(needsClerk)) await this.remove(failedJob);
+    for (const failedJob of this.forSale(NO_SALE).filter(isSameShift).filter(needsClerk)) await this.remove(failedJob);
     this.findLane(job.printer).wake();
     return job.id;
   }
@@ -175,7 +175,7 @@ export class PrintQueue {
 
   /** Saves the printer and paper that the clerk has selected. */
   async setChoice(choice: PrintChoice): Promise<void> {
-    await this.deps.saved.records.saveChoice(choice);
+    await this.deps.saved.store.saveChoice(choice);
     this.choice = choice;
     this.publish();
   }
@@ -286,7 +286,7 @@ export class PrintQueue {
   private async prune(lane: Lane, waitingJobs: readonly PrintJob[]): Promise<void> {
     const nextJobs = [...this.jobs.printers].filter(lane.serves).flatMap((printer) => this.nextGroup(printer));
     const sales = new Set([...waitingJobs, ...nextJobs].map(({ sale }) => sale));
-    for (const job of [...sales].flatMap((sale) => this.ofSale(sale).filter(isWaiting))) {
+    for (const job of [...sales].flatMap((sale) => this.forSale(sale).filter(isWaiting))) {
       if (!lane.serves(job.printer)) continue;
       // The tickets that were waiting for a removed receipt printer are offered for printing again.
       if (job.state === 'queued' && isReceiptPrinter(job.printer) && this.printers.find(job.printer) === undefined) {
@@ -383,7 +383,7 @@ export class PrintQueue {
     let printout: Printout;
     try {
       // A receipt printer may have been switched to a different roll width while the job was waiting.
-      printout = await this.deps.render({ ...job, ...this.printers.fitPaper(job) }, subject);
+      printout = await this.deps.render({ ...job, ...this.printers.withLoadedPaper(job) }, subject);
     } catch (error) {
       await this.jobs.update(job, { state: 'failed', reason: 'not_rendered', detail: describeError(error) });
       return;
@@ -439,15 +439,15 @@ export class PrintQueue {
 
   private buildView(): Omit<PrintQueueView, 'version'> {
     const isRemoved = isReceiptPrinter(this.choice?.printer ?? null) && this.printers.find(this.choice!.printer) === undefined;
-    const choice = this.choice === null || isRemoved ? this.printers.defaultChoice() : this.printers.fitPaper(this.choice);
-    const { needClerk, inProgress } = this.jobs;
-    const listedJobs = [...needClerk.list(JOBS_LISTED_MAX), ...inProgress.list(JOBS_LISTED_MAX), ...this.jobs.inState('done')];
+    const choice = this.choice === null || isRemoved ? this.printers.defaultChoice() : this.printers.withLoadedPaper(this.choice);
+    const { needingClerk, inProgress } = this.jobs;
+    const listedJobs = [...needingClerk.list(JOBS_LISTED_MAX), ...inProgress.list(JOBS_LISTED_MAX), ...this.jobs.inState('done')];
     const sales = new Set([...listedJobs.map(({ sale }) => sale), ...this.recentSales]);
     return {
-      jobs: [...sales].flatMap((sale) => this.ofSale(sale)).sort((a, b) => a.at - b.at),
-      needClerk: needClerk.size,
-      inProgress: inProgress.size,
-      blockedSales: this.jobs.group('blocked', ({ reason }) => reason === 'no_majority').sales.size,
+      jobs: [...sales].flatMap((sale) => this.forSale(sale)).sort((a, b) => a.at - b.at),
+      needsClerkCount: needingClerk.size,
+      inProgressCount: inProgress.size,
+      blockedSaleCount: this.jobs.group('blocked', ({ reason }) => reason === 'no_majority').sales.size,
       printers: this.printers.list(choice),
       choice,
     };

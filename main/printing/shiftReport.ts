@@ -18,7 +18,7 @@ import { findClerkName, formatAmount, formatDateAndTime, formatSeller, type Prin
 import { type Block, BOLD, gap, paragraph, row, rule, type Slip, stack } from './slip';
 
 /** The state of the kiosk at the time when a report's figures were read. */
-interface Circumstances {
+interface KioskSnapshot {
   /** The time, in ms since 1970. */
   readonly printedAt: number;
   readonly view: KioskView;
@@ -32,7 +32,7 @@ const LARGE = { ...BOLD, size: 33 } as const;
  */
 export function layOutShiftReport(
   report: ShiftReport | BlindShiftReport,
-  { printedAt, view, unreportedSales }: Circumstances,
+  { printedAt, view, unreportedSales }: KioskSnapshot,
   context: PrintContext,
 ): Slip {
   const { site } = context;

@@ -4,12 +4,12 @@ import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import { appError } from '../../shared/i18n/messages';
-import { type DocumentPrinter, type PageFormat, printOnPaper } from './pages';
+import { type DocumentRenderer, type PageFormat, renderSlips } from './pages';
 import { BOLD, FRAMED, frame, gap, paragraph, rule, type Slip, WIDTH } from './slip';
 import type { Spooler } from './spooler';
 import { drawQrCode } from './svg';
 
-export function drawRecoverySheet({ site, fingerprint, backupCode, date }: RecoverySheet, language: Language): Slip {
+export function layOutRecoverySheet({ site, fingerprint, backupCode, date }: RecoverySheet, language: Language): Slip {
   const texts = CATALOGUES[language].recoverySheet;
   const field = (label: string, ...lines: readonly string[]) => [
     paragraph(label),
@@ -22,8 +22,8 @@ export function drawRecoverySheet({ site, fingerprint, backupCode, date }: Recov
     body: [
       ...field(texts.site, site),
       ...field(texts.date, date),
-      ...field(texts.fingerprint, ...halveCode(fingerprint)),
-      ...field(texts.backupCode, ...halveCode(backupCode)),
+      ...field(texts.fingerprint, ...splitCode(fingerprint)),
+      ...field(texts.backupCode, ...splitCode(backupCode)),
       rule('thin'),
       ...[texts.purpose, texts.keep, texts.fades].flatMap((advice) => [paragraph(advice), gap(12)]),
     ],
@@ -34,7 +34,7 @@ export function drawRecoverySheet({ site, fingerprint, backupCode, date }: Recov
  * Lays out a test page that can't be mistaken for a ticket. It has a frame that shows whether the printer cuts off the margins, and a QR
  * code for testing a scanner.
  */
-export function drawTestPage(language: Language): Slip {
+export function layOutTestPage(language: Language): Slip {
   const { side, draw } = drawQrCode('quorum-kiosk test');
   const content = [
     gap(24),
@@ -59,18 +59,18 @@ export interface PageTarget extends PageFormat {
 export async function printPage(
   page: Slip,
   { printer, ...format }: PageTarget,
-  { spooler, document }: { readonly spooler: Spooler; readonly document: DocumentPrinter },
+  { spooler, document }: { readonly spooler: Spooler; readonly document: DocumentRenderer },
 ): Promise<void> {
   // A receipt printer would hold the page until its fault is cleared, with no way to cancel it.
   const view = isReceiptPrinter(printer) ? (await spooler.printers())?.find(({ name }) => name === printer) : undefined;
   if (view !== undefined && !isPrinterUsable(view.state)) throw appError('printer_not_ready', view.label);
   const name = `quorum-kiosk-page-${process.pid}-${Date.now()}`;
-  const result = await spooler.submit({ name, printer, ...(await printOnPaper([page], format, document)) });
-  if (result.kind !== 'taken') throw appError('page_not_taken', printer, result.kind === 'refused' ? result.detail : '');
+  const result = await spooler.submit({ name, printer, ...(await renderSlips([page], format, document)) });
+  if (result.kind !== 'accepted') throw appError('page_not_taken', printer, result.kind === 'refused' ? result.detail : '');
 }
 
 /** Breaks a code into two lines after its middle dash, so that it can be printed in large type. */
-function halveCode(code: string): readonly string[] {
+function splitCode(code: string): readonly string[] {
   const groups = code.split(/(?<=-)/);
   const middle = Math.ceil(groups.length / 2);
   return [groups.slice(0, middle).join(''), groups.slice(middle).join('')];

@@ -10,11 +10,11 @@ export type SpooledState =
   | { readonly state: 'failed'; readonly reason: 'cancelled' | 'aborted' | 'not_sent'; readonly detail: string | null };
 
 export type SubmitResult =
-  | { readonly kind: 'taken' }
+  | { readonly kind: 'accepted' }
   /** The spooler rejected the job, so nothing was printed. */
   | { readonly kind: 'refused'; readonly detail: LocalizedMessage | string }
   /** It is unknown whether the spooler accepted the job. */
-  | { readonly kind: 'unclear' };
+  | { readonly kind: 'unknown' };
 
 /** A document that is ready for a printer. */
 export interface Printout {

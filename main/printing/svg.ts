@@ -58,10 +58,10 @@ export function drawQrCode(code: string): { readonly side: number; readonly draw
 
 /** Returns an upper bound of a text's width, as a multiple of the font size. */
 export function measureText(content: string): number {
-  return [...content].reduce((sum, letter) => sum + letterWidth(letter), 0);
+  return [...content].reduce((sum, letter) => sum + measureLetter(letter), 0);
 }
 
-function letterWidth(letter: string): number {
+function measureLetter(letter: string): number {
   // Measure an accented letter by its base letter, because the accent adds no width.
   const hundredths = GLYPH_WIDTHS[letter.normalize('NFKD').codePointAt(0)! - FIRST_CODE_POINT];
   return hundredths === undefined ? FALLBACK_WIDTH : hundredths / 100;

@@ -20,7 +20,7 @@ function openKiosk() {
   const kiosk = { service: { view: () => view, sale, subscribe }, unprinted: { list: () => ['own', 'other'].map(sale) } };
   const openSales = new OpenSales(
     kiosk as never,
-    { view: () => ({ jobs }), ofSale: (id: string) => (id === 'own' ? jobs : []), subscribe } as never,
+    { view: () => ({ jobs }), forSale: (id: string) => (id === 'own' ? jobs : []), subscribe } as never,
     () => {},
   );
   const listedAfter = (ms = 1_000) => {

@@ -21,7 +21,7 @@ export class OpenSales {
 
   constructor(
     private readonly kiosk: Pick<RunningKiosk, 'service' | 'unprinted'>,
-    private readonly queue: Pick<PrintQueue, 'view' | 'ofSale' | 'subscribe'>,
+    private readonly queue: Pick<PrintQueue, 'view' | 'forSale' | 'subscribe'>,
     private readonly onChange: () => void,
   ) {
     kiosk.service.subscribe(() => this.refreshSoon());
@@ -41,7 +41,7 @@ export class OpenSales {
     this.timer = undefined;
     const view = this.kiosk.service.view();
     const failedSales = new Set(this.queue.view().jobs.flatMap((job) => (job.kind === 'tickets' && needsClerk(job) ? [job.sale] : [])));
-    const indexedSales = this.kiosk.unprinted.list().filter(({ sale }) => this.queue.ofSale(sale).length === 0 || this.isOpen(sale));
+    const indexedSales = this.kiosk.unprinted.list().filter(({ sale }) => this.queue.forSale(sale).length === 0 || this.isOpen(sale));
     // Add the sales that the `unprinted` index misses: those whose print failed here, and offline sales that are not in the log yet.
     const unindexedSales = [...failedSales, ...(view.reserve?.unreported.toReversed() ?? [])]
       .filter((id) => this.isOpen(id))
@@ -64,7 +64,7 @@ export class OpenSales {
   private isOpen(id: string): boolean {
     const sale = this.kiosk.service.sale(id);
     if (sale?.status !== 'live') return false;
-    const jobs = this.queue.ofSale(id).filter(({ kind }) => kind === 'tickets');
+    const jobs = this.queue.forSale(id).filter(({ kind }) => kind === 'tickets');
     if (jobs.some(needsClerk)) return true;
     const queuedTickets = jobs
       .filter((job) => isInProgress(job) || job.state === 'done')

@@ -25,21 +25,21 @@ import { isOnlyMember } from '../../shared/readiness/members';
 import type { RunningKiosk } from '../kiosk';
 import { findCalendars } from '../operator/findCalendars';
 import {
-  type DocumentPrinter,
-  drawRecoverySheet,
-  drawTestPage,
+  type DocumentRenderer,
+  layOutRecoverySheet,
   layOutShiftReport,
+  layOutTestPage,
   type PageDeps,
   type PageTarget,
   type PrintQueue,
-  printOnPaper,
   type ReceiptSpooler,
+  renderSlips,
   renderTicketPreviews,
   type Slip,
 } from '../printing';
 import { listUsbPrinters } from '../printing/escpos/link';
 import { includesTicket, type TicketRef } from '../printing/jobs';
-import { receiptPrinterFormSchema, receiptPrinterNameSchema } from '../printing/records';
+import { receiptPrinterFormSchema, receiptPrinterNameSchema } from '../printing/store';
 import { writeExport, writeWithUniqueName } from '../reports/exportFiles';
 import { readCalendarFile } from '../storage/calendarFile';
 import { withTimeout } from '../timeout';
@@ -99,7 +99,7 @@ export interface RouteDeps {
 
 interface ReceiptDriver {
   readonly spooler: ReceiptSpooler;
-  readonly document: DocumentPrinter;
+  readonly document: DocumentRenderer;
 }
 
 /** The route table of a kiosk's window. The page takes its types from it. */
@@ -403,7 +403,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       const { printer, paper } = queue.view().choice;
       if (printer === null) throw appError('sheet_needs_printer');
       const { site, language } = pages();
-      return printPage(drawRecoverySheet(kiosk.recoverySheet, language), { printer, paper, sheet: chooseSheet(site), language });
+      return printPage(layOutRecoverySheet(kiosk.recoverySheet, language), { printer, paper, sheet: chooseSheet(site), language });
     }),
 
     /** In the demo, simulates unplugging this kiosk's network cable, or plugging it back in. */
@@ -433,7 +433,7 @@ export function createReceiptPrinterRoutes(driver: ReceiptDriver, changeAccess: 
       testAccess,
       z.strictObject({ name: receiptPrinterNameSchema, language: z.enum(LANGUAGES) }),
       ({ name, language }) =>
-        driver.spooler.test(name, (paper) => printOnPaper([drawTestPage(language)], { paper, sheet: 'a4', language }, driver.document)),
+        driver.spooler.test(name, (paper) => renderSlips([layOutTestPage(language)], { paper, sheet: 'a4', language }, driver.document)),
     ),
   } satisfies RouteTable;
 }

@@ -3,10 +3,10 @@ import { SHARE_ENV, Worker } from 'node:worker_threads';
 import { armShutdownWatchdog, installFailStop } from '../kiosk/failStop';
 import { homeFolder } from '../site/folders';
 import { isInstalled } from '../site/remedies';
-import { toolArguments } from './commandLine';
+import { findToolArguments } from './commandLine';
 import { app } from './electron';
 import { exitApp, exitWithError, stopThreadBeforeExit } from './exit';
-import { buildOutputPath, registerScheme } from './protocol';
+import { registerScheme, resolveBuildPath } from './protocol';
 import { disableChromiumNetwork } from './security';
 import { openWindow } from './window';
 import { peekWindowSpec } from './windowSpec';
@@ -22,7 +22,7 @@ installFailStop(exitApp);
 const UNSAFE_SWITCHES = ['no-sandbox', 'no-zygote-sandbox', 'disable-seccomp-filter-sandbox', 'single-process'];
 
 /** Returns the app's own arguments. An unpackaged app also has its path on the command line, which is skipped. */
-function appArguments(): readonly string[] {
+function readAppArguments(): readonly string[] {
   if (!process.defaultApp) return process.argv.slice(1);
   const appPathIndex = process.argv.findIndex((argument, index) => index > 0 && path.resolve(argument) === app.getAppPath());
   return process.argv.slice(appPathIndex + 1);
@@ -38,7 +38,7 @@ async function runKiosk(argv: readonly string[]): Promise<void> {
     );
 
   // Share the environment variables with the worker, so that it sees the change if `openWindow` sets TMPDIR later.
-  const worker = new Worker(buildOutputPath('main', 'worker.js'), { env: SHARE_ENV, workerData: { isInstalled: isInstalled() } });
+  const worker = new Worker(resolveBuildPath('main', 'worker.js'), { env: SHARE_ENV, workerData: { isInstalled: isInstalled() } });
   stopThreadBeforeExit(worker);
 
   // Usually the window can open now, before any more code is loaded.
@@ -70,6 +70,6 @@ async function runCommandLineTool(argv: readonly string[]): Promise<void> {
   exitApp(await runTool(argv));
 }
 
-const toolArgs = toolArguments(appArguments());
-if (toolArgs === null) void runKiosk(appArguments());
+const toolArgs = findToolArguments(readAppArguments());
+if (toolArgs === null) void runKiosk(readAppArguments());
 else void runCommandLineTool(toolArgs);

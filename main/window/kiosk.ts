@@ -10,16 +10,16 @@ import type { Spooler } from '../printing';
 import type { Installation } from '../site/installation';
 import { isInstalled } from '../site/remedies';
 import { LogFile } from '../status/logFile';
-import { switchValue } from './commandLine';
+import { readSwitch } from './commandLine';
 import { app, openPath, powerMonitor } from './electron';
 import { exitApp, exitWithError } from './exit';
 import { keepDisplayAwake } from './kioskMode';
 import { setupMenu } from './menu';
-import { setupScreenshots } from './picture';
-import { createBitmapPrinter, encodeBand, warmBitmapPrinter } from './print/bitmap';
+import { createBitmapRenderer, encodeBand, warmUpBitmapRenderer } from './print/bitmap';
 import { HiddenPage } from './print/hiddenPage';
-import { createPdfPrinter, printWindowToPdf } from './print/pdf';
+import { createPdfRenderer, printWindowToPdf } from './print/pdf';
 import { SystemSpooler } from './print/systemSpooler';
+import { setupScreenshots } from './screenshots';
 import { clearStartFailure, showStartFailure } from './startFailure';
 import { watchKioskThread } from './threadWatchdog';
 import { type KioskWindow, openWindow, relaunch } from './window';
@@ -71,13 +71,9 @@ export async function openWindowFor({ args, installation }: KioskSetup): Promise
  * start is retried, because nobody may be there to restart it. The same goes for any kiosk with a disk error. Otherwise a failed start ends
  * the process.
  */
-export async function startKioskInWorker(
-  worker: Worker,
-  { args, installation: installed }: KioskSetup,
-  kioskWindow: KioskWindow,
-): Promise<void> {
+export async function startKioskInWorker(worker: Worker, { args, installation }: KioskSetup, kioskWindow: KioskWindow): Promise<void> {
   const { window, ipc } = kioskWindow;
-  const mode = windowMode(installed);
+  const mode = chooseWindowMode(installation);
   let { rejoin } = args;
   let restartsAfterStop = false;
   // After a failed start, the page keeps showing the error until a later start has succeeded.
@@ -91,7 +87,7 @@ export async function startKioskInWorker(
     ...createDesktop(kioskWindow),
     log,
     async leaveSite(options) {
-      if (installed === null) throw appError('not_installed');
+      if (installation === null) throw appError('not_installed');
       const { leaveSite } = await import('../site/installation');
       await leaveSite(options);
       await functions.restart();
@@ -111,7 +107,7 @@ export async function startKioskInWorker(
     },
     onUpdate(route, update) {
       if (isShowingKiosk()) ipc.send(route, update);
-      void updatePicture?.();
+      void updateScreenshot?.();
     },
     onMenuTexts(texts) {
       // A window in kiosk mode has no menu.
@@ -129,15 +125,15 @@ export async function startKioskInWorker(
     on: (listener) => worker.on('message', listener),
     timeout: -1,
   });
-  const pictureFile = switchValue('picture');
-  const updatePicture = pictureFile === '' ? null : setupScreenshots(window, kiosk.isSelling, pictureFile, log);
+  const screenshotFile = readSwitch('picture');
+  const updateScreenshot = screenshotFile === '' ? null : setupScreenshots(window, kiosk.isSelling, screenshotFile, log);
 
   const systemLanguage = matchLanguage(app.getLocale());
-  const start = () => kiosk.start({ args: { ...args, rejoin }, installed, mode, systemLanguage });
+  const start = () => kiosk.start({ args: { ...args, rejoin }, installation, mode, systemLanguage });
   let startResult = await start();
   while (!startResult.ok) {
-    if (installed === null && startResult.said.code !== 'file_failed') return exitWithError(startResult.message);
-    await showStartFailure(kioskWindow, startResult, installed !== null);
+    if (installation === null && startResult.said.code !== 'file_failed') return exitWithError(startResult.message);
+    await showStartFailure(kioskWindow, startResult, installation !== null);
     startResult = await start();
   }
 
@@ -148,7 +144,7 @@ export async function startKioskInWorker(
     event.preventDefault();
     stop();
   });
-  if (installed !== null) keepDisplayAwake();
+  if (installation !== null) keepDisplayAwake();
   watchSuspendAndResume(() => void kiosk.onSuspendOrResume());
   watchKioskThread(worker, kiosk.ping);
   ipc.serve(kiosk.call);
@@ -156,7 +152,7 @@ export async function startKioskInWorker(
   process.stdout.write(`ready ${JSON.stringify(startResult.value)}\n`);
 }
 
-function windowMode(installation: Installation | null): WindowMode {
+function chooseWindowMode(installation: Installation | null): WindowMode {
   if (installation?.kioskMode === true) return 'counter';
   return process.argv.includes('--demo') ? 'demo' : 'plain';
 }
@@ -173,9 +169,9 @@ function createDesktop({ window }: KioskWindow) {
   const spooler: Spooler = new SystemSpooler(new HiddenPage(), new HiddenPage());
   return {
     openPath,
-    printToPdf: createPdfPrinter(printPage),
-    printToBitmap: createBitmapPrinter(printPage),
-    warmBitmapPrinter: () => warmBitmapPrinter(printPage),
+    renderPdf: createPdfRenderer(printPage),
+    renderBitmap: createBitmapRenderer(printPage),
+    warmUpBitmapRenderer: () => warmUpBitmapRenderer(printPage),
     encodeBand,
     printWindowToPdf: (sheet: Sheet) => printWindowToPdf(window, sheet),
     warmPrintPage: () => printPage.warmUp(),

@@ -3,7 +3,7 @@ import Datastore from 'nedb-promises';
 import { describe, expect, it, vi } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import { tempPath } from '../../shared/testing/folder';
-import { PrintQueueStore } from '../printing/records';
+import { PrintQueueStore } from '../printing/store';
 import { makeJob } from '../printing/testing/job';
 import { SettingsFile } from '../requests/settings';
 import { readLedger, Store } from '../storage';

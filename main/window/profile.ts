@@ -25,7 +25,7 @@ export function claimProfile(folder: string): boolean {
   if (app.requestSingleInstanceLock()) return true;
   for (const requiredFolder of [folder, os.tmpdir()]) {
     try {
-      tryWriting(requiredFolder);
+      probeFolder(requiredFolder);
     } catch (error) {
       log(`the window opens without its lock, because it can't write to ${requiredFolder}: ${(error as Error).message}`);
       return true;
@@ -34,7 +34,7 @@ export function claimProfile(folder: string): boolean {
   return false;
 }
 
-function tryWriting(folder: string): void {
+function probeFolder(folder: string): void {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const probe = mkdtempSync(path.join(folder, 'probe-'));
   try {

@@ -7,7 +7,7 @@ import { setupLockdown } from './security';
 const ERR_FILE_NOT_FOUND = -6;
 
 /** Returns a path in the build output. It is resolved from the app's root, because this code may be bundled into any chunk. */
-export function buildOutputPath(...names: readonly string[]): string {
+export function resolveBuildPath(...names: readonly string[]): string {
   return path.join(app.getAppPath(), 'out', ...names);
 }
 
@@ -28,7 +28,7 @@ export function setupSession(): void {
   if (isSetUp) return;
   isSetUp = true;
   setupLockdown(session.defaultSession);
-  setupProtocol(session.defaultSession, buildOutputPath('renderer'));
+  setupProtocol(session.defaultSession, resolveBuildPath('renderer'));
 }
 
 /**

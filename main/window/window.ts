@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { log } from '../kiosk/failStop';
-import { switchValue } from './commandLine';
-import { app, BrowserWindow, Menu, workArea } from './electron';
+import { readSwitch } from './commandLine';
+import { app, BrowserWindow, getWorkArea, Menu } from './electron';
 import { exitApp, exitWithError } from './exit';
 import { IpcServer } from './ipc/server';
 import { enterKioskMode } from './kioskMode';
@@ -9,9 +9,9 @@ import { computeTileZoomFactor, computeZoomFactor } from './layout';
 import { PAGE_URL } from './pages';
 import { keepPageLoaded } from './pageWatchdog';
 import { claimProfile } from './profile';
-import { buildOutputPath, setupSession } from './protocol';
+import { resolveBuildPath, setupSession } from './protocol';
 import { PAGE_PREFERENCES } from './security';
-import { handOverToSystemd, isSupervised, restartArguments } from './setup/supervisor';
+import { handOverToSystemd, isSupervised, listRestartArguments } from './setup/supervisor';
 import { keepTiled } from './tiles';
 import type { WindowSpec } from './windowSpec';
 
@@ -37,7 +37,7 @@ export interface KioskWindow {
 /** Ends this process and starts the program again. */
 export function relaunch(): void {
   // Under systemd, exit with a failure status so that systemd restarts the program.
-  if (!isSupervised()) app.relaunch({ execPath: process.env.APPIMAGE ?? process.execPath, args: restartArguments() });
+  if (!isSupervised()) app.relaunch({ execPath: process.env.APPIMAGE ?? process.execPath, args: listRestartArguments() });
   exitApp(isSupervised() ? 1 : 0);
 }
 
@@ -45,13 +45,13 @@ export function relaunch(): void {
  * Opens a kiosk's window. If another process already has it open, or if systemd is to run the kiosk instead, this ends the process and
  * resolves with null.
  */
-export async function openWindow({ folder, title, locked }: WindowSpec): Promise<KioskWindow | null> {
+export async function openWindow({ folder, title, kioskMode }: WindowSpec): Promise<KioskWindow | null> {
   // Each kiosk has its own profile and lock.
   if (!claimProfile(path.join(folder, 'window'))) {
     exitWithError(`${title} is already open with the data folder ${folder}`);
     return null;
   }
-  if (locked && !isSupervised()) {
+  if (kioskMode && !isSupervised()) {
     app.releaseSingleInstanceLock();
     const handOverError = await handOverToSystemd();
     if (handOverError === null) {
@@ -65,7 +65,7 @@ export async function openWindow({ folder, title, locked }: WindowSpec): Promise
   Menu.setApplicationMenu(null);
   await app.whenReady();
   setupSession();
-  const window = createBrowserWindow({ folder, title, locked }, () => kioskWindow.mayClose);
+  const window = createBrowserWindow({ folder, title, kioskMode }, () => kioskWindow.mayClose);
   const kioskWindow: KioskWindow = { window, folder, ipc: new IpcServer(window), mayClose: false, stop: () => exitApp(0), failure: null };
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => kioskWindow.stop());
   // If the user launches the same kiosk a second time, bring this window to the front.
@@ -74,33 +74,33 @@ export async function openWindow({ folder, title, locked }: WindowSpec): Promise
     if (window.isMinimized()) window.restore();
     window.focus();
   });
-  if (locked) enterKioskMode(window, () => kioskWindow.mayClose);
+  if (kioskMode) enterKioskMode(window, () => kioskWindow.mayClose);
   return kioskWindow;
 }
 
 /**
  * Creates the window and loads the page. Unless `mayClose` returns true, closing the window kills the process at once, so that someone
- * trying the demo can simulate a power cut. A window in kiosk mode (`locked`) refuses to close instead.
+ * trying the demo can simulate a power cut. A window in kiosk mode refuses to close instead.
  */
-function createBrowserWindow({ folder, title, locked }: WindowSpec, mayClose: () => boolean): BrowserWindow {
-  const tile = numberSwitch('window-tile');
-  const screen = workArea();
+function createBrowserWindow({ folder, title, kioskMode }: WindowSpec, mayClose: () => boolean): BrowserWindow {
+  const tile = readNumberSwitch('window-tile');
+  const screen = getWorkArea();
   const window = new BrowserWindow({
-    width: numberSwitch('window-width') ?? Math.min(DEFAULT_SIZE.width, screen.width),
-    height: numberSwitch('window-height') ?? Math.min(DEFAULT_SIZE.height, screen.height),
+    width: readNumberSwitch('window-width') ?? Math.min(DEFAULT_SIZE.width, screen.width),
+    height: readNumberSwitch('window-height') ?? Math.min(DEFAULT_SIZE.height, screen.height),
     ...(tile === undefined ? SMALLEST_SIZE : SMALLEST_TILE),
     title,
     show: false,
     autoHideMenuBar: true,
     backgroundColor: '#10231b',
-    webPreferences: { ...PAGE_PREFERENCES, preload: buildOutputPath('preload', 'index.cjs') },
+    webPreferences: { ...PAGE_PREFERENCES, preload: resolveBuildPath('preload', 'index.cjs') },
   });
   if (tile !== undefined) keepTiled(window, tile, screen, path.dirname(folder));
   showZoomed(window, tile === undefined ? computeZoomFactor : computeTileZoomFactor);
   window.on('page-title-updated', (event) => event.preventDefault());
   window.on('close', (event) => {
     if (mayClose()) return;
-    if (locked) event.preventDefault();
+    if (kioskMode) event.preventDefault();
     else process.kill(process.pid, 'SIGKILL');
   });
   keepPageLoaded(window, PAGE_URL, log);
@@ -122,7 +122,7 @@ export function showZoomed(window: BrowserWindow, computeZoom = computeZoomFacto
   });
 }
 
-function numberSwitch(name: string): number | undefined {
-  const value = switchValue(name);
+function readNumberSwitch(name: string): number | undefined {
+  const value = readSwitch(name);
   return /^-?\d+$/.test(value) ? Number(value) : undefined;
 }

@@ -21,7 +21,7 @@ describe('the kiosk to open a window for', () => {
   it('is the one on the command line, with its default folder or the given one', async () => {
     await writeJson(sitePath, SITE);
     const folder = tempPath('match', 'kiosk-1');
-    expect(peekWindowSpec(['1', '--site', sitePath], false)).toEqual({ folder, title: 'Kiosk 1 · North gate · match', locked: false });
+    expect(peekWindowSpec(['1', '--site', sitePath], false)).toEqual({ folder, title: 'Kiosk 1 · North gate · match', kioskMode: false });
     expect(peekWindowSpec(['1', '--site', sitePath, '--data', '/srv/k1'], false)?.folder).toBe(path.resolve('/srv/k1'));
   });
 
@@ -47,7 +47,7 @@ describe('the kiosk to open a window for', () => {
   it('is the installed one if the command line allows that', async () => {
     await writeJson(sitePath, SITE);
     await writeJson(tempPath('installed.json'), { version: 2, site: 'match', kiosk: 1, kioskMode: true });
-    expect(peekWindowSpec([], true)).toMatchObject({ folder: tempPath('match', 'kiosk-1'), locked: true });
+    expect(peekWindowSpec([], true)).toMatchObject({ folder: tempPath('match', 'kiosk-1'), kioskMode: true });
     expect(peekWindowSpec([], false)).toBeNull();
     // This option changes the installation, so `peekWindowSpec` gives up and leaves it to the full startup code.
     expect(peekWindowSpec(['--metrics', '9100'], true)).toBeNull();

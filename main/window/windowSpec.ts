@@ -10,10 +10,10 @@ export interface WindowSpec {
   readonly folder: string;
   readonly title: string;
   /** Whether the window runs in kiosk mode: full screen and impossible to leave. See `enterKioskMode`. */
-  readonly locked: boolean;
+  readonly kioskMode: boolean;
 }
 
-export function windowTitle(kiosk: KioskId, name: string, site: string): string {
+export function formatWindowTitle(kiosk: KioskId, name: string, site: string): string {
   return `Kiosk ${kiosk} · ${name} · ${site}`;
 }
 
@@ -59,13 +59,13 @@ function peekArguments(argv: readonly string[]): ReadonlyMap<string, string> | n
   return args;
 }
 
-function readWindowSpec(kiosk: KioskId, sitePath: string, dataPath: string | null, locked: boolean): WindowSpec | null {
+function readWindowSpec(kiosk: KioskId, sitePath: string, dataPath: string | null, kioskMode: boolean): WindowSpec | null {
   const { site, kiosks } = readJson(sitePath) ?? {};
   if (typeof site !== 'string' || !NAME_ID_PATTERN.test(site) || !Array.isArray(kiosks)) return null;
   const entry: unknown = kiosks.find((other: unknown) => isObject(other) && other.id === kiosk);
   if (!isObject(entry) || typeof entry.name !== 'string') return null;
   const folder = dataPath === null ? dataFolder(site, kiosk) : resolveUserPath(dataPath);
-  return { folder, title: windowTitle(kiosk, entry.name, site), locked };
+  return { folder, title: formatWindowTitle(kiosk, entry.name, site), kioskMode };
 }
 
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -26,7 +26,7 @@ vi.mock('node:fs', async (original) => ({
   rmSync: vi.fn(),
 }));
 
-const WINDOW_SPEC = { folder: '/data/kiosk-1', title: 'Kiosk 1', locked: false };
+const WINDOW_SPEC = { folder: '/data/kiosk-1', title: 'Kiosk 1', kioskMode: false };
 const FOREIGN_PAGE_REPLY = { ok: false, error: localized('foreign_page') };
 type AssistantRouteName = keyof typeof ASSISTANT_CASES;
 
@@ -144,7 +144,7 @@ describe("the kiosk's window", () => {
   });
 
   it('stays full screen without a menu if it is locked to the counter, and returns when it is minimized, until the kiosk stops', async () => {
-    const kioskWindow = await openWindow({ ...WINDOW_SPEC, locked: true });
+    const kioskWindow = await openWindow({ ...WINDOW_SPEC, kioskMode: true });
     const window = electronState.windows[0]!;
     expect([window.calls, electronState.menus]).toEqual([['kiosk true'], [null]]);
     window.emit('leave-full-screen');

@@ -13,8 +13,8 @@ import { appError } from '../../shared/i18n/messages';
 import type { KioskArguments } from '../cli/kioskArguments';
 import { type RunningKiosk, startKiosk } from '../kiosk';
 import { armShutdownWatchdog } from '../kiosk/failStop';
-import { type DocumentPrinter, type PrintQueue, printPage, ReceiptSpooler, type Spooler } from '../printing';
-import { PrintQueueStore, printFolder, type SavedQueue } from '../printing/records';
+import { type DocumentRenderer, type PrintQueue, printPage, ReceiptSpooler, type Spooler } from '../printing';
+import { PrintQueueStore, printFolder, type SavedQueue } from '../printing/store';
 import { OpenSales } from '../requests/openSales';
 import type { Desktop, Machine } from '../requests/routes';
 import { createRouter, createRunningRoutes, createStartupRoutes, type Router } from '../requests/routes';
@@ -32,7 +32,7 @@ import { watchMainThread } from './threadWatchdog';
 interface StartOptions {
   readonly args: KioskArguments;
   /** This machine's installation, or null if the command line names the kiosk. */
-  readonly installed: Installation | null;
+  readonly installation: Installation | null;
   readonly mode: WindowMode;
   readonly systemLanguage: Language;
 }
@@ -61,10 +61,10 @@ export interface MainThread extends Desktop, Omit<Machine, 'isInstalled'>, Omit<
   onMenuTexts(texts: Catalogue['menu']): void;
   onStopping(): void;
   onStopped(status: number): void;
-  printToPdf: DocumentPrinter;
-  printToBitmap: DocumentPrinter;
-  /** Prepares `printToBitmap` and `encodeBand`, so that the first ticket is as fast as later ones. */
-  warmBitmapPrinter(): void;
+  renderPdf: DocumentRenderer;
+  renderBitmap: DocumentRenderer;
+  /** Prepares `renderBitmap` and `encodeBand`, so that the first ticket is as fast as later ones. */
+  warmUpBitmapRenderer(): void;
   encodeBand(dots: Uint8Array, width: number): Promise<Uint8Array>;
 }
 
@@ -114,7 +114,7 @@ async function start(options: StartOptions): ReturnType<KioskThread['start']> {
     log,
     async onFolderLocked(folder) {
       void main.onFolderLocked(folder);
-      savedData = await loadSavedData(folder, options.installed);
+      savedData = await loadSavedData(folder, options.installation);
     },
     // Serve the first routes early, so that the window can show the kiosk while it is still connecting to the others.
     onCreated(kiosk) {
@@ -145,9 +145,9 @@ interface SavedData {
   readonly savedQueue: SavedQueue;
 }
 
-async function loadSavedData(folder: string, installed: Installation | null): Promise<SavedData> {
+async function loadSavedData(folder: string, installation: Installation | null): Promise<SavedData> {
   // The choices made during setup are the defaults.
-  const { language, printsAtOnce } = installed ?? DEFAULT_SETTINGS;
+  const { language, printsAtOnce } = installation ?? DEFAULT_SETTINGS;
   const [settings, savedQueue] = await Promise.all([
     SettingsFile.open(folder, log, { ...DEFAULT_SETTINGS, language, printsAtOnce }),
     new PrintQueueStore(printFolder(folder), log).load(),
@@ -157,7 +157,7 @@ async function loadSavedData(folder: string, installed: Installation | null): Pr
 
 function serve(
   kiosk: RunningKiosk,
-  { installed, mode, systemLanguage }: StartOptions,
+  { installation, mode, systemLanguage }: StartOptions,
   { settings, savedQueue }: SavedData,
   routes: StartupRoutes,
 ): void {
@@ -166,19 +166,19 @@ function serve(
   void main.onMenuTexts(CATALOGUES[language()].menu);
   settings.subscribe(() => void main.onMenuTexts(CATALOGUES[language()].menu));
 
-  const printToPdf: DocumentPrinter = (pages, size) => main.printToPdf(pages, size).catch(throwPdfFailed);
+  const renderPdf: DocumentRenderer = (pages, size) => main.renderPdf(pages, size).catch(throwPdfFailed);
   const { printers, submit, find, cancel } = main;
   const receiptSpooler = new ReceiptSpooler({
     printers: savedQueue.receiptPrinters,
     jobs: savedQueue.jobs,
-    save: (settings) => savedQueue.records.saveReceiptPrinters(settings),
+    save: (settings) => savedQueue.store.saveReceiptPrinters(settings),
     encodeBand: main.encodeBand,
   });
   const drivers: Drivers = {
-    system: createSystemDriver(printToPdf, { tracksJobs: false, printers, submit, find, cancel }),
-    receipt: { spooler: receiptSpooler, document: (pages, size) => main.printToBitmap(pages, size).catch(throwPageFailed) },
+    system: createSystemDriver(renderPdf, { tracksJobs: false, printers, submit, find, cancel }),
+    receipt: { spooler: receiptSpooler, document: (pages, size) => main.renderBitmap(pages, size).catch(throwPageFailed) },
   };
-  const printingDeps = { kiosk, ticketFolder: path.join(kiosk.dataFolder, 'tickets'), savedQueue, pdf: printToPdf, drivers, language, log };
+  const printingDeps = { kiosk, ticketFolder: path.join(kiosk.dataFolder, 'tickets'), savedQueue, pdf: renderPdf, drivers, language, log };
   const queue = setupPrinting(printingDeps);
   kiosk.beforeStop((limitMs) => queue.drainAndStop(limitMs).finally(() => receiptSpooler.stop()));
   const openDrawer = () => receiptSpooler.openDrawer(queue.view().choice.printer);
@@ -192,7 +192,7 @@ function serve(
   const unsubscribe = queue.subscribe(({ choice }) => {
     if (!isReceiptPrinter(choice.printer)) return;
     unsubscribe();
-    void main.warmBitmapPrinter();
+    void main.warmUpBitmapRenderer();
   });
 
   const otherRoutes = createRunningRoutes({
@@ -205,7 +205,7 @@ function serve(
       warmPrintPage: main.warmPrintPage,
       printWindowToPdf: (sheet) => main.printWindowToPdf(sheet).catch(throwPdfFailed),
     },
-    machine: { isInstalled: installed !== null, restart: main.restart, leaveSite: main.leaveSite },
+    machine: { isInstalled: installation !== null, restart: main.restart, leaveSite: main.leaveSite },
     pages: () => createPageDeps(printingDeps),
     printPage: (page, target) => printPage(page, target, findDriver(drivers, target.printer)),
     receiptDriver: drivers.receipt,
@@ -228,8 +228,8 @@ function publishQueue(queue: PrintQueue): void {
     void publisher.publish('printQueue');
   };
   queue.subscribe((view) => {
-    const summary = JSON.stringify([view.inProgress, view.printers, view.choice]);
-    if (view.inProgress === 0 || summary !== lastSummary) publish();
+    const summary = JSON.stringify([view.inProgressCount, view.printers, view.choice]);
+    if (view.inProgressCount === 0 || summary !== lastSummary) publish();
     else timer ??= setTimeout(publish, QUEUE_PUBLISH_DELAY_MS);
     lastSummary = summary;
   });

@@ -5,7 +5,7 @@ import {
   needsClerk,
   type PrintDecision,
   type PrinterView,
-  type PrintJobView,
+  type PrintJob,
   type PrintQueueView,
 } from '../../shared/api/printing';
 import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
@@ -20,7 +20,7 @@ import { Button } from '../ui/Button';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
 import { formatTime } from '../ui/format';
 import { spansSeveralEvents } from './orderText';
-import { findBlockingPrinter, findOutcome, mayHavePrinted, type PrintProgress, printerName, printerRemedy } from './printStage';
+import { describeRemedy, findBlockingPrinter, findOutcome, formatPrinterName, mayHavePrinted, type PrintProgress } from './printStage';
 import { OpenButton } from './Toast';
 import { VoidDialog } from './VoidDialog';
 
@@ -37,18 +37,18 @@ const ICONS = {
 
 export function findPrinterName(name: string | null, printers: readonly PrinterView[]): string {
   const label = isReceiptPrinter(name) ? messages.receiptPrinter.defaultLabel : (name ?? '');
-  return printerName(printers.find((printer) => printer.name === name) ?? { name, label });
+  return formatPrinterName(printers.find((printer) => printer.name === name) ?? { name, label });
 }
 
 /** Returns a job's detail: a translated message, the spooler's own text or, for a PDF file, an error code. */
-function detailText({ reason, detail }: PrintJobView): string {
+function detailText({ reason, detail }: PrintJob): string {
   if (detail === null) return '';
   if (typeof detail === 'object') return messages.formatMessage(detail);
   return reason === 'not_written' ? detail : messages.print.systemMessage(detail);
 }
 
 /** Returns why a job is waiting, has failed or has an unknown outcome, with the remedy. Returns null if nothing is wrong. */
-export function findJobError(job: PrintJobView, printers: readonly PrinterView[]): DisplayError | null {
+export function findJobError(job: PrintJob, printers: readonly PrinterView[]): DisplayError | null {
   const { reason } = job;
   // Waiting for the network is not a failure, so it has no code to quote to support.
   if (reason !== null)
@@ -60,12 +60,12 @@ export function findJobError(job: PrintJobView, printers: readonly PrinterView[]
 export function toPrinterError(printer: PrinterView): DisplayError {
   return {
     code: null,
-    format: () => `${messages.print.fault(messages.print.printerStates[printer.state], printer.label)}. ${printerRemedy(printer)}`,
+    format: () => `${messages.print.fault(messages.print.printerStates[printer.state], printer.label)}. ${describeRemedy(printer)}`,
   };
 }
 
 /** Describes the tickets of some jobs by their numbers, or by their count if they are for several events. */
-export function describeJobs(jobs: readonly PrintJobView[]): string {
+export function describeJobs(jobs: readonly PrintJob[]): string {
   const tickets = jobs.flatMap((job) => job.tickets);
   const report = jobs[0]?.report;
   if (report !== undefined) return formatReportTitle(report.shift, report.z, messages);
@@ -74,11 +74,11 @@ export function describeJobs(jobs: readonly PrintJobView[]): string {
   return messages.print.jobTickets(formatTicketRanges(tickets.map(({ number }) => number).sort((a, b) => a - b)), tickets.length);
 }
 
-const findCopyNumber = (job: PrintJobView) => Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
+const findCopyNumber = (job: PrintJob) => Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
 
 /** Groups an order's jobs with the same outcome into one row. A page that may have been printed gets its own row. */
-export function groupJobs(jobs: readonly PrintJobView[]): readonly (readonly PrintJobView[])[] {
-  const groups = new Map<string, PrintJobView[]>();
+export function groupJobs(jobs: readonly PrintJob[]): readonly (readonly PrintJob[])[] {
+  const groups = new Map<string, PrintJob[]>();
   for (const job of jobs) {
     const fate = isInProgress(job) ? [] : [job.reason, job.isProven, job.file, findCopyNumber(job)];
     const key = mayHavePrinted(job) || job.kind === 'report' ? job.id : JSON.stringify([job.sale, job.kind, job.printer, fate]);
@@ -89,7 +89,7 @@ export function groupJobs(jobs: readonly PrintJobView[]): readonly (readonly Pri
 
 interface PrintJobRowProps {
   /** One of the groups that `groupJobs` returns. */
-  readonly jobs: readonly PrintJobView[];
+  readonly jobs: readonly PrintJob[];
   readonly view: KioskView;
   readonly queue: PrintQueueView;
   /** Opens the print dialog for a sale whose tickets are on paper. */
@@ -104,7 +104,7 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
   const sale = useSaleView(refundOpen || copyNumber > 0 ? job.sale : null);
   const isReplacement = job.tickets.some((ticket) => isReplacementPrint(sale ?? {}, ticket));
   const showError = (error: unknown) => setError(toDisplayError(error));
-  const decideAll = (list: readonly PrintJobView[], decision: PrintDecision) => {
+  const decideAll = (list: readonly PrintJob[], decision: PrintDecision) => {
     setError(null);
     return Promise.all(list.map(({ id }) => call('printDecision', { id, decision })));
   };
@@ -181,7 +181,7 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
   );
 }
 
-function findRowProgress(job: PrintJobView, hasProblem: boolean): PrintProgress {
+function findRowProgress(job: PrintJob, hasProblem: boolean): PrintProgress {
   if (isInProgress(job)) return hasProblem || job.state === 'queued' ? 'waiting' : 'printing';
   if (needsClerk(job)) return mayHavePrinted(job) ? 'unknown' : 'notPrinted';
   return findOutcome([job]);

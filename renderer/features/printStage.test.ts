@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { PrintJobView } from '../../shared/api/printing';
-import { mayHavePrinted, printProgress, printStage } from './printStage';
+import type { PrintJob } from '../../shared/api/printing';
+import { findPrintProgress, findPrintStage, mayHavePrinted } from './printStage';
 
-function job(state: PrintJobView['state'], reason: PrintJobView['reason'] = null): PrintJobView {
+function job(state: PrintJob['state'], reason: PrintJob['reason'] = null): PrintJob {
   const base = { id: 'qk-1-a', kind: 'tickets', sale: '7.1', clerk: 'ann', tickets: [], copy: null } as const;
   return { ...base, printer: 'front', paper: 'roll80', state, reason, detail: null, file: null, at: 0 };
 }
@@ -10,18 +10,18 @@ function job(state: PrintJobView['state'], reason: PrintJobView['reason'] = null
 describe('the common state of print jobs', () => {
   it.each([
     ['nothing was ordered', [], 0, 'ready'],
-    ['they wait or print', [job('done'), job('queued')], 2, 'under_way'],
-    ['all are done', [job('done'), job('done')], 2, 'printed'],
-    ['all were seen to elsewhere', [], 2, 'printed'],
-    ['one failed', [job('done'), job('failed', 'aborted'), job('queued')], 3, 'trouble'],
-    ['a proof is lost, and others are still to come', [job('unknown', 'no_proof'), job('queued')], 2, 'under_way'],
-    ['a proof is lost, and the others are out', [job('unknown', 'no_proof'), job('done')], 2, 'trouble'],
-    ['one is not known at a spooler that knows its jobs', [job('unknown', 'vanished')], 1, 'trouble'],
-    ['some are with a printer that tells nothing, and others wait', [job('unknown', 'not_told'), job('queued')], 2, 'under_way'],
-    ['all that is left is with such a printer', [job('done'), job('unknown', 'not_told')], 2, 'look'],
-    ['one failed, the others are with such a printer', [job('failed', 'not_taken'), job('unknown', 'not_told')], 2, 'trouble'],
+    ['they wait or print', [job('done'), job('queued')], 2, 'in_progress'],
+    ['all are done', [job('done'), job('done')], 2, 'finished'],
+    ['all were seen to elsewhere', [], 2, 'finished'],
+    ['one failed', [job('done'), job('failed', 'aborted'), job('queued')], 3, 'needs_clerk'],
+    ['a proof is lost, and others are still to come', [job('unknown', 'no_proof'), job('queued')], 2, 'in_progress'],
+    ['a proof is lost, and the others are out', [job('unknown', 'no_proof'), job('done')], 2, 'needs_clerk'],
+    ['one is not known at a spooler that knows its jobs', [job('unknown', 'vanished')], 1, 'needs_clerk'],
+    ['some are with a printer that tells nothing, and others wait', [job('unknown', 'not_told'), job('queued')], 2, 'in_progress'],
+    ['all that is left is with such a printer', [job('done'), job('unknown', 'not_told')], 2, 'unconfirmed'],
+    ['one failed, the others are with such a printer', [job('failed', 'not_taken'), job('unknown', 'not_told')], 2, 'needs_clerk'],
   ] as const)('%s', (_, jobs, jobCount, stage) => {
-    expect(printStage(jobs, jobCount)).toBe(stage);
+    expect(findPrintStage(jobs, jobCount)).toBe(stage);
   });
 });
 
@@ -41,7 +41,7 @@ describe('a page that may have been printed', () => {
 });
 
 describe('the progress of a sale of two tickets', () => {
-  const ticket = (number: number, change: Partial<PrintJobView> = {}) => ({
+  const ticket = (number: number, change: Partial<PrintJob> = {}) => ({
     ...job('done'),
     tickets: [{ event: 'match', number, copy: 0 }],
     ...change,
@@ -60,6 +60,6 @@ describe('the progress of a sale of two tickets', () => {
     ['one has failed', [ticket(1, { state: 'failed' }), ticket(2, { state: 'printing' })], false, 'notPrinted'],
     ['the paper has run out', [proven(1), ticket(2, { state: 'submitted', printer: 'till' })], false, 'out_of_paper'],
   ] as const)('%s', (_, jobs, isIssued, progress) => {
-    expect(printProgress(jobs, printers, { ticketCount: 2, isIssued, isPrinting: true })).toBe(progress);
+    expect(findPrintProgress(jobs, printers, { ticketCount: 2, isIssued, isPrinting: true })).toBe(progress);
   });
 });

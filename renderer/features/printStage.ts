@@ -4,34 +4,34 @@ import {
   needsClerk,
   type PrinterState,
   type PrinterView,
-  type PrintJobView,
+  type PrintJob,
   type PrintReason,
 } from '../../shared/api/printing';
 import { messages } from '../messages';
 
-/** The stage of a print request. `look` means that the printer does not report results, so the clerk has to check the pages. */
-export type PrintStage = 'ready' | 'under_way' | 'look' | 'printed' | 'trouble';
+/** The stage of a print request. `unconfirmed` means that the printer does not report results, so the clerk has to check the pages. */
+export type PrintStage = 'ready' | 'in_progress' | 'unconfirmed' | 'finished' | 'needs_clerk';
 
 /**
  * Returns the overall stage of a print request from the states of its jobs. A job that is no longer in the queue counts as finished,
  * because either a clerk has resolved the job or its sale was undone.
  * @param jobCount how many jobs the request created
  */
-export function printStage(jobs: readonly PrintJobView[], jobCount: number): PrintStage {
+export function findPrintStage(jobs: readonly PrintJob[], jobCount: number): PrintStage {
   if (jobCount === 0) return 'ready';
   const blockedJobs = jobs.filter(needsClerk);
   // A ticket whose proof is lost does not stop the others, so the clerk is asked about it when they are out.
-  if (blockedJobs.some(({ reason }) => reason !== 'not_told' && reason !== 'no_proof')) return 'trouble';
-  if (jobs.some(isInProgress)) return 'under_way';
-  if (blockedJobs.some(({ reason }) => reason === 'no_proof')) return 'trouble';
-  return blockedJobs.length > 0 ? 'look' : 'printed';
+  if (blockedJobs.some(({ reason }) => reason !== 'not_told' && reason !== 'no_proof')) return 'needs_clerk';
+  if (jobs.some(isInProgress)) return 'in_progress';
+  if (blockedJobs.some(({ reason }) => reason === 'no_proof')) return 'needs_clerk';
+  return blockedJobs.length > 0 ? 'unconfirmed' : 'finished';
 }
 
 /** The reasons that leave a job's outcome uncertain: it reached the printer, but may or may not have been printed. */
 const UNCERTAIN_REASONS: readonly (PrintReason | null)[] = ['cancelled', 'aborted', 'vanished', 'not_told', 'no_proof'];
 
 /** Whether a job may have been printed, which only the clerk can confirm. */
-export function mayHavePrinted(job: PrintJobView): boolean {
+export function mayHavePrinted(job: PrintJob): boolean {
   return needsClerk(job) && UNCERTAIN_REASONS.includes(job.reason);
 }
 
@@ -39,7 +39,7 @@ export function mayHavePrinted(job: PrintJobView): boolean {
 export type PrintOutcome = 'printed' | 'sent' | 'savedPdf' | 'issued';
 
 /** Returns the combined outcome of the finished jobs. This is the only place that decides whether the screen says "Printed". */
-export function findOutcome(jobs: readonly PrintJobView[]): PrintOutcome {
+export function findOutcome(jobs: readonly PrintJob[]): PrintOutcome {
   const doneJobs = jobs.filter(({ state }) => state === 'done');
   const paperJobs = doneJobs.filter(({ printer }) => printer !== null);
   if (paperJobs.length === 0) return doneJobs.length === 0 ? 'issued' : 'savedPdf';
@@ -48,7 +48,7 @@ export function findOutcome(jobs: readonly PrintJobView[]): PrintOutcome {
 }
 
 /** Counts the tickets of some jobs. A ticket that is in several of them counts once. */
-export function countTickets(jobs: readonly PrintJobView[]): number {
+export function countTickets(jobs: readonly PrintJob[]): number {
   return new Set(jobs.flatMap(({ tickets }) => tickets.map(({ event, number }) => `${event}/${number}`))).size;
 }
 
@@ -65,8 +65,8 @@ interface SaleProgress {
  * Returns the print progress of a sale, or the state of the printer that holds it up. Its jobs take precedence over the log, which does not
  * advance without a majority.
  */
-export function printProgress(
-  saleJobs: readonly PrintJobView[],
+export function findPrintProgress(
+  saleJobs: readonly PrintJob[],
   printers: readonly PrinterView[],
   { ticketCount, isIssued, isPrinting }: SaleProgress,
 ): PrintProgress | PrinterState {
@@ -79,7 +79,7 @@ export function printProgress(
 }
 
 /** Returns the printer of a job that is held up by that printer's state. */
-export function findBlockingPrinter(job: PrintJobView, printers: readonly PrinterView[]): PrinterView | undefined {
+export function findBlockingPrinter(job: PrintJob, printers: readonly PrinterView[]): PrinterView | undefined {
   return isInProgress(job) ? printers.find(({ name, state }) => name === job.printer && !isPrinterUsable(state)) : undefined;
 }
 
@@ -87,10 +87,10 @@ export function givesProof(printer: PrinterView | undefined): boolean {
   return (printer?.receipt?.proof ?? 'none') !== 'none';
 }
 
-export function printerName({ name, label }: Pick<PrinterView, 'name' | 'label'>): string {
+export function formatPrinterName({ name, label }: Pick<PrinterView, 'name' | 'label'>): string {
   return name === null ? messages.print.folder : label;
 }
 
-export function printerRemedy({ state, receipt }: PrinterView): string {
+export function describeRemedy({ state, receipt }: PrinterView): string {
   return receipt !== undefined && state === 'unreachable' ? messages.receiptPrinter.unreachable : messages.print.remedies[state];
 }

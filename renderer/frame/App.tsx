@@ -10,7 +10,7 @@ import { routeQuery, sessionKey } from '../api/queries';
 import { useSettings } from '../api/useSettings';
 import { useConsole } from '../console/useConsole';
 import { localEvents } from '../features/offline';
-import { countTickets, printProgress } from '../features/printStage';
+import { countTickets, findPrintProgress } from '../features/printStage';
 import { Toast, toast } from '../features/Toast';
 import { useTouchInput } from '../input/touch';
 import type { Flow } from '../kiosks/flows/flow';
@@ -227,7 +227,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
     ),
     ...printerNotices(queue, () => setScreen('printing')),
     ...reports,
-    ...unprintableNotices(view, queue?.blockedSales ?? 0),
+    ...unprintableNotices(view, queue?.blockedSaleCount ?? 0),
     ...openSalesNotices(openSales),
     ...backupNotices(view, siteTime(), setFlow, () => setScreen('kiosks')),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.strip } as const] : []),
@@ -256,7 +256,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
                   sale={sale}
                   printing={
                     sale.state.kind === 'sold'
-                      ? printProgress(jobs, queue?.printers ?? [], {
+                      ? findPrintProgress(jobs, queue?.printers ?? [], {
                           ticketCount: sale.state.sold.tickets.length,
                           isIssued: sale.state.printed,
                           isPrinting,

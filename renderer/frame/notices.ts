@@ -9,7 +9,7 @@ import { describeNote } from '../../shared/i18n/reserveText';
 import { findNewestBackup } from '../../shared/readiness/checks';
 import { notesToShow } from '../features/notes';
 import { isGateConflict, isOffline, lacksReserve, localTicketsLeft } from '../features/offline';
-import { printerRemedy } from '../features/printStage';
+import { describeRemedy } from '../features/printStage';
 import { type Flow, findFlowFor, findRemedy, offerText } from '../kiosks/flows/flow';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
@@ -173,7 +173,7 @@ export function printerNotices(queue: PrintQueueView | null, showPrinters: () =>
         key: `printer ${printer.name}`,
         kind: resumes ? 'waiting' : 'problem',
         title: messages.print.fault(messages.print.printerStates[printer.state], printer.label),
-        text: printerRemedy(printer),
+        text: describeRemedy(printer),
         action: { label: messages.print.printers, run: showPrinters },
       };
     });

@@ -8,7 +8,7 @@ import {
   needsClerk,
   type PrintChoice,
   type PrinterView,
-  type PrintJobView,
+  type PrintJob,
   type PrintQueueView,
 } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
@@ -21,11 +21,11 @@ import {
   countTickets,
   findBlockingPrinter,
   findOutcome,
+  findPrintStage,
+  formatPrinterName,
   givesProof,
   mayHavePrinted,
   type PrintStage,
-  printerName,
-  printStage,
 } from '../features/printStage';
 import { OpenButton } from '../features/Toast';
 import { messages } from '../messages';
@@ -68,13 +68,13 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const showError = (cause: unknown) => setPrintError(toDisplayError(cause));
 
   const jobs = queue.jobs.filter(({ id }) => jobIds.includes(id));
-  const stage = printStage(jobs, jobIds.length);
+  const stage = findPrintStage(jobs, jobIds.length);
   const { data: saleView, isPending } = useRoute('sale', sale);
   // Previews are slow to render, so they are refetched only when this sale changes, not on every log entry.
   const previews = useQuery({
     queryKey: ['tickets', saleView],
     queryFn: () => call('tickets', sale),
-    enabled: !isPending && stage !== 'under_way',
+    enabled: !isPending && stage !== 'in_progress',
     staleTime: 'static',
     placeholderData: keepPreviousData,
   });
@@ -89,7 +89,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const saleJobs = queue.jobs.filter((job) => job.sale === sale);
   // Ignore jobs that finished earlier, because their tickets may have been replaced since.
   const recentJobs = saleJobs.filter((job) => isInProgress(job) || jobIds.includes(job.id));
-  const selection = selectedTickets(tickets ?? [], recentJobs, overrides);
+  const selection = selectTickets(tickets ?? [], recentJobs, overrides);
   const submitJobs = async (content: { readonly receipt: true } | { readonly tickets: { event: string; number: number }[] }) => {
     if (isSubmitting.current) return;
     isSubmitting.current = true;
@@ -113,9 +113,9 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const refundedCount = saleView?.items.flatMap(({ states }) => states).filter((state) => state === 'void').length ?? 0;
   const isPrintingReceipt = jobs.some((job) => job.kind === 'receipt' && isInProgress(job));
   const unconfirmedJobs = jobs.filter(mayHavePrinted);
-  const needsConfirmation = stage === 'trouble' && unconfirmedJobs.length > 0;
-  const isFinished = stage === 'printed' || stage === 'under_way';
-  const isStalled = stage === 'under_way' && jobs.some((job) => findBlockingPrinter(job, queue.printers) !== undefined);
+  const needsConfirmation = stage === 'needs_clerk' && unconfirmedJobs.length > 0;
+  const isDismissible = stage === 'finished' || stage === 'in_progress';
+  const isStalled = stage === 'in_progress' && jobs.some((job) => findBlockingPrinter(job, queue.printers) !== undefined);
   const confirmAllPrinted = () => {
     setPrintError(null);
     const responses = unconfirmedJobs.map(({ id }) => call('printDecision', { id, decision: 'printed' }));
@@ -128,11 +128,11 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   };
 
   return (
-    <Dialog className="print-dialog" title={messages.print.title} finished={isFinished && !isStalled} onClose={onClose}>
+    <Dialog className="print-dialog" title={messages.print.title} finished={isDismissible && !isStalled} onClose={onClose}>
       <p className="dialog-sub numeric">
         {tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refundedCount)}
       </p>
-      <CopyWarning tickets={selection} sale={saleView ?? null} quiet={isFinished || stage === 'look' || needsConfirmation} />
+      <CopyWarning tickets={selection} sale={saleView ?? null} quiet={isDismissible || stage === 'unconfirmed' || needsConfirmation} />
       <Previews
         tickets={tickets}
         frozenSvgs={frozenSvgs}
@@ -176,16 +176,16 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
             {receiptCount === 0 ? messages.print.receiptOnly : messages.print.receiptCopy(receiptCount)}
           </Button>
         )}
-        {isFinished || stage === 'look' ? (
+        {isDismissible || stage === 'unconfirmed' ? (
           <>
             {isWaitingForMajority && <Button onClick={cancelJobs}>{messages.common.cancel}</Button>}
-            {stage !== 'under_way' && (
+            {stage !== 'in_progress' && (
               <Button disabled={selection.length === 0} onClick={print}>
                 {messages.print.again}
               </Button>
             )}
-            <Button kind={isStalled ? undefined : 'primary'} ref={mainButton} onClick={isFinished ? onClose : confirmAllPrinted}>
-              {isStalled ? messages.print.keepWaiting : isFinished ? messages.common.done : messages.print.allPrinted}
+            <Button kind={isStalled ? undefined : 'primary'} ref={mainButton} onClick={isDismissible ? onClose : confirmAllPrinted}>
+              {isStalled ? messages.print.keepWaiting : isDismissible ? messages.common.done : messages.print.allPrinted}
             </Button>
           </>
         ) : (
@@ -207,23 +207,23 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
 function toPrinterOption(printer: PrinterView) {
   const { name, state } = printer;
   const problem = isPrinterUsable(state) ? '' : ` (${messages.print.printerStates[state]})`;
-  return { value: name ?? PDF_FOLDER_OPTION, label: printerName(printer) + problem };
+  return { value: name ?? PDF_FOLDER_OPTION, label: formatPrinterName(printer) + problem };
 }
 
 /**
  * Returns the selected tickets. By default these are the ones that are neither printed nor on their way, or all tickets if there are none
  * of those. `overrides` has the clerk's own choices.
  */
-function selectedTickets(
+function selectTickets(
   tickets: readonly TicketDocument[],
-  jobs: readonly PrintJobView[],
+  jobs: readonly PrintJob[],
   overrides: ReadonlyMap<string, boolean>,
 ): readonly TicketDocument[] {
   // The log hears of a printed ticket a little later than the queue does.
   const keys = new Set(jobs.flatMap((job) => (needsClerk(job) ? [] : job.tickets.map(ticketKey))));
-  const isOpen = (ticket: TicketDocument) => !ticket.onPaper && !keys.has(ticketKey(ticket));
-  const hasOpenTickets = tickets.some(isOpen);
-  return tickets.filter((ticket) => overrides.get(ticketKey(ticket)) ?? (!hasOpenTickets || isOpen(ticket)));
+  const isUnprinted = (ticket: TicketDocument) => !ticket.onPaper && !keys.has(ticketKey(ticket));
+  const hasUnprintedTickets = tickets.some(isUnprinted);
+  return tickets.filter((ticket) => overrides.get(ticketKey(ticket)) ?? (!hasUnprintedTickets || isUnprinted(ticket)));
 }
 
 function CopyWarning({ tickets, sale, quiet }: { tickets: readonly TicketDocument[]; sale: SaleView | null; quiet: boolean }) {
@@ -250,7 +250,7 @@ interface PreviewsProps {
    * suggest that the job is done.
    */
   readonly marksPrinted: boolean;
-  readonly findJobs: (ticket: TicketDocument) => readonly PrintJobView[];
+  readonly findJobs: (ticket: TicketDocument) => readonly PrintJob[];
   readonly onToggle: (ticket: TicketDocument, selected: boolean) => void;
 }
 
@@ -304,7 +304,7 @@ function Previews({ tickets, frozenSvgs, selection, failed, isStalled, marksPrin
 }
 
 interface JobLineProps {
-  readonly jobs: readonly PrintJobView[];
+  readonly jobs: readonly PrintJob[];
   readonly stage: PrintStage;
   readonly queue: PrintQueueView;
   readonly selectedPrinter: PrinterView | undefined;
@@ -315,7 +315,7 @@ interface JobLineProps {
 }
 
 function JobLine({ jobs, stage, queue, selectedPrinter, error, onError, children }: JobLineProps) {
-  const blockedJob = stage === 'look' || stage === 'under_way' ? undefined : jobs.find(needsClerk);
+  const blockedJob = stage === 'unconfirmed' || stage === 'in_progress' ? undefined : jobs.find(needsClerk);
   const problem = error ?? (blockedJob === undefined ? null : findJobError(blockedJob, queue.printers));
   if (problem !== null) {
     return (
@@ -337,7 +337,7 @@ function JobLine({ jobs, stage, queue, selectedPrinter, error, onError, children
     );
   }
   const printer = findPrinterName(first.printer, queue.printers);
-  if (stage === 'look') {
+  if (stage === 'unconfirmed') {
     const unconfirmedJobs = jobs.filter(needsClerk);
     return (
       <StatusLine tone="waits" icon={Eye} data-testid="print-job" data-stage={stage}>
@@ -349,7 +349,7 @@ function JobLine({ jobs, stage, queue, selectedPrinter, error, onError, children
       </StatusLine>
     );
   }
-  if (stage === 'printed') {
+  if (stage === 'finished') {
     const outcome = findOutcome(jobs);
     const what = first.kind === 'receipt' ? messages.print.receipt : messages.common.tickets(countTickets(jobs));
     const text = outcome === 'printed' || outcome === 'sent' ? messages.print[outcome](what, printer) : messages.print.progresses[outcome];

@@ -6,7 +6,7 @@ import type { ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
 import type { SessionView } from '../../shared/api/session';
 import { useCall } from '../api/queries';
 import { usePaperOptions } from '../features/paperOptions';
-import { givesProof, printerName, printerRemedy } from '../features/printStage';
+import { describeRemedy, formatPrinterName, givesProof } from '../features/printStage';
 import { ReceiptPrinterDialog, TestResult } from '../features/ReceiptPrinterDialog';
 import { messages, useLanguage } from '../messages';
 import { Button } from '../ui/Button';
@@ -79,7 +79,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
       <div className="printer-head">
         <Icon aria-hidden="true" className="printer-icon" />
         <div className="open-text">
-          <strong>{printerName(printer)}</strong>
+          <strong>{formatPrinterName(printer)}</strong>
           <span className="printer-state flex-row">
             <StateIcon aria-hidden="true" />
             {messages.print.printerStates[state]}
@@ -95,7 +95,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
       </div>
       {!isUsable && (
         <p className="printer-remedy">
-          {printerRemedy(printer)} {detail !== null && messages.print.systemMessage(detail)}
+          {describeRemedy(printer)} {detail !== null && messages.print.systemMessage(detail)}
         </p>
       )}
       <p className="printer-facts">

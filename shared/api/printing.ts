@@ -86,7 +86,7 @@ export interface PrintedTicket {
 export const NO_SALE = '';
 
 /** A job in the print queue. Its id is also used as the job's name in the spooler. */
-export interface PrintJobView {
+export interface PrintJob {
   readonly id: string;
   readonly kind: 'tickets' | 'receipt' | 'report';
   /** The sale's id, or `NO_SALE` for a report. */
@@ -127,12 +127,12 @@ export const JOBS_LISTED_MAX = 50;
 export interface PrintQueueView {
   readonly version: number;
   /** The jobs of the sales that a screen can list and of the most recently queued sales, oldest first. Finished jobs are included. */
-  readonly jobs: readonly PrintJobView[];
+  readonly jobs: readonly PrintJob[];
   /** How many jobs need a clerk's decision, and how many are in progress. Both counts include jobs that are not in `jobs`. */
-  readonly needClerk: number;
-  readonly inProgress: number;
+  readonly needsClerkCount: number;
+  readonly inProgressCount: number;
   /** The number of sales with a job that is blocked until a majority of the kiosks is reachable. */
-  readonly blockedSales: number;
+  readonly blockedSaleCount: number;
   /** The available printers, with "PDF to a folder" last. */
   readonly printers: readonly PrinterView[];
   readonly choice: PrintChoice;
@@ -151,11 +151,11 @@ export const PRINT_DECISIONS = ['copy', 'printed', 'drop'] as const;
 export type PrintDecision = (typeof PRINT_DECISIONS)[number];
 
 /** Reports whether a job may still be printed without a clerk's help. */
-export function isInProgress({ state }: Pick<PrintJobView, 'state'>): boolean {
+export function isInProgress({ state }: Pick<PrintJob, 'state'>): boolean {
   return state === 'queued' || state === 'rendering' || state === 'submitted' || state === 'printing';
 }
 
 /** Reports whether a job is waiting for a clerk's decision. */
-export function needsClerk({ state }: Pick<PrintJobView, 'state'>): boolean {
+export function needsClerk({ state }: Pick<PrintJob, 'state'>): boolean {
   return state === 'failed' || state === 'unknown';
 }

@@ -11,7 +11,7 @@ const TICK_MS = 250;
 /** After this much silence the printer is shown as unreachable. */
 const SILENT_TICKS = 6;
 /** After this much silence the connection is closed. If the cable is plugged back in sooner, the page continues. */
-const GIVE_UP_TICKS = 24;
+const DISCONNECT_TICKS = 24;
 /** The time that a working printer gets for its proof, in addition to two ticks per band. */
 const PROOF_TICKS = 12;
 /** Responses to GS r have no id, so ones meant for an earlier connection are discarded until none has arrived for this long. */
@@ -39,14 +39,14 @@ export interface Page {
 }
 
 /** The state of a printer that is kept across connections. */
-export interface PrinterMemory {
+export interface DriverState {
   settings: ReceiptPrinterSettings;
   /** The pages that have not been started, oldest first. */
-  waiting: Page[];
+  pendingPages: Page[];
   /** Whether a page may have been interrupted, leaving the printer in the middle of an image with half a ticket uncut. */
   isInterrupted: boolean;
   /** Whether the printer is known to answer requests for its state. */
-  answersPolls: boolean;
+  respondsToPolls: boolean;
   /** The deadline for a pending request to open the drawer, as a `performance.now` time. */
   pulseDeadline: number;
 }
@@ -57,7 +57,7 @@ interface PageInFlight {
   readonly page: Page;
   readonly id: string;
   /** The proof that ends the page. */
-  readonly awaited: Proof;
+  readonly expectedProof: Proof;
   proof: Proof;
   isWritten: boolean;
   /** How many more ticks the page may take. Ticks during which the printer can't print do not count. */
@@ -78,13 +78,13 @@ export class Connection {
   private settleTicks: number;
   private staleResponses = 0;
   /** Whether the printer has sent a response to GS r that nobody asked for. Such responses then prove nothing. */
-  private isChatty = false;
+  private sendsUnsolicitedStatus = false;
   private bytesThisTick = 0;
 
   /** Takes over a link that is open. `onChange` is called whenever `state` may have changed. */
   constructor(
     private readonly link: Duplex,
-    private readonly printer: PrinterMemory,
+    private readonly printer: DriverState,
     private readonly encodeBand: BandEncoder,
     private readonly onChange: () => void,
   ) {
@@ -98,16 +98,17 @@ export class Connection {
     });
     link.once('close', () => this.close());
     // Poll before the padding, because a printer without paper stops reading. Skip this if the poll could land inside an image.
-    if (!isInterrupted) this.write(escpos.ASK_STATE);
+    if (!isInterrupted) this.write(escpos.QUERY_STATE);
     this.write(escpos.PADDING, escpos.INITIALIZE);
-    if (settings.proof === 'status') this.write(escpos.ASK_PAPER);
+    if (settings.proof === 'status') this.write(escpos.QUERY_PAPER);
     if (isInterrupted) this.write(escpos.CUT);
-    this.write(escpos.ASK_STATE);
-    if (!this.printer.answersPolls) this.sendNext();
+    this.write(escpos.QUERY_STATE);
+    if (!this.printer.respondsToPolls) this.sendNext();
   }
 
   get state(): PrinterState {
-    if (!this.isSilent) return this.fault === undefined ? (this.printer.answersPolls ? 'unreachable' : 'untold') : (this.fault ?? 'ready');
+    if (!this.isSilent)
+      return this.fault === undefined ? (this.printer.respondsToPolls ? 'unreachable' : 'untold') : (this.fault ?? 'ready');
     if (this.fault && this.hasBacklog) return this.fault;
     // A printer that does not report changes by itself falls silent when its paper runs out in the middle of a page.
     return this.inFlight !== null && !this.reportsChanges ? 'faulty' : 'unreachable';
@@ -116,7 +117,7 @@ export class Connection {
   /** Starts the next page or drawer pulse if possible. It polls the printer first, in case the cable has just been pulled. */
   wake(): void {
     if (this.inFlight !== null) return;
-    if (this.printer.answersPolls) this.write(escpos.ASK_STATE);
+    if (this.printer.respondsToPolls) this.write(escpos.QUERY_STATE);
     else this.sendNext();
   }
 
@@ -137,7 +138,7 @@ export class Connection {
   }
 
   private get isSilent(): boolean {
-    return this.printer.answersPolls && this.silentTicks >= SILENT_TICKS;
+    return this.printer.respondsToPolls && this.silentTicks >= SILENT_TICKS;
   }
 
   private write(...commands: readonly Uint8Array[]): void {
@@ -149,18 +150,18 @@ export class Connection {
     this.bytesThisTick = 0;
     const { inFlight, state } = this;
     // A page without a proof counts as sent only after it has left this process.
-    const isDelivered = inFlight?.isWritten && (inFlight.awaited !== 'none' || this.link.writableLength === 0);
+    const isDelivered = inFlight?.isWritten && (inFlight.expectedProof !== 'none' || this.link.writableLength === 0);
     if (isPrinterUsable(state) && this.settleTicks > 0 && --this.settleTicks === 0) this.wake();
-    if (state === 'unreachable' && this.silentTicks >= GIVE_UP_TICKS) this.close();
+    if (state === 'unreachable' && this.silentTicks >= DISCONNECT_TICKS) this.close();
     else if (isDelivered && isPrinterUsable(state) && --inFlight.ticksLeft <= 0) this.onTimeout(inFlight);
     // Unanswered polls must not pile up. They would also keep TCP from probing the connection to a printer that never answers.
-    else if (this.silentTicks <= SILENT_TICKS) this.write(escpos.ASK_STATE);
+    else if (this.silentTicks <= SILENT_TICKS) this.write(escpos.QUERY_STATE);
     this.onChange();
   }
 
-  private onTimeout({ page, awaited, proof }: PageInFlight): void {
+  private onTimeout({ page, expectedProof, proof }: PageInFlight): void {
     // A proof that comes later must not count for the next page, so start afresh.
-    if (awaited !== 'none' && !page.isTest) this.close();
+    if (expectedProof !== 'none' && !page.isTest) this.close();
     else this.end(proof === 'none' ? 'sent' : 'printed');
   }
 
@@ -170,30 +171,30 @@ export class Connection {
     if (response.kind === 'state') {
       this.fault = response.fault;
       if (response.isAutomatic) this.reportsChanges = true;
-      else this.printer.answersPolls = true;
+      else this.printer.respondsToPolls = true;
       if (inFlight !== null) return;
       if (response.fault === null) this.hasBacklog = false;
       this.sendNext();
     } else if (response.kind === 'id') {
       if (response.id !== inFlight?.id) return;
       inFlight.proof = 'id';
-      if (inFlight.awaited === 'id') this.end('printed');
+      if (inFlight.expectedProof === 'id') this.end('printed');
     } else if (this.settleTicks > 0 && ++this.staleResponses <= STALE_RESPONSES_MAX) this.settleTicks = SETTLE_TICKS;
-    else if (inFlight?.awaited === 'status' && inFlight.isWritten && !this.isChatty) {
+    else if (inFlight?.expectedProof === 'status' && inFlight.isWritten && !this.sendsUnsolicitedStatus) {
       if (inFlight.proof === 'none') inFlight.proof = 'status';
       this.end(response.hasPaper ? 'printed' : 'lost');
-    } else this.isChatty = true;
+    } else this.sendsUnsolicitedStatus = true;
   }
 
   private sendNext(): void {
     if (!this.link.writable) return;
     if (performance.now() < this.printer.pulseDeadline && !(this.fault && this.hasBacklog)) {
       this.printer.pulseDeadline = 0;
-      this.write(this.fault ? escpos.PULSE_AT_ONCE : escpos.PULSE);
+      this.write(this.fault ? escpos.REAL_TIME_PULSE : escpos.PULSE);
     }
     if (this.fault) return;
     this.printer.isInterrupted = false;
-    const page = this.settleTicks === 0 ? this.printer.waiting.shift() : undefined;
+    const page = this.settleTicks === 0 ? this.printer.pendingPages.shift() : undefined;
     if (page !== undefined) this.send(page).catch(() => this.close());
   }
 
@@ -202,23 +203,30 @@ export class Connection {
     const { dots, width, isTest } = page;
     const bandBytes = (escpos.BAND_ROWS * width) / 8;
     const bandCount = Math.ceil(dots.length / bandBytes);
-    const awaited = isTest ? 'status' : (this.printer.settings.proof ?? 'none');
+    const expectedProof = isTest ? 'status' : (this.printer.settings.proof ?? 'none');
     // Without a proof, wait for about as long as printing takes, so that pages don't pile up in front of a printer that has stopped.
-    const ticksLeft = awaited === 'none' ? bandCount : PROOF_TICKS + 2 * bandCount;
-    const inFlight: PageInFlight = { page, id: randomBytes(3).toString('base64'), awaited, proof: 'none', isWritten: false, ticksLeft };
+    const ticksLeft = expectedProof === 'none' ? bandCount : PROOF_TICKS + 2 * bandCount;
+    const inFlight: PageInFlight = {
+      page,
+      id: randomBytes(3).toString('base64'),
+      expectedProof,
+      proof: 'none',
+      isWritten: false,
+      ticksLeft,
+    };
     this.inFlight = inFlight;
     this.hasBacklog = true;
     // A printer that does not know GS ( H prints it as text. That text belongs on the test page, and not on the next ticket.
-    if (isTest) this.write(escpos.LINE_FEED, escpos.askForId(inFlight.id), escpos.LINE_FEED);
+    if (isTest) this.write(escpos.LINE_FEED, escpos.queryId(inFlight.id), escpos.LINE_FEED);
     const firstBandBytes = (FIRST_BAND_ROWS * width) / 8;
     for (let start = 0, end = firstBandBytes; start < dots.length && this.inFlight === inFlight; start = end, end += bandBytes) {
       // A poll after each band shows that the printer is alive while it works through a long page.
-      this.write(await this.encodeBand(dots.slice(start, end), width), ...(this.printer.answersPolls ? [escpos.ASK_STATE] : []));
+      this.write(await this.encodeBand(dots.slice(start, end), width), ...(this.printer.respondsToPolls ? [escpos.QUERY_STATE] : []));
     }
     if (this.inFlight !== inFlight) return;
     // Most narrow printers have no cutter.
     if (width <= ROLL_WIDTHS_MM.roll58 * DOTS_PER_MM) this.write(escpos.FEED_TO_EDGE);
-    this.write(escpos.CUT, ...{ id: [escpos.askForId(inFlight.id)], status: [escpos.ASK_PAPER], none: [] }[awaited]);
+    this.write(escpos.CUT, ...{ id: [escpos.queryId(inFlight.id)], status: [escpos.QUERY_PAPER], none: [] }[expectedProof]);
     inFlight.isWritten = true;
   }
 

@@ -1,10 +1,10 @@
 import type { Duplex } from 'node:stream';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { needsClerk, type PrinterState } from '../../../shared/api/printing';
+import { needsClerk, type PrinterState, type PrintJob } from '../../../shared/api/printing';
 import type { Proof } from '../../../shared/api/receiptPrinter';
 import { PrintQueue } from '../queue';
-import type { PrintJob, PrintQueueStore } from '../records';
 import type { Spooler } from '../spooler';
+import type { PrintQueueStore } from '../store';
 import { FakeLog } from '../testing/fakeLog';
 import { ReceiptPrinter } from '../testing/receiptPrinter';
 import { encodeBand } from './band';
@@ -74,7 +74,7 @@ class Counter {
       if (job.isProven && !this.readPaper().includes(describeTicket(job))) this.falseProofs.push(job);
       disk.set(job.id, job);
     };
-    const records = { save, add: (jobs: PrintJob[]) => Promise.all(jobs.map(save)), remove: async (id: string) => disk.delete(id) };
+    const store = { save, add: (jobs: PrintJob[]) => Promise.all(jobs.map(save)), remove: async (id: string) => disk.delete(id) };
     const jobs = [...disk.values()];
     const address = `127.0.0.1:${this.printer.port}`;
     const settings = { name: NAME, label: '', address, paper: 'roll58', hasDrawer: true, proof, reportsStatus: proof !== 'none' } as const;
@@ -84,7 +84,7 @@ class Counter {
       openLink: (address) => (link = openLink(address)),
     });
     const queue = new PrintQueue({
-      saved: { records: records as unknown as PrintQueueStore, jobs, choice: { printer: NAME, paper: 'roll58' }, receiptPrinters: [] },
+      saved: { store: store as unknown as PrintQueueStore, jobs, choice: { printer: NAME, paper: 'roll58' }, receiptPrinters: [] },
       ...{ kiosk: 1, ticketFolder: '', receiptSpooler: spooler, log: () => {} },
       ...{ sale: () => log.sale, isOffline: () => false, owns: () => false, isBeingCancelled: () => false },
       spooler: { printers: async () => [] } as unknown as Spooler,

@@ -16,16 +16,16 @@ export const FEED_TO_EDGE = command(0x1b, 0x64, 3);
 /** GS V feeds the paper to the cutter and about 2 mm further, so that the last line has a margin, and cuts it. */
 export const CUT = command(0x1d, 0x56, 66, 20);
 /** DLE EOT 2 is answered on arrival, so it proves nothing about the data before it. */
-export const ASK_STATE = command(0x10, 0x04, 2);
+export const QUERY_STATE = command(0x10, 0x04, 2);
 /** GS r 1 is answered once the data before it has been printed. */
-export const ASK_PAPER = command(0x1d, 0x72, 1);
+export const QUERY_PAPER = command(0x1d, 0x72, 1);
 /** ESC p opens the drawer once the data before it has been printed. */
 export const PULSE = command(0x1b, 0x70, 0, 25, 250);
 /** DLE DC4 1 opens the drawer on arrival, even without paper. Some printers don't know it, and many ignore it after an error. */
-export const PULSE_AT_ONCE = command(0x10, 0x14, 1, 0, 1);
+export const REAL_TIME_PULSE = command(0x10, 0x14, 1, 0, 1);
 
 /** Returns GS ( H, which is answered with `id` once the data before it has been printed. The id is four printable ASCII characters. */
-export function askForId(id: string): Uint8Array {
+export function queryId(id: string): Uint8Array {
   return command(0x1d, 0x28, 0x48, 6, 0, 48, 48, ...Buffer.from(id, 'ascii'));
 }
 
@@ -57,13 +57,13 @@ export class ResponseReader {
     this.bytes = isUnfinished ? bytes : [];
     if (isUnfinished) return null;
     if (first === BLOCK_HEADER) return second === 0x22 ? { kind: 'id', id: String.fromCharCode(...bytes.slice(2, -1)) } : null;
-    if (isAutomatic) return { kind: 'state', fault: nameFault(first & 0x20, third & 0x0c, second & 0x6c), isAutomatic };
-    if ((first & 0x93) === 0x12) return { kind: 'state', fault: nameFault(first & 0x04, first & 0x20, first & 0x40), isAutomatic };
+    if (isAutomatic) return { kind: 'state', fault: classifyFault(first & 0x20, third & 0x0c, second & 0x6c), isAutomatic };
+    if ((first & 0x93) === 0x12) return { kind: 'state', fault: classifyFault(first & 0x04, first & 0x20, first & 0x40), isAutomatic };
     return (first & 0x90) === 0 ? { kind: 'paper', hasPaper: (first & 0x0c) === 0 } : null;
   }
 }
 
 /** An open cover takes precedence, because many printers then report an error and a lack of paper as well. */
-function nameFault(cover: number, paper: number, error: number): Fault | null {
+function classifyFault(cover: number, paper: number, error: number): Fault | null {
   return cover ? 'cover_open' : paper ? 'out_of_paper' : error ? 'faulty' : null;
 }

@@ -6,8 +6,8 @@ import type { PrinterState } from '../../../shared/api/printing';
 import { parsePrinterAddress, type ReceiptPrinterSettings } from '../../../shared/api/receiptPrinter';
 import { tempPath } from '../../../shared/testing/folder';
 import { PrintQueue } from '../queue';
-import { PrintQueueStore } from '../records';
 import type { Spooler } from '../spooler';
+import { PrintQueueStore } from '../store';
 import { FakeLog } from '../testing/fakeLog';
 import { type PrinterModel, ReceiptPrinter } from '../testing/receiptPrinter';
 import { encodeBand } from './band';
@@ -56,7 +56,7 @@ async function setUp(ticketCount: number, model: PrinterModel = {}, deps: Partia
   onTestFinished(() => printer.close());
   const startKiosk = async () => {
     const saved = await new PrintQueueStore(tempPath(), () => {}).load();
-    const save: ReceiptSpoolerDeps['save'] = (printers) => saved.records.saveReceiptPrinters(printers);
+    const save: ReceiptSpoolerDeps['save'] = (printers) => saved.store.saveReceiptPrinters(printers);
     const spooler = new ReceiptSpooler({ printers: saved.receiptPrinters, jobs: saved.jobs, save, encodeBand, ...deps });
     let releaseCups = () => {};
     const cupsResponse = new Promise<null>((resolve) => (releaseCups = () => resolve(null)));

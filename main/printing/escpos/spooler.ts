@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
 import type { Duplex } from 'node:stream';
 import { isDeepStrictEqual } from 'node:util';
-import { isPrinterUsable, type PrinterState, type PrinterView } from '../../../shared/api/printing';
+import { isPrinterUsable, type PrinterState, type PrinterView, type PrintJob } from '../../../shared/api/printing';
 import {
   type Proof,
   parsePrinterAddress,
@@ -13,9 +13,8 @@ import {
 import { DOTS_PER_MM, type Roll } from '../../../shared/domain/paper';
 import { appError, localized } from '../../../shared/i18n/messages';
 import { SerialQueue } from '../../serialQueue';
-import type { PrintJob } from '../records';
 import type { Printout, SpooledState, Spooler, Submission, SubmitResult } from '../spooler';
-import { type BandEncoder, Connection, type Page, type PrinterMemory } from './connection';
+import { type BandEncoder, Connection, type DriverState, type Page } from './connection';
 import { openLink } from './link';
 
 /** The minimum time between two attempts to connect. If a printer closes an older, idle connection, it is reopened at once. */
@@ -23,9 +22,9 @@ const RECONNECT_MS = 1_000;
 /** The drawer opens within this time or not at all, because the clerk may have walked away. */
 const PULSE_DEADLINE_MS = 3_000;
 /** How long a test waits for a printer's first answer. */
-const ANSWER_TIMEOUT_MS = 1_500;
+const FIRST_RESPONSE_TIMEOUT_MS = 1_500;
 /** How many page outcomes are kept. The queue fetches each one as soon as it is known. */
-const PAGES_KEPT = 100;
+const OUTCOMES_MAX = 100;
 
 export interface ReceiptSpoolerDeps {
   /** The saved printers, and the saved jobs, which show on which printers a page may have been interrupted. */
@@ -36,7 +35,7 @@ export interface ReceiptSpoolerDeps {
   readonly openLink?: typeof openLink;
 }
 
-interface Printer extends PrinterMemory {
+interface Printer extends DriverState {
   link: Duplex | null;
   connection: Connection | null;
   /** The state while there is no connection. */
@@ -57,11 +56,11 @@ export class ReceiptSpooler implements Spooler {
   private readonly changes = new SerialQueue();
 
   constructor(private readonly deps: ReceiptSpoolerDeps) {
-    const doubtfulJobs = deps.jobs.filter(({ state }) => state === 'submitted' || state === 'printing' || state === 'unknown');
+    const sentJobs = deps.jobs.filter(({ state }) => state === 'submitted' || state === 'printing' || state === 'unknown');
     for (const settings of deps.printers)
       this.start(
         settings,
-        doubtfulJobs.some(({ printer }) => printer === settings.name),
+        sentJobs.some(({ printer }) => printer === settings.name),
       );
   }
 
@@ -89,10 +88,10 @@ export class ReceiptSpooler implements Spooler {
       ),
     );
     this.pages.set(name, { page, state: { state: 'submitted' } });
-    if (this.pages.size > PAGES_KEPT) this.pages.delete(this.pages.keys().next().value!);
-    printer.waiting.push(page);
+    if (this.pages.size > OUTCOMES_MAX) this.pages.delete(this.pages.keys().next().value!);
+    printer.pendingPages.push(page);
     printer.connection?.wake();
-    return { kind: 'taken' };
+    return { kind: 'accepted' };
   }
 
   async find(_printer: string, names: readonly string[]): Promise<ReadonlyMap<string, SpooledState>> {
@@ -103,7 +102,7 @@ export class ReceiptSpooler implements Spooler {
   async cancel(printerName: string, name: string): Promise<void> {
     const [printer, page] = [this.byName.get(printerName), this.pages.get(name)?.page];
     if (printer === undefined || page === undefined) return;
-    if (printer.waiting.includes(page)) this.withdraw(printer, [page]);
+    if (printer.pendingPages.includes(page)) this.withdraw(printer, [page]);
     else printer.connection?.abandon(page);
   }
 
@@ -153,7 +152,7 @@ export class ReceiptSpooler implements Spooler {
   async test(name: string, render: (paper: Roll) => Promise<Printout>): Promise<Proof> {
     const printer = this.require(name);
     const printout = await render(printer.settings.paper);
-    const signal = AbortSignal.timeout(ANSWER_TIMEOUT_MS);
+    const signal = AbortSignal.timeout(FIRST_RESPONSE_TIMEOUT_MS);
     while (!signal.aborted && (printer.lastState === 'unreachable' || printer.lastState === 'untold'))
       await once(this.events, 'change', { signal }).catch(() => undefined);
     const notReady = () => appError('printer_not_ready', printer.settings.label);
@@ -165,13 +164,13 @@ export class ReceiptSpooler implements Spooler {
       onChange = () => (this.byName.get(name) === printer && isPrinterUsable(printer.lastState)) || reject(notReady());
     });
     this.events.on('change', onChange);
-    printer.waiting.push(page);
+    printer.pendingPages.push(page);
     printer.connection?.wake();
     const proof = await result.finally(() => {
       this.events.off('change', onChange);
       this.withdraw(printer, [page]);
     });
-    await this.changes.run(() => this.store(printer, { proof, reportsStatus: printer.answersPolls }));
+    await this.changes.run(() => this.store(printer, { proof, reportsStatus: printer.respondsToPolls }));
     return proof;
   }
 
@@ -202,7 +201,7 @@ export class ReceiptSpooler implements Spooler {
 
   /** Withdraws the pages that have not been started. */
   private withdraw(printer: Printer, pages: readonly Page[]): void {
-    printer.waiting = printer.waiting.filter((page) => !pages.includes(page));
+    printer.pendingPages = printer.pendingPages.filter((page) => !pages.includes(page));
     for (const [name, { page }] of this.pages)
       if (pages.includes(page)) this.setPageState(name, { state: 'failed', reason: 'not_sent', detail: null });
   }
@@ -210,9 +209,9 @@ export class ReceiptSpooler implements Spooler {
   private start(settings: ReceiptPrinterSettings, isInterrupted: boolean): void {
     const printer: Printer = {
       settings,
-      waiting: [],
+      pendingPages: [],
       isInterrupted,
-      answersPolls: settings.reportsStatus,
+      respondsToPolls: settings.reportsStatus,
       pulseDeadline: 0,
       link: null,
       connection: null,
@@ -255,7 +254,7 @@ export class ReceiptSpooler implements Spooler {
     const { link, connection } = printer;
     clearTimeout(printer.timer);
     Object.assign(printer, { link: null, connection: null });
-    this.withdraw(printer, printer.waiting);
+    this.withdraw(printer, printer.pendingPages);
     connection?.close();
     link?.destroy();
   }

@@ -21,7 +21,7 @@ async function replaceBoth() {
   const add = async (jobs: QueueDeps['saved']['jobs']) =>
     queuedNumbers.push(...jobs.flatMap(({ tickets }) => tickets.map(({ number }) => number)));
   const spooler = { printers: async () => [] };
-  const saved = { records: { add }, jobs: [], choice: null };
+  const saved = { store: { add }, jobs: [], choice: null };
   const queue = new PrintQueue({ saved, spooler, receiptSpooler: spooler, sale } as unknown as QueueDeps);
   await queue.stop();
   const reprinter = new Reprinter({ engine: { sale, problem: null }, log: vi.fn() } as unknown as HandlerDeps);

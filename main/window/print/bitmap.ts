@@ -1,5 +1,5 @@
 import { DOTS_PER_MM } from '../../../shared/domain/paper';
-import type { DocumentPrinter } from '../../printing';
+import type { DocumentRenderer } from '../../printing';
 import { attachDevTools, type HiddenPage } from './hiddenPage';
 
 const TIMEOUT_MS = 5_000;
@@ -36,7 +36,7 @@ interface Evaluation {
  * Returns a function that draws pages for a receipt printer, one below the other, with one bit per dot. If the hidden page crashes or
  * hangs, the function retries once in a new one.
  */
-export function createBitmapPrinter(page: HiddenPage): DocumentPrinter {
+export function createBitmapRenderer(page: HiddenPage): DocumentRenderer {
   return async (svgs, { widthMm, heightMm }) => {
     const bitmaps: Buffer[] = [];
     for (const svg of svgs) {
@@ -64,8 +64,8 @@ export async function encodeBand(dots: Uint8Array, width: number): Promise<Uint8
 }
 
 /** Starts the hidden page, and loads the fonts and the encoder. If that fails, the first print does it again. */
-export function warmBitmapPrinter(page: HiddenPage): void {
-  createBitmapPrinter(page)(['<svg xmlns="http://www.w3.org/2000/svg"><text y="20">0</text></svg>'], { widthMm: 72, heightMm: 25 })
+export function warmUpBitmapRenderer(page: HiddenPage): void {
+  createBitmapRenderer(page)(['<svg xmlns="http://www.w3.org/2000/svg"><text y="20">0</text></svg>'], { widthMm: 72, heightMm: 25 })
     .then((dots) => encodeBand(dots, 72 * DOTS_PER_MM))
     .catch(() => undefined);
 }

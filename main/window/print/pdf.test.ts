@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { expect, it, vi } from 'vitest';
 import { HiddenPage } from './hiddenPage';
-import { createPdfPrinter, printWindowToPdf } from './pdf';
+import { createPdfRenderer, printWindowToPdf } from './pdf';
 
 const TICKET_SIZE = { widthMm: 80, heightMm: 127 };
 const hang = () => new Promise<never>(() => undefined);
@@ -43,7 +43,7 @@ vi.mock('../electron', () => ({
 
 it('prints a job that comes while the page is still starting', async () => {
   const page = new HiddenPage();
-  const print = createPdfPrinter(page);
+  const print = createPdfRenderer(page);
   page.warmUp();
   expect(await print(['<svg></svg>'], TICKET_SIZE)).toBe('a PDF');
 });
@@ -53,13 +53,13 @@ it.each(['crashes', 'does not load'] as const)('prints in a new page at once if 
   faults.push(fault);
   const page = new HiddenPage();
   page.warmUp();
-  expect(await createPdfPrinter(page)(['<svg></svg>'], TICKET_SIZE)).toBe('a PDF');
+  expect(await createPdfRenderer(page)(['<svg></svg>'], TICKET_SIZE)).toBe('a PDF');
 });
 
 it('gives up after two pages that hang, and prints the job that waited behind them', async () => {
   vi.useFakeTimers();
   faults.push('hangs', 'hangs');
-  const print = createPdfPrinter();
+  const print = createPdfRenderer();
   const first = print(['<svg></svg>'], TICKET_SIZE).catch((error: unknown) => error);
   await vi.advanceTimersByTimeAsync(10_000);
   const second = print(['<svg></svg>'], TICKET_SIZE);

@@ -2,10 +2,10 @@ import type { BrowserWindow, WebContents } from 'electron';
 import type { Sheet } from '../../../shared/domain/paper';
 import { appError } from '../../../shared/i18n/messages';
 import { log } from '../../kiosk/failStop';
-import type { DocumentPrinter } from '../../printing';
+import type { DocumentRenderer } from '../../printing';
 import { withTimeout } from '../../timeout';
 import { attachDevTools, HiddenPage } from './hiddenPage';
-import { documentHtml, pagesHtml } from './pageHtml';
+import { buildDocumentHtml, buildPagesHtml } from './pageHtml';
 
 const MM_PER_INCH = 25.4;
 const BASE_TIMEOUT_MS = 5_000;
@@ -20,10 +20,10 @@ const SHEET_NAMES = { a4: 'A4', letter: 'Letter' } as const;
  * new page, and throws an AppError if that fails too. A retry can't print a ticket twice, because only the returned PDF goes to a printer.
  * @param page the page to print in. Pass one in order to call its `warmUp` method when a print is likely.
  */
-export function createPdfPrinter(page: HiddenPage = new HiddenPage()): DocumentPrinter {
+export function createPdfRenderer(page: HiddenPage = new HiddenPage()): DocumentRenderer {
   return (pages, size) => {
     const render = async (contents: WebContents) => {
-      await setDocument(contents, documentHtml(pagesHtml(pages, size)));
+      await setDocument(contents, buildDocumentHtml(buildPagesHtml(pages, size)));
       return contents.printToPDF({
         pageSize: { width: size.widthMm / MM_PER_INCH, height: size.heightMm / MM_PER_INCH },
         margins: { top: 0, bottom: 0, left: 0, right: 0 },

@@ -9,7 +9,7 @@ it('jobs that wait for a printer cost the kiosk no views, and follow it offline'
   const printers = vi.fn(async () => []);
   const queue = setupPrinting({
     kiosk: { service: { view, subscribe, sale: () => null }, owns: () => false },
-    savedQueue: { jobs: [], choice: null, records: { add: async () => {}, save: async () => {} } },
+    savedQueue: { jobs: [], choice: null, store: { add: async () => {}, save: async () => {} } },
     drivers: { system: { spooler: { printers } }, receipt: { spooler: { printers: async () => [], subscribe() {} } } },
     log: expect.unreachable,
   } as unknown as PrintingDeps);

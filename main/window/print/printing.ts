@@ -3,7 +3,7 @@ import type { Language } from '../../../shared/i18n/languages';
 import type { RunningKiosk } from '../../kiosk';
 import {
   CupsSpooler,
-  type DocumentPrinter,
+  type DocumentRenderer,
   type PageDeps,
   PrintQueue,
   type ReceiptSpooler,
@@ -12,7 +12,7 @@ import {
   type Spooler,
 } from '../../printing';
 import { isBeingCancelled } from '../../requests/openSales';
-import { pagesHtml } from './pageHtml';
+import { buildPagesHtml } from './pageHtml';
 
 /**
  * The delay before the print queue first polls the spooler, so that polling does not slow down startup. By then the kiosk is selling, or
@@ -30,7 +30,7 @@ export interface PrintingDeps {
   /** Where tickets are written if the chosen printer is "PDF to a folder". */
   readonly ticketFolder: string;
   readonly savedQueue: SavedQueue;
-  readonly pdf: DocumentPrinter;
+  readonly pdf: DocumentRenderer;
   readonly drivers: Drivers;
   readonly language: () => Language;
   readonly log: (line: string) => void;
@@ -49,7 +49,7 @@ export function createPageDeps({ kiosk, language }: Pick<PrintingDeps, 'kiosk' |
 export interface Driver<S extends Spooler = Spooler> {
   readonly spooler: S;
   /** Renders pages in the spooler's document format. */
-  readonly document: DocumentPrinter;
+  readonly document: DocumentRenderer;
 }
 
 export interface Drivers {
@@ -62,11 +62,11 @@ export function findDriver({ system, receipt }: Drivers, printer: string): Drive
 }
 
 /** Returns this platform's spooler and a renderer for its document format: CUPS with PDF or, on Windows, Electron's printing with HTML. */
-export function createSystemDriver(pdf: DocumentPrinter, windowsSpooler: Spooler): Driver {
+export function createSystemDriver(pdf: DocumentRenderer, windowsSpooler: Spooler): Driver {
   if (process.platform !== 'win32') return { spooler: new CupsSpooler(), document: pdf };
   return {
     spooler: windowsSpooler,
-    document: async (pages, size) => new TextEncoder().encode(pagesHtml(pages, size)),
+    document: async (pages, size) => new TextEncoder().encode(buildPagesHtml(pages, size)),
   };
 }
 

@@ -1,7 +1,7 @@
 import type { WebContents, WebContentsPrintOptions } from 'electron';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { withTimeout } from '../../timeout';
-import { pagesHtml } from './pageHtml';
+import { buildPagesHtml } from './pageHtml';
 import { type PrintingPage, SystemSpooler } from './systemSpooler';
 
 /** How the fake `print` behaves: it calls back with these arguments, throws this error, or never calls back. */
@@ -64,7 +64,7 @@ afterEach(() => {
   expect(vi.getTimerCount()).toBe(0);
 });
 
-const html = pagesHtml(['<svg>one</svg>', '<svg>two</svg>'], { widthMm: 80, heightMm: 127 });
+const html = buildPagesHtml(['<svg>one</svg>', '<svg>two</svg>'], { widthMm: 80, heightMm: 127 });
 const job = {
   name: 'qk-1-a',
   printer: 'Thermal_80',
@@ -80,7 +80,7 @@ async function submit(submission: Parameters<SystemSpooler['submit']>[0] = job) 
 
 describe('printers of a system without CUPS', () => {
   it("print without a dialog, by their system name, at the paper's size and without margins", async () => {
-    expect(await submit()).toEqual({ kind: 'taken' });
+    expect(await submit()).toEqual({ kind: 'accepted' });
     // The system's own queue shows this name.
     expect(page.loadedDocuments).toEqual([`<!doctype html><meta charset="utf-8"><title>qk-1-a</title>${html}`]);
     expect(page.printCalls).toEqual([
@@ -109,7 +109,7 @@ describe('printers of a system without CUPS', () => {
     // After any other failure the outcome is unclear, because part of the page may have been printed.
     for (const reason of ['Print job failed', 'Print job canceled', 'words of a later version']) {
       page.printResult = [false, reason];
-      expect(await submit()).toEqual({ kind: 'unclear' });
+      expect(await submit()).toEqual({ kind: 'unknown' });
     }
   });
 
@@ -119,7 +119,7 @@ describe('printers of a system without CUPS', () => {
     await vi.advanceTimersByTimeAsync(59_999);
     expect(await Promise.race([response, 'waits'])).toBe('waits');
     await vi.advanceTimersByTimeAsync(1);
-    expect(await response).toEqual({ kind: 'unclear' });
+    expect(await response).toEqual({ kind: 'unknown' });
     // If the page never loaded, nothing was sent.
     page.loadResult = null;
     expect(await submit()).toMatchObject({ kind: 'refused' });
@@ -130,7 +130,7 @@ describe('printers of a system without CUPS', () => {
     const response = spooler.submit(job);
     await vi.advanceTimersByTimeAsync(1);
     page.crash();
-    expect(await response).toEqual({ kind: 'unclear' });
+    expect(await response).toEqual({ kind: 'unknown' });
     expect(page.printCalls).toHaveLength(1);
   });
 

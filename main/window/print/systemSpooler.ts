@@ -3,7 +3,7 @@ import type { PrinterView } from '../../../shared/api/printing';
 import type { PageSize } from '../../../shared/domain/paper';
 import { AppError, localized } from '../../../shared/i18n/messages';
 import { runCommand } from '../../childProcess';
-import type { SpooledState, Spooler, Submission, Submitted } from '../../printing';
+import type { SpooledState, Spooler, Submission, SubmitResult } from '../../printing';
 import { TimeoutError } from '../../timeout';
 import { documentUrl } from './pageHtml';
 
@@ -27,7 +27,7 @@ const PREFLIGHT_ERRORS: ReadonlySet<string> = new Set([
 
 /**
  * Prints through Electron on a system without CUPS, that is, on Windows. Electron can't report the state of a printer or a job, and can't
- * cancel a job, so only a clerk can confirm that a page was printed. The documents to print are HTML from `pagesHtml`.
+ * cancel a job, so only a clerk can confirm that a page was printed. The documents to print are HTML from `buildPagesHtml`.
  */
 export class SystemSpooler implements Spooler {
   readonly tracksJobs = false;
@@ -52,23 +52,23 @@ export class SystemSpooler implements Spooler {
     return this.pendingList;
   }
 
-  async submit({ name, printer, size, document }: Submission): Promise<Submitted> {
+  async submit({ name, printer, size, document }: Submission): Promise<SubmitResult> {
     let wasSent = false;
     const result = this.printPage.use(async (contents) => {
       await contents.loadURL(documentUrl(new TextDecoder().decode(document), name));
-      return new Promise<Submitted>((resolve) => {
-        contents.print(optionsFor(printer, size), (success, failureReason) => {
-          if (success) resolve({ kind: 'taken' });
-          else resolve(PREFLIGHT_ERRORS.has(failureReason) ? { kind: 'refused', detail: failureReason } : { kind: 'unclear' });
+      return new Promise<SubmitResult>((resolve) => {
+        contents.print(buildPrintOptions(printer, size), (success, failureReason) => {
+          if (success) resolve({ kind: 'accepted' });
+          else resolve(PREFLIGHT_ERRORS.has(failureReason) ? { kind: 'refused', detail: failureReason } : { kind: 'unknown' });
         });
         // This line is not reached if the settings are invalid, because `print` then throws before it sends anything.
         wasSent = true;
       });
     }, PRINT_TIMEOUT_MS);
-    return result.catch((error: Error): Submitted => {
+    return result.catch((error: Error): SubmitResult => {
       // After a timeout or a crash, the page may still be printed. If this reported `refused`, the next print would not be marked as a
       // copy, and the ticket could have two originals.
-      if (wasSent) return { kind: 'unclear' };
+      if (wasSent) return { kind: 'unknown' };
       return {
         kind: 'refused',
         detail: error instanceof TimeoutError || error instanceof AppError ? localized('page_not_ready', name) : error.message,
@@ -100,7 +100,7 @@ export class SystemSpooler implements Spooler {
   }
 }
 
-function optionsFor(printer: string, { widthMm, heightMm }: PageSize): WebContentsPrintOptions {
+function buildPrintOptions(printer: string, { widthMm, heightMm }: PageSize): WebContentsPrintOptions {
   return {
     silent: true,
     deviceName: printer,

@@ -9,8 +9,8 @@ import { AppError, appError } from '../../../shared/i18n/messages';
 import { findBackups, findBackupsIn } from '../../operator/findBackups';
 import { type InspectedBackup, inspectBackup, restoreAsNewSite } from '../../operator/newSite';
 import { joinSite } from '../../pairing/joiner';
-import { type DocumentPrinter, drawRecoverySheet, drawTestPage, printOnPaper, printPage } from '../../printing';
-import { PrintQueueStore, printFolder } from '../../printing/records';
+import { type DocumentRenderer, layOutRecoverySheet, layOutTestPage, printPage, renderSlips } from '../../printing';
+import { PrintQueueStore, printFolder } from '../../printing/store';
 import { writeWithUniqueName } from '../../reports/exportFiles';
 import { createReceiptPrinterRoutes, route } from '../../requests/routes';
 import type { KioskFiles } from '../../site/create';
@@ -24,7 +24,7 @@ import { type Drivers, findDriver } from '../print/printing';
 import { draftNewSite, findOwnAddress } from './newSite';
 
 export interface AssistantDeps {
-  readonly pdf: DocumentPrinter;
+  readonly pdf: DocumentRenderer;
   readonly drivers: Drivers;
   /** Returns the folder in which the recovery sheet is saved. */
   readonly documentsFolder: () => string;
@@ -92,7 +92,7 @@ export function createAssistantRoutes({ pdf, drivers, documentsFolder, chooseFol
     ]),
     ...createReceiptPrinterRoutes(drivers.receipt, 'anyone', 'anyone'),
     testPrint: route('anyone', choices.extend({ sheet: z.enum(SHEETS) }), async ({ printer, paper, sheet, language }) => {
-      if (printer !== null) await printPage(drawTestPage(language), { printer, paper, sheet, language }, findDriver(drivers, printer));
+      if (printer !== null) await printPage(layOutTestPage(language), { printer, paper, sheet, language }, findDriver(drivers, printer));
     }),
 
     createSite: route('anyone', z.strictObject({ site: newSiteSchema, choices }), async ({ site, choices }) => {
@@ -146,13 +146,13 @@ export function createAssistantRoutes({ pdf, drivers, documentsFolder, chooseFol
       const { sheet, sheetSize, choices } = requireFinished();
       const { printer, paper, language } = choices;
       if (printer !== null)
-        await printPage(drawRecoverySheet(sheet, language), { printer, paper, sheet: sheetSize, language }, findDriver(drivers, printer));
+        await printPage(layOutRecoverySheet(sheet, language), { printer, paper, sheet: sheetSize, language }, findDriver(drivers, printer));
     }),
     /** Saves the recovery sheet as a PDF, and returns its path. */
     saveFirstSheet: route('anyone', noArgument, async () => {
       const { sheet, sheetSize, installation, choices } = requireFinished();
       const { language } = choices;
-      const { document } = await printOnPaper([drawRecoverySheet(sheet, language)], { paper: 'sheet', sheet: sheetSize, language }, pdf);
+      const { document } = await renderSlips([layOutRecoverySheet(sheet, language)], { paper: 'sheet', sheet: sheetSize, language }, pdf);
       return writeWithUniqueName(documentsFolder(), `recovery-sheet-${installation.site}.pdf`, document);
     }),
     startSelling: route('anyone', noArgument, () => onFinish(requireFinished().installation)),

@@ -7,13 +7,13 @@ import { app, BrowserWindow, dialog } from '../electron';
 import { IpcServer } from '../ipc/server';
 import { ASSISTANT_URL } from '../pages';
 import { keepPageLoaded } from '../pageWatchdog';
-import { createBitmapPrinter, encodeBand } from '../print/bitmap';
+import { createBitmapRenderer, encodeBand } from '../print/bitmap';
 import { HiddenPage } from '../print/hiddenPage';
-import { createPdfPrinter } from '../print/pdf';
+import { createPdfRenderer } from '../print/pdf';
 import { createSystemDriver } from '../print/printing';
 import { SystemSpooler } from '../print/systemSpooler';
 import { claimProfile } from '../profile';
-import { buildOutputPath, setupSession } from '../protocol';
+import { resolveBuildPath, setupSession } from '../protocol';
 import { PAGE_PREFERENCES } from '../security';
 import { showZoomed } from '../window';
 import { createAssistantRoutes } from './assistantRoutes';
@@ -33,12 +33,12 @@ export async function runAssistant(log: (line: string) => void): Promise<Install
     show: false,
     autoHideMenuBar: true,
     backgroundColor: '#10231b',
-    webPreferences: { ...PAGE_PREFERENCES, preload: buildOutputPath('preload', 'index.cjs') },
+    webPreferences: { ...PAGE_PREFERENCES, preload: resolveBuildPath('preload', 'index.cjs') },
   });
   window.setMenu(null);
   showZoomed(window);
   const printPage = new HiddenPage();
-  const pdf = createPdfPrinter(printPage);
+  const pdf = createPdfRenderer(printPage);
   // The printers are saved together with the site, which does not exist yet.
   const spooler = new ReceiptSpooler({ printers: [], jobs: [], save: async () => {}, encodeBand });
   return new Promise((resolve) => {
@@ -46,7 +46,7 @@ export async function runAssistant(log: (line: string) => void): Promise<Install
       pdf,
       drivers: {
         system: createSystemDriver(pdf, new SystemSpooler(new HiddenPage(), new HiddenPage())),
-        receipt: { spooler, document: createBitmapPrinter(printPage) },
+        receipt: { spooler, document: createBitmapRenderer(printPage) },
       },
       documentsFolder: () => app.getPath('documents'),
       chooseFolder: async () => (await dialog.showOpenDialog(window, { properties: ['openDirectory'] })).filePaths[0],

@@ -10,7 +10,7 @@ import { findExpectedSite } from '../../site/template';
 import { exitApp, exitWithError } from '../exit';
 import { relaunchAfterFailure, showStartFailure } from '../startFailure';
 import { openWindow } from '../window';
-import { type WindowSpec, windowTitle } from '../windowSpec';
+import { formatWindowTitle, type WindowSpec } from '../windowSpec';
 import { setStartAtLogin } from './startAtLogin';
 
 /** Returns the kiosk of this machine, and sets the machine up if it is new. If that fails, it returns null and ends the process. */
@@ -72,7 +72,7 @@ async function askForInstallation(): Promise<Installation | null> {
 /** Shows what is wrong with the files of the installation, and restarts the program once they are repaired. */
 async function waitForRepair(firstResult: Result<Installation | null>): Promise<void> {
   const folder = path.join(homeFolder(), 'assistant');
-  const kioskWindow = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
+  const kioskWindow = await openWindow({ folder, title: 'Quorum Kiosk', kioskMode: false });
   if (kioskWindow === null) return;
   for (let result = firstResult; !result.ok; result = await findInstallation()) await showStartFailure(kioskWindow, result, true);
   relaunchAfterFailure(kioskWindow);
@@ -95,6 +95,6 @@ export async function loadWindowSpec(
   if (!siteResult.ok && installation === null) return siteResult;
   const site = siteResult.ok ? siteResult.value.site : installation!.site;
   const name = siteResult.ok ? siteResult.value.kiosks.find((other) => other.id === id)?.name : undefined;
-  const locked = installation?.kioskMode === true;
-  return { ok: true, value: { folder: dataPath ?? dataFolder(site, id), title: windowTitle(id, name ?? '', site), locked } };
+  const kioskMode = installation?.kioskMode === true;
+  return { ok: true, value: { folder: dataPath ?? dataFolder(site, id), title: formatWindowTitle(id, name ?? '', site), kioskMode } };
 }

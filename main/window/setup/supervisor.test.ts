@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { isInstalled } from '../../site/remedies';
-import { restartArguments } from './supervisor';
+import { listRestartArguments } from './supervisor';
 
 vi.mock('../../site/remedies');
 
@@ -11,7 +11,7 @@ it.each([
   vi.mocked(isInstalled).mockReturnValue(installed);
   const argv = ['electron', '--join', '10.0.0.1', '--code-file=code', '--metrics', '9100', '--rejoin', '--kiosk-mode', '--lang=de'];
   const spy = vi.spyOn(process, 'argv', 'get').mockReturnValue(argv);
-  const args = restartArguments();
+  const args = listRestartArguments();
   spy.mockRestore();
   expect(args).toEqual(expected);
 });

@@ -69,7 +69,7 @@ function withoutSetupArguments(argv: readonly string[]): readonly string[] {
 }
 
 /** Returns this program's arguments without those that apply to one start only. */
-export function restartArguments(): string[] {
+export function listRestartArguments(): string[] {
   return withoutSetupArguments(process.argv.slice(1)).filter((argument) => !FIRST_RUN_FLAGS.includes(argument));
 }
 
@@ -93,7 +93,7 @@ export async function handOverToSystemd(): Promise<string | null> {
     await mkdir(folder, { recursive: true });
     await writeUnit(argv);
     await runCommand('systemctl', ['--user', 'start', SYSTEMD_UNIT], SYSTEMCTL_TIMEOUT_MS + FATAL_RESTART_DELAY_S * 1_000);
-    if (argv.some((argument) => FIRST_RUN_FLAGS.includes(argument))) await writeUnit(restartArguments());
+    if (argv.some((argument) => FIRST_RUN_FLAGS.includes(argument))) await writeUnit(listRestartArguments());
     return null;
   } catch (error) {
     return (error as Error).message.trim();

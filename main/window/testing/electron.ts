@@ -107,7 +107,7 @@ export const electron = {
     electronState.calls.push(`open ${file}`);
     return '';
   },
-  workArea: () => ({ x: 0, y: 30, width: 1366, height: 738 }),
+  getWorkArea: () => ({ x: 0, y: 30, width: 1366, height: 738 }),
   dialog: {},
   ipcMain: {
     handle: (channel: string, handler: Handler) => electronState.handlers.set(channel, handler),

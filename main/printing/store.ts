@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { z } from 'zod';
-import { NO_SALE, type PrintChoice, type PrintJobView } from '../../shared/api/printing';
+import { NO_SALE, type PrintChoice, type PrintJob } from '../../shared/api/printing';
 import {
   PRINTER_LABEL_MAX,
   PROOFS,
@@ -71,11 +71,9 @@ const receiptPrintersSchema = z
   .array(receiptPrinterFormSchema.extend({ name: receiptPrinterNameSchema, proof: z.enum(PROOFS).nullable(), reportsStatus: z.boolean() }))
   .readonly();
 
-export type PrintJob = PrintJobView;
-
 /** The print queue as loaded from disk. The jobs are sorted oldest first. */
 export interface SavedQueue {
-  readonly records: PrintQueueStore;
+  readonly store: PrintQueueStore;
   readonly jobs: readonly PrintJob[];
   readonly choice: PrintChoice | null;
   readonly receiptPrinters: readonly ReceiptPrinterSettings[];
@@ -105,7 +103,7 @@ export class PrintQueueStore {
   async load(): Promise<SavedQueue> {
     const [jobs, [choice = null], [list]] = await Promise.all([this.jobs.load(), this.choice.load(), this.receiptPrinters.load()]);
     return {
-      records: this,
+      store: this,
       jobs: jobs.sort((a, b) => a.at - b.at || compareIds(a.id, b.id)),
       choice,
       receiptPrinters: list?.printers ?? [],
