@@ -1,7 +1,16 @@
 import type { TicketDocument } from '../../shared/api/ipc';
 import type { PrintJob } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
-import { chooseSheet, DOTS_PER_MM, type PageSize, type Paper, ROLL_WIDTHS_MM, SHEET_SIZES, type Sheet } from '../../shared/domain/paper';
+import {
+  chooseSheet,
+  DOTS_PER_MM,
+  type PageSize,
+  type Paper,
+  ROLL_WIDTHS_MM,
+  type Roll,
+  SHEET_SIZES,
+  type Sheet,
+} from '../../shared/domain/paper';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import type { PrintContext } from './format';
@@ -17,16 +26,14 @@ import { layOutTicket } from './ticket';
  */
 export type DocumentRenderer = (pages: readonly string[], size: PageSize) => Promise<Uint8Array>;
 
-/** Returns the signed code of a ticket. */
-export type TicketEncoder = (ticket: { readonly event: string; readonly number: number; readonly sale: string }) => string;
-
 export interface PageDeps extends PrintContext {
-  readonly encodeTicket: TicketEncoder;
+  /** Returns the signed code of a ticket. */
+  readonly encodeTicket: (ticket: { readonly event: string; readonly number: number; readonly sale: string }) => string;
 }
 
 export interface PageFormat {
   readonly paper: Paper;
-  /** The size of the paper, if that is a sheet. */
+  /** The size of a sheet. It is ignored if `paper` is a roll. */
   readonly sheet: Sheet;
   readonly language: Language;
 }
@@ -66,20 +73,29 @@ export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwn
  * Renders a job as a document. Its errors have a message for the clerk.
  * @param subject the job's sale, or its report
  */
-export function renderJob(job: PrintJob, subject: SaleView | Slip, deps: PageDeps, renderDocument: DocumentRenderer): Promise<Printout> {
+export function renderJob(job: PrintJob, subject: SaleView | Slip, deps: PageDeps, render: DocumentRenderer): Promise<Printout> {
   const slips =
     'body' in subject
       ? [subject]
       : job.kind === 'receipt'
         ? [layOutReceipt(subject, requireCopyNumber(job), deps)]
         : job.tickets.map((ticket) => layOutClaimedTicket(ticket, subject, deps));
-  return renderSlips(slips, { paper: job.paper, sheet: chooseSheet(deps.site), language: deps.language }, renderDocument);
+  return renderSlips(slips, { paper: job.paper, sheet: chooseSheet(deps.site), language: deps.language }, render);
 }
 
 /** Makes a printable document. On a roll, each slip is one page. A sheet holds four tickets, or a long slip in two columns. */
-export async function renderSlips(slips: readonly Slip[], format: PageFormat, renderDocument: DocumentRenderer): Promise<Printout> {
-  const { pages, size } = format.paper === 'sheet' ? drawSheets(slips, format) : drawRoll(slips, ROLL_WIDTHS_MM[format.paper]);
-  return { document: await renderDocument(pages, size), size };
+export async function renderSlips(slips: readonly Slip[], format: PageFormat, render: DocumentRenderer): Promise<Printout> {
+  if (format.paper !== 'sheet') return renderOnRoll(slips, format.paper, render);
+  const size = SHEET_SIZES[format.sheet];
+  return { document: await render(drawSheets(slips, size, format.language), size), size };
+}
+
+/** Makes a document with one page per slip. All pages are as long as the longest slip. */
+export async function renderOnRoll(slips: readonly Slip[], roll: Roll, render: DocumentRenderer): Promise<Printout> {
+  const length = Math.max(...slips.map(measureSlip));
+  const size = { widthMm: ROLL_WIDTHS_MM[roll], heightMm: (length * ROLL_WIDTHS_MM[roll]) / WIDTH };
+  const pages = slips.map((slip) => drawSlip(slip, `width="${size.widthMm}mm" height="${size.heightMm}mm"`, length));
+  return { document: await render(pages, size), size };
 }
 
 function requireCopyNumber({ sale, copy }: PrintJob): number {
@@ -93,15 +109,8 @@ function layOutClaimedTicket({ event, number, copy }: PrintJob['tickets'][number
   return layOutTicket({ sale, item, number, copy, code: deps.encodeTicket({ event, number, sale: sale.sale }) }, deps);
 }
 
-function drawRoll(slips: readonly Slip[], widthMm: number) {
-  const length = Math.max(...slips.map(measureSlip));
-  const heightMm = (length * widthMm) / WIDTH;
-  return { pages: slips.map((slip) => drawSlip(slip, `width="${widthMm}mm" height="${heightMm}mm"`, length)), size: { widthMm, heightMm } };
-}
-
 /** Draws slips in cells that can be cut out. A ticket that is too long for its cell is scaled down. Lengths are in millimetres. */
-function drawSheets(slips: readonly Slip[], { sheet, language }: PageFormat) {
-  const size = SHEET_SIZES[sheet];
+function drawSheets(slips: readonly Slip[], size: PageSize, language: Language): readonly string[] {
   const rows = slips.length > 1 ? 2 : 1;
   const maxHeight = (size.heightMm - 2 * SHEET_MARGIN_MM) / rows - 2 * PADDING_MM;
   const pieces = rows > 1 ? slips : divideSlip(slips[0]!, maxHeight * DOTS_PER_MM, CATALOGUES[language].paper.page);
@@ -121,5 +130,5 @@ function drawSheets(slips: readonly Slip[], { sheet, language }: PageFormat) {
       `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size.widthMm} ${size.heightMm}" width="${size.widthMm}mm" height="${size.heightMm}mm">${cells.join('')}</svg>`,
     );
   }
-  return { pages, size };
+  return pages;
 }

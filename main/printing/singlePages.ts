@@ -1,14 +1,10 @@
 import type { RecoverySheet } from '../../shared/api/backups';
-import { isPrinterUsable } from '../../shared/api/printing';
-import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
-import { appError } from '../../shared/i18n/messages';
-import { type DocumentRenderer, type PageFormat, renderSlips } from './pages';
 import { BOLD, FRAMED, frame, gap, paragraph, rule, type Slip, WIDTH } from './slip';
-import type { Spooler } from './spooler';
 import { drawQrCode } from './svg';
 
+/** Lays out the sheet with the site's fingerprint and the code that decrypts its backups. */
 export function layOutRecoverySheet({ site, fingerprint, backupCode, date }: RecoverySheet, language: Language): Slip {
   const texts = CATALOGUES[language].recoverySheet;
   const field = (label: string, ...lines: readonly string[]) => [
@@ -45,28 +41,6 @@ export function layOutTestPage(language: Language): Slip {
     gap(36),
   ];
   return { label: 'TEST', head: [], body: [frame(content, 0)] };
-}
-
-export interface PageTarget extends PageFormat {
-  readonly printer: string;
-}
-
-/**
- * Sends one page straight to a printer, without the print queue, which would keep the page on disk.
- * @param document renders the page in the spooler's format
- * @throws AppError if the printer does not take it
- */
-export async function printPage(
-  page: Slip,
-  { printer, ...format }: PageTarget,
-  { spooler, document }: { readonly spooler: Spooler; readonly document: DocumentRenderer },
-): Promise<void> {
-  // A receipt printer would hold the page until its fault is cleared, with no way to cancel it.
-  const view = isReceiptPrinter(printer) ? (await spooler.printers())?.find(({ name }) => name === printer) : undefined;
-  if (view !== undefined && !isPrinterUsable(view.state)) throw appError('printer_not_ready', view.label);
-  const name = `quorum-kiosk-page-${process.pid}-${Date.now()}`;
-  const result = await spooler.submit({ name, printer, ...(await renderSlips([page], format, document)) });
-  if (result.kind !== 'accepted') throw appError('page_not_taken', printer, result.kind === 'refused' ? result.detail : '');
 }
 
 /** Breaks a code into two lines after its middle dash, so that it can be printed in large type. */

@@ -25,17 +25,14 @@ import { isOnlyMember } from '../../shared/readiness/members';
 import type { RunningKiosk } from '../kiosk';
 import { findCalendars } from '../operator/findCalendars';
 import {
-  type DocumentRenderer,
+  type Drivers,
   layOutRecoverySheet,
   layOutShiftReport,
-  layOutTestPage,
   type PageDeps,
-  type PageTarget,
   type PrintQueue,
-  type ReceiptSpooler,
-  renderSlips,
+  printPage,
   renderTicketPreviews,
-  type Slip,
+  testReceiptPrinter,
 } from '../printing';
 import { listUsbPrinters } from '../printing/escpos/link';
 import { includesTicket, type TicketRef } from '../printing/jobs';
@@ -89,17 +86,10 @@ export interface RouteDeps {
   readonly desktop: Desktop;
   readonly machine: Machine;
   readonly pages: () => PageDeps;
-  /** Prints a page that must not be kept in the print queue. */
-  readonly printPage: (page: Slip, target: PageTarget) => Promise<void>;
-  readonly receiptDriver: ReceiptDriver;
+  readonly drivers: Drivers;
   readonly openDrawer: () => void;
   readonly log: (line: string) => void;
   readonly mode: WindowMode;
-}
-
-interface ReceiptDriver {
-  readonly spooler: ReceiptSpooler;
-  readonly document: DocumentRenderer;
 }
 
 /** The route table of a kiosk's window. The page takes its types from it. */
@@ -166,7 +156,7 @@ export function createStartupRoutes(
 
 /** The routes of a running kiosk. Each has an access rule, an argument schema and a handler. */
 export function createRunningRoutes(deps: RouteDeps) {
-  const { kiosk, exportFolder, queue, openSales, desktop, machine, pages, printPage, mode } = deps;
+  const { kiosk, exportFolder, queue, openSales, desktop, machine, pages, drivers, mode } = deps;
   const { service, session, reports, actions } = kiosk;
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
@@ -375,7 +365,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     ),
     printChoice: route(PRINT_ACCESS, printChoiceSchema, (choice) => queue.setChoice(choice)),
     printQueue: route(PRINT_ACCESS, noArgument, () => queue.view()),
-    ...createReceiptPrinterRoutes(deps.receiptDriver, ['kiosks'], ['sell', 'reprint', 'kiosks']),
+    ...createReceiptPrinterRoutes(drivers, ['kiosks'], ['sell', 'reprint', 'kiosks']),
     /** Opens the cash drawer without a sale, as for a count. The clerk needs an open shift, or permission to close other clerks' shifts. */
     openDrawer: route(
       () => (session.view().shift ? ['sell', 'clerks'] : ['clerks']),
@@ -403,7 +393,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       const { printer, paper } = queue.view().choice;
       if (printer === null) throw appError('sheet_needs_printer');
       const { site, language } = pages();
-      return printPage(layOutRecoverySheet(kiosk.recoverySheet, language), { printer, paper, sheet: chooseSheet(site), language });
+      return printPage(drivers, printer, layOutRecoverySheet(kiosk.recoverySheet, language), { paper, sheet: chooseSheet(site), language });
     }),
 
     /** In the demo, simulates unplugging this kiosk's network cable, or plugging it back in. */
@@ -418,22 +408,21 @@ export function createRunningRoutes(deps: RouteDeps) {
 }
 
 /** The routes for setting up receipt printers, both in a kiosk's window and on the first screen. */
-export function createReceiptPrinterRoutes(driver: ReceiptDriver, changeAccess: Access, testAccess: Access) {
+export function createReceiptPrinterRoutes(drivers: Drivers, changeAccess: Access, testAccess: Access) {
   return {
     usbPrinters: route(changeAccess, noArgument, listUsbPrinters),
     /** Adds a receipt printer if `name` is null, and otherwise changes it. Returns its name. */
     saveReceiptPrinter: route(
       changeAccess,
       receiptPrinterFormSchema.extend({ name: receiptPrinterNameSchema.nullable() }),
-      ({ name, ...form }) => driver.spooler.save(name, form),
+      ({ name, ...form }) => drivers.receipt.spooler.save(name, form),
     ),
-    removeReceiptPrinter: route(changeAccess, receiptPrinterNameSchema, (name) => driver.spooler.remove(name)),
+    removeReceiptPrinter: route(changeAccess, receiptPrinterNameSchema, (name) => drivers.receipt.spooler.remove(name)),
     /** Prints a test page, and returns the proof that the printer gives. */
     testReceiptPrinter: route(
       testAccess,
       z.strictObject({ name: receiptPrinterNameSchema, language: z.enum(LANGUAGES) }),
-      ({ name, language }) =>
-        driver.spooler.test(name, (paper) => renderSlips([layOutTestPage(language)], { paper, sheet: 'a4', language }, driver.document)),
+      ({ name, language }) => testReceiptPrinter(drivers, name, language),
     ),
   } satisfies RouteTable;
 }

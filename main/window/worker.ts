@@ -13,17 +13,16 @@ import { appError } from '../../shared/i18n/messages';
 import type { KioskArguments } from '../cli/kioskArguments';
 import { type RunningKiosk, startKiosk } from '../kiosk';
 import { armShutdownWatchdog } from '../kiosk/failStop';
-import { type DocumentRenderer, type PrintQueue, printPage, ReceiptSpooler, type Spooler } from '../printing';
+import { type DocumentRenderer, type Drivers, type PrintQueue, ReceiptSpooler, type Spooler } from '../printing';
 import { PrintQueueStore, printFolder, type SavedQueue } from '../printing/store';
 import { OpenSales } from '../requests/openSales';
-import type { Desktop, Machine } from '../requests/routes';
-import { createRouter, createRunningRoutes, createStartupRoutes, type Router } from '../requests/routes';
+import { createRouter, createRunningRoutes, createStartupRoutes, type Desktop, type Machine, type Router } from '../requests/routes';
 import { SettingsFile } from '../requests/settings';
 import type { Installation } from '../site/installation';
 import type { Result } from '../site/load';
 import { VIEW_INTERVAL_MS } from '../status/viewFeed';
 import { Publisher } from './ipc/publisher';
-import { createPageDeps, createSystemDriver, type Drivers, findDriver, setupPrinting } from './print/printing';
+import { createPageDeps, createSystemDriver, setupPrinting } from './print/printing';
 import { isSupervised } from './setup/supervisor';
 import { watchMainThread } from './threadWatchdog';
 
@@ -176,9 +175,10 @@ function serve(
   });
   const drivers: Drivers = {
     system: createSystemDriver(renderPdf, { tracksJobs: false, printers, submit, find, cancel }),
-    receipt: { spooler: receiptSpooler, document: (pages, size) => main.renderBitmap(pages, size).catch(throwPageFailed) },
+    receipt: { spooler: receiptSpooler, render: (pages, size) => main.renderBitmap(pages, size).catch(throwPageFailed) },
+    renderPdf,
   };
-  const printingDeps = { kiosk, ticketFolder: path.join(kiosk.dataFolder, 'tickets'), savedQueue, pdf: renderPdf, drivers, language, log };
+  const printingDeps = { kiosk, ticketFolder: path.join(kiosk.dataFolder, 'tickets'), savedQueue, drivers, language, log };
   const queue = setupPrinting(printingDeps);
   kiosk.beforeStop((limitMs) => queue.drainAndStop(limitMs).finally(() => receiptSpooler.stop()));
   const openDrawer = () => receiptSpooler.openDrawer(queue.view().choice.printer);
@@ -207,8 +207,7 @@ function serve(
     },
     machine: { isInstalled: installation !== null, restart: main.restart, leaveSite: main.leaveSite },
     pages: () => createPageDeps(printingDeps),
-    printPage: (page, target) => printPage(page, target, findDriver(drivers, target.printer)),
-    receiptDriver: drivers.receipt,
+    drivers,
     openDrawer,
     log,
     mode,

@@ -300,7 +300,7 @@ describe('main', () => {
       'operator/newSite.ts: restore_failed',
       'operator/newSite.ts: restore_failed',
       'printing/cups.ts: spooler_silent',
-      'printing/singlePages.ts: page_not_taken',
+      'printing/drivers.ts: page_not_taken',
       'requests/routes.ts: misunderstood',
       'requests/routes.ts: misunderstood',
       // Errors that only prevent a start are for the operator, and are written in English where they occur.

@@ -1,12 +1,13 @@
-import { isReceiptPrinter } from '../../../shared/api/receiptPrinter';
 import type { Language } from '../../../shared/i18n/languages';
 import type { RunningKiosk } from '../../kiosk';
 import {
   CupsSpooler,
   type DocumentRenderer,
+  type Driver,
+  type Drivers,
+  findDriver,
   type PageDeps,
   PrintQueue,
-  type ReceiptSpooler,
   renderJob,
   type SavedQueue,
   type Spooler,
@@ -30,7 +31,6 @@ export interface PrintingDeps {
   /** Where tickets are written if the chosen printer is "PDF to a folder". */
   readonly ticketFolder: string;
   readonly savedQueue: SavedQueue;
-  readonly pdf: DocumentRenderer;
   readonly drivers: Drivers;
   readonly language: () => Language;
   readonly log: (line: string) => void;
@@ -46,34 +46,16 @@ export function createPageDeps({ kiosk, language }: Pick<PrintingDeps, 'kiosk' |
   };
 }
 
-export interface Driver<S extends Spooler = Spooler> {
-  readonly spooler: S;
-  /** Renders pages in the spooler's document format. */
-  readonly document: DocumentRenderer;
-}
-
-export interface Drivers {
-  readonly system: Driver;
-  readonly receipt: Driver<ReceiptSpooler>;
-}
-
-export function findDriver({ system, receipt }: Drivers, printer: string): Driver {
-  return isReceiptPrinter(printer) ? receipt : system;
-}
-
 /** Returns this platform's spooler and a renderer for its document format: CUPS with PDF or, on Windows, Electron's printing with HTML. */
-export function createSystemDriver(pdf: DocumentRenderer, windowsSpooler: Spooler): Driver {
-  if (process.platform !== 'win32') return { spooler: new CupsSpooler(), document: pdf };
-  return {
-    spooler: windowsSpooler,
-    document: async (pages, size) => new TextEncoder().encode(buildPagesHtml(pages, size)),
-  };
+export function createSystemDriver(renderPdf: DocumentRenderer, windowsSpooler: Spooler): Driver {
+  if (process.platform !== 'win32') return { spooler: new CupsSpooler(), render: renderPdf };
+  return { spooler: windowsSpooler, render: async (pages, size) => new TextEncoder().encode(buildPagesHtml(pages, size)) };
 }
 
 /** Creates the kiosk's print queue. It renders pages in a hidden page of this app, and claims each print in the log. */
 export function setupPrinting(deps: PrintingDeps): PrintQueue {
   const { service } = deps.kiosk;
-  const { system, receipt } = deps.drivers;
+  const { system, receipt, renderPdf } = deps.drivers;
   // `isOffline` uses the last published view, because it is called for every waiting job and building a view each time is too slow. The
   // answer stays current, because a change of connection is published within 200 ms.
   let latestView = service.view();
@@ -90,7 +72,7 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
     // Attribute each print claim to the clerk who is signed in now, because that clerk hands the ticket out.
     execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
     render: (job, subject) =>
-      renderJob(job, subject, createPageDeps(deps), job.printer === null ? deps.pdf : findDriver(deps.drivers, job.printer).document),
+      renderJob(job, subject, createPageDeps(deps), job.printer === null ? renderPdf : findDriver(deps.drivers, job.printer).render),
     log: deps.log,
     firstPollMs: FIRST_POLL_MS,
   });

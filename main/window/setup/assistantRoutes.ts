@@ -9,7 +9,7 @@ import { AppError, appError } from '../../../shared/i18n/messages';
 import { findBackups, findBackupsIn } from '../../operator/findBackups';
 import { type InspectedBackup, inspectBackup, restoreAsNewSite } from '../../operator/newSite';
 import { joinSite } from '../../pairing/joiner';
-import { type DocumentRenderer, layOutRecoverySheet, layOutTestPage, printPage, renderSlips } from '../../printing';
+import { type Drivers, layOutRecoverySheet, layOutTestPage, printPage, renderSlips } from '../../printing';
 import { PrintQueueStore, printFolder } from '../../printing/store';
 import { writeWithUniqueName } from '../../reports/exportFiles';
 import { createReceiptPrinterRoutes, route } from '../../requests/routes';
@@ -20,11 +20,9 @@ import { Keyring } from '../../site/keyring';
 import type { Result } from '../../site/load';
 import { buildRecoverySheet } from '../../site/recoverySheet';
 import { findExpectedSite, loadPackagedTemplate } from '../../site/template';
-import { type Drivers, findDriver } from '../print/printing';
 import { draftNewSite, findOwnAddress } from './newSite';
 
 export interface AssistantDeps {
-  readonly pdf: DocumentRenderer;
   readonly drivers: Drivers;
   /** Returns the folder in which the recovery sheet is saved. */
   readonly documentsFolder: () => string;
@@ -42,7 +40,7 @@ const typedTextSchema = z.string().max(300);
 const noArgument = z.void();
 
 /** The routes of the first screen. Anyone may call them, because this machine has no site yet. */
-export function createAssistantRoutes({ pdf, drivers, documentsFolder, chooseFolder, onFinish, log }: AssistantDeps) {
+export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, onFinish, log }: AssistantDeps) {
   let inspected: InspectedBackup | null = null;
   let isSettingUp = false;
   let finished: (NonNullable<AssistantState['finished']> & { readonly installation: Installation; readonly sheetSize: Sheet }) | null =
@@ -90,9 +88,9 @@ export function createAssistantRoutes({ pdf, drivers, documentsFolder, chooseFol
       ...(await drivers.receipt.spooler.printers()),
       ...((await drivers.system.spooler.printers()) ?? []),
     ]),
-    ...createReceiptPrinterRoutes(drivers.receipt, 'anyone', 'anyone'),
+    ...createReceiptPrinterRoutes(drivers, 'anyone', 'anyone'),
     testPrint: route('anyone', choices.extend({ sheet: z.enum(SHEETS) }), async ({ printer, paper, sheet, language }) => {
-      if (printer !== null) await printPage(layOutTestPage(language), { printer, paper, sheet, language }, findDriver(drivers, printer));
+      if (printer !== null) await printPage(drivers, printer, layOutTestPage(language), { paper, sheet, language });
     }),
 
     createSite: route('anyone', z.strictObject({ site: newSiteSchema, choices }), async ({ site, choices }) => {
@@ -145,14 +143,14 @@ export function createAssistantRoutes({ pdf, drivers, documentsFolder, chooseFol
     printFirstSheet: route('anyone', noArgument, async () => {
       const { sheet, sheetSize, choices } = requireFinished();
       const { printer, paper, language } = choices;
-      if (printer !== null)
-        await printPage(layOutRecoverySheet(sheet, language), { printer, paper, sheet: sheetSize, language }, findDriver(drivers, printer));
+      if (printer !== null) await printPage(drivers, printer, layOutRecoverySheet(sheet, language), { paper, sheet: sheetSize, language });
     }),
     /** Saves the recovery sheet as a PDF, and returns its path. */
     saveFirstSheet: route('anyone', noArgument, async () => {
       const { sheet, sheetSize, installation, choices } = requireFinished();
       const { language } = choices;
-      const { document } = await renderSlips([layOutRecoverySheet(sheet, language)], { paper: 'sheet', sheet: sheetSize, language }, pdf);
+      const slip = layOutRecoverySheet(sheet, language);
+      const { document } = await renderSlips([slip], { paper: 'sheet', sheet: sheetSize, language }, drivers.renderPdf);
       return writeWithUniqueName(documentsFolder(), `recovery-sheet-${installation.site}.pdf`, document);
     }),
     startSelling: route('anyone', noArgument, () => onFinish(requireFinished().installation)),

@@ -38,15 +38,15 @@ export async function runAssistant(log: (line: string) => void): Promise<Install
   window.setMenu(null);
   showZoomed(window);
   const printPage = new HiddenPage();
-  const pdf = createPdfRenderer(printPage);
+  const renderPdf = createPdfRenderer(printPage);
   // The printers are saved together with the site, which does not exist yet.
   const spooler = new ReceiptSpooler({ printers: [], jobs: [], save: async () => {}, encodeBand });
   return new Promise((resolve) => {
     const routes = createAssistantRoutes({
-      pdf,
       drivers: {
-        system: createSystemDriver(pdf, new SystemSpooler(new HiddenPage(), new HiddenPage())),
-        receipt: { spooler, document: createBitmapRenderer(printPage) },
+        system: createSystemDriver(renderPdf, new SystemSpooler(new HiddenPage(), new HiddenPage())),
+        receipt: { spooler, render: createBitmapRenderer(printPage) },
+        renderPdf,
       },
       documentsFolder: () => app.getPath('documents'),
       chooseFolder: async () => (await dialog.showOpenDialog(window, { properties: ['openDirectory'] })).filePaths[0],

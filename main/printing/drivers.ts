@@ -1,0 +1,48 @@
+import { isPrinterUsable } from '../../shared/api/printing';
+import { isReceiptPrinter, type Proof } from '../../shared/api/receiptPrinter';
+import type { Language } from '../../shared/i18n/languages';
+import { appError } from '../../shared/i18n/messages';
+import type { ReceiptSpooler } from './escpos/spooler';
+import { type DocumentRenderer, type PageFormat, renderOnRoll, renderSlips } from './pages';
+import { layOutTestPage } from './singlePages';
+import type { Slip } from './slip';
+import type { Spooler } from './spooler';
+
+export interface Driver<S extends Spooler = Spooler> {
+  readonly spooler: S;
+  /** Renders pages in the spooler's document format. */
+  readonly render: DocumentRenderer;
+}
+
+/** The ways in which this machine can print: on the system's printers, on receipt printers, and to a PDF file. */
+export interface Drivers {
+  readonly system: Driver;
+  readonly receipt: Driver<ReceiptSpooler>;
+  readonly renderPdf: DocumentRenderer;
+}
+
+export function findDriver({ system, receipt }: Drivers, printer: string): Driver {
+  return isReceiptPrinter(printer) ? receipt : system;
+}
+
+/**
+ * Sends one page straight to a printer, without the print queue, which would keep the page on disk.
+ * @throws AppError if the printer does not accept it
+ */
+export async function printPage(drivers: Drivers, printer: string, page: Slip, format: PageFormat): Promise<void> {
+  const { spooler, render } = findDriver(drivers, printer);
+  // A receipt printer would hold the page until its fault is cleared, with no way to cancel it.
+  const view = (await drivers.receipt.spooler.printers()).find(({ name }) => name === printer);
+  if (view !== undefined && !isPrinterUsable(view.state)) throw appError('printer_not_ready', view.label);
+  const name = `quorum-kiosk-page-${process.pid}-${Date.now()}`;
+  const result = await spooler.submit({ name, printer, ...(await renderSlips([page], format, render)) });
+  if (result.kind !== 'accepted') throw appError('page_not_taken', printer, result.kind === 'refused' ? result.detail : '');
+}
+
+/**
+ * Prints the test page on a receipt printer, and returns the proof that the printer gives.
+ * @throws AppError if the printer is not ready, or stops before the page is out
+ */
+export function testReceiptPrinter({ receipt }: Drivers, printer: string, language: Language): Promise<Proof> {
+  return receipt.spooler.test(printer, (roll) => renderOnRoll([layOutTestPage(language)], roll, receipt.render));
+}
