@@ -22,6 +22,8 @@ export default defineConfig({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
   workers: Math.max(1, displays.length),
+  // Hand out single tests instead of whole files, so that no worker is idle while another one finishes a long file.
+  fullyParallel: true,
   // Playwright does not retry, because scripts/test.mjs reruns failed tests itself and reports those that then pass as flaky.
   retries: 0,
   // The timeouts are generous, because up to ten windows share two cores. Only a test that hangs should time out.
@@ -32,7 +34,7 @@ export default defineConfig({
   reporter: [['list'], ['json', { outputFile: 'test-results/e2e.json' }]],
   projects: [
     // These tests all build in release/, so only one of them can run at a time.
-    { name: 'packages', testMatch: 'packages/*.spec.ts', workers: 1 },
+    { name: 'packages', testMatch: 'packages/*.spec.ts', workers: 1, fullyParallel: false },
     { name: 'electron', testIgnore: 'packages/**', ...(chromium === null ? {} : { grep: /@electron|exploits/ }) },
     ...(chromium === null
       ? []

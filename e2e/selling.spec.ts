@@ -9,9 +9,6 @@ import { openFlow, retireKiosk } from './helpers/flows';
 import { KeyboardUser } from './helpers/keys';
 import { readText, scanCodes, verifyCode, whyNoPdfTools } from './helpers/paper';
 
-// This is the only spec that `npm test` runs, so spread its tests over the workers.
-test.describe.configure({ mode: 'parallel' });
-
 test('golden path: four clicks from an event to printed tickets, visible at every kiosk', async ({ cluster }) => {
   await cluster.openSite(1, 2, 3);
   const page = cluster.page(1);
