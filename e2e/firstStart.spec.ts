@@ -11,8 +11,8 @@ import { buildUnitFile, SYSTEMD_UNIT } from '../main/window/setup/supervisor';
 import { findFreePorts } from '../scripts/ports.mjs';
 import { localized } from '../shared/i18n/messages';
 import { resolveTestPage } from './harness/chromium';
-import { Cluster, expect, killApp, onlyInElectron, START_TIMEOUT_MS, unpackedProgram } from './harness/cluster';
-import { launch } from './harness/launch';
+import { Cluster, expect, killApp, onlyInElectron, START_TIMEOUT_MS } from './harness/cluster';
+import { buildAppCommand, launchApp } from './harness/launch';
 import { execOutput, ROOT, runProgram } from './harness/process';
 import { UserSystemd, whyNoUserSystemd } from './harness/userManager';
 import { call } from './helpers/api';
@@ -54,7 +54,6 @@ class Machine {
 
   private get environment(): Readonly<Record<string, string>> {
     return {
-      ELECTRON_RENDERER_URL: '',
       TMPDIR: this.cluster.folder,
       HOME: this.home,
       QUORUM_HOME: this.quorumHome,
@@ -65,13 +64,7 @@ class Machine {
   }
 
   async start(environment: Readonly<Record<string, string>> = {}): Promise<Instance> {
-    const program = unpackedProgram();
-    const app = await launch({
-      executablePath: program.executablePath,
-      chromiumSandbox: program.sandbox,
-      args: ['--lang=en-US', ...program.args, '--installed'],
-      env: { ...process.env, ...this.environment, ...environment } as Record<string, string>,
-    });
+    const app = await launchApp(['--installed'], { env: { ...this.environment, ...environment } });
     // Keep the process object now, because Playwright can't return it after the process has exited.
     this.child = app.process();
     const page = await resolveTestPage(app, await app.firstWindow());
@@ -82,9 +75,8 @@ class Machine {
 
   /** Runs the program and waits for it to exit. */
   async run(environment: Readonly<Record<string, string>>, ...args: readonly string[]): Promise<void> {
-    const { executablePath, args: baseArgs, sandbox } = unpackedProgram();
-    const allArgs = [...(sandbox ? [] : ['--no-sandbox']), ...baseArgs, '--installed', ...args];
-    await execFileAsync(executablePath, allArgs, { env: { ...process.env, ...this.environment, ...environment } });
+    const [program = '', ...allArgs] = buildAppCommand(['--installed', ...args]);
+    await execFileAsync(program, allArgs, { env: { ...process.env, ...this.environment, ...environment } });
   }
 
   async kill(): Promise<void> {

@@ -9,8 +9,8 @@ import { EMPTY_KEYRING } from '../main/site/keyring';
 import { findFreePorts } from '../scripts/ports.mjs';
 import type { OpenInvitation } from '../shared/commands/invite';
 import { resolveTestPage } from './harness/chromium';
-import { type Cluster, expect, killApp, test, unpackedProgram } from './harness/cluster';
-import { launch } from './harness/launch';
+import { type Cluster, expect, killApp, test } from './harness/cluster';
+import { launchApp } from './harness/launch';
 import { call } from './helpers/api';
 import { signInByTouch } from './helpers/boxOffice';
 import { button, createManager, goToScreen, openKioskWithShift, sellAndDismiss } from './helpers/clerk';
@@ -72,10 +72,8 @@ class Newcomers {
 
   /** Opens a kiosk's window, and signs in. `restarted` resolves when the program exits in order to restart. */
   async open(id: number) {
-    const { executablePath, args, sandbox } = unpackedProgram();
     const home = this.home(id);
-    const env = { ...process.env, ELECTRON_RENDERER_URL: '', TMPDIR: home, QUORUM_HOME: home, XDG_CONFIG_HOME: home };
-    const app = await launch({ executablePath, chromiumSandbox: sandbox, args: ['--lang=en-US', ...args, '--installed'], env });
+    const app = await launchApp(['--installed'], { env: { TMPDIR: home, QUORUM_HOME: home, XDG_CONFIG_HOME: home } });
     const child = app.process();
     this.windows.push(child);
     const page = await resolveTestPage(app, await app.firstWindow());

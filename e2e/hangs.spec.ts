@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { test as base, expect, type KioskWindow, onlyInElectron, runInPage, START_TIMEOUT_MS, unpackedProgram } from './harness/cluster';
-import { launch } from './harness/launch';
+import { test as base, expect, type KioskWindow, onlyInElectron, runInPage, START_TIMEOUT_MS } from './harness/cluster';
+import { ELECTRON_PATH, launchApp } from './harness/launch';
 import { Namespace } from './harness/namespace';
 import { openSoloKiosk, sell } from './helpers/clerk';
 import { listPdfs, readPrintedTickets } from './helpers/paper';
@@ -113,12 +113,10 @@ for (const [reason, options] of [
     try {
       await mkdir(disk);
       await mounts.run('mount -t tmpfs -o $2 none $1', disk, options);
-      const program = unpackedProgram();
       const executablePath = path.join(soloSite.folder, 'electron');
-      const command = [...mounts.commandPrefix, program.executablePath].map((word) => `'${word}'`);
+      const command = [...mounts.commandPrefix, ELECTRON_PATH].map((word) => `'${word}'`);
       await writeFile(executablePath, `#!/bin/sh\nexec ${command.join(' ')} "$@" > /dev/full\n`, { mode: 0o700 });
-      const args = [...program.args, ...soloSite.kioskArgs(1, path.join(disk, 'data'))];
-      app = await launch({ executablePath, args, env: { ...process.env, TMPDIR: disk } as Record<string, string> });
+      app = await launchApp(soloSite.kioskArgs(1, path.join(disk, 'data')), { env: { TMPDIR: disk }, executablePath });
       const page = await app.firstWindow();
       await expect(page.getByText(reason)).toBeVisible({ timeout: START_TIMEOUT_MS });
       await mounts.run('mount -o remount,rw,nr_inodes=10000 $1', disk);

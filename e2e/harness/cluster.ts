@@ -1,15 +1,13 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { createRequire } from 'node:module';
 import { test as base, expect as baseExpect, type ElectronApplication, type Page } from '@playwright/test';
 import { cupsSkipReason, TestCupsServer } from '../../main/printing/testing/cups';
 import { isRunning, killProcess, wasKilled } from '../../scripts/setup/processes.mjs';
-import { hasSandbox } from '../../scripts/start/sandbox.mjs';
 import { writeSeasonFile } from '../../scripts/start/season.mjs';
 import { resolveTestPage } from './chromium';
 import { runInKioskThread } from './kioskThread';
-import { launch } from './launch';
-import { ROOT, TestProcess } from './process';
+import { buildAppCommand, launchApp } from './launch';
+import { TestProcess } from './process';
 import { removeFolder, Site } from './site';
 
 /** The time limit for a window to start. It is long because three may start at once on a busy machine with a cold disk cache. */
@@ -17,17 +15,6 @@ export const START_TIMEOUT_MS = 60_000;
 
 /** An `expect` with the same timeout as in playwright.config.ts. It is set here too, because the demo runs without that file. */
 export const expect = baseExpect.configure({ timeout: 60_000 });
-
-export interface Program {
-  readonly executablePath: string;
-  readonly args: readonly string[];
-  readonly sandbox: boolean;
-}
-
-export function unpackedProgram(): Program {
-  const executablePath = createRequire(import.meta.url)('electron') as unknown as string;
-  return { executablePath, args: [ROOT], sandbox: hasSandbox(executablePath) };
-}
 
 export interface KioskWindow {
   readonly id: number;
@@ -40,13 +27,9 @@ export interface KioskWindow {
 export class Cluster extends Site {
   private readonly windows = new Map<number, KioskWindow>();
 
-  protected constructor(private readonly electron = unpackedProgram()) {
-    super();
-  }
-
   /** `args` are the arguments for `site create` that define the events. */
-  static make(args: readonly string[], kiosks = 5, members = 3, program?: Program): Promise<Cluster> {
-    return new Cluster(program).createFiles({ name: 'e2e', args, kiosks, members });
+  static make(args: readonly string[], kiosks = 5, members = 3): Promise<Cluster> {
+    return new Cluster().createFiles({ name: 'e2e', args, kiosks, members });
   }
 
   kiosk(id: number): KioskWindow {
@@ -59,14 +42,8 @@ export class Cluster extends Site {
 
   /** Opens a kiosk's window, and resolves when its page is visible. `layout` has the switches for its size or position. */
   async open(id: number, layout = ['--window-width=1280', '--window-height=800']): Promise<KioskWindow> {
-    const { executablePath, args, sandbox } = this.electron;
-    const app = await launch({
-      executablePath,
-      chromiumSandbox: sandbox,
-      args: ['--lang=en-US', ...layout, ...args, ...this.kioskArgs(id)],
-      // A killed Chromium leaves temporary files. They are deleted with the test's folder.
-      env: { ...process.env, ELECTRON_RENDERER_URL: '', TMPDIR: this.folder } as Record<string, string>,
-    });
+    // A killed Chromium leaves temporary files. They are deleted with the test's folder.
+    const app = await launchApp(this.kioskArgs(id), { switches: layout, env: { TMPDIR: this.folder } });
     const child = app.process();
     const electronPage = await app.firstWindow();
     // Register the window before waiting for its page, so that `remove` kills it even if the wait fails.
@@ -93,9 +70,7 @@ export class Cluster extends Site {
 
   /** Starts the app for a kiosk whose window is open already. Resolves when the new process has ended. */
   async startSecondInstance(id: number): Promise<{ readonly status: number | string; readonly stderr: string }> {
-    const { executablePath, args, sandbox } = this.electron;
-    const command = [executablePath, ...args, ...this.kioskArgs(id), ...(sandbox ? [] : ['--no-sandbox'])];
-    const secondProcess = new TestProcess(command, { env: { ...process.env, TMPDIR: this.folder } });
+    const secondProcess = new TestProcess(buildAppCommand(this.kioskArgs(id)), { env: { ...process.env, TMPDIR: this.folder } });
     return { status: await secondProcess.ended, stderr: secondProcess.stderr };
   }
 
