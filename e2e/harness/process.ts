@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 
 export const ROOT = path.resolve(import.meta.dirname, '../..');
 export const BUILD_FOLDER = path.join(ROOT, 'out/main');
+const CODE_CACHE = path.join(ROOT, 'e2e/harness/codeCache.cjs');
 
 /** The line that a kiosk prints when it accepts clients. */
 export const READY_PATTERN = /^ready \{/;
@@ -16,6 +17,14 @@ export type Command = readonly string[];
 /** Returns the command that starts a subcommand of the command-line program, such as `kiosk`, `client` or `site`. */
 export function programCommand(name: string, programs = BUILD_FOLDER): Command {
   return [process.execPath, path.join(programs, 'cli.js'), name];
+}
+
+/** Returns the environment for a `programCommand`, with `overrides` added. It makes the program start faster, and changes nothing else. */
+export function programEnvironment(overrides: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv {
+  // The programs trust no certificate authority, but Node would parse these certificates at each start, which can take 70 ms.
+  const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env;
+  if (env.QK_CODE_CACHE !== undefined) env.NODE_OPTIONS = `${env.NODE_OPTIONS ?? ''} --require ${JSON.stringify(CODE_CACHE)}`;
+  return { ...env, ...overrides };
 }
 
 /**

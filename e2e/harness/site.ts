@@ -13,7 +13,7 @@ import type { OkResponse } from '../../shared/commands';
 import type { StatusResponse } from '../../shared/commands/status';
 import type { SiteFile } from '../../shared/domain/site';
 import type { Hosts } from './hosts';
-import { BUILD_FOLDER, type Command, execOutput, type ProgramRun, programCommand, TestProcess } from './process';
+import { BUILD_FOLDER, type Command, type ProgramRun, programCommand, programEnvironment, TestProcess } from './process';
 
 const ATTEMPTS_MAX = 20;
 const CONVERGE_TIMEOUT_MS = 60_000;
@@ -71,7 +71,9 @@ export class Site {
     const { name = 'test', kiosks = 5, members = Math.min(3, kiosks), events = ['match=100:1200'] } = options;
     const { args = events.flatMap((event) => ['--event', event]) } = options;
     const sizeArgs = ['--kiosks', String(kiosks), '--members', String(members)];
-    await execOutput(...siteCommand, 'create', this.siteFolder, '--site', name, ...sizeArgs, ...args);
+    const command = [...siteCommand, 'create', this.siteFolder, '--site', name, ...sizeArgs, ...args];
+    const { status, stderr } = await new TestProcess(command, { env: programEnvironment() }).finish();
+    if (status !== 0) throw new Error(`the site was not created: ${stderr}`);
     await assignFreePorts(this.siteFile);
     return this;
   }
@@ -113,10 +115,7 @@ export class Site {
   launch(kiosk: number, { wrapper = [], env = {}, args = [] }: LaunchOptions = {}): TestProcess {
     const command = [...programCommand('kiosk', this.programs), ...this.kioskArgs(kiosk), '--headless', ...args];
     // Run the kiosk outside the checkout, as it would run when started by a service or a desktop icon.
-    const child = new TestProcess([...this.wrapper(kiosk), ...wrapper, ...command], {
-      cwd: this.folder,
-      env: { ...process.env, ...env },
-    });
+    const child = new TestProcess([...this.wrapper(kiosk), ...wrapper, ...command], { cwd: this.folder, env: programEnvironment(env) });
     this.launches.push({ kiosk, process: child });
     return child;
   }
@@ -154,7 +153,7 @@ export class Site {
 
   /** Runs one of the product's programs to its end, whatever its exit status is. */
   async runProgram(name: string, args: readonly string[], input = ''): Promise<ProgramResult> {
-    const run = await new TestProcess([...programCommand(name, this.programs), ...args], { input }).finish();
+    const run = await new TestProcess([...programCommand(name, this.programs), ...args], { input, env: programEnvironment() }).finish();
     return { ...run, responses: run.stdout.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line)] : [])) };
   }
 

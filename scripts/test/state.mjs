@@ -11,6 +11,8 @@ if (process.platform === 'darwin') process.env.TMPDIR = '/private/tmp';
 if (!path.basename(process.env.XDG_STATE_HOME ?? '').startsWith(FOLDER_PREFIX)) {
   const folder = mkdtempSync(path.join(os.tmpdir(), FOLDER_PREFIX));
   process.env.XDG_STATE_HOME = folder;
+  // See e2e/harness/codeCache.cjs.
+  process.env.QK_CODE_CACHE = mkdtempSync(path.join(folder, 'code-'));
   if (process.platform === 'win32') process.env.LOCALAPPDATA = folder;
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
 }

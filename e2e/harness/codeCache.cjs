@@ -1,0 +1,44 @@
+/**
+ * A V8 code cache for the programs that tests start, loaded with `node --require`. A test run starts them about a thousand times, and a
+ * fifth of each start is spent on compiling. Node's own NODE_COMPILE_CACHE does not help: it needs Node 22, and is not written by a process
+ * that is killed.
+ *
+ * The cache is in the folder QK_CODE_CACHE, which lasts for one test run. Each subcommand has its own entries.
+ */
+
+const { existsSync, linkSync, readFileSync, writeFileSync } = require('node:fs');
+const Module = require('node:module');
+const path = require('node:path');
+const { Script } = require('node:vm');
+
+/** V8 compiles a function when it is first called, so a kiosk saves its code only after it has had time to link and sell. */
+const WARM_UP_MS = 2_000;
+
+/** The scripts that were not in the cache, keyed by their cache files. @type {Map<string, Script>} */
+const unsavedScripts = new Map();
+
+require.extensions['.js'] = (loadedModule, filename) => {
+  const cacheFile = path.join(process.env.QK_CODE_CACHE ?? '', encodeURIComponent(`${process.argv[2]} ${filename}`));
+  const cachedData = existsSync(cacheFile) ? readFileSync(cacheFile) : undefined;
+  const script = new Script(Module.wrap(readFileSync(filename, 'utf8')), { filename, cachedData });
+  if (cachedData === undefined) unsavedScripts.set(cacheFile, script);
+  const { exports } = loadedModule;
+  script.runInThisContext().call(exports, exports, Module.createRequire(filename), loadedModule, filename, path.dirname(filename));
+};
+
+function saveScripts() {
+  for (const [cacheFile, script] of unsavedScripts) {
+    const draft = `${cacheFile}.${process.pid}`;
+    try {
+      writeFileSync(draft, script.createCachedData());
+      // Link rather than rename, because tests that kill a kiosk at its nth `rename` would count this call.
+      linkSync(draft, cacheFile);
+    } catch {
+      // Another process was first, or the test run is over.
+    }
+  }
+  unsavedScripts.clear();
+}
+
+setTimeout(saveScripts, WARM_UP_MS).unref();
+process.on('exit', saveScripts);
