@@ -6,6 +6,7 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import { BUY_TIMEOUT_MS } from '../../shared/commands/fields';
 import { skipBecause } from '../../shared/testing/skip';
 import { Connections } from './connections';
+import { Hosts } from './hosts';
 import { type LaunchOptions, Site, type SiteOptions } from './site';
 
 export const THREE_KIOSKS = [1, 2, 3] as const;
@@ -19,6 +20,13 @@ export type Role = 'leader' | 'follower';
 /** Returns `value` unless it is a string. A string is the reason why the test can't run on this machine, and skips the test. */
 export function valueOrSkip<T>(context: TestContext, value: T | string): T {
   return typeof value === 'string' ? skipBecause(context, value) : value;
+}
+
+/** Returns a host for each of these ids, until the test ends. Skips the test if this machine can't create them. */
+export async function openHosts(context: TestContext, ids: readonly number[]): Promise<Hosts> {
+  const hosts = valueOrSkip(context, await Hosts.open(ids));
+  context.onTestFinished(() => hosts.close());
+  return hosts;
 }
 
 /** The site of a live test. It records the sales that its kiosks acknowledge, and is removed when the test ends. */
@@ -39,7 +47,7 @@ export class LiveSite extends Site {
     return new LiveSite().createFiles(options);
   }
 
-  /** Creates a site, starts kiosks 1 to 3, and sells tickets 1 to 3: one at each kiosk. */
+  /** Creates a site, starts its members, and sells one ticket at each. By default these are kiosks 1 to 3. */
   static async open(options?: SiteOptions): Promise<LiveSite> {
     return (await LiveSite.create(options)).startSelling();
   }
@@ -49,8 +57,9 @@ export class LiveSite extends Site {
   }
 
   async startSelling(options?: LaunchOptions): Promise<this> {
-    await this.startAll(THREE_KIOSKS, options);
-    for (const kiosk of THREE_KIOSKS) await this.sellWithRetry(kiosk);
+    const { members } = await this.readSite();
+    await this.startAll(members, options);
+    for (const kiosk of members) await this.sellWithRetry(kiosk);
     return this;
   }
 

@@ -48,15 +48,13 @@ it('a kiosk sells on while its backup drive hangs or fails, and backs up again a
   const site = await DiskSite.make(1, valueOrSkip(context, await Namespace.open()));
   // The stick is the disk of a kiosk that does not exist.
   const stick = 9;
-  const reason = await site.mount(stick, 'EIO');
-  if (reason !== null) valueOrSkip(context, reason);
+  valueOrSkip(context, await site.mount(stick, 'EIO'));
   const expectState = (state: object) => expect.poll(() => site.ask(1, { op: 'backups' })).toMatchObject(state);
   const chooseStick = async () => {
     await site.askUntilOk(1, { op: 'backups', target: site.dataFolder(stick) });
     await expectState({ isRunning: false, error: null });
   };
-  await site.start(1);
-  await site.sellWithRetry(1);
+  await site.startSelling();
   await chooseStick();
 
   await site.freezeDisk(stick);
@@ -81,8 +79,7 @@ it('a kiosk sells on while its backup drive is full, and keeps the last good bac
   const site = await DiskSite.make(1, mounts);
   const stick = path.join(site.folder, 'stick');
   await mounts.run('mkdir $1; mount -t tmpfs -o size=4k none $1', stick);
-  await site.start(1);
-  await site.sellWithRetry(1);
+  await site.startSelling();
   // The stick has room for one page, which the first backup takes.
   for (const error of [null, { code: 'backup_target_full' }]) {
     await site.askUntilOk(1, { op: 'backups', target: stick });

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { rm } from 'node:fs/promises';
+import { open, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it, type TestContext } from 'vitest';
 import { DiskSite } from '../../e2e/harness/diskSite';
@@ -66,7 +66,7 @@ const CASES: readonly (readonly [DiskFailure, Role])[] = [
 ];
 
 it('a kiosk whose disk hangs says so soon, and sells again when the disk is back; the others continue', async (context) => {
-  const site = await startWithSlowFile(context, 'journal-000001.db', 20_000, '40');
+  const site = await startWithSlowFile(context, 'journal-000001.db', 8_000, '40');
   for (const kiosk of THREE_KIOSKS) await site.sellWithRetry(kiosk);
   await site.whileSelling([1], async () => {
     await site.expectStatus(3, HUNG_DISK_STATUS);
@@ -91,6 +91,21 @@ it('stop ends a kiosk within 10 s although a file operation never returns', asyn
   expect(await site.ask(1, { op: 'stop' })).toMatchObject({ ok: true });
   await expect.poll(() => kiosk.hasEnded, { timeout: 10_000 }).toBe(true);
   expect(await kiosk.ended).toBe('SIGALRM');
+});
+
+it('a kiosk sells while a read of its site file hangs', async (context) => {
+  if (process.platform === 'win32') skipBecause(context, 'needs mkfifo');
+  const site = await LiveSite.open({ kiosks: 1 });
+  execFileSync('mkfifo', [`${site.siteFile}.pipe`]);
+  await rename(`${site.siteFile}.pipe`, site.siteFile);
+  // Opening the FIFO for writing resolves once the kiosk has opened it for reading.
+  const pipe = await open(site.siteFile, 'w');
+  context.onTestFinished(() => pipe.close());
+  expect(await site.buy(1, 'during')).toMatchObject({ tickets: [2] });
+  // add_kiosk also reads the site file. If each of these requests started its own read, they would block all four of Node's I/O threads.
+  const responses = await Promise.all([6, 7, 8, 9].map((kiosk) => site.ask(1, { op: 'add_kiosk', kiosk })));
+  for (const response of responses) expect(response).toMatchObject({ reason: 'unknown_kiosk' });
+  expect(await site.buy(1, 'after')).toMatchObject({ tickets: [3] });
 });
 
 it('a kiosk still answers if its disk hangs for so long that writes to the page cache wait, too', async (context) => {

@@ -10,7 +10,7 @@ import { scan } from '../storage/line';
 
 /** Runs scenarios from the simulator against real kiosks, with real processes, sockets and files. */
 
-/** How many other sales are made between a sale and its cancel. These are too many for one page of the log. */
+/** How many other sales are made between a sale and its cancel. These are too many bytes for one page of the log. */
 const SALES_BEFORE_CANCEL = 600;
 
 let site: LiveSite;
@@ -153,7 +153,7 @@ describe('a repeated request', () => {
       const id = `unheard-${round}`;
       await site.kill(laggard);
       expect(await site.buy(follower, id, { n: 2 })).toMatchObject({ ok: true });
-      await site.sell(follower, SALES_BEFORE_CANCEL);
+      await site.sellUpTo(follower, site.sold.size + SALES_BEFORE_CANCEL, 20);
       expect(await site.ask(follower, { op: 'cancel', target: id })).toMatchObject({ ok: true });
       await site.start(laggard);
       let response = await site.buy(laggard, id, { n: 2 });
@@ -253,7 +253,13 @@ describe('members and leaders', () => {
     await expect.poll(() => site.buy(leader, 'on-waking')).toMatchObject({ ok: true, tickets: [9] });
   });
 
-  it('S31 and S32: leadership can be handed over, and the leader removed; a kiosk that was away is told of its removal', async () => {
+  it('S31 to S33: an addition can be withdrawn, leadership handed over, and the leader removed; a kiosk that was away is told', async () => {
+    const addRequest = site.ask(1, { op: 'add_kiosk', kiosk: 4, timeoutMs: 20_000 });
+    // Poll, because the removal is refused with `unknown_kiosk` until the request to add kiosk 4 has arrived.
+    await expect.poll(() => site.changeMembership(2, 'remove', 4)).toMatchObject({ ok: true });
+    expect(await addRequest).toMatchObject({ ok: false, reason: 'withdrawn' });
+    expect(await site.changeMembership(2, 'remove', 4)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
+
     await site.start(4);
     expect(await site.ask(1, { op: 'add_kiosk', kiosk: 4 })).toMatchObject({ ok: true, members: [1, 2, 3, 4] });
     const [leader, follower] = await site.orderByRole('leader');
@@ -281,13 +287,5 @@ describe('members and leaders', () => {
     await site.start(leader);
     await expect.poll(() => site.ask(survivor, { op: 'add_kiosk', kiosk: leader })).toMatchObject({ ok: true });
     expect(await site.buy(leader)).toMatchObject({ ok: true });
-  });
-
-  it('S33: a waiting addition can be withdrawn at another kiosk', async () => {
-    const addRequest = site.ask(1, { op: 'add_kiosk', kiosk: 4, timeoutMs: 20_000 });
-    // Poll, because the removal is refused with `unknown_kiosk` until the request to add kiosk 4 has arrived.
-    await expect.poll(() => site.changeMembership(2, 'remove', 4)).toMatchObject({ ok: true });
-    expect(await addRequest).toMatchObject({ ok: false, reason: 'withdrawn' });
-    expect(await site.changeMembership(2, 'remove', 4)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 });

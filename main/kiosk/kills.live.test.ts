@@ -99,8 +99,7 @@ describe('kill -9 at every step (S11)', () => {
       let n = 1;
       while (await killDuringStartup(site, { call, n })) n += 1;
       expect(n).toBeGreaterThan(1);
-      await site.start(1);
-      await site.sellWithRetry(1);
+      await site.startSelling();
       if (call === 'fsync') await site.wipe(1);
     }
     await site.sell(1, 3);
@@ -109,16 +108,14 @@ describe('kill -9 at every step (S11)', () => {
 
   it('during a restart and a snapshot: no sale is lost', async () => {
     const site = await DiskSite.make(1);
-    await site.start(1);
-    await site.sellWithRetry(1);
+    await site.startSelling();
     await site.sellUpTo(1, SNAPSHOT_COMMANDS - SALES_BEFORE_SNAPSHOT);
     await site.kill(1);
     const restore = await site.save(1);
     const promisedBallot = await site.readPromisedBallot(1);
 
     const traceFile = path.join(site.dataFolder(1), '..', 'steps');
-    await site.start(1, withSyscallLog(traceFile));
-    await site.sellWithRetry(1);
+    await site.startSelling(withSyscallLog(traceFile));
     await site.sell(1, SALES_BEFORE_SNAPSHOT - 1);
     // The snapshot's last two steps delete the journal's first segment and sync the folder. Later writes of the idle kiosk are left out.
     const readSnapshotSteps = async () => {
@@ -153,9 +150,8 @@ describe('kill -9 at every step (S11)', () => {
       await expectPromiseKept(site, 1, promisedBallot, stepLabel);
       const acknowledgedSales = new Map(site.sold);
       const unknownCount = site.unknown.size;
-      await site.start(1);
-      await site.sellWithRetry(1);
-      const soldInLog = (await site.show(1)).state.events[0]!.sold;
+      await site.startSelling();
+      const soldInLog = (await site.firstEvent(1)).sold;
       expect(soldInLog, stepLabel).toBeGreaterThanOrEqual(acknowledgedSales.size + 1);
       expect(soldInLog, stepLabel).toBeLessThanOrEqual(acknowledgedSales.size + 1 + unknownCount);
       // A repeat of the newest requests gets the same answers.

@@ -4,8 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
-import { Hosts } from '../../e2e/harness/hosts';
-import { LiveSite, valueOrSkip } from '../../e2e/harness/liveSite';
+import { LiveSite, openHosts } from '../../e2e/harness/liveSite';
 import { findEndpoint } from '../client/address';
 import { Connection } from '../client/connection';
 
@@ -29,8 +28,7 @@ const setHosts = (host: (kiosk: number) => string) =>
   site.editSite((file) => ({ ...file, kiosks: file.kiosks.map((kiosk) => ({ ...kiosk, host: host(kiosk.id) })) }));
 
 it('a site of three machines works despite firewalls, unknown names and old addresses', async (context) => {
-  const machines = valueOrSkip(context, await Hosts.open([1, 2, 3, 4]));
-  context.onTestFinished(() => machines.close());
+  const machines = await openHosts(context, [1, 2, 3, 4]);
   site.wrapper = (kiosk) => machines.on(kiosk);
   await setHosts((kiosk) => `gate-${kiosk}`);
   // At first each hosts file has only Debian's entry for the machine itself, as before the network is up.
@@ -60,7 +58,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   await machines.renumber('10.77.1');
   const { kiosks } = await setHosts((kiosk) => `10.77.1.${kiosk}`);
   // An attacker opens a hundred idle connections to each kiosk before the kiosks can link.
-  const [program = '', ...args] = [...machines.on(4), process.execPath, '-e', FLOOD_SCRIPT, JSON.stringify(kiosks)];
+  const [program = '', ...args] = [...machines.on(4), process.execPath, '-e', FLOOD_SCRIPT, JSON.stringify(kiosks.slice(0, 3))];
   const attacker = spawn(program, args, { stdio: 'ignore' });
   try {
     await site.startAll([1, 2, 3]);
@@ -81,8 +79,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
 });
 
 it('two members that swap addresses find each other through the third, and a missing link is a warning', async (context) => {
-  const machines = valueOrSkip(context, await Hosts.open([1, 2, 3]));
-  context.onTestFinished(() => machines.close());
+  const machines = await openHosts(context, [1, 2, 3]);
   await site.placeOn(machines);
   for (const kiosk of [1, 2, 3]) await machines.drop(kiosk, 'INPUT -p udp');
   await site.startSelling();

@@ -47,23 +47,6 @@ describe('three headless kiosks', () => {
     expect(show).toMatchObject({ confirmed: true, firstSlot: 1, state: { members: [1, 2, 3] }, log: { length: 1 } });
   });
 
-  it('answer several lines of a prompt at a time, which exits with the highest status', async () => {
-    const site = await LiveSite.open();
-    const run = await site.runClient(2, [], { input: 'buy 1\nbuy two\n\nshow --last 1\nhelp\nbuy 101\nbuy 1 nowhere\n' });
-    const byLine = [...run.responses].sort((a, b) => a.line - b.line);
-    expect(byLine.map(({ line, op, ok }) => [line, op, ok])).toEqual([
-      [1, 'buy', true],
-      [2, 'buy', false],
-      [4, 'show', true],
-      [5, 'help', true],
-      [6, 'buy', false],
-      [7, 'buy', false],
-    ]);
-    for (const response of byLine) if (response.op === 'buy') expect(response).toHaveProperty('requestId');
-    expect(run.status).toBe(2);
-    expect(run.stdout.split('\n').filter((line) => line !== '' && !line.startsWith('{'))).toEqual([]);
-  });
-
   it('can add kiosk 4 with progress, and remove one; a dead new kiosk stops nobody', async () => {
     const site = await LiveSite.open();
     const timedOutRun = await site.runClient(1, ['add_kiosk', '4', '--timeout', '500']);
@@ -93,7 +76,7 @@ describe('three headless kiosks', () => {
     expect(await site.runJsonCommand(3, 'add_kiosk 99')).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 
-  it('hand over leadership on SIGTERM and stop, and end at once on exit', async () => {
+  it('hand over leadership on SIGTERM and stop, and end at once on exit; S21: the last one refuses sales at once', async () => {
     const site = await LiveSite.open();
     const [leader, follower, otherFollower] = await site.orderByRole('leader');
     expect(await site.kill(leader, 'SIGTERM')).toBe(0);
@@ -102,27 +85,43 @@ describe('three headless kiosks', () => {
     const exitRun = await site.runClient(otherFollower, ['exit']);
     expect(exitRun).toMatchObject({ status: 0, responses: [{ ok: true, op: 'exit', line: 1 }] });
     expect(await site.process(otherFollower).ended).toBe('SIGKILL');
+    await site.sellWithRetry(leader);
     const stopRun = await site.runClient(follower, ['stop']);
     expect(stopRun).toMatchObject({ status: 0, responses: [{ ok: true, op: 'stop' }] });
     expect(await site.process(follower).ended).toBe(0);
-  });
 
-  it('S21: refuse sales when alone, without waiting for their timeout, and show their last known state', async () => {
-    const site = await LiveSite.open();
-    await Promise.all([site.kill(2), site.kill(3)]);
-    await site.expectStatus(1, { majority: false });
+    await site.expectStatus(leader, { majority: false });
     // The request's timeout exceeds the test's own, so the refusal must come early. pendingRequests.test.ts checks the exact limit of one
     // second with a simulated clock.
-    const refusal = await site.runJsonCommand(1, 'buy 1 --timeout 3600000');
+    const refusal = await site.runJsonCommand(leader, 'buy 1 --timeout 3600000');
     expect(refusal).toMatchObject({
       exit: 1,
       ok: false,
       reason: 'no_majority',
       message: expect.stringContaining('reaches 1 of 3 members'),
     });
-    expect(await site.runJsonCommand(1, 'show')).toMatchObject({ ok: true, confirmed: false, ageSeconds: expect.any(Number) });
-    await site.start(3);
-    await site.sellWithRetry(1);
+    expect(await site.runJsonCommand(leader, 'show')).toMatchObject({ ok: true, confirmed: false, ageSeconds: expect.any(Number) });
+    await site.start(follower);
+    await site.sellWithRetry(leader);
+  });
+});
+
+describe('the prompt', () => {
+  it('answers several lines at a time, and exits with the highest status', async () => {
+    const site = await LiveSite.open({ kiosks: 1 });
+    const run = await site.runClient(1, [], { input: 'buy 1\nbuy two\n\nshow --last 1\nhelp\nbuy 101\nbuy 1 nowhere\n' });
+    const byLine = [...run.responses].sort((a, b) => a.line - b.line);
+    expect(byLine.map(({ line, op, ok }) => [line, op, ok])).toEqual([
+      [1, 'buy', true],
+      [2, 'buy', false],
+      [4, 'show', true],
+      [5, 'help', true],
+      [6, 'buy', false],
+      [7, 'buy', false],
+    ]);
+    for (const response of byLine) if (response.op === 'buy') expect(response).toHaveProperty('requestId');
+    expect(run.status).toBe(2);
+    expect(run.stdout.split('\n').filter((line) => line !== '' && !line.startsWith('{'))).toEqual([]);
   });
 });
 
@@ -156,7 +155,7 @@ describe('the log file', () => {
 
 describe('wrong input', () => {
   it('is explained: an event, a site file, keys, a second process', async () => {
-    const site = await LiveSite.create();
+    const site = await LiveSite.create({ members: 1 });
     /** Runs a kiosk that is expected to refuse to start. */
     const runKiosk = (kiosk: number) => site.runProgram('kiosk', [...site.kioskArgs(kiosk), '--headless']);
     expect(await site.runJsonCommand(1, 'buy 1')).toMatchObject({
@@ -184,9 +183,9 @@ describe('wrong input', () => {
     expect(await runKiosk(5)).toMatchObject({ status: 1, stderr: expect.stringMatching(/site\.json.*events\[0\]\.capacity/) });
     await writeFile(site.siteFile, '{ "site": ');
     expect(await runKiosk(5)).toMatchObject({ status: 1, stderr: expect.stringMatching(/not valid JSON/) });
-    // The running kiosks were not affected.
+    // The running kiosk was not affected.
     await writeFile(site.siteFile, JSON.stringify(originalSite));
-    expect((await site.runClient(2, ['buy', '1'])).status).toBe(0);
+    expect((await site.runClient(1, ['buy', '1'])).status).toBe(0);
   });
 
   it('a client reaches a kiosk whose data folder has a long path', async () => {

@@ -22,6 +22,16 @@ async function continueWithoutThird(): Promise<void> {
   await expect.poll(async () => (await site.status(1)).notSelling).toBeNull();
 }
 
+/** Checks that kiosk 3 remembers its `reason` for not selling when all kiosks are killed and it is restarted alone. */
+async function expectToRemember(reason: RegExp): Promise<void> {
+  await start(3);
+  await expect.poll(async () => (await site.status(3)).notSelling, { timeout: 20_000, interval: 5 }).toMatch(reason);
+  await site.killKiosks([3, 1, 2]);
+  await start(3);
+  expect(await site.buy(3, 'twice')).toMatchObject({ ok: false });
+  await expect.poll(async () => (await site.status(3)).notSelling).toMatch(reason);
+}
+
 beforeEach(async () => {
   site = await LiveSite.create({ events: ['match=200:1200'], kiosks: 3 });
   await site.editSite((file) => ({ ...file, events: file.events.map((event) => ({ ...event, keep: 10 })) }));
@@ -141,7 +151,7 @@ describe('a reserve', () => {
     expect((await site.waitForConvergence([1, 3])).state.events).toMatchObject([{ sold: 3 }]);
   });
 
-  it('admits nobody after `stolen`, and stays out of sale', async () => {
+  it('admits nobody after `stolen`, stays out of sale, and is not sold by the stolen kiosk after a restart', async () => {
     await continueWithoutThird();
     expect(await admit(codes[0]!)).toMatchObject({ ok: true });
     const { id, items } = (await site.status(1)).reserves![0]!;
@@ -155,20 +165,11 @@ describe('a reserve', () => {
     expect(await verifyForged()).toMatchObject({ said: { code: 'ticket_of_thief' } });
     await expect.poll(async () => (await site.status(1)).members).toEqual([1, 2]);
     expect((await site.waitForConvergence([1, 2])).state.events).toMatchObject([{ heldBack: 10, remaining: 190 }]);
+    await expectToRemember(/marked as stolen/);
   });
 });
 
 describe('a kiosk that restarts without a network sells nothing', () => {
-  /** Checks that kiosk 3 remembers its `reason` for not selling when all kiosks are killed and it is restarted alone. */
-  async function expectToRemember(reason: RegExp, startThird: () => Promise<unknown> = () => start(3)): Promise<void> {
-    await startThird();
-    await expect.poll(async () => (await site.status(3)).notSelling, { timeout: 20_000, interval: 5 }).toMatch(reason);
-    await site.killKiosks([3, 1, 2]);
-    await startThird();
-    expect(await site.buy(3, 'twice')).toMatchObject({ ok: false });
-    await expect.poll(async () => (await site.status(3)).notSelling).toMatch(reason);
-  }
-
   async function expectToSellOfflineAgain(): Promise<void> {
     await expect.poll(async () => (await site.status(3)).reserve).toMatchObject({ unreported: [], left: [{ n: 10 }] });
     await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'online' });
@@ -189,12 +190,6 @@ describe('a kiosk that restarts without a network sells nothing', () => {
     await start(1, 2);
     await site.askUntilOk(1, { op: 'add_kiosk', kiosk: 3 });
     await expectToSellOfflineAgain();
-  });
-
-  it('after it has heard that it was marked as stolen', async () => {
-    await continueWithoutThird();
-    await site.askUntilOk(1, { op: 'stolen', kiosks: [3], id: 'stolen' });
-    await expectToRemember(/marked as stolen/);
   });
 
   it('after it has heard of a newer generation, until it rejoins', async () => {

@@ -2,6 +2,7 @@ import { expect, it, type TestContext } from 'vitest';
 import { LiveSite, THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite';
 import { type LinkQuality, SlowNetwork } from '../../e2e/harness/slowNetwork';
 import type { Response } from '../../shared/api/responses';
+import { SNAPSHOT_COMMANDS } from './timing';
 
 /** Tests real kiosks on slow and lossy links, which the simulator can't cover because it does not model TCP. */
 
@@ -44,6 +45,8 @@ it('three kiosks on a slow network elect a leader, sell, and continue after it w
     await Promise.all(others.map(sellAt));
     const { ballot } = await site.status(others[0]!);
     expect(Number(ballot.split('.')[0]), name).toBeLessThanOrEqual(ROUNDS_MAX);
+    // Free the processor, because the slowest network takes much longer.
+    await site.killAll();
   };
   await Promise.all(NETWORKS.map(runOnNetwork));
 });
@@ -70,15 +73,16 @@ it('S1: a kiosk that was off catches up over a slow link and says so, installs a
 
   // Let kiosk 3 fall so far behind that it needs a snapshot. Kiosk 2 then dies, so the site needs kiosk 3's vote during the transfer.
   await site.kill(3);
-  await site.sellUpTo(1, 17_000, 20);
-  network.setQuality(3, { delayMs: 20, kbitPerSecond: 2_000 });
+  // With only eight sales in a slot, the snapshot is more than `KEPT_SLOTS` ahead of kiosk 3.
+  await site.sellUpTo(1, SNAPSHOT_COMMANDS + 100, 8);
+  network.setQuality(3, { delayMs: 20, kbitPerSecond: 1_000 });
   const bytesBeforeSnapshot = network.receivedBytes(3);
   const restartedKiosk = await site.start(3);
-  await expect.poll(() => network.receivedBytes(3) - bytesBeforeSnapshot).toBeGreaterThan(200_000);
+  await expect.poll(() => network.receivedBytes(3) - bytesBeforeSnapshot).toBeGreaterThan(100_000);
   await site.kill(2);
   await site.sellWithRetry(1);
   expect(await restartedKiosk.waitForLine(/far behind and continues from the state of slot/)).not.toBeNull();
-  expect(network.receivedBytes(3) - bytesBeforeSnapshot).toBeLessThan(4_000_000);
+  expect(network.receivedBytes(3) - bytesBeforeSnapshot).toBeLessThan(2_000_000);
   // The history below the snapshot is fetched last.
   network.setQuality(3, {});
   await expect.poll(async () => (await site.show(3)).firstSlot).toBe(1);

@@ -1,8 +1,7 @@
 import { cp, readdir, readFile, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it, type TestContext } from 'vitest';
-import { Hosts } from '../../e2e/harness/hosts';
-import { LiveSite, THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite';
+import { LiveSite, openHosts, THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite';
 import type { LaunchOptions } from '../../e2e/harness/site';
 import { whyNoStrace, withSlowFile } from '../../e2e/harness/strace';
 import type { BuyResponse } from '../../shared/commands/buy';
@@ -23,8 +22,7 @@ const SLOW_CLOCK: LaunchOptions = {
 
 /** Starts three kiosks, each on a host that can be cut off. */
 async function openOnHosts(context: TestContext) {
-  const hosts = valueOrSkip(context, await Hosts.open(THREE_KIOSKS));
-  context.onTestFinished(() => hosts.close());
+  const hosts = await openHosts(context, THREE_KIOSKS);
   const site = await LiveSite.create({ kiosks: 3 });
   await site.placeOn(hosts);
   return { hosts, site: await site.startSelling() };

@@ -1,8 +1,7 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
-import { Hosts } from '../../e2e/harness/hosts';
-import { LiveSite, valueOrSkip } from '../../e2e/harness/liveSite';
+import { expect, it } from 'vitest';
+import { LiveSite, openHosts } from '../../e2e/harness/liveSite';
 import { programCommand, TestProcess } from '../../e2e/harness/process';
 import type { LaunchOptions, SiteOptions } from '../../e2e/harness/site';
 import type { OpenInvitation } from '../../shared/commands/invite';
@@ -58,8 +57,7 @@ class PairedSite extends LiveSite {
 }
 
 it('kiosks that joined while one was off sell with it after their inviters have died, and lock a thief out', async (context) => {
-  const hosts = valueOrSkip(context, await Hosts.open([1, 2, 3, 4, 5]));
-  onTestFinished(() => hosts.close());
+  const hosts = await openHosts(context, [1, 2, 3, 4, 5]);
   const site = await PairedSite.create({ kiosks: 1 });
   await site.placeOn(hosts);
   // The founder's stored address is out of date. A joiner must use the one at which it has reached the founder.
