@@ -14,7 +14,7 @@ import { BASE_PORT, writeKioskFiles } from '../site/create';
 import { dataFolder } from '../site/folders';
 import { formatFingerprint } from '../site/keys';
 import { siteFileIn } from '../site/load';
-import { fileSize } from '../storage/files';
+import { exists } from '../storage/files';
 import { CommandError, print, UsageError, unwrap } from './command';
 import { dataOption, fingerprintOption, type PathOptions, parseKioskId, parsePath, siteOption } from './options';
 
@@ -67,7 +67,7 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options): P
   const { site: siteFile, codeFile, fingerprint = null, soldUpTo = new Map(), nothingSince = false } = options;
   const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false));
   const request = { backup, code, soldUpTo, nothingSince };
-  if (siteFile !== undefined && (await fileSize(siteFile)) === null)
+  if (siteFile !== undefined && !(await exists(siteFile)))
     return restoreWithNewKeys(siteFile, null, kiosk, options, { ...request, anchor: { ...NO_ANCHOR, fingerprint } });
   const location = unwrap(await locateKiosk(kiosk, options));
   const anchor = { ...(await loadAnchor(path.dirname(location.siteFile), location.site)), fingerprint };

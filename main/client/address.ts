@@ -1,20 +1,18 @@
-import { createHash } from 'node:crypto';
 import { lstat, mkdir, readFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { writeDurably } from '../storage/files';
+import { hashText } from '../hash';
+import { FOLDER_MODE, isOpenToOthers, writeDurably } from '../storage/files';
 
 /** The maximum length of a local socket's path. The operating system silently truncates longer paths. */
 const PATH_BYTES_MAX = 100;
-const PRIVATE_FOLDER_MODE = 0o700;
-const GROUP_AND_OTHERS_MODE = 0o077;
 const SOCKET_FILE = 'client.sock';
 /** The file that records the socket's path when the socket is outside the data folder. */
 const ADDRESS_FILE = 'endpoint';
 const HASH_DIGITS = 24;
 
 function hashFolder(folder: string): string {
-  return createHash('sha256').update(path.resolve(folder)).digest('hex').slice(0, HASH_DIGITS);
+  return hashText(path.resolve(folder)).slice(0, HASH_DIGITS);
 }
 
 function fitsSocketPath(file: string): boolean {
@@ -35,10 +33,10 @@ export async function endpointAddress(dataFolder: string): Promise<string> {
     throw new Error(
       `the paths ${socketPath} and ${file} are both too long for a local socket (${PATH_BYTES_MAX} bytes): use a data folder with a shorter path`,
     );
-  await mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER_MODE });
+  await mkdir(folder, { recursive: true, mode: FOLDER_MODE });
   // Other users can write to the parent folder, so one of them may have created this folder, or a symbolic link in its place.
   const stats = await lstat(folder);
-  if (!stats.isDirectory() || stats.uid !== process.getuid?.() || (stats.mode & GROUP_AND_OTHERS_MODE) !== 0)
+  if (!stats.isDirectory() || stats.uid !== process.getuid?.() || isOpenToOthers(stats))
     throw new Error(
       `the folder ${folder} is open to others or belongs to another user: remove it, or use a data folder with a shorter path`,
     );

@@ -1,9 +1,9 @@
-import { createHash } from 'node:crypto';
 import type { EventEmitter } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Bonjour } from 'bonjour-service';
 import { kioskIdSchema } from '../../shared/ballot';
 import { type KioskSpec, portSchema } from '../../shared/domain/site';
+import { hashText } from '../hash';
 import { withTimeout } from '../timeout';
 import { isLoopback } from './addresses';
 import type { PeerAddress } from './index';
@@ -55,7 +55,7 @@ export class Discovery {
   constructor(private readonly options: DiscoveryOptions) {
     const { uid, self } = options;
     // Publish only a hash of the site's uid.
-    const siteHash = createHash('sha256').update(uid).digest('hex').slice(0, SITE_HASH_LENGTH);
+    const siteHash = hashText(uid).slice(0, SITE_HASH_LENGTH);
     const namePattern = new RegExp(`^${SERVICE_TYPE}-${siteHash}-(\\d+)\\.`);
     const onKiosk = (name: string, address: Address) => {
       const parsedId = kioskIdSchema.safeParse(Number(namePattern.exec(name)?.[1]));

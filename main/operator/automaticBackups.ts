@@ -4,6 +4,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { BackupState } from '../../shared/commands/backups';
 import { AppError, appError, describeError, type LocalizedMessage, type MessageCode, toEnglish } from '../../shared/i18n/messages';
 import { runCommand } from '../childProcess';
+import { SerialQueue } from '../serialQueue';
 import type { Result } from '../site/load';
 import { writeDurably } from '../storage/files';
 import { TimeoutError } from '../timeout';
@@ -68,7 +69,7 @@ export class AutomaticBackups {
   private running: { readonly abort: AbortController; readonly done: Promise<void> } | null = null;
   /** The earliest time of the next attempt, by the monotonic clock. */
   private notBefore = performance.now() + START_DELAY_MS;
-  private lastSave: Promise<unknown> = Promise.resolve();
+  private readonly saveQueue = new SerialQueue();
 
   constructor(private readonly deps: AutomaticBackupsDeps) {
     this.file = recordFile(deps.siteFile, deps.kiosk);
@@ -165,9 +166,7 @@ export class AutomaticBackups {
 
   private save(record: BackupRecord): Promise<void> {
     this.record = record;
-    const write = this.lastSave.then(() => writeDurably(this.file, JSON.stringify(record)));
-    this.lastSave = write.catch(() => undefined);
-    return write;
+    return this.saveQueue.run(() => writeDurably(this.file, JSON.stringify(record)));
   }
 }
 

@@ -7,7 +7,7 @@ import { tryParseJson } from '../json';
 import { CIPHER, deriveKey, generateBackupCode, isLongCode, SALT_BYTES, SCRYPT_COST, SCRYPT_COST_MAX, TAG_BYTES } from '../site/backupCode';
 import { type Result, refused } from '../site/load';
 import { toolCommand } from '../site/remedies';
-import { createDurably, fileSize } from '../storage/files';
+import { createDurably, exists } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
 
 /**
@@ -140,7 +140,7 @@ export async function readCodeFile(file: string, forEncryption: boolean): Promis
 /** Writes a new code to a new file that only its owner can read. Returns an error message, or null on success. */
 export async function writeCodeFile(file: string): Promise<string | null> {
   try {
-    if ((await fileSize(file)) === null) await ignoreFileInGit(file);
+    if (!(await exists(file))) await ignoreFileInGit(file);
     await createDurably(file, `${generateBackupCode()}\n`);
     return null;
   } catch (error) {

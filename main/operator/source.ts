@@ -5,7 +5,7 @@ import type { ReserveSale } from '../../shared/domain/reserves';
 import { tryParseJson } from '../json';
 import type { Result } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
-import { fileSize } from '../storage/files';
+import { exists } from '../storage/files';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { type BackupHeader, type BackupTrailer, cannotOpen, openBackupFile } from './backupFile';
 import { readOfflineSales } from './offlineSales';
@@ -76,8 +76,8 @@ export function findSiteFolder(source: string): string {
 }
 
 /** Reports whether a restore is writing the data folder, or was interrupted while doing so. */
-export async function isUnfinished(data: string): Promise<boolean> {
-  return (await fileSize(path.join(data, UNFINISHED_FILE))) !== null;
+export function isUnfinished(data: string): Promise<boolean> {
+  return exists(path.join(data, UNFINISHED_FILE));
 }
 
 async function* readFolderEntries(data: string, uid: string): AsyncGenerator<unknown, SourceEnd> {

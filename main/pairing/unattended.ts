@@ -11,7 +11,7 @@ import { homeFolder, installedSiteFile, joinedFile, readJoinedKiosk } from '../s
 import { type Installation, type InstallationChoices, install, readInstallation } from '../site/installation';
 import { loadSite, parseSiteText, type Result, refused } from '../site/load';
 import { toolCommand } from '../site/remedies';
-import { FOLDER_MODE, fileSize, makeFolder, writeDurably } from '../storage/files';
+import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { type JoinOptions, joinSite } from './joiner';
 
 /** Joining without a screen: with `--join` on the command line, or with unattended.json. */
@@ -65,7 +65,7 @@ export async function joinFromUnattendedFile(
   file: string = UNATTENDED_FILE,
   home: string = homeFolder(),
 ): Promise<Result<Installation | null>> {
-  if ((await fileSize(file).catch(() => null)) === null) return { ok: true, value: null };
+  if (!(await exists(file).catch(() => false))) return { ok: true, value: null };
   const text = await readText(file);
   if (!text.ok) return text;
   const setup = unattendedSchema.safeParse(tryParseJson(text.value));
@@ -93,7 +93,7 @@ export async function joinCheckout(args: JoinArguments, home: string = homeFolde
   return joinAndSave(args, null, home, async (files) => {
     const { site: siteId, uid, kiosks } = files.site;
     const sitePath = installedSiteFile(siteId, home);
-    const shared = (await fileSize(sitePath)) === null ? null : await loadSite(sitePath);
+    const shared = (await exists(sitePath)) ? await loadSite(sitePath) : null;
     if (shared !== null && !(shared.ok && shared.value.uid === uid))
       return refused(`${sitePath} belongs to another site of the same name; ${otherHome}, and join with a new code`);
     const self = kiosks.filter(({ id }) => id === files.kiosk);

@@ -1,12 +1,9 @@
 import { stat } from 'node:fs/promises';
 import { listPinnedEnrolments } from '../../shared/domain/site';
-import { fileSize } from '../storage/files';
+import { exists, isOpenToOthers } from '../storage/files';
 import { keysFile, keysFolder, loadKeys } from './keyFiles';
 import { verifyEnrolment } from './keys';
 import { loadSite, type Result, siteFileIn } from './load';
-
-/** The permission bits for group and others, which a key file must not have. */
-const GROUP_OTHER_BITS = 0o077;
 
 export interface SiteCheck {
   /** One message per problem. The list is empty if everything is fine. */
@@ -34,18 +31,14 @@ export async function checkSite(folder: string): Promise<Result<SiteCheck>> {
   }
   let kiosks = 0;
   for (const { id } of site.kiosks) {
-    if ((await fileSize(keysFolder(folder, id))) === null) continue;
+    if (!(await exists(keysFolder(folder, id)))) continue;
     kiosks += 1;
     const keys = loadKeys(folder, site, id);
-    problems.push(...(keys.ok ? await checkKeyMode(keysFile(folder, id)) : [keys.message]));
+    const keyFile = keysFile(folder, id);
+    if (!keys.ok) problems.push(keys.message);
+    else if (isOpenToOthers(await stat(keyFile))) problems.push(`the keys in ${keyFile} can be read by others: chmod 600 it`);
   }
   if (kiosks === 0)
     problems.push(`there are no kiosk's keys in ${folder}: it holds a template, a site of version 0.1.0, or only a copy of site.json`);
   return { ok: true, value: { problems, kiosks } };
-}
-
-async function checkKeyMode(keyFile: string): Promise<string[]> {
-  // Skip the check on Windows, where the file mode does not reflect the permissions.
-  if (process.platform === 'win32' || ((await stat(keyFile)).mode & GROUP_OTHER_BITS) === 0) return [];
-  return [`the keys in ${keyFile} can be read by others: chmod 600 it`];
 }

@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import { type EventSpec, type KioskSpec, listPinnedEnrolments, parseSite, type SiteFile } from '../../shared/domain/site';
-import { FOLDER_MODE, fileSize, makeFolder, writeDurably } from '../storage/files';
+import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 import { generateBackupCode } from './backupCode';
 import { type KioskKeys, keysFolder, loadKeys, writeKeyring, writeKeys } from './keyFiles';
@@ -182,8 +182,4 @@ export function writeSite(file: string, site: SiteFile): Promise<void> {
 async function makeSiteFolder(folder: string, mode?: number): Promise<void> {
   await makeFolder(folder, mode);
   if ((await readdir(folder)).length === 0) await ignoreInGit(folder, ['site.json']);
-}
-
-async function exists(file: string): Promise<boolean> {
-  return (await fileSize(file)) !== null;
 }

@@ -6,7 +6,7 @@ import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { portSchema, siteIdSchema } from '../../shared/domain/site';
 import { AppError, localized } from '../../shared/i18n/messages';
 import { tryParseJson } from '../json';
-import { FOLDER_MODE, fileSize, makeFolder, retryWhileBusy, syncFolder, writeDurably } from '../storage/files';
+import { exists, FOLDER_MODE, makeFolder, retryWhileBusy, syncFolder, writeDurably } from '../storage/files';
 import { type KioskFiles, writeKioskFiles } from './create';
 import { formerSitesFolder, homeFolder, installationFile, installedSiteFile } from './folders';
 import { deleteAllKeys, deleteKeys } from './keyFiles';
@@ -134,7 +134,7 @@ async function eraseSite(site: string, home: string): Promise<void> {
   const erase = (folder: string) => retryWhileBusy(() => rm(folder, { recursive: true, force: true }));
   await erase(path.join(home, site));
   const formerSites = formerSitesFolder(home);
-  if ((await fileSize(formerSites)) === null) return;
+  if (!(await exists(formerSites))) return;
   for (const name of await readdir(formerSites)) if (/^(.+)-\d+$/.exec(name)?.[1] === site) await erase(path.join(formerSites, name));
   await syncFolder(formerSites);
 }
@@ -142,19 +142,19 @@ async function eraseSite(site: string, home: string): Promise<void> {
 /** Deletes the private keys in a site's folder, if there is one, and moves it to the former sites. */
 async function moveToFormerSites(site: string, home: string): Promise<void> {
   const folder = path.join(home, site);
-  if ((await fileSize(folder)) === null) return;
+  if (!(await exists(folder))) return;
   await deleteAllKeys(folder);
   const formerSites = formerSitesFolder(home);
   await makeFolder(formerSites, FOLDER_MODE);
   let number = 1;
-  while ((await fileSize(path.join(formerSites, `${site}-${number}`))) !== null) number += 1;
+  while (await exists(path.join(formerSites, `${site}-${number}`))) number += 1;
   await retryWhileBusy(() => rename(folder, path.join(formerSites, `${site}-${number}`)));
   await syncFolder(formerSites);
 }
 
 /** Returns the copy of installed.json that a site's folder has, or null. There is at most one, because `install` sets the previous one aside. */
 async function findCopy(home: string): Promise<Installation | null> {
-  if ((await fileSize(home)) === null) return null;
+  if (!(await exists(home))) return null;
   for (const name of await readdir(home)) {
     const copy = await readInstallationFrom(path.join(home, name, COPY_FILE));
     if (copy.ok && copy.value?.site === name) return copy.value;

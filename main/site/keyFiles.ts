@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { KioskId } from '../../shared/ballot';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
-import { FOLDER_MODE, fileSize, makeFolder, writeDurably } from '../storage/files';
+import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 import { EMPTY_KEYRING, Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
 import { derivePublicKeys, exportKeys, importKeys, type PrivateKeys } from './keys';
@@ -75,7 +75,7 @@ export function deleteKeys(siteFolder: string, kiosk: KioskId): Promise<void> {
 export async function deleteAllKeys(siteFolder: string): Promise<void> {
   for (const name of ['keys', 'certificates', 'authority']) {
     const folder = path.join(siteFolder, name);
-    if ((await fileSize(folder)) === null) continue;
+    if (!(await exists(folder))) continue;
     for (const file of await readdir(folder, { recursive: true }))
       if (path.basename(file) === KEYS_FILE || file.endsWith('.key')) await rm(path.join(folder, file), { force: true });
   }

@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { birthTime, fileSize, writeDurably } from './files';
+import { birthTime, exists, writeDurably } from './files';
 
 /**
  * An anchor makes it possible to distinguish a data file from a copy of it. The anchor is an empty file next to the data file. The anchor
@@ -18,7 +18,7 @@ export interface Origin {
 /** Creates a file's anchor if it is missing, and returns the anchor's fingerprint, to be stored in the file. @throws the system's error */
 export async function ensureAnchor(file: string): Promise<string> {
   const anchor = anchorFile(file);
-  if ((await fileSize(anchor)) === null) await writeDurably(anchor, '');
+  if (!(await exists(anchor))) await writeDurably(anchor, '');
   return anchorFingerprint(anchor);
 }
 
@@ -29,7 +29,7 @@ export async function checkOrigin(file: string, recorded: Origin): Promise<'orig
     return process.platform === 'linux' && recorded.made !== '0' ? 'original' : 'unknown';
   }
   const anchor = anchorFile(file);
-  return (await fileSize(anchor)) !== null && recorded.anchor === (await anchorFingerprint(anchor)) ? 'original' : 'copy';
+  return (await exists(anchor)) && recorded.anchor === (await anchorFingerprint(anchor)) ? 'original' : 'copy';
 }
 
 function anchorFile(file: string): string {

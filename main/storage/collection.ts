@@ -4,7 +4,7 @@ import type { z } from 'zod';
 import { tryParseJson } from '../json';
 import { SerialQueue } from '../serialQueue';
 import { DataFile, type Document } from './dataFile';
-import { FOLDER_MODE, fileSize, makeFolder, syncFile, syncFolder, trackWrite, writeDurably } from './files';
+import { exists, FOLDER_MODE, fileSize, makeFolder, syncFile, syncFolder, trackWrite, writeDurably } from './files';
 import { decodeLine, encodeLines, scan } from './line';
 
 /** The file is compacted once it has grown to twice its size after the last compaction, plus this much. */
@@ -38,7 +38,7 @@ export class Collection<T> {
   async load(): Promise<T[]> {
     const { file, log } = this.options;
     try {
-      if ((await fileSize(file)) === null && (await this.findOldFiles()).length === 0) return [];
+      if (!(await exists(file)) && (await this.findOldFiles()).length === 0) return [];
       const documents = await this.enqueue((data) => data.find()).catch((error: Error) => this.readWithoutWriting(error));
       return documents.flatMap(({ _id, value }) => this.parse(`${_id} in ${file}`, value) ?? []);
     } catch (error) {
@@ -90,7 +90,7 @@ export class Collection<T> {
     const folder = path.dirname(file);
     this.dataFile = null;
     await makeFolder(folder, FOLDER_MODE);
-    if ((await fileSize(file)) !== null) await this.repair(await readFile(file));
+    if (await exists(file)) await this.repair(await readFile(file));
     const data = await DataFile.open(file);
     for (const name of await this.findOldFiles()) {
       const oldFile = path.join(folder, name);

@@ -4,7 +4,7 @@ import Datastore from 'nedb-promises';
 import { localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { ioError, StorageError } from './errors';
-import { FILE_MODE, FOLDER_MODE, fileSize, retryWhileBusy, syncFile, writeDurably } from './files';
+import { exists, FILE_MODE, FOLDER_MODE, retryWhileBusy, syncFile, writeDurably } from './files';
 import { decodeLine, encodeLine, escapeNonAscii, lineBytes } from './line';
 
 /** A plain JSON document. The `_id` must not be 0 or empty, because NeDB drops such documents. */
@@ -91,7 +91,7 @@ export class DataFile {
     this.handle = null;
     // Delete NeDB's temporary file. If the data file is missing, NeDB would otherwise load that unfinished rewrite in its place.
     await rm(`${file}~`, { force: true });
-    const originalContents = (await fileSize(file)) === null ? null : await readFile(file);
+    const originalContents = (await exists(file)) ? await readFile(file) : null;
     // Sync the file here first. NeDB syncs it too, but discards the error code if that fails.
     if (originalContents !== null) await syncFile(file);
     [this.bytes, this.lines, this.groupEnd] = [0, 0, 0];

@@ -5,7 +5,7 @@ import { FENCE_KINDS, type FencesByKind, fenceSchema } from '../../shared/domain
 import { localized } from '../../shared/i18n/messages';
 import { tryParseJson } from '../json';
 import { ioError } from './errors';
-import { fileSize, writeDurably } from './files';
+import { exists, writeDurably } from './files';
 
 const FILE = 'fences.json';
 
@@ -17,7 +17,7 @@ const fileSchema = z.partialRecord(z.enum(FENCE_KINDS), fenceSchema);
  */
 export async function readFences(folder: string): Promise<FencesByKind> {
   const file = path.join(folder, FILE);
-  if ((await fileSize(file)) === null) return {};
+  if (!(await exists(file))) return {};
   const { data } = fileSchema.safeParse(tryParseJson(await readFile(file, 'utf8')));
   return data ?? { unreadable: { reason: localized('fences_unreadable', file) } };
 }

@@ -19,6 +19,16 @@ export async function fileSize(file: string): Promise<number | null> {
   return (await stat(file).catch(nullIfMissing))?.size ?? null;
 }
 
+/** Reports whether a file or folder exists. @throws the system's error if that can't be determined */
+export async function exists(file: string): Promise<boolean> {
+  return (await fileSize(file)) !== null;
+}
+
+/** Reports whether other users have any permission on a file or folder. It is always false on Windows, which has no such mode bits. */
+export function isOpenToOthers({ mode }: { readonly mode: number }): boolean {
+  return process.platform !== 'win32' && (mode & 0o077) !== 0;
+}
+
 /** A `catch` handler that returns null if the file does not exist, and rethrows any other error. */
 export function nullIfMissing(error: NodeJS.ErrnoException): null {
   if (error.code !== 'ENOENT') throw error;

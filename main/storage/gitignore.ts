@@ -1,6 +1,6 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { fileSize, TEMP_SUFFIX, writeDurably } from './files';
+import { exists, TEMP_SUFFIX, writeDurably } from './files';
 
 /** This module keeps keys and sales out of `git add .`. Call its functions before writing such data. They all throw system errors. */
 
@@ -12,7 +12,7 @@ export const GITIGNORE = '.gitignore';
  */
 export async function ignoreInGit(folder: string, patterns: readonly string[]): Promise<void> {
   const file = path.join(folder, GITIGNORE);
-  const isNew = (await fileSize(file)) === null;
+  const isNew = !(await exists(file));
   const contents = isNew ? Buffer.from(`/${GITIGNORE}\n`) : await readFile(file);
   const rules = String(contents).split(/\r?\n/);
   const missingRules = patterns.map((pattern) => `/${pattern}`).filter((rule) => !rules.includes(rule));
@@ -38,6 +38,6 @@ export async function ignoreFileInGit(file: string): Promise<void> {
 }
 
 async function isInRepository(folder: string): Promise<boolean> {
-  if ((await fileSize(path.join(folder, '.git'))) !== null) return true;
+  if (await exists(path.join(folder, '.git'))) return true;
   return folder !== path.dirname(folder) && isInRepository(path.dirname(folder));
 }

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { Incarnation } from '../../shared/ballot';
 import { checkOrigin, ensureAnchor } from './anchor';
-import { birthTime, createDurably, FILE_MODE, FOLDER_MODE, fileSize, makeFolder } from './files';
+import { birthTime, createDurably, exists, FILE_MODE, FOLDER_MODE, makeFolder } from './files';
 
 const MARK_DIGITS = 16;
 
@@ -89,9 +89,10 @@ export async function recordHasSales(folder: string, dataFolder: string, uid: st
   }
 }
 
+/** Reports whether `recordHasSales` has been called for a site on this machine. */
 export async function hadSales(folder: string, dataFolder: string, uid: string): Promise<boolean> {
-  const sizes = await Promise.all(markPaths(folder, dataFolder, salesMarkName(uid)).map((file) => fileSize(file).catch(() => null)));
-  return sizes.some((size) => size !== null);
+  const files = markPaths(folder, dataFolder, salesMarkName(uid));
+  return (await Promise.all(files.map((file) => exists(file).catch(() => false)))).includes(true);
 }
 
 function salesMarkName(uid: string): string {

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { findLedgerFault, type LedgerOnDisk, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
 import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
 import { newerFormatError, StorageError } from './errors';
-import { backUpAndTruncate, FOLDER_MODE, fileSize, makeFolder, syncFolder, writeDurably } from './files';
+import { backUpAndTruncate, exists, FOLDER_MODE, makeFolder, syncFolder, writeDurably } from './files';
 import { markPaths } from './highWaterMark';
 import { salvage, scan } from './line';
 
@@ -66,7 +66,7 @@ export class LedgerFile {
    */
   async load(folder: Pick<LedgerOnDisk, 'original' | 'journalIsCurrent'>, notes: string[]): Promise<readonly LedgerRecord[]> {
     const { file } = this;
-    const contents = (await fileSize(file)) === null ? null : await readLedger(file);
+    const contents = (await exists(file)) ? await readLedger(file) : null;
     const scannedRecords = contents?.records ?? [];
     const counterValue = await this.readCounter(scannedRecords.length > 0);
     const fault =

@@ -1,9 +1,9 @@
-import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { realpath, rm } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
 import type { Incarnation } from '../../shared/ballot';
+import { hashText } from '../hash';
 import { StorageError } from './errors';
 
 export interface Lock {
@@ -33,7 +33,7 @@ export async function lockFolder(folder: string): Promise<Lock> {
 async function listen(key: string, description: string): Promise<net.Server> {
   const lockedError = () =>
     new StorageError('locked', `another process already uses ${description}; end it first, or give this kiosk a folder of its own`);
-  const address = lockAddress(`quorum-kiosk-${createHash('sha256').update(key).digest('hex').slice(0, 32)}`);
+  const address = lockAddress(`quorum-kiosk-${hashText(key).slice(0, 32)}`);
   if (address.startsWith('/')) {
     if (await isListening(address)) throw lockedError();
     await rm(address, { force: true });

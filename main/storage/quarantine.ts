@@ -1,7 +1,7 @@
 import { mkdir, readdir, readFile, rename } from 'node:fs/promises';
 import path from 'node:path';
 import { tryParseJson } from '../json';
-import { FOLDER_MODE, fileSize, syncFolder, writeDurably } from './files';
+import { exists, FOLDER_MODE, syncFolder, writeDurably } from './files';
 import { GITIGNORE } from './gitignore';
 
 /** A marker file that records why the data in its folder must not be used again. */
@@ -18,7 +18,7 @@ export async function retire(folder: string, reason: string): Promise<void> {
 /** Returns the reason why the folder was retired, or null if it was not. */
 export async function readRetirementReason(folder: string): Promise<string | null> {
   const file = path.join(folder, RETIRED_FILE);
-  if ((await fileSize(file)) === null) return null;
+  if (!(await exists(file))) return null;
   const marker = tryParseJson(await readFile(file, 'utf8')) as { reason?: unknown } | undefined;
   return marker ? String(marker.reason) : 'the data in this folder were given up';
 }
@@ -33,7 +33,7 @@ export async function quarantine(folder: string): Promise<string> {
   const quarantineRoot = path.join(folder, QUARANTINE_FOLDER);
   await mkdir(quarantineRoot, { recursive: true, mode: FOLDER_MODE });
   let number = (await readdir(quarantineRoot)).length + 1;
-  while ((await fileSize(path.join(quarantineRoot, String(number)))) !== null) number += 1;
+  while (await exists(path.join(quarantineRoot, String(number)))) number += 1;
   const targetFolder = path.join(quarantineRoot, String(number));
   await mkdir(targetFolder, { mode: FOLDER_MODE });
   for (const name of names) await rename(path.join(folder, name), path.join(targetFolder, name));

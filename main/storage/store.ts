@@ -13,7 +13,7 @@ import { checkOrigin, ensureAnchor, type Origin } from './anchor';
 import { Archive } from './archive';
 import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
 import { ioError, StorageError } from './errors';
-import { FOLDER_MODE, fileSize, makeFolder, syncFolder, writeDurably } from './files';
+import { exists, FOLDER_MODE, makeFolder, syncFolder, writeDurably } from './files';
 import { ignoreFolderInGit } from './gitignore';
 import { HighWaterMark, hadSales, type MarkReading, recordHasSales } from './highWaterMark';
 import {
@@ -294,7 +294,7 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   const { folder } = options;
   const segmentNumbers = await listSegments(folder);
   const marker = await readMarker(options);
-  if (segmentNumbers.length === 0 && (marker !== null || (await fileSize(path.join(folder, LEDGER_FILE))) !== null))
+  if (segmentNumbers.length === 0 && (marker !== null || (await exists(path.join(folder, LEDGER_FILE)))))
     throw new StorageError('damaged', `the data folder ${folder} was in use, but its journal is gone`);
   // Segments before the last gap in the numbering are stale. They were deleted by a checkpoint, but a power cut has brought them back.
   const staleSegments = segmentNumbers.splice(
@@ -435,7 +435,7 @@ async function writeMarker({ kiosk, uid, folder }: StoreOptions, incarnation: In
 /** Reads the marker, or returns null for a new folder. @throws StorageError if it is damaged or belongs to another kiosk or site */
 async function readMarker(options: StoreOptions): Promise<Marker | null> {
   const file = path.join(options.folder, MARKER_FILE);
-  if ((await fileSize(file)) === null) return null;
+  if (!(await exists(file))) return null;
   const contents = tryParseJson(await readFile(file, 'utf8')) as ({ kiosk?: unknown; uid?: unknown } & Origin) | undefined;
   if (contents === undefined) throw new StorageError('damaged', `the file ${file} is damaged`);
   checkOwner(options, Number(contents.kiosk), String(contents.uid));

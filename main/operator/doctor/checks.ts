@@ -4,10 +4,11 @@ import path from 'node:path';
 import type { Check } from '../../../shared/domain/findings';
 import * as texts from '../../../shared/i18n/en';
 import { checkDisk } from '../../../shared/readiness/checks';
-import { KEYS_FILE, keysFolder } from '../../site/keyFiles';
+import { keysFile } from '../../site/keyFiles';
 import type { Keyring } from '../../site/keyring';
 import { formatFingerprint } from '../../site/keys';
 import { readFreeSpace } from '../../status/diskSpace';
+import { isOpenToOthers } from '../../storage/files';
 import { readOfflineSales } from '../offlineSales';
 import { readOwner } from '../source';
 
@@ -25,7 +26,6 @@ export function badCheck(name: string, what: string, remedy: string | null = nul
 }
 
 const NODE_MINIMUM = [20, 18] as const;
-const GROUP_AND_OTHERS_MODE = 0o077;
 const PROBE_COUNT = 30;
 const PROBE_BYTES = 4_096;
 /** Thresholds for fsync latency. Every sale waits for an fsync on a majority of the kiosks. */
@@ -45,9 +45,8 @@ export async function checkKeys(siteFolder: string, kiosk: number, keyring: Keyr
   const trust = keyring.trust(kiosk);
   if (trust === 'stolen' || trust === 'lost')
     return badCheck('keys', `they were marked as ${trust}, so no kiosk links with this one`, 'let it leave the site, and join again');
-  const file = path.join(keysFolder(siteFolder, kiosk), KEYS_FILE);
-  if (process.platform !== 'win32' && ((await stat(file)).mode & GROUP_AND_OTHERS_MODE) !== 0)
-    return badCheck('keys', `${file} can be read by others on this machine`, `chmod 600 ${file}`);
+  const file = keysFile(siteFolder, kiosk);
+  if (isOpenToOthers(await stat(file))) return badCheck('keys', `${file} can be read by others on this machine`, `chmod 600 ${file}`);
   return goodCheck(
     'keys',
     `the site file pins them; the site's fingerprint is ${formatFingerprint(keyring.uid, keyring.chain(kiosk).at(-1)!)}`,
@@ -56,14 +55,12 @@ export async function checkKeys(siteFolder: string, kiosk: number, keyring: Keyr
 
 /** Checks that a data folder is writable, is private, and belongs to this kiosk. A folder that does not exist yet passes. */
 export async function checkDataFolder(data: string, uid: string, kiosk: number): Promise<Check> {
+  const name = 'data folder';
+  const userRemedy = 'run the kiosk and the doctor as the user whose folder it is';
   const stats = await lstat(data).catch((error: NodeJS.ErrnoException) => error);
   if (stats instanceof Error) {
-    if (stats.code === 'ENOENT') return goodCheck('data folder', `${data} will be made at the first start`);
-    return badCheck(
-      'data folder',
-      `${data} can't be accessed (${stats.code})`,
-      'run the kiosk and the doctor as the user whose folder it is',
-    );
+    if (stats.code === 'ENOENT') return goodCheck(name, `${data} will be made at the first start`);
+    return badCheck(name, `${data} can't be accessed (${stats.code})`, userRemedy);
   }
   const accessError = await access(data, constants.R_OK | constants.W_OK | constants.X_OK).then(
     () => null,
@@ -71,26 +68,21 @@ export async function checkDataFolder(data: string, uid: string, kiosk: number):
   );
   if (accessError === 'EROFS')
     return badCheck(
-      'data folder',
+      name,
       `${data} is on a read-only disk`,
       'the system makes a failing disk read-only: look at the system log, and check the disk',
     );
-  if (accessError !== null)
-    return badCheck('data folder', `${data} can't be written by this user`, 'run the kiosk and the doctor as the user whose folder it is');
-  if (process.platform !== 'win32' && (stats.mode & GROUP_AND_OTHERS_MODE) !== 0)
-    return warningCheck(
-      'data folder',
-      `${data} can be opened by others on this machine`,
-      `chmod 700 ${data}; the kiosk does so when it starts`,
-    );
+  if (accessError !== null) return badCheck(name, `${data} can't be written by this user`, userRemedy);
+  if (isOpenToOthers(stats))
+    return warningCheck(name, `${data} can be opened by others on this machine`, `chmod 700 ${data}; the kiosk does so when it starts`);
   const owner = await readOwner(data);
   if (owner !== null && (owner.uid !== uid || owner.kiosk !== kiosk))
     return badCheck(
-      'data folder',
+      name,
       `${data} belongs to kiosk ${owner.kiosk} of the site with uid ${owner.uid}`,
       'give this kiosk a folder of its own, with --data',
     );
-  return goodCheck('data folder', owner === null ? `${data} is empty` : `${data} is this kiosk's own`);
+  return goodCheck(name, owner === null ? `${data} is empty` : `${data} is this kiosk's own`);
 }
 
 /** Checks that the offline sales in a data folder can be read. Returns null if there are none. */
