@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { chmod, readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { compareBallots, type Incarnation, type Slot, ZERO_BALLOT } from '../../shared/ballot';
+import type { FileWork } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { canonicalJson } from '../hash';
 import { tryParseJson } from '../json';
@@ -105,10 +106,10 @@ export class Store {
    * Appends records to the journal as one group, and resolves once they are durable. Calls must not overlap.
    * @throws StorageError. A failed write is never retried, because the next fsync may falsely report success ("fsyncgate")
    */
-  async append(records: readonly JournalRecord[]): Promise<void> {
-    if (this.firstError !== null) throw this.firstError;
-    try {
-      if (this.journal.lastSegment.lines >= SEGMENT_RECORDS_MAX || this.journal.lastSegment.bytes >= SEGMENT_BYTES_MAX) await this.rotate();
+  append(records: readonly JournalRecord[]): Promise<void> {
+    return this.write('journal', async () => {
+      const { lines, bytes } = this.journal.lastSegment;
+      if (lines >= SEGMENT_RECORDS_MAX || bytes >= SEGMENT_BYTES_MAX) await this.rotate();
       await appendToLog(this.journal.lastSegment, this.toDocuments(records));
       this.track(records);
       this.files.highWaterMark.raise(this.journal.lastId);
@@ -116,37 +117,24 @@ export class Store {
         this.hasSales = true;
         await recordHasSales(this.options.marksFolder, this.options.folder, this.options.uid);
       }
-    } catch (error) {
-      this.firstError = ioError('journal', this.options.folder, error);
-      throw this.firstError;
-    }
+    });
   }
 
   /**
    * Appends to the ledger, and resolves once the records and the ledger's counter are durable. Calls must not overlap.
    * @throws StorageError
    */
-  async record(records: readonly LedgerRecord[]): Promise<void> {
-    if (this.firstError !== null) throw this.firstError;
-    try {
-      await this.files.ledger.append(records);
-    } catch (error) {
-      this.firstError ??= ioError('write', (error as NodeJS.ErrnoException).path ?? this.options.folder, error);
-      throw this.firstError;
-    }
+  record(records: readonly LedgerRecord[]): Promise<void> {
+    return this.write('write', () => this.files.ledger.append(records));
   }
 
   /** Resolves once the snapshot, and the archive up to its slot, are durable. Calls must not overlap. @throws StorageError */
-  async saveSnapshot(snapshot: Snapshot): Promise<void> {
-    if (this.firstError !== null) throw this.firstError;
-    try {
+  saveSnapshot(snapshot: Snapshot): Promise<void> {
+    return this.write('snapshot', async () => {
       await this.archive.sync();
       await this.files.snapshots.save(snapshot);
       this.snapshotSlot = snapshot.slot;
-    } catch (error) {
-      this.firstError ??= ioError('snapshot', this.options.folder, error);
-      throw this.firstError;
-    }
+    });
   }
 
   /**
@@ -154,9 +142,8 @@ export class Store {
    * @param records records that are still needed. They are made durable in a new segment before anything is deleted
    * @throws StorageError
    */
-  async checkpoint(records: readonly JournalRecord[]): Promise<void> {
-    if (this.firstError !== null) throw this.firstError;
-    try {
+  checkpoint(records: readonly JournalRecord[]): Promise<void> {
+    return this.write('journal', async () => {
       const firstNeeded = this.journal.segments.find(({ highest }) => highest > this.snapshotSlot)?.number;
       const firstKept = firstNeeded ?? this.journal.segments.at(-1)!.number + 1;
       await this.rotate(firstKept, records);
@@ -164,10 +151,7 @@ export class Store {
       while (this.journal.segments[0]!.number < firstKept)
         await rm(segmentFile(this.options.folder, this.journal.segments.shift()!.number));
       await syncFolder(this.options.folder);
-    } catch (error) {
-      this.firstError ??= ioError('journal', this.options.folder, error);
-      throw this.firstError;
-    }
+    });
   }
 
   async close(): Promise<void> {
@@ -176,6 +160,19 @@ export class Store {
     await this.files.ledger.close();
     await this.files.highWaterMark.close();
     await this.files.lock.release();
+  }
+
+  /** Runs a write, unless an earlier one has failed. `work` selects the error message. @throws the first StorageError of this store */
+  private async write(work: FileWork, action: () => Promise<void>): Promise<void> {
+    if (this.firstError !== null) throw this.firstError;
+    try {
+      await action();
+    } catch (error) {
+      // The message for `write` names a file, which may be outside the data folder. The other messages name the folder.
+      const file = work === 'write' ? (error as NodeJS.ErrnoException).path : undefined;
+      this.firstError ??= ioError(work, file ?? this.options.folder, error);
+      throw this.firstError;
+    }
   }
 
   private toDocuments(records: readonly JournalRecord[]): Document[] {
@@ -250,7 +247,6 @@ async function createSegment(options: StoreOptions, number: number, documents: r
 
 async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   const { folder } = options;
-  const notes: string[] = [];
   let mayBootstrap = false;
   if (options.rejoin && (await readMarker(options).catch(() => null)) !== null) {
     // Normally, a kiosk that rejoins must not bootstrap a site. Make an exception if its journal has no chosen entry, because the site may
@@ -261,7 +257,7 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   const retirementReason = await readRetirementReason(folder);
   if (retirementReason !== null) return rejoin(options, lock, retirementReason, mayBootstrap);
   try {
-    return await restore(options, lock, notes);
+    return await restore(options, lock);
   } catch (error) {
     // The damaged data may have held a vote, so quarantine them and rejoin as a new incarnation.
     if (!(error instanceof StorageError) || error.fault !== 'damaged') throw error;
@@ -290,8 +286,9 @@ async function listSegments(folder: string): Promise<number[]> {
     .sort((a, b) => a - b);
 }
 
-async function restore(options: StoreOptions, lock: Lock, notes: string[]): Promise<Store> {
+async function restore(options: StoreOptions, lock: Lock): Promise<Store> {
   const { folder } = options;
+  const notes: string[] = [];
   const segmentNumbers = await listSegments(folder);
   const marker = await readMarker(options);
   if (segmentNumbers.length === 0 && (marker !== null || (await exists(path.join(folder, LEDGER_FILE)))))
