@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { HELP_TEXT } from '../../shared/api/commandLine';
 import type { KioskId } from '../../shared/ballot';
 import { Client, type DataFolderResult, Output } from '../client/client';
-import { locateKiosk } from '../operator/location';
+import { locateKiosk } from '../site/load';
 import { isInstalled, toolCommand } from '../site/remedies';
 import { CommandError, printError, UsageError } from './command';
 import { dataOption, type PathOptions, parseKioskId, siteOption } from './options';

@@ -92,7 +92,7 @@ interface CreateOptions {
 }
 
 async function create(folder: string, options: CreateOptions): Promise<void> {
-  const { host, basePort, currency = null, timeZone = null } = options;
+  const { host, basePort, currency, timeZone } = options;
   const template = options.from === undefined ? null : await unwrapFileResult(loadSite(options.from));
   const site = options.site ?? template?.site;
   if (site === undefined) throw new UsageError('give the site a name: --site ID');
@@ -102,7 +102,7 @@ async function create(folder: string, options: CreateOptions): Promise<void> {
   if (basePort + kiosks - 1 > PORT_MAX)
     throw new UsageError(`--base-port ${basePort} is too high for ${kiosks} kiosks: the last port is ${PORT_MAX}`);
   const events = options.event ?? template?.events ?? [parseEvent(DEFAULT_EVENT)];
-  const { site: newSite } = await unwrapFileResult(
+  const newSite = await unwrapFileResult(
     createSite({ folder, site, kiosks, members, host, basePort, currency, timeZone, events, from: template }),
   );
   const eventIds = newSite.events.map(({ id }) => id).join(' ');
@@ -113,7 +113,7 @@ async function create(folder: string, options: CreateOptions): Promise<void> {
 }
 
 async function add(folder: string, options: { kiosk: KioskId; host?: string; port?: number }): Promise<void> {
-  const { id, ...spec } = await unwrapFileResult(addKiosk({ folder, host: null, port: null, ...options }));
+  const { id, ...spec } = await unwrapFileResult(addKiosk({ folder, ...options }));
   const address = formatAddress(spec);
   print(`kiosk ${id} added at ${address}; start it, then add it to the running site with add_kiosk ${id} ${address}`);
 }

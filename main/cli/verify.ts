@@ -1,11 +1,10 @@
 import path from 'node:path';
 import type { Command } from 'commander';
-import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { messageFields } from '../../shared/i18n/messages';
 import { verifyCode } from '../signing/code';
 import { demoSiteFile } from '../site/folders';
 import { readKeyring } from '../site/keyFiles';
-import { Keyring } from '../site/keyring';
+import { buildKeyring } from '../site/keyring';
 import { loadSite } from '../site/load';
 import { FAILURE_STATUS, print, USAGE_STATUS, unwrap } from './command';
 import { siteOption } from './options';
@@ -26,7 +25,7 @@ export function define(command: Command, installedSite?: string): void {
 async function verify(code: string, options: { readonly site?: string; readonly json?: true }): Promise<void> {
   const siteFile = options.site ?? demoSiteFile();
   const site = unwrap(await loadSite(siteFile), USAGE_STATUS);
-  const keyring = mergeKeyrings(path.dirname(siteFile), site);
+  const keyring = buildKeyring(site, ...site.kiosks.map(({ id }) => unwrap(readKeyring(path.dirname(siteFile), id), USAGE_STATUS)));
   const checked = verifyCode(code, keyring, site.oldTicketKeys);
   const result =
     checked.ok && checked.signer !== null && keyring.trust(checked.signer) === 'stolen'
@@ -43,14 +42,4 @@ async function verify(code: string, options: { readonly site?: string; readonly 
   const ticketText = `ticket ${number} of ${event}${name === undefined ? '' : ` (${name})`}, sale ${sale}`;
   if (options.json) print(JSON.stringify({ ok: true, ...result.ticket, signer: result.signer }));
   else print(`signed by this site: ${ticketText}; only a kiosk knows whether it was refunded or used`);
-}
-
-/** Returns a keyring that combines the keys in the site file with the saved keyrings of all kiosks in this folder. */
-function mergeKeyrings(folder: string, site: SiteFile): Keyring {
-  const saved = site.kiosks.map(({ id }) => unwrap(readKeyring(folder, id), USAGE_STATUS));
-  return new Keyring(site.uid, listPinnedEnrolments(site), {
-    enrolments: saved.flatMap(({ enrolments }) => enrolments),
-    stolen: saved.flatMap(({ stolen }) => stolen),
-    lost: saved.flatMap(({ lost }) => lost),
-  });
 }

@@ -2,9 +2,9 @@ import { createPublicKey } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
-import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
+import type { SiteFile } from '../../shared/domain/site';
 import { readKeyring, readKeys } from '../site/keyFiles';
-import { EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
+import { buildKeyring, EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
 import { encodeSigningKey, formatFingerprint } from '../site/keys';
 import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backupFile';
 
@@ -34,16 +34,11 @@ export const NO_ANCHOR: Anchor = { uid: null, keyring: EMPTY_KEYRING, fingerprin
 export async function loadAnchor(siteFolder: string, site: SiteFile): Promise<Anchor> {
   const kiosks = (await readdir(path.join(siteFolder, 'keys')).catch(() => [])).flatMap((name) => /^kiosk-(\d+)$/.exec(name)?.[1] ?? []);
   const keyrings = kiosks.map((kiosk) => readKeyring(siteFolder, Number(kiosk))).flatMap((saved) => (saved.ok ? [saved.value] : []));
-  const keyring = new Keyring(site.uid, listPinnedEnrolments(site), {
-    enrolments: keyrings.flatMap(({ enrolments }) => enrolments),
-    stolen: keyrings.flatMap(({ stolen }) => stolen),
-    lost: keyrings.flatMap(({ lost }) => lost),
-  });
   const keys = site.kiosks.map(({ id }) => readKeys(siteFolder, id)).find(({ ok }) => ok);
   const oldKeys = await Promise.all([readOldTicketKeys(siteFolder), readPublicKeys(path.join(siteFolder, DROPPED_KEYS_FILE))]);
   return {
     uid: site.uid,
-    keyring: keyring.export(),
+    keyring: buildKeyring(site, ...keyrings).export(),
     fingerprint: null,
     oldKeys: [...(site.oldTicketKeys ?? []), ...oldKeys.flat()],
     backupCode: keys?.ok ? keys.value.backupCode : null,

@@ -1,14 +1,13 @@
 import path from 'node:path';
-import { listPinnedEnrolments } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { readKeyring, readKeys } from '../site/keyFiles';
-import { Keyring } from '../site/keyring';
+import { buildKeyring, EMPTY_KEYRING } from '../site/keyring';
+import type { KioskLocation } from '../site/load';
 import { type Result, refused } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { APP_VERSION } from '../version';
 import { HistoryError, mayReplace, writeBackupFile } from './backupFile';
-import type { KioskLocation } from './location';
 import { readOfflineSales } from './offlineSales';
 import { readOwner } from './source';
 
@@ -47,7 +46,7 @@ export async function writeBackup(
   const keys = readKeys(path.dirname(siteFile), kiosk);
   const saved = readKeyring(path.dirname(siteFile), kiosk);
   // A damaged keyring must not prevent a backup. The log entries in the backup contain the same keys.
-  const keyring = new Keyring(uid, listPinnedEnrolments(site), saved.ok ? saved.value : undefined).export();
+  const keyring = buildKeyring(site, saved.ok ? saved.value : EMPTY_KEYRING).export();
   try {
     if (!(await mayReplace(file))) return refused(`${file} exists and is not a backup: choose another name`);
     const head = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keyring, oldTicketKeys, oldTicketsBefore };

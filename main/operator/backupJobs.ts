@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { readKeys } from '../site/keyFiles';
-import { type Result, refused } from '../site/load';
+import { type KioskLocation, locateKiosk, type Result, refused } from '../site/load';
 import { TEMP_SUFFIX, writeDurably } from '../storage/files';
 import { loadAnchor } from './anchor';
 import { auditOne, isVerified } from './audit';
@@ -11,7 +11,6 @@ import { describeTargetError, writeBackup } from './backup';
 import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './backupFile';
 import { type GoodBackup, readRecord, recordFile, selectSurplus } from './backupRecord';
 import { isEmptyMountPoint, listDrives } from './drives';
-import { type KioskLocation, locateKiosk } from './location';
 import { openSource } from './source';
 
 /** Matches the time in the name of an automatic backup, such as 2027-01-04T01-00-00-000Z. */

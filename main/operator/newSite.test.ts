@@ -12,13 +12,12 @@ import { writeKioskFiles } from '../site/create';
 import { readKeys } from '../site/keyFiles';
 import { Keyring } from '../site/keyring';
 import { formatFingerprint } from '../site/keys';
-import { loadSite, siteFileIn } from '../site/load';
+import { loadSite, locateKiosk, siteFileIn } from '../site/load';
 import { SnapshotFolder } from '../storage';
 import { quarantine } from '../storage/quarantine';
 import { Tickets } from '../tickets';
 import { writeBackup } from './backup';
 import { findBackups } from './findBackups';
-import { locateKiosk } from './location';
 import { inspectBackup, restoreAsNewSite } from './newSite';
 import { createSoldSite, UID } from './testing/sold';
 

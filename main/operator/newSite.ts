@@ -7,7 +7,7 @@ import { type KioskSpec, type SiteFile, siteIdSchema } from '../../shared/domain
 import { localized } from '../../shared/i18n/messages';
 import { generateBackupCode } from '../site/backupCode';
 import type { KioskFiles } from '../site/create';
-import { homeFolder } from '../site/folders';
+import { dataFolder } from '../site/folders';
 import { Keyring } from '../site/keyring';
 import { enrolRoot, generateKeys } from '../site/keys';
 import { loadSite, type Result, refused, siteFileIn } from '../site/load';
@@ -106,12 +106,12 @@ export interface NewSiteOptions {
  */
 export async function restoreAsNewSite(
   { summary, path: backup, code, audit, facts, keyring, oldTicketKeys, oldTicketsBefore = Infinity }: InspectedBackup,
-  { self, soldUpTo, home = homeFolder(), data }: NewSiteOptions,
+  { self, soldUpTo, home, data }: NewSiteOptions,
 ): Promise<Result<KioskFiles & Generation>> {
   const { site: siteId, uid } = summary;
   const { enrolments, stolen } = keyring.export();
   const oldKiosks = enrolments.map(({ kiosk }) => kiosk).sort((a, b) => a - b);
-  const dataFolderFor = (kiosk: KioskId) => data ?? path.join(home, siteId, `kiosk-${kiosk}`);
+  const dataFolderFor = (kiosk: KioskId) => data ?? dataFolder(siteId, kiosk, home);
   const nextKiosk = Math.max(...oldKiosks, ...stolen, ...facts.members.map(({ kiosk }) => kiosk)) + 1;
   let kiosk = self.id ?? nextKiosk;
   while (self.id === undefined && data === undefined && (await isInUse(dataFolderFor(kiosk)))) kiosk += 1;

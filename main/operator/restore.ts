@@ -4,13 +4,13 @@ import { chooseRecoveryTime } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn, type Member, type Recovery, type Value } from '../log/values';
 import { highWaterMarkFolder } from '../site/folders';
+import type { KioskLocation } from '../site/load';
 import { type Result, refused } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
 import { Tickets } from '../tickets';
 import type { Anchor } from './anchor';
 import { type AuditResult, auditOne, formatReport, isVerified } from './audit';
-import type { KioskLocation } from './location';
 import { planImports } from './offlineSales';
 import { type HistorySource, openSourceOfSite, type SourceEnd } from './source';
 

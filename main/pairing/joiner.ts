@@ -3,13 +3,13 @@ import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { joinerNameSchema } from '../../shared/commands/invite';
 import { COMMANDS_VERSION, KIOSK_NAME_LENGTH_MAX, PROTOCOL_VERSION } from '../../shared/constants';
-import { hostSchema, listPinnedEnrolments, portSchema, siteSchema } from '../../shared/domain/site';
+import { hostSchema, portSchema, siteSchema } from '../../shared/domain/site';
 import { AppError, appError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { formatAddress, isLoopback } from '../mesh/addresses';
 import { connectTls, type LinkKeys, PAIRING_PROTOCOL } from '../mesh/tls';
 import { MEMBERS_MAX } from '../paxos';
 import { BASE_PORT, type KioskFiles } from '../site/create';
-import { derivePublicKeys, generateKeys, type PrivateKeys } from '../site/keys';
+import { derivePublicKeys, findPin, generateKeys, type PrivateKeys } from '../site/keys';
 import { type Result, refused } from '../site/load';
 import { APP_VERSION } from '../version';
 import {
@@ -187,8 +187,7 @@ function explainRefusal({ refusal, site, version }: JoinRefusal, expectedSite: s
  * @throws AppError
  */
 function buildFiles({ kiosk, site, keyring, backupCode }: Welcome, keys: PrivateKeys, reachedAt: Address): KioskFiles {
-  const { link, signing } = derivePublicKeys(keys);
-  const enrolment = listPinnedEnrolments(site).find((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
+  const enrolment = findPin(site, kiosk, keys);
   if (enrolment === undefined) throw appError('join_interrupted');
   const kiosks = site.kiosks.map((spec) => (spec.id === enrolment.by ? { ...spec, ...reachedAt } : spec));
   // Keep the original site file in two cases: if `reachedAt` is a loopback address, because `listenHost` could then hide this kiosk from

@@ -3,12 +3,12 @@ import { readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
-import { type EventSpec, type KioskSpec, listPinnedEnrolments, parseSite, type SiteFile } from '../../shared/domain/site';
+import { type EventSpec, type KioskSpec, parseSite, type SiteFile } from '../../shared/domain/site';
 import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 import { generateBackupCode } from './backupCode';
 import { type KioskKeys, keysFolder, loadKeys, writeKeyring, writeKeys } from './keyFiles';
-import { EMPTY_KEYRING, Keyring, type SavedKeyring } from './keyring';
+import { buildKeyring, EMPTY_KEYRING, type SavedKeyring } from './keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from './keys';
 import { loadSite, type Result, refused, siteFileIn } from './load';
 
@@ -27,16 +27,15 @@ export interface CreateOptions {
   readonly members: number;
   readonly host: string;
   readonly basePort: number;
-  /** The site's currency, or null to take it from the site file in `from`. */
-  readonly currency?: string | null;
-  readonly timeZone?: string | null;
+  readonly currency?: string | undefined;
+  readonly timeZone?: string | undefined;
   readonly events: readonly EventSpec[];
-  /** Another site file from which to copy the place, currency, time zone, and the kiosks' names and priorities. */
+  /** Another site file that provides the place, the kiosks' names and priorities, and the defaults for the currency and time zone. */
   readonly from: SiteFile | null;
 }
 
 /** Creates a site's folder, with site.json and the keys of each kiosk. It never overwrites a site. @throws the system's error */
-export async function createSite(options: CreateOptions): Promise<Result<{ readonly site: SiteFile }>> {
+export async function createSite(options: CreateOptions): Promise<Result<SiteFile>> {
   const { folder } = options;
   const file = siteFileIn(folder);
   if (await exists(file)) return refused(`there is a site in ${folder} already; choose another folder, or remove that one`);
@@ -53,7 +52,7 @@ export async function createSite(options: CreateOptions): Promise<Result<{ reado
   // Write this file last: a folder with a site file is complete.
   await writeSite(file, site);
   await rm(markerFile);
-  return { ok: true, value: { site } };
+  return { ok: true, value: site };
 }
 
 /** Makes and writes the keys of all kiosks. The first kiosk is the root, and enrols the others. Returns the site with the keys pinned. */
@@ -61,7 +60,7 @@ export async function makeSiteKeys(folder: string, draft: SiteFile): Promise<Sit
   const [rootId, ...otherIds] = draft.kiosks.map(({ id }) => id) as [KioskId, ...KioskId[]];
   const root = { kiosk: rootId, keys: { ...generateKeys(), backupCode: generateBackupCode() }, keyring: EMPTY_KEYRING };
   let site = pinKeys(draft, enrolRoot(draft.uid, rootId, root.keys));
-  await writeKeys(folder, rootId, root.keys, new Keyring(site.uid, listPinnedEnrolments(site)));
+  await writeKeys(folder, rootId, root.keys, buildKeyring(site));
   for (const id of otherIds) site = await makeKeys(folder, site, id, root);
   return site;
 }
@@ -75,7 +74,7 @@ export function pinKeys(site: SiteFile, { kiosk, ...keys }: Enrolment): SiteFile
 async function makeKeys(folder: string, site: SiteFile, kiosk: KioskId, signer: Omit<KioskFiles, 'site'>): Promise<SiteFile> {
   const keys = { ...generateKeys(), backupCode: signer.keys.backupCode };
   const pinnedSite = pinKeys(site, signEnrolment(site.uid, { kiosk, ...derivePublicKeys(keys), by: signer.kiosk }, signer.keys.signing));
-  await writeKeys(folder, kiosk, keys, new Keyring(site.uid, listPinnedEnrolments(pinnedSite), signer.keyring));
+  await writeKeys(folder, kiosk, keys, buildKeyring(pinnedSite, signer.keyring));
   return pinnedSite;
 }
 
@@ -91,7 +90,7 @@ export interface KioskFiles {
 /** Writes a kiosk's keys, its keyring and, last, the site file into a site's folder. @throws the system's error */
 export async function writeKioskFiles(folder: string, { site, kiosk, keys, keyring }: KioskFiles): Promise<void> {
   await makeSiteFolder(folder, FOLDER_MODE);
-  await writeKeys(folder, kiosk, keys, new Keyring(site.uid, listPinnedEnrolments(site), keyring));
+  await writeKeys(folder, kiosk, keys, buildKeyring(site, keyring));
   await writeKeyring(folder, kiosk, keyring);
   await writeSite(siteFileIn(folder), site);
 }
@@ -99,10 +98,10 @@ export async function writeKioskFiles(folder: string, { site, kiosk, keys, keyri
 export interface AddOptions {
   readonly folder: string;
   readonly kiosk: KioskId;
-  /** The new kiosk's host, or null to use the host of the site's other kiosks, provided that they all share one. */
-  readonly host: string | null;
-  /** The new kiosk's port, or null to use the one after the highest port of the other kiosks on that host. */
-  readonly port: number | null;
+  /** The new kiosk's host. It defaults to the host of the site's other kiosks, provided that they all share one. */
+  readonly host?: string;
+  /** The new kiosk's port. It defaults to the one after the highest port of the other kiosks on that host. */
+  readonly port?: number;
 }
 
 /**

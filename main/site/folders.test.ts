@@ -1,27 +1,26 @@
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { dataFolder, demoSiteFile, homeFolder, resolveUserPath } from './folders';
 
-describe('folders', () => {
-  it("QUORUM_HOME comes first, relative to the caller's folder", () => {
-    expect(homeFolder({ QUORUM_HOME: '/srv/kiosks' })).toBe(path.resolve('/srv/kiosks'));
-    expect(homeFolder({ QUORUM_HOME: 'here', INIT_CWD: '/home/ann' })).toBe(path.resolve('/home/ann/here'));
-  });
+beforeEach(() => void vi.stubEnv('INIT_CWD', '/home/ann'));
 
-  it.runIf(process.platform === 'linux')("otherwise it is the user's data folder", () => {
-    expect(homeFolder({ XDG_DATA_HOME: '/data' })).toBe('/data/quorum-kiosk');
-    expect(homeFolder({})).toMatch(/\/\.local\/share\/quorum-kiosk$/);
-  });
+it("QUORUM_HOME, relative to the caller's folder, has the data of the kiosks and the demo site", () => {
+  vi.stubEnv('QUORUM_HOME', 'here');
+  expect(homeFolder()).toBe(path.resolve('/home/ann/here'));
+  vi.stubEnv('QUORUM_HOME', '/srv/kiosks');
+  expect(dataFolder('arena', 3)).toBe(path.resolve('/srv/kiosks/arena/kiosk-3'));
+  expect(demoSiteFile()).toBe(path.resolve('/srv/kiosks/demo/site.json'));
+});
 
-  it('it has the data of the kiosks and the demo site', () => {
-    const environment = { QUORUM_HOME: '/srv/kiosks' };
-    expect(dataFolder('arena', 3, environment)).toBe(path.resolve('/srv/kiosks/arena/kiosk-3'));
-    expect(demoSiteFile(environment)).toBe(path.resolve('/srv/kiosks/demo/site.json'));
-  });
+it.runIf(process.platform === 'linux')("without QUORUM_HOME, they are in the user's data folder", () => {
+  vi.stubEnv('QUORUM_HOME', undefined).stubEnv('XDG_DATA_HOME', '/data');
+  expect(homeFolder()).toBe('/data/quorum-kiosk');
+  vi.stubEnv('XDG_DATA_HOME', undefined);
+  expect(homeFolder()).toMatch(/\/\.local\/share\/quorum-kiosk$/);
+});
 
-  it("a relative path starts from the caller's folder", () => {
-    expect(resolveUserPath('a/b', { INIT_CWD: '/home/ann' })).toBe(path.resolve('/home/ann/a/b'));
-    expect(resolveUserPath('/a/b', { INIT_CWD: '/home/ann' })).toBe(path.resolve('/a/b'));
-    expect(resolveUserPath('a', {})).toBe(path.resolve('a'));
-  });
+it("a relative path starts from the caller's folder", () => {
+  expect([resolveUserPath('a/b'), resolveUserPath('/a/b')]).toEqual([path.resolve('/home/ann/a/b'), path.resolve('/a/b')]);
+  vi.stubEnv('INIT_CWD', undefined);
+  expect(resolveUserPath('a')).toBe(path.resolve('a'));
 });

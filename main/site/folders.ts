@@ -7,42 +7,41 @@ import { isKioskId, NAME_ID_PATTERN } from '../../shared/constants';
 /** The name of the site that `npm start` opens. All commands use this site by default. */
 const DEMO_SITE = 'demo';
 
-type Environment = Readonly<Record<string, string | undefined>>;
-
-/** The folder with the data of all sites of this user: QUORUM_HOME, or `quorum-kiosk` in the user's data folder. */
-export function homeFolder(environment: Environment = process.env): string {
-  const { QUORUM_HOME } = environment;
-  if (QUORUM_HOME) return resolveUserPath(QUORUM_HOME, environment);
+/** Returns the folder with the data of all sites of this user: QUORUM_HOME, or `quorum-kiosk` in the user's data folder. */
+export function homeFolder(): string {
+  const { QUORUM_HOME } = process.env;
+  if (QUORUM_HOME) return resolveUserPath(QUORUM_HOME);
   const home = os.homedir();
-  if (process.platform === 'win32') return path.join(environment.APPDATA ?? path.join(home, 'AppData', 'Roaming'), 'quorum-kiosk');
+  if (process.platform === 'win32') return path.join(process.env.APPDATA ?? path.join(home, 'AppData', 'Roaming'), 'quorum-kiosk');
   if (process.platform === 'darwin') return path.join(home, 'Library', 'Application Support', 'quorum-kiosk');
-  return path.join(environment.XDG_DATA_HOME || path.join(home, '.local', 'share'), 'quorum-kiosk');
+  return path.join(process.env.XDG_DATA_HOME || path.join(home, '.local', 'share'), 'quorum-kiosk');
 }
 
 /**
  * Returns the folder in which kiosks record the number of their newest journal record. It is outside the data folders, so that restoring a
  * data folder from a copy does not roll that number back.
  */
-export function highWaterMarkFolder(environment: Environment = process.env): string {
+export function highWaterMarkFolder(): string {
   const home = os.homedir();
-  if (process.platform === 'win32') return path.join(environment.LOCALAPPDATA ?? path.join(home, 'AppData', 'Local'), 'quorum-kiosk');
-  return path.join(environment.XDG_STATE_HOME || path.join(home, '.local', 'state'), 'quorum-kiosk');
+  if (process.platform === 'win32') return path.join(process.env.LOCALAPPDATA ?? path.join(home, 'AppData', 'Local'), 'quorum-kiosk');
+  return path.join(process.env.XDG_STATE_HOME || path.join(home, '.local', 'state'), 'quorum-kiosk');
 }
 
 /**
  * Resolves a path relative to the folder in which the user typed the command. npm changes directory, but saves the original one in
  * INIT_CWD.
  */
-export function resolveUserPath(file: string, environment: Environment = process.env): string {
-  return path.resolve(environment.INIT_CWD ?? process.cwd(), file);
+export function resolveUserPath(file: string): string {
+  return path.resolve(process.env.INIT_CWD ?? process.cwd(), file);
 }
 
-export function demoSiteFile(environment: Environment = process.env): string {
-  return path.join(homeFolder(environment), DEMO_SITE, 'site.json');
+export function demoSiteFile(): string {
+  return installedSiteFile(DEMO_SITE);
 }
 
-export function dataFolder(site: string, kiosk: KioskId, environment: Environment = process.env): string {
-  return path.join(homeFolder(environment), site, `kiosk-${kiosk}`);
+/** Returns a kiosk's default data folder. `site` is the site's id. */
+export function dataFolder(site: string, kiosk: KioskId, home: string = homeFolder()): string {
+  return path.join(home, site, `kiosk-${kiosk}`);
 }
 
 /** Returns the path of the file that records which kiosk this machine was set up as. */
@@ -74,6 +73,7 @@ export function defaultSiteFile(kiosk: KioskId): string {
   return joined?.kiosk === kiosk ? installedSiteFile(joined.site) : demoSiteFile();
 }
 
+/** Returns the path of a site's file in the home folder. `site` is the site's id. */
 export function installedSiteFile(site: string, home: string = homeFolder()): string {
   return path.join(home, site, 'site.json');
 }

@@ -8,12 +8,12 @@ import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
 import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
-import { EMPTY_KEYRING, Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
-import { derivePublicKeys, exportKeys, importKeys, type PrivateKeys } from './keys';
+import { buildKeyring, EMPTY_KEYRING, type Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
+import { exportKeys, findPin, importKeys, type PrivateKeys } from './keys';
 import { damaged, type Failure, type Result, siteFileIn, unreadable } from './load';
 import { replacementRemedy, toolCommand } from './remedies';
 
-export const KEYS_FILE = 'keys.json';
+const KEYS_FILE = 'keys.json';
 const KEYRING_FILE = 'keyring.json';
 
 const keysFileSchema = z.strictObject({ link: z.string(), signing: z.string(), certificate: z.string(), backupCode: z.string() });
@@ -107,8 +107,7 @@ export function loadKeys(
   kiosk: KioskId,
 ): Result<{ readonly keys: KioskKeys; readonly keyring: Keyring }> {
   const folder = keysFolder(siteFolder, kiosk);
-  const pins = listPinnedEnrolments(site);
-  if (pins.length === 0) {
+  if (listPinnedEnrolments(site).length === 0) {
     const remedy = replacementRemedy(folder, `restore its data as a new site (${toolCommand('restore')} --help), or make a new site`);
     const problem = `the site file in ${siteFolder} pins no keys, so it is a template or was made by version 0.1.0`;
     return damaged(siteFileIn(siteFolder), `${problem}; ${remedy}`);
@@ -116,20 +115,14 @@ export function loadKeys(
   const remedy = replacementRemedy(folder, `copy site.json and keys/kiosk-${kiosk} from where the site was made`);
   const keys = readKeys(siteFolder, kiosk);
   if (!keys.ok) return withRemedy(keys, remedy);
-  if (!isPinned(site, kiosk, keys.value))
+  if (findPin(site, kiosk, keys.value) === undefined)
     return damaged(
       keysFile(siteFolder, kiosk),
       `the keys in ${folder} are not those that the site file pins for kiosk ${kiosk}; ${remedy}`,
     );
   const saved = readKeyring(siteFolder, kiosk);
   if (!saved.ok) return withRemedy(saved, replacementRemedy(folder, `copy ${KEYRING_FILE} from another kiosk of this site`));
-  return { ok: true, value: { keys: keys.value, keyring: new Keyring(site.uid, pins, saved.value) } };
-}
-
-/** Reports whether a site file pins these keys for a kiosk. */
-export function isPinned(site: SiteFile, kiosk: KioskId, keys: PrivateKeys): boolean {
-  const { link, signing } = derivePublicKeys(keys);
-  return listPinnedEnrolments(site).some((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
+  return { ok: true, value: { keys: keys.value, keyring: buildKeyring(site, saved.value) } };
 }
 
 function describeReadError(what: string, file: string, error: unknown): Failure {

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { type Enrolment, enrolmentSchema } from '../../shared/domain/enrolment';
+import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { verifyEnrolment } from './keys';
 
 /** What a kiosk has learned about the site's keys, beyond its site file. It is kept outside the data folder, so it survives a rejoin. */
@@ -179,6 +180,15 @@ export class Keyring {
     const signer = enrolment.by === null ? undefined : this.get(enrolment.by);
     return this.isSigned(enrolment, signer) ? signer : undefined;
   }
+}
+
+/** Returns a keyring with the keys that a site file pins, and with everything in the given saved keyrings. */
+export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]): Keyring {
+  return new Keyring(site.uid, listPinnedEnrolments(site), {
+    enrolments: saved.flatMap(({ enrolments }) => enrolments),
+    stolen: saved.flatMap(({ stolen }) => stolen),
+    lost: saved.flatMap(({ lost }) => lost),
+  });
 }
 
 function byKiosk(enrolments: readonly Enrolment[]): Map<KioskId, Enrolment> {

@@ -2,6 +2,7 @@ import { createHash, createPrivateKey, createPublicKey, generateKeyPairSync, typ
 import type { KioskId } from '../../shared/ballot';
 import { groupCode } from '../../shared/domain/codes';
 import type { Enrolment } from '../../shared/domain/enrolment';
+import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { toBase32 } from '../signing/base32';
 
 /** The signing key also signs tickets and backups. This prefix keeps a signature of one kind from being valid as another. */
@@ -27,6 +28,12 @@ export function generateKeys(): PrivateKeys {
 /** Returns the public keys in the form in which they are enrolled: the hash of the TLS key, and the signing key itself. */
 export function derivePublicKeys({ link, signing }: PrivateKeys): PublicKeys {
   return { link: hashLinkKey(createPublicKey(link)), signing: encodeSigningKey(createPublicKey(signing)) };
+}
+
+/** Returns the enrolment with which a site file pins these keys for a kiosk, or undefined if it pins other keys or none. */
+export function findPin(site: SiteFile, kiosk: KioskId, keys: PrivateKeys): Enrolment | undefined {
+  const { link, signing } = derivePublicKeys(keys);
+  return listPinnedEnrolments(site).find((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
 }
 
 /** Returns the hash by which a public TLS key is pinned. */

@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { type KioskSpec, parseSite, type SiteFile } from '../../shared/domain/site';
 import { describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
+import { dataFolder, defaultSiteFile } from './folders';
 import { isInstalled, replacementRemedy, toolCommand } from './remedies';
 
 /** A value or an error. `message` is the error in English, and `said` is the same error, or a summary, in a form that can be translated. */
@@ -30,7 +31,6 @@ export function damaged(file: string, message: string): Failure {
   return { ok: false, message, said: localized('setup_damaged', file) };
 }
 
-/** Returns the failure for a file that exists, but that the system could not read. */
 /** Returns a failed result for a file that exists but can't be read. */
 export function unreadable(file: string, error: unknown): Failure {
   const code = (error as NodeJS.ErrnoException).code ?? String(error);
@@ -43,10 +43,19 @@ export function siteFileIn(folder: string): string {
 
 /** Reads and validates a site file. An error message names the file and the location of the problem in it. */
 export async function loadSite(file: string): Promise<Result<SiteFile>> {
-  const demoHint = isInstalled() ? '' : ', or run `npm start` for the demo site';
-  const createHint = `make one with \`${toolCommand('site')} create <folder> --site ID\`${demoHint}`;
-  const text = readSiteText(file, replacementRemedy(file, createHint));
-  return text.ok ? parseSiteText(file, text.value) : text;
+  let text: string;
+  try {
+    // Read synchronously, because during start-up, waiting for the thread pool takes longer than reading a small file.
+    text = readFileSync(file, 'utf8');
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'EISDIR') return damaged(file, `the site file ${file} is a folder; name the file in it`);
+    if (code !== 'ENOENT') return unreadable(file, error);
+    const demoHint = isInstalled() ? '' : ', or run `npm start` for the demo site';
+    const createHint = `make one with \`${toolCommand('site')} create <folder> --site ID\`${demoHint}`;
+    return damaged(file, `there is no site file ${file}; ${replacementRemedy(file, createHint)}`);
+  }
+  return parseSiteText(file, text);
 }
 
 /** Checks the text of a site file. `file` is only used in the error. */
@@ -66,14 +75,23 @@ export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Result<
   return damaged(file, `kiosk ${kiosk} is not in the site file ${file}; it names kiosks ${knownIds}`);
 }
 
-/** Reads a site file synchronously, because during start-up, waiting for the thread pool takes longer than reading a small file. */
-function readSiteText(file: string, remedy: string): Result<string> {
-  try {
-    return { ok: true, value: readFileSync(file, 'utf8') };
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT') return damaged(file, `there is no site file ${file}; ${remedy}`);
-    if (code === 'EISDIR') return damaged(file, `the site file ${file} is a folder; name the file in it`);
-    return unreadable(file, error);
-  }
+export interface KioskLocation {
+  readonly siteFile: string;
+  readonly site: SiteFile;
+  readonly spec: KioskSpec;
+  /** The kiosk's data folder. It may not exist. */
+  readonly data: string;
+}
+
+/** Looks up a kiosk in its site file. `paths` overrides the defaults, which are `defaultSiteFile` and the standard data folder. */
+export async function locateKiosk(
+  kiosk: KioskId,
+  paths: { readonly site?: string; readonly data?: string },
+): Promise<Result<KioskLocation>> {
+  const siteFile = paths.site ?? defaultSiteFile(kiosk);
+  const site = await loadSite(siteFile);
+  if (!site.ok) return site;
+  const spec = findKiosk(site.value, siteFile, kiosk);
+  if (!spec.ok) return spec;
+  return { ok: true, value: { siteFile, site: site.value, spec: spec.value, data: paths.data ?? dataFolder(site.value.site, kiosk) } };
 }

@@ -4,9 +4,10 @@ import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import { type KioskSpec, listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { withTimeout } from '../timeout';
-import { isPinned, type KioskKeys, loadKeys, writeKeyring } from './keyFiles';
+import { type KioskKeys, loadKeys, writeKeyring } from './keyFiles';
 import type { Keyring } from './keyring';
-import { findKiosk, loadSite, parseSiteText, type Result } from './load';
+import { findPin } from './keys';
+import { locateKiosk, parseSiteText, type Result } from './load';
 
 /** How long `add_kiosk` waits for the site file to be read again. */
 const READ_TIMEOUT_MS = 2_000;
@@ -20,13 +21,11 @@ export interface LoadedSiteFiles {
 
 /** Reads and checks the site file, the kiosk's keys and its keyring. The error names the faulty file. */
 export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<Result<LoadedSiteFiles>> {
-  const site = await loadSite(sitePath);
-  if (!site.ok) return site;
-  const self = findKiosk(site.value, sitePath, kiosk);
-  if (!self.ok) return self;
-  const keys = loadKeys(path.dirname(sitePath), site.value, kiosk);
-  if (!keys.ok) return keys;
-  return { ok: true, value: { site: site.value, self: self.value, ...keys.value } };
+  const location = await locateKiosk(kiosk, { site: sitePath });
+  if (!location.ok) return location;
+  const { site, spec: self } = location.value;
+  const keys = loadKeys(path.dirname(sitePath), site, kiosk);
+  return keys.ok ? { ok: true, value: { site, self, ...keys.value } } : keys;
 }
 
 export interface SiteFilesDeps {
@@ -108,7 +107,7 @@ export class SiteFiles {
     // A slow read must not undo a later one, which may pin other keys.
     if (readId < this.appliedReadId) return;
     this.appliedReadId = readId;
-    if (!siteResult.ok || siteResult.value.uid !== this.site.uid || !isPinned(siteResult.value, this.files.self.id, this.keys)) return;
+    if (!siteResult.ok || siteResult.value.uid !== this.site.uid || !findPin(siteResult.value, this.files.self.id, this.keys)) return;
     const site = siteResult.value;
     this.files = { ...this.files, site };
     this.keyring.setSitePins(listPinnedEnrolments(site));

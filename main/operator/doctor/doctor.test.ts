@@ -17,7 +17,7 @@ import { unwrap } from '../../cli/command';
 import { cli } from '../../cli/testing/run';
 import { startEndpoint } from '../../client/endpoint';
 import { tlsOptions } from '../../mesh/tls';
-import { KEYS_FILE, keysFolder, loadKeys, readKeys, writeKeyring } from '../../site/keyFiles';
+import { keysFile, loadKeys, readKeys, writeKeyring } from '../../site/keyFiles';
 import { EMPTY_KEYRING } from '../../site/keyring';
 import { loadSite, siteFileIn } from '../../site/load';
 import { checkRuntime } from './checks';
@@ -127,14 +127,14 @@ describe('the doctor', () => {
 
   it('finds faults of keys and data folder', async (context) => {
     skipOnWindows(context, 'Windows has no permission bits');
-    const keysFile = path.join(keysFolder(folder, 1), KEYS_FILE);
-    await chmod(keysFile, 0o644);
+    const file = keysFile(folder, 1);
+    await chmod(file, 0o644);
     expect(await findCheck('keys')).toMatchObject({ state: 'bad', remedy: expect.stringContaining('chmod 600') });
     await writeKeyring(folder, 1, { ...EMPTY_KEYRING, stolen: [1] });
     expect(await findCheck('keys')).toMatchObject({ state: 'bad', what: expect.stringContaining('marked as stolen') });
-    await writeFile(keysFile, await readFile(path.join(keysFolder(folder, 2), KEYS_FILE)));
+    await writeFile(file, await readFile(keysFile(folder, 2)));
     expect(await findCheck('keys')).toMatchObject({ state: 'bad', what: expect.stringContaining('not those that the site file pins') });
-    await rm(keysFile);
+    await rm(file);
     expect(await findCheck('keys')).toMatchObject({ state: 'bad', what: expect.stringContaining('are missing') });
     await mkdir(data);
     await chmod(data, 0o755);
