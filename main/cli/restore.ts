@@ -92,10 +92,8 @@ async function restoreWithNewKeys(
   const { audit, summary } = inspected;
   if (audit.problems.includes(UNANCHORED.new)) throw new CommandError(`${formatReport(audit)}\nnothing was restored`);
   const data = options.data ?? dataFolder(summary.site, kiosk);
-  const problem = checkSoldUpTo(audit, soldUpTo, nothingSince);
+  const problem = checkSoldUpTo(audit, soldUpTo, nothingSince) ?? ((await isUnfinished(data)) ? null : await checkEmpty(data));
   if (problem !== null) throw new CommandError(problem);
-  const notEmpty = (await isUnfinished(data)) ? null : await checkEmpty(data);
-  if (notEmpty !== null) unwrap(notEmpty);
   const self = oldSite?.kiosks.find(({ id }) => id === kiosk) ?? { id: kiosk, host: os.hostname(), port: BASE_PORT };
   const restored = unwrap(await restoreAsNewSite(inspected, { self, soldUpTo, data }));
   await writeKioskFiles(folder, restored);

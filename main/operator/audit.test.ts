@@ -72,7 +72,7 @@ async function auditFolder(history: readonly AppliedEntry[], snapshot: Tickets |
 
 async function writeBackup(file: string, key: KeyObject | null = KEYS.signing, head = HEAD): Promise<string> {
   const target = path.join(root, file);
-  expect(await writeBackupFile(target, head, Readable.from(entries), key)).toMatchObject({ ok: true });
+  await writeBackupFile(target, head, Readable.from(entries), key);
   return target;
 }
 
@@ -350,10 +350,7 @@ describe('the last line of a backup', () => {
     const before = await readFile(await writeBackup('season.export'));
     const forgedEntries = Readable.from(forge(lowerTotal, 33, true));
     const file = path.join(root, 'season.export');
-    expect(await writeBackupFile(file, HEAD, forgedEntries, KEYS.signing)).toMatchObject({
-      ok: false,
-      message: expect.stringMatching(/^slot 33: /),
-    });
+    await expect(writeBackupFile(file, HEAD, forgedEntries, KEYS.signing)).rejects.toThrow(/^slot 33: /);
     expect(await readFile(file)).toEqual(before);
     expect(await readdir(root)).toEqual(['season.export']);
   });

@@ -2,8 +2,9 @@ import { formatPlainAmount } from '../../shared/domain/money';
 import { toEnglish } from '../../shared/i18n/messages';
 import { describeNote } from '../../shared/i18n/reserveText';
 import { type Anchor, checkSignature, type SignatureCheck, type Signer } from './anchor';
+import type { SourceEnd } from './backupFile';
 import { formatEntry, HistoryVerifier, type InvalidEntry, type LogFacts, type Totals } from './historyVerifier';
-import type { HistorySource, SourceEnd } from './source';
+import type { HistorySource } from './source';
 
 export interface AuditResult {
   readonly source: string;
@@ -46,17 +47,8 @@ async function compare(readers: readonly HistoryReader[]): Promise<readonly Audi
     for (const reader of readers) await reader.step(slot);
     const activeReaders = readers.filter((reader) => reader.current !== undefined);
     if (activeReaders.every(({ current }) => current!.hash === activeReaders[0]!.current!.hash)) continue;
-    // `markDivergence` clears a reader's current entry, so format the entries of all readers first.
-    const entries = activeReaders.map(({ name, current, currency }) => ({
-      name,
-      hash: current!.hash,
-      entry: formatEntry(current, currency),
-    }));
-    activeReaders.forEach((reader, index) => {
-      const ownEntry = entries[index]!;
-      const other = entries.find(({ hash }) => hash !== ownEntry.hash)!;
-      reader.markDivergence(ownEntry.entry, other, slot);
-    });
+    for (const reader of activeReaders)
+      reader.markDivergence(activeReaders.find(({ current }) => current!.hash !== reader.current!.hash)!, slot);
   }
   const longest = readers.reduce((longestSoFar, other) => (other.slots > longestSoFar.slots ? other : longestSoFar));
   return readers.map((reader) => reader.result(longest));
@@ -64,7 +56,7 @@ async function compare(readers: readonly HistoryReader[]): Promise<readonly Audi
 
 /** Reads and verifies one history, one slot per `step`. */
 class HistoryReader {
-  /** The entry of the current slot. It is undefined once this history has ended or has diverged from another one. */
+  /** The entry of the current slot. It is undefined once this history has ended, and after the slot at which it has diverged. */
   current: { readonly hash: unknown } | undefined;
   reading = true;
   readonly verifier = new HistoryVerifier();
@@ -82,10 +74,6 @@ class HistoryReader {
     this.signature = source.head === null ? 'none' : 'not_checked';
     if (anchor.uid !== null && source.uid !== anchor.uid)
       this.problems.push(`it belongs to another site (uid ${source.uid}), not to this one (uid ${anchor.uid})`);
-  }
-
-  get currency(): string {
-    return this.verifier.currency;
   }
 
   get name(): string {
@@ -130,10 +118,10 @@ class HistoryReader {
   }
 
   /** Records that this history differs from another valid one. Reading continues, to get its totals and signature. */
-  markDivergence(entry: string, other: { readonly name: string; readonly entry: string }, slot: number): void {
-    const what = `it differs here from ${other.name}, which has: ${other.entry}. One of the two was rewritten, with new hashes: compare them with a third one, or with a signed backup`;
-    this.finding = { slot, what, entry };
-    this.current = undefined;
+  markDivergence(other: HistoryReader, slot: number): void {
+    const [entry, otherEntry] = [this, other].map(({ current, verifier }) => formatEntry(current, verifier.currency));
+    const what = `it differs here from ${other.name}, which has: ${otherEntry}. One of the two was rewritten, with new hashes: compare them with a third one, or with a signed backup`;
+    this.finding = { slot, what, entry: entry! };
   }
 
   private end(end: SourceEnd): void {

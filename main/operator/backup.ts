@@ -51,10 +51,9 @@ export async function writeBackup(
     if (!(await mayReplace(file))) return refused(`${file} exists and is not a backup: choose another name`);
     const head = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keyring, oldTicketKeys, oldTicketsBefore };
     const result = await writeBackupFile(file, head, readFullHistory(data), keys.ok ? keys.value.signing : null, code, offlineSales.value);
-    if (!result.ok) return notWritten(result.message);
-    const { slots, hash } = result.tail;
-    return { ok: true, value: { slots, hash, offline: result.offline, unsigned: keys.ok ? null : keys.message } };
+    return { ok: true, value: { ...result, unsigned: keys.ok ? null : keys.message } };
   } catch (error) {
+    if (error instanceof HistoryError) return notWritten(error.message);
     const { code, message } = error as NodeJS.ErrnoException;
     const advice = `${file} can't be written (${code ?? message}): choose a folder that you can write to, with enough space`;
     return { ...refused(describeTargetError(error)), message: advice };

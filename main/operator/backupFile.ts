@@ -16,7 +16,7 @@ import type { Result } from '../site/load';
 import { fileSize, writeDurably } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
 import { HistoryVerifier } from './historyVerifier';
-import { createEncryptStream, decryptFile, isSealed, SealError } from './sealedFile';
+import { decryptFile, encrypt, isSealed, SealError } from './sealedFile';
 
 /**
  * A backup: the history of a site in one file, as gzipped lines of JSON, encrypted or not. The first line names the site and has its
@@ -61,8 +61,11 @@ const tailSchema = z.strictObject({
 });
 export type BackupTrailer = z.infer<typeof tailSchema>;
 
-export type BackupEnd =
-  | { readonly kind: 'whole'; readonly tail: BackupTrailer; readonly offline: readonly ReserveSale[] }
+/** How the reading of a history has ended. */
+export type SourceEnd =
+  /** The history was read completely. `offline` has the kiosk's offline sales, some of which may also be in the entries. */
+  | { readonly kind: 'whole'; readonly tail: BackupTrailer | null; readonly offline: readonly ReserveSale[] }
+  /** Entries or offline sales are missing. */
   | { readonly kind: 'broken'; readonly what: string };
 
 /** Thrown if a history is invalid or incomplete. No backup is written then. */
@@ -76,8 +79,8 @@ function signedMessage(uid: string, { slots, hash, digest }: Omit<BackupTrailer,
  * Writes a backup atomically, and verifies each entry as it is written.
  * @param code encrypts the backup; null for no encryption
  * @param offline the kiosk's offline sales; only those that are not yet in the entries are written
- * @returns the last line and the number of offline sales written, or the reason why nothing was written
- * @throws the system's error if the file can't be written
+ * @returns the last slot, its hash, and the number of offline sales written
+ * @throws HistoryError, or the system's error if the file can't be written
  */
 export async function writeBackupFile(
   file: string,
@@ -86,12 +89,9 @@ export async function writeBackupFile(
   key: KeyObject | null,
   code: string | null = null,
   offline: readonly ReserveSale[] = [],
-): Promise<
-  { readonly ok: true; readonly tail: BackupTrailer; readonly offline: number } | { readonly ok: false; readonly message: string }
-> {
+): Promise<{ readonly slots: number; readonly hash: string; readonly offline: number }> {
   const digest = createHash('sha256');
   const verifier = new HistoryVerifier();
-  let tail: BackupTrailer | null = null;
   const encodeLine = (value: unknown) => {
     const text = `${JSON.stringify(value)}\n`;
     digest.update(text);
@@ -109,22 +109,15 @@ export async function writeBackupFile(
     for (const sale of verifier.unreported(offline)) yield encodeLine({ offline: sale });
     const unsignedTail = { slots, hash, digest: digest.digest('hex') };
     const signature = key === null ? null : sign(null, signedMessage(head.uid, unsignedTail), key).toString('base64');
-    tail = { ...unsignedTail, signature };
-    yield `${JSON.stringify(tail)}\n`;
+    yield `${JSON.stringify({ ...unsignedTail, signature })}\n`;
   }
-  const stages = code === null ? [createGzip()] : [createGzip(), await createEncryptStream(code)];
-  const output = stages.at(-1)!;
-  // The pipeline's rejection can be ignored, because an error in any stage also reaches the reader of the last stage.
-  void pipeline([Readable.from(generateLines()), ...stages]).catch(() => undefined);
-  try {
-    await ignoreFileInGit(file);
-    await writeDurably(file, output);
-    return { ok: true, tail: tail!, offline: verifier.unreported(offline).length };
-  } catch (error) {
-    output.destroy();
-    if (error instanceof HistoryError) return { ok: false, message: error.message };
-    throw error;
-  }
+  await ignoreFileInGit(file);
+  const gzip = createGzip();
+  // The pipeline's rejection can be ignored, because its error also reaches the reader of `gzip`.
+  void pipeline(Readable.from(generateLines()), gzip).catch(() => undefined);
+  await writeDurably(file, code === null ? gzip : encrypt(gzip, code)).finally(() => gzip.destroy());
+  const { slots, hash } = verifier.totals;
+  return { slots, hash, offline: verifier.unreported(offline).length };
 }
 
 /** Reports whether a backup may overwrite the file, that is, whether the file is missing, empty, or itself a backup. */
@@ -138,7 +131,7 @@ export async function mayReplace(file: string): Promise<boolean> {
 
 export interface BackupReader {
   readonly head: BackupHeader;
-  readonly entries: AsyncGenerator<unknown, BackupEnd>;
+  readonly entries: AsyncGenerator<unknown, SourceEnd>;
 }
 
 /** Returns the result for a backup that can't be opened. `message` is for the command line, and `said` is for the window. */
@@ -167,7 +160,7 @@ export async function openBackupFile(file: string, code: string | null): Promise
       localized('backup_too_new'),
     );
   digest.update(`${firstLine.value}\n`);
-  async function* readEntries(): AsyncGenerator<unknown, BackupEnd> {
+  async function* readEntries(): AsyncGenerator<unknown, SourceEnd> {
     const offline: ReserveSale[] = [];
     // The last line is the trailer, so a line is yielded only after the next one has been read.
     let previousLine: string | null = null;
@@ -184,12 +177,10 @@ export async function openBackupFile(file: string, code: string | null): Promise
         previousLine = line;
       }
     } catch (error) {
-      return {
-        kind: 'broken',
-        what: `the file is cut short or damaged (${(error as NodeJS.ErrnoException).code ?? (error as Error).message})`,
-      };
+      const { code, message } = error as NodeJS.ErrnoException;
+      return { kind: 'broken', what: `the file is cut short or damaged (${code ?? message})` };
     }
-    const tail = tailSchema.safeParse(previousLine === null ? null : tryParseJson(previousLine));
+    const tail = tailSchema.safeParse(tryParseJson(previousLine ?? ''));
     if (!tail.success) return { kind: 'broken', what: 'the file has no valid end: it is cut short, or was changed' };
     if (tail.data.digest !== digest.digest('hex')) return { kind: 'broken', what: 'the file was changed after it was written' };
     return { kind: 'whole', tail: tail.data, offline };

@@ -11,8 +11,9 @@ import { StorageError, Store } from '../storage';
 import { Tickets } from '../tickets';
 import type { Anchor } from './anchor';
 import { type AuditResult, auditOne, formatReport, isVerified } from './audit';
+import type { SourceEnd } from './backupFile';
 import { planImports } from './offlineSales';
-import { type HistorySource, openSourceOfSite, type SourceEnd } from './source';
+import { type HistorySource, openSourceOfSite } from './source';
 
 /** A folder with only these entries counts as empty. A new disk or a failed start may leave them behind. */
 const IGNORED_FILES = ['lost+found', '.DS_Store', '.gitignore', 'logs', 'window'];
@@ -47,7 +48,9 @@ export async function restore(
   { spec, data }: KioskLocation,
   { backup, code, anchor, soldUpTo, nothingSince }: RestoreOptions,
 ): Promise<Result<Generation>> {
-  const source = (await checkEmpty(data)) ?? (await openSourceOfSite(backup, code, anchor.backupCode));
+  const folderProblem = await checkEmpty(data);
+  if (folderProblem !== null) return refused(folderProblem);
+  const source = await openSourceOfSite(backup, code, anchor.backupCode);
   if (!source.ok) return source;
   const { result: audit } = await auditOne(source.value, anchor);
   if (!isVerified(audit)) {
@@ -70,10 +73,10 @@ export async function restore(
   }
 }
 
-/** Returns a refusal unless the folder is missing or empty, in which case it returns null. `IGNORED_FILES` don't count. */
-export async function checkEmpty(data: string): Promise<Result<never> | null> {
+/** Returns an error message unless the folder is missing or empty, in which case it returns null. `IGNORED_FILES` don't count. */
+export async function checkEmpty(data: string): Promise<string | null> {
   if ((await readdir(data).catch(() => [])).every((name) => IGNORED_FILES.includes(name))) return null;
-  return refused(`${data} already has data: move that folder away (it may still be needed), or give another one with --data DIR`);
+  return `${data} already has data: move that folder away (it may still be needed), or give another one with --data DIR`;
 }
 
 /** Returns an error message unless the operator has accounted for every event that has tickets left. */

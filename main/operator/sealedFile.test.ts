@@ -1,10 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { createWriteStream } from 'node:fs';
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
@@ -13,7 +11,7 @@ import { generateBackupCode } from '../site/backupCode';
 import { NO_ANCHOR } from './anchor';
 import { audit } from './audit';
 import { writeBackupFile } from './backupFile';
-import { createEncryptStream, decryptFile, readCodeFile, SEALED_CHUNK_BYTES, writeCodeFile } from './sealedFile';
+import { decryptFile, encrypt, readCodeFile, SEALED_CHUNK_BYTES, writeCodeFile } from './sealedFile';
 import { openSource } from './source';
 import { makeHistory, UID } from './testing/sold';
 
@@ -31,7 +29,7 @@ async function seal(bytes: Buffer, chunkSize: number, code = CODE): Promise<stri
   const chunks = Array.from({ length: Math.ceil(bytes.length / chunkSize) }, (_, index) =>
     bytes.subarray(index * chunkSize, (index + 1) * chunkSize),
   );
-  await pipeline(Readable.from(chunks), await createEncryptStream(code), createWriteStream(file));
+  await writeFile(file, encrypt(Readable.from(chunks), code));
   return file;
 }
 
@@ -97,7 +95,7 @@ describe('an encrypted backup', () => {
     // An earlier attempt has left a file with other permissions.
     await writeFile(`${file}.new`, 'x', { mode: 0o666 });
     const head = { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 };
-    expect(await writeBackupFile(file, head, Readable.from(entries), null, CODE)).toMatchObject({ ok: true });
+    await writeBackupFile(file, head, Readable.from(entries), null, CODE);
     expectMode(await stat(file), 0o600);
     const bytes = await readFile(file);
     expect(() => gunzipSync(bytes)).toThrow();

@@ -1,14 +1,22 @@
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { open, readFile } from 'node:fs/promises';
-import { Transform, type TransformCallback } from 'node:stream';
+import { readFile } from 'node:fs/promises';
+import { buffer } from 'node:stream/consumers';
 import { z } from 'zod';
 import { tryParseJson } from '../json';
-import { CIPHER, deriveKey, generateBackupCode, isLongCode, SALT_BYTES, SCRYPT_COST, SCRYPT_COST_MAX, TAG_BYTES } from '../site/backupCode';
+import { deriveKey, generateBackupCode, isLongCode } from '../site/backupCode';
 import { type Result, refused } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { createDurably, exists } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
+
+const CIPHER = 'aes-256-gcm';
+const SALT_BYTES = 16;
+const NONCE_BYTES = 12;
+const TAG_BYTES = 16;
+/** The log2 of scrypt's cost: 32 MiB and a few tenths of a second per attempt. A file may ask for a higher cost, up to SCRYPT_COST_MAX. */
+const SCRYPT_COST = 15;
+const SCRYPT_COST_MAX = 18;
 
 /**
  * The format of a file that is encrypted with a secret code. The first line holds the encryption parameters. The data follows in pieces,
@@ -26,9 +34,23 @@ type Head = z.infer<typeof headSchema>;
 const MAGIC_PREFIX = '{"sealed":';
 const HEAD_MAX_BYTES = 512;
 export const SEALED_CHUNK_BYTES = 64 * 1024;
-const NONCE_BYTES = 12;
 
 export class SealError extends Error {}
+
+/** Splits a stream into pieces of `size` bytes, each with its nonce. The last piece may be shorter, and is empty if the stream is. */
+async function* splitIntoPieces(chunks: AsyncIterable<Buffer>, size: number): AsyncGenerator<{ piece: Buffer; nonce: Buffer }> {
+  let buffered = Buffer.alloc(0);
+  let index = 0;
+  for await (const chunk of chunks) {
+    buffered = Buffer.concat([buffered, chunk]);
+    // Hold back up to one full piece, because it may turn out to be the last, which needs a different nonce.
+    for (; buffered.length > size; index += 1) {
+      yield { piece: buffered.subarray(0, size), nonce: deriveNonce(index, false) };
+      buffered = buffered.subarray(size);
+    }
+  }
+  yield { piece: buffered, nonce: deriveNonce(index, true) };
+}
 
 function deriveNonce(index: number, isLast: boolean): Buffer {
   const nonce = Buffer.alloc(NONCE_BYTES);
@@ -37,88 +59,51 @@ function deriveNonce(index: number, isLast: boolean): Buffer {
   return nonce;
 }
 
-/** Encrypts a stream. Each file has its own key, so no nonce is used twice with the same key. */
-export async function createEncryptStream(code: string): Promise<Transform> {
+/** Yields the bytes of an encrypted file that contains `chunks`. Each file has its own key, so no nonce is used twice with the same key. */
+export async function* encrypt(chunks: AsyncIterable<Buffer>, code: string): AsyncGenerator<Buffer> {
   const head: Head = { sealed: 'quorum-kiosk', format: 1, cost: SCRYPT_COST, salt: randomBytes(SALT_BYTES).toString('hex') };
-  const headerLine = `${JSON.stringify(head)}\n`;
+  const headerLine = Buffer.from(`${JSON.stringify(head)}\n`);
   const key = await deriveKey(code, head.salt, head.cost);
-  let buffered = Buffer.alloc(0);
-  let index = 0;
-  const encryptPiece = (piece: Buffer, isLast: boolean): Buffer => {
-    const cipher = createCipheriv(CIPHER, key, deriveNonce(index, isLast)).setAAD(Buffer.from(headerLine));
-    index += 1;
-    return Buffer.concat([cipher.update(piece), cipher.final(), cipher.getAuthTag()]);
-  };
-  const transform = new Transform({
-    transform(chunk: Buffer, _encoding, done: TransformCallback) {
-      buffered = Buffer.concat([buffered, chunk]);
-      // Hold back up to one full piece, because it may turn out to be the last, which needs a different nonce.
-      while (buffered.length > SEALED_CHUNK_BYTES) {
-        this.push(encryptPiece(buffered.subarray(0, SEALED_CHUNK_BYTES), false));
-        buffered = buffered.subarray(SEALED_CHUNK_BYTES);
-      }
-      done();
-    },
-    flush(done: TransformCallback) {
-      done(null, encryptPiece(buffered, true));
-    },
-  });
-  transform.push(headerLine);
-  return transform;
-}
-
-/** Reports whether a file starts like an encrypted one. @throws the system's error if it can't be read */
-export async function isSealed(file: string): Promise<boolean> {
-  const handle = await open(file, 'r');
-  try {
-    const { buffer, bytesRead } = await handle.read(Buffer.alloc(MAGIC_PREFIX.length), 0, MAGIC_PREFIX.length, 0);
-    return buffer.toString('latin1', 0, bytesRead) === MAGIC_PREFIX;
-  } finally {
-    await handle.close();
+  yield headerLine;
+  for await (const { piece, nonce } of splitIntoPieces(chunks, SEALED_CHUNK_BYTES)) {
+    const cipher = createCipheriv(CIPHER, key, nonce).setAAD(headerLine);
+    yield Buffer.concat([cipher.update(piece), cipher.final(), cipher.getAuthTag()]);
   }
 }
 
 /** Decrypts a file piece by piece. @throws SealError if the code is wrong or the file was modified, or the system's error */
 export async function* decryptFile(file: string, code: string): AsyncGenerator<Buffer> {
-  let key: Buffer | null = null;
-  let headerLine = '';
-  let buffered = Buffer.alloc(0);
-  let index = 0;
-  const decryptPiece = (ciphertext: Buffer, isLast: boolean): Buffer => {
-    const end = ciphertext.length - TAG_BYTES;
-    if (key === null || end < 0) throw new SealError(`${file} is cut short`);
-    const isFirst = index === 0;
+  const start = await readStart(file);
+  const headerLine = start.subarray(0, start.indexOf('\n') + 1);
+  if (headerLine.length === 0 && start.length < HEAD_MAX_BYTES) throw new SealError(`${file} is cut short`);
+  const head = headSchema.safeParse(tryParseJson(String(headerLine))).data;
+  if (head === undefined) throw new SealError(`${file} is encrypted in a way that this version does not know: update this program`);
+  const key = await deriveKey(code, head.salt, head.cost);
+  // Once the first piece has been decrypted, the code is known to be right.
+  let failure = `the code does not open ${file}: use the code file that it was made with. If that is the right one, the file was changed`;
+  const ciphertext = createReadStream(file, { start: headerLine.length });
+  for await (const { piece, nonce } of splitIntoPieces(ciphertext, SEALED_CHUNK_BYTES + TAG_BYTES)) {
+    if (piece.length < TAG_BYTES) throw new SealError(`${file} is cut short`);
+    const decipher = createDecipheriv(CIPHER, key, nonce, { authTagLength: TAG_BYTES });
+    const plaintext = decipher.setAAD(headerLine).setAuthTag(piece.subarray(-TAG_BYTES)).update(piece.subarray(0, -TAG_BYTES));
     try {
-      const decipher = createDecipheriv(CIPHER, key, deriveNonce(index, isLast), { authTagLength: TAG_BYTES })
-        .setAAD(Buffer.from(headerLine))
-        .setAuthTag(ciphertext.subarray(end));
-      index += 1;
-      return Buffer.concat([decipher.update(ciphertext.subarray(0, end)), decipher.final()]);
+      decipher.final();
     } catch {
-      throw new SealError(
-        isFirst
-          ? `the code does not open ${file}: use the code file that it was made with. If that is the right one, the file was changed`
-          : `${file} is cut short or was changed`,
-      );
+      throw new SealError(failure);
     }
-  };
-  for await (const chunk of createReadStream(file)) {
-    buffered = Buffer.concat([buffered, chunk as Buffer]);
-    if (key === null) {
-      const end = buffered.indexOf('\n') + 1;
-      if (end === 0 && buffered.length < HEAD_MAX_BYTES) continue;
-      headerLine = buffered.toString('latin1', 0, end);
-      const head = headSchema.safeParse(tryParseJson(headerLine)).data;
-      if (head === undefined) throw new SealError(`${file} is encrypted in a way that this version does not know: update this program`);
-      key = await deriveKey(code, head.salt, head.cost);
-      buffered = buffered.subarray(end);
-    }
-    while (buffered.length > SEALED_CHUNK_BYTES + TAG_BYTES) {
-      yield decryptPiece(buffered.subarray(0, SEALED_CHUNK_BYTES + TAG_BYTES), false);
-      buffered = buffered.subarray(SEALED_CHUNK_BYTES + TAG_BYTES);
-    }
+    failure = `${file} is cut short or was changed`;
+    yield plaintext;
   }
-  yield decryptPiece(buffered, true);
+}
+
+/** Reports whether a file starts like an encrypted one. @throws the system's error if it can't be read */
+export async function isSealed(file: string): Promise<boolean> {
+  return String(await readStart(file)).startsWith(MAGIC_PREFIX);
+}
+
+/** Reads the first `HEAD_MAX_BYTES` of a file, or all of it if it is shorter. */
+function readStart(file: string): Promise<Buffer> {
+  return buffer(createReadStream(file, { start: 0, end: HEAD_MAX_BYTES - 1 }));
 }
 
 /** Reads the code from the first line of a file. With `forEncryption`, it rejects a code that is too short to be safe. */

@@ -1,13 +1,12 @@
 import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
-import type { ReserveSale } from '../../shared/domain/reserves';
 import { tryParseJson } from '../json';
 import type { Result } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { exists } from '../storage/files';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
-import { type BackupHeader, type BackupTrailer, cannotOpen, openBackupFile } from './backupFile';
+import { type BackupHeader, cannotOpen, openBackupFile, type SourceEnd } from './backupFile';
 import { readOfflineSales } from './offlineSales';
 
 /** A marker file that exists in a data folder while a restore is writing it. The history in such a folder may be incomplete. */
@@ -24,12 +23,6 @@ export interface HistorySource {
   readonly head: BackupHeader | null;
   readonly snapshot: { readonly slot: number; readonly hash: string } | null;
 }
-
-export type SourceEnd =
-  /** The history was read completely. `offline` has the kiosk's offline sales, some of which may also be in the entries. */
-  | { readonly kind: 'whole'; readonly tail: BackupTrailer | null; readonly offline: readonly ReserveSale[] }
-  /** Entries or offline sales are missing. */
-  | { readonly kind: 'broken'; readonly what: string };
 
 /** Opens a data folder or a backup. `code` is needed if the backup is encrypted. */
 export async function openSource(name: string, code: string | null = null): Promise<Result<HistorySource>> {

@@ -7,13 +7,7 @@ import { toBase32 } from '../signing/base32';
 const CODE_LENGTH = 20;
 const CODE_GROUP_LENGTH = 5;
 
-export const SALT_BYTES = 16;
-export const TAG_BYTES = 16;
-export const CIPHER = 'aes-256-gcm';
 const KEY_BYTES = 32;
-/** The log2 of scrypt's cost: 32 MiB and a few tenths of a second per attempt. A file may ask for a higher cost, up to SCRYPT_COST_MAX. */
-export const SCRYPT_COST = 15;
-export const SCRYPT_COST_MAX = 18;
 const BLOCK_SIZE = 8;
 const SCRYPT_MEMORY_MAX = 512 * 1024 * 1024;
 

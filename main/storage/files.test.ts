@@ -63,7 +63,6 @@ const READ_ONLY_IMPORTS =
 const EXCEPTIONS = {
   'status/logFile.ts': ['appendFile', 'appendFileSync', 'rename'], // appends and rotates
   'operator/doctor/checks.ts': ['open'], // measures the disk
-  'operator/sealedFile.ts': ['open'], // reads
   'printing/escpos/link.ts': ['open'], // talks to a USB printer
   'site/installation.ts': ['rename'], // moves
   'storage/archive.ts': ['open', 'rename'], // appends and seals
