@@ -2,8 +2,8 @@ import { createInterface } from 'node:readline';
 import type { Command } from 'commander';
 import { HELP_TEXT } from '../../shared/api/commandLine';
 import type { KioskId } from '../../shared/ballot';
-import { Client, type DataFolderResult, Output } from '../client/client';
-import { locateKiosk } from '../site/load';
+import { Client } from '../client/client';
+import { locateKiosk, type Result } from '../site/load';
 import { isInstalled, toolCommand } from '../site/remedies';
 import { CommandError, printError, UsageError } from './command';
 import { dataOption, type PathOptions, parseKioskId, siteOption } from './options';
@@ -52,7 +52,7 @@ async function runClient(kiosk: KioskId, line: string | null, options: Options):
     json: options.json === true,
     dataFolder: await findDataFolder(kiosk, options),
     startCommand: formatStartCommand(kiosk, options),
-    output: new Output(process.stdout),
+    output: process.stdout,
     printProgress: printError,
   });
   try {
@@ -66,10 +66,10 @@ async function runClient(kiosk: KioskId, line: string | null, options: Options):
 }
 
 /** Returns the kiosk's data folder: the one given with `--data`, which needs no site file, or else the default for the kiosk's site. */
-async function findDataFolder(kiosk: KioskId, options: PathOptions): Promise<DataFolderResult> {
-  if (options.data !== undefined) return { ok: true, data: options.data };
+async function findDataFolder(kiosk: KioskId, options: PathOptions): Promise<Result<string>> {
+  if (options.data !== undefined) return { ok: true, value: options.data };
   const location = await locateKiosk(kiosk, options);
-  return location.ok ? { ok: true, data: location.value.data } : location;
+  return location.ok ? { ok: true, value: location.value.data } : location;
 }
 
 function formatStartCommand(kiosk: KioskId, { site, data }: PathOptions): string {

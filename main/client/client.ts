@@ -8,31 +8,33 @@ import { changesState } from '../../shared/commands';
 import { CurrencyRequiredError } from '../../shared/commands/parsing';
 import type { ShowRequest } from '../../shared/commands/show';
 import { NO_CURRENCY } from '../../shared/domain/money';
+import { SerialQueue } from '../serialQueue';
+import { type Result, refused } from '../site/load';
 import { findEndpoint } from './address';
 import { Connection, clientRefusal } from './connection';
-import { formatResponse, progressText } from './format';
-import { collectShowResponse, streamShowText } from './show';
+import { entryLine, formatResponse, progressText } from './format';
+import { collectShowResponse, startShow } from './show';
 
 const CLIENT_ID_BYTES = 6;
 const WATCH_INTERVAL_MS = 500;
 
-export type DataFolderResult = { readonly ok: true; readonly data: string } | { readonly ok: false; readonly message: string };
-
-type OpenResult = { readonly ok: true; readonly connection: Connection } | { readonly ok: false; readonly message: string };
-
 export interface ClientOptions {
   readonly json: boolean;
-  readonly dataFolder: DataFolderResult;
+  /** The kiosk's data folder, or the reason why it is not known. */
+  readonly dataFolder: Result<string>;
+  /** The command that starts the kiosk. It is suggested to the user if the kiosk is not running. */
   readonly startCommand: string;
-  readonly output: Output;
+  readonly output: Writable;
   readonly printProgress: (text: string) => void;
 }
 
 /** Sends typed commands to a running kiosk and prints the responses as they arrive. */
 export class Client {
-  private status: number = 0;
+  private status = 0;
+  /** Everything is printed through this queue, so that the responses of concurrent commands are not interleaved. */
+  private readonly outputQueue = new SerialQueue();
   private idCounter = 0;
-  private pendingOpen: Promise<OpenResult> | null = null;
+  private pendingOpen: Promise<Result<Connection>> | null = null;
   private currency: Promise<string> | null = null;
   private readonly clientId = `c-${randomBytes(CLIENT_ID_BYTES).toString('hex')}`;
 
@@ -57,10 +59,10 @@ export class Client {
     if (request.op === 'help') return this.printResponse(line, { ok: true, op: 'help', text: HELP_TEXT });
     const openResult = await this.connect();
     if (!openResult.ok) return this.printResponse(line, clientRefusal(request, 'unreachable', openResult.message));
-    if (request.op === 'show') return this.show(openResult.connection, line, request);
+    if (request.op === 'show') return this.show(openResult.value, line, request);
     if (request.op === 'status' && request.watch) return this.watch(line);
-    const response = await openResult.connection.execute(request, (progress) => this.printProgress(line, progress));
-    return this.printResponse(line, response, openResult.connection.currency);
+    const response = await openResult.value.execute(request, (progress) => this.printProgress(line, progress));
+    return this.printResponse(line, response, openResult.value.currency);
   }
 
   private async importEvents(line: number, text: string): Promise<void> {
@@ -68,13 +70,12 @@ export class Client {
     const { formatImport, importEvents } = await import('./eventImport');
     const response = await importEvents(text, (request) => this.execute(this.withId(request)));
     if (!response.ok) this.status = Math.max(this.status, exitStatus(response));
-    const { ok, ...rest } = response;
-    await this.options.output.print(this.options.json ? JSON.stringify({ ok, line, ...rest }) : formatImport(response));
+    await this.print(this.options.json ? formatJson(line, response) : formatImport(response));
   }
 
   private async execute(request: Request): Promise<Response> {
     const openResult = await this.connect();
-    return openResult.ok ? openResult.connection.execute(request) : clientRefusal(request, 'unreachable', openResult.message);
+    return openResult.ok ? openResult.value.execute(request) : clientRefusal(request, 'unreachable', openResult.message);
   }
 
   /** Polls the status forever and prints every change, including when the kiosk stops or restarts. */
@@ -91,7 +92,7 @@ export class Client {
 
   async close(): Promise<void> {
     const openResult = await this.pendingOpen;
-    if (openResult?.ok) openResult.connection.close();
+    if (openResult?.ok) openResult.value.close();
   }
 
   /**
@@ -111,8 +112,8 @@ export class Client {
   private async fetchCurrency(): Promise<string> {
     const openResult = await this.connect();
     if (!openResult.ok) return NO_CURRENCY;
-    await openResult.connection.execute({ op: 'status' });
-    return openResult.connection.currency;
+    await openResult.value.execute({ op: 'status' });
+    return openResult.value.currency;
   }
 
   /** Adds an id to a request that has none, so that the user can retry it even if the kiosk dies. */
@@ -126,79 +127,72 @@ export class Client {
   }
 
   /** Returns the connection that all lines share, so that they arrive in order. It reconnects after the kiosk has restarted. */
-  private async connect(): Promise<OpenResult> {
+  private async connect(): Promise<Result<Connection>> {
     for (;;) {
       this.pendingOpen ??= this.open();
       const attempt = this.pendingOpen;
       const openResult = await attempt;
-      if (openResult.ok && !openResult.connection.closed) return openResult;
+      if (openResult.ok && !openResult.value.closed) return openResult;
       if (this.pendingOpen === attempt) this.pendingOpen = null;
       if (!openResult.ok) return openResult;
     }
   }
 
-  private async open(): Promise<OpenResult> {
+  private async open(): Promise<Result<Connection>> {
     const { dataFolder, startCommand } = this.options;
     if (!dataFolder.ok) return dataFolder;
     try {
-      return { ok: true, connection: await Connection.open(await findEndpoint(dataFolder.data)) };
+      return { ok: true, value: await Connection.open(await findEndpoint(dataFolder.value)) };
     } catch (error) {
-      return { ok: false, message: describeConnectError((error as NodeJS.ErrnoException).code, dataFolder.data, startCommand) };
+      return refused(describeConnectError((error as NodeJS.ErrnoException).code, dataFolder.value, startCommand));
     }
   }
 
   /** Prints the state and the log: as one line of JSON, or as text, page by page. */
   private async show(connection: Connection, line: number, request: ShowRequest): Promise<void> {
-    const { json, output } = this.options;
     const execute = (page: ShowRequest) => connection.execute(page);
-    if (json) return this.printResponse(line, await collectShowResponse(execute, request));
-    const pages = streamShowText(execute, request, connection);
-    let next = await pages.next();
-    const failure = await output.withLock(async () => {
-      for (; !next.done; next = await pages.next()) await output.write(next.value);
-      return next.value;
+    if (this.options.json) return this.printResponse(line, await collectShowResponse(execute, request));
+    const show = await startShow(execute, request);
+    if (!show.ok) return this.printResponse(line, show);
+    const failure = await this.outputQueue.run(async () => {
+      await this.write(formatResponse({ ...show.first, log: [] }, connection.currency));
+      for await (const page of show.pages) {
+        if (!page.ok) return page;
+        if (page.log.length > 0) await this.write(page.log.map((entry) => entryLine(entry, connection.currency)).join('\n'));
+      }
+      return null;
     });
     if (failure !== null) await this.printResponse(line, failure);
   }
 
-  private printProgress(line: number, { ok, ...rest }: ProgressResponse): void {
-    if (this.options.json) void this.options.output.print(JSON.stringify({ ok, line, ...rest }));
-    else this.options.printProgress(progressText({ ok, ...rest }));
+  private printProgress(line: number, progress: ProgressResponse): void {
+    if (this.options.json) void this.print(formatJson(line, progress));
+    else this.options.printProgress(progressText(progress));
   }
 
-  private async printResponse(line: number, response: Response, currency = NO_CURRENCY): Promise<void> {
+  private printResponse(line: number, response: Response, currency = NO_CURRENCY): Promise<void> {
     this.status = Math.max(this.status, exitStatus(response));
-    const { ok, ...rest } = response;
-    await this.options.output.print(this.options.json ? JSON.stringify({ ok, line, ...rest }) : formatResponse(response, currency));
+    return this.print(this.options.json ? formatJson(line, response) : formatResponse(response, currency));
   }
+
+  private print(text: string): Promise<void> {
+    return this.outputQueue.run(() => this.write(text));
+  }
+
+  /** Writes text and a newline, and waits while the stream is full. Call it only from a task of `outputQueue`. */
+  private async write(text: string): Promise<void> {
+    const { output } = this.options;
+    if (!output.write(`${text}\n`)) await once(output, 'drain');
+  }
+}
+
+/** Formats a response as JSON, together with the number of the input line that it answers. */
+function formatJson(line: number, { ok, ...rest }: { readonly ok: boolean }): string {
+  return JSON.stringify({ ok, line, ...rest });
 }
 
 function describeConnectError(code: string | undefined, data: string, startCommand: string): string {
   if (code === 'EACCES' || code === 'EPERM') return `the kiosk at ${data} was started by another user: only that user can command it`;
   if (code === 'ENOENT' || code === 'ECONNREFUSED') return `no kiosk is running in ${data}; start it with: ${startCommand}`;
   return `the kiosk at ${data} can't be reached (${code ?? 'unknown error'}); start it with: ${startCommand}`;
-}
-
-/** Writes the responses of concurrent commands to one stream without interleaving them, and respects backpressure. */
-export class Output {
-  private lockQueue: Promise<unknown> = Promise.resolve();
-
-  constructor(private readonly stream: Writable) {}
-
-  /** Waits for exclusive use of the stream, and then runs `task`. Nobody else writes until it has finished. */
-  withLock<T>(task: () => Promise<T>): Promise<T> {
-    const result = this.lockQueue.then(task);
-    this.lockQueue = result.catch(() => undefined);
-    return result;
-  }
-
-  /** Writes lines to the stream. The caller must hold the lock from `withLock`. */
-  async write(lines: readonly string[]): Promise<void> {
-    if (lines.length === 0) return;
-    if (!this.stream.write(`${lines.join('\n')}\n`)) await once(this.stream, 'drain');
-  }
-
-  print(line: string): Promise<void> {
-    return this.withLock(() => this.write([line]));
-  }
 }

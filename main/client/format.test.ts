@@ -5,7 +5,7 @@ import type { Response, ShowResponse } from '../../shared/api/responses';
 import { show } from '../../shared/commands/show';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { makeBuyResult } from '../../shared/testing/sale';
-import { entryLine, formatResponse, showLines } from './format';
+import { entryLine, formatResponse } from './format';
 import { STATUS } from './testing/service';
 
 const eventFields = { id: 'match', name: 'Match', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }], open: true };
@@ -55,23 +55,7 @@ describe('show', () => {
       '1  1.0.2  founding  members 1 2 3, event match (100)',
       '2  1.0.2  kiosk 1   buy 4 match -> sale 2.1, tickets 1-4 (k1-9f3a:1)',
     ];
-    expect([...showLines(SHOW, 'USD')]).toEqual(text);
     expect(formatResponse(SHOW, 'USD')).toBe(text.join('\n'));
-  });
-
-  it('is made line by line', () => {
-    let readCount = 0;
-    const log = new Proxy([BOOTSTRAP, batch(buyCommand())], {
-      get: (target, key, receiver) => {
-        if (typeof key === 'string' && /^\d+$/.test(key)) readCount += 1;
-        return Reflect.get(target, key, receiver) as unknown;
-      },
-    });
-    const lines = showLines({ ...SHOW, log }, 'USD');
-    lines.next();
-    expect(readCount).toBe(0);
-    lines.next();
-    expect(readCount).toBe(1);
   });
 
   it('says if the state is unconfirmed, and how old it is', () => {

@@ -22,7 +22,7 @@ export function progressText(progress: ProgressResponse): string {
 }
 
 /** Yields the lines of `show`: the state, then one line per hold, reserve, alarm and log entry. */
-export function* showLines(response: ShowResponse, currency: string): Generator<string> {
+function* showLines(response: ShowResponse, currency: string): Generator<string> {
   yield show.formatResponse(response);
   for (const { id: event, holds = [] } of response.state.events)
     for (const { id, n, until, for: person } of holds) yield `held  ${id}  ${n} of ${event} until ${until} for ${person}`;

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { Response } from '../../shared/api/responses';
 import type { KioskService } from '../../shared/api/service';
 import { tempPath } from '../../shared/testing/folder';
-import { Client, Output } from './client';
+import { Client } from './client';
 import { type Endpoint, startEndpoint } from './endpoint';
 
 let endpoint: Endpoint | null = null;
@@ -21,9 +21,9 @@ describe('status --watch', () => {
     const waitForLines = (count: number) => expect.poll(() => lines.length).toBeGreaterThanOrEqual(count);
     const client = new Client({
       json: true,
-      dataFolder: { ok: true, data: tempPath() },
+      dataFolder: { ok: true, value: tempPath() },
       startCommand: 'start it',
-      output: new Output(stream),
+      output: stream,
       printProgress: () => undefined,
     });
     void client.run(1, 'status --watch');
