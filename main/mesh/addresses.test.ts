@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { SiteFile } from '../../shared/domain/site';
 import { helloSchema } from '../log/messages';
 import { AddressBook, listenHost } from './addresses';
@@ -7,23 +7,32 @@ const spec = (id: number, host: string) => ({ id, name: `Gate ${id}`, host, port
 const site = (...hosts: readonly string[]) => ({ kiosks: hosts.map((host, index) => spec(index + 1, host)) }) as unknown as SiteFile;
 const member = (kiosk: number, host: string) => ({ ...spec(kiosk, host), kiosk, incarnation: 'i' });
 
+/** Returns the address book of kiosk 1 in a site of two, and a function that lists the hosts to dial as of the last `onChange`. */
+function createBook() {
+  let hosts: readonly string[] = [];
+  const onChange = vi.fn();
+  const addresses = new AddressBook(site('10.0.0.1', '10.0.0.2'), 1, onChange);
+  onChange.mockClear().mockImplementation(() => (hosts = addresses.peers().map(({ host }) => host)));
+  return { addresses, onChange, listHosts: () => hosts };
+}
+
 it('a kiosk is dialled at its newest addresses, and shown with the newest one', () => {
-  const addresses = new AddressBook(site('10.0.0.1', '10.0.0.2'), 1);
-  const hosts = () => addresses.peers().map(({ host }) => host);
-  expect(addresses.learnFromMembers([member(2, '10.0.1.2')])).toBe(true);
-  expect(hosts()).toEqual(['10.0.1.2', '10.0.0.2']);
+  const { addresses, onChange, listHosts } = createBook();
+  addresses.learn([member(2, '10.0.1.2')]);
+  expect(listHosts()).toEqual(['10.0.1.2', '10.0.0.2']);
   // An address that the site file already had does not count as new.
-  expect(addresses.learnFromSite(site('10.0.0.1', '10.0.0.2'))).toBe(false);
-  expect(addresses.learnFromSite(site('10.0.0.1', '10.0.2.2'))).toBe(true);
-  expect(addresses.get(2)?.host).toBe('10.0.2.2');
-  for (const subnet of [3, 4, 5]) addresses.learnFromMembers([member(2, `10.0.${subnet}.2`)]);
-  expect(hosts()).toEqual(['10.0.5.2', '10.0.4.2', '10.0.3.2', '10.0.2.2']);
+  addresses.learnFromSite(site('10.0.0.1', '10.0.0.2'));
+  expect(onChange).toHaveBeenCalledOnce();
+  addresses.learnFromSite(site('10.0.0.1', '10.0.2.2'));
+  expect([addresses.get(2)?.host, listHosts()[0]]).toEqual(['10.0.2.2', '10.0.2.2']);
+  addresses.learn([3, 4, 5].map((subnet) => member(2, `10.0.${subnet}.2`)));
+  expect(listHosts()).toEqual(['10.0.5.2', '10.0.4.2', '10.0.3.2', '10.0.2.2']);
 });
 
 it('an address heard on the network is dialled, but not shown', () => {
-  const addresses = new AddressBook(site('10.0.0.1', '10.0.0.2'), 1);
-  expect(addresses.learnFromNetwork({ kiosk: 3, host: '10.0.0.9', port: 1 })).toBe(true);
-  expect(addresses.learnFromNetwork({ kiosk: 3, host: '10.0.0.9', port: 1 })).toBe(false);
+  const { addresses, onChange } = createBook();
+  for (let count = 0; count < 2; count += 1) addresses.learnFromNetwork([{ kiosk: 3, host: '10.0.0.9', port: 1 }]);
+  expect(onChange).toHaveBeenCalledOnce();
   expect(addresses.peers().map(({ kiosk, isUnverified }) => [kiosk, isUnverified === true])).toEqual([
     [2, false],
     [3, true],
@@ -32,8 +41,9 @@ it('an address heard on the network is dialled, but not shown', () => {
 });
 
 it("a peer can't make a kiosk dial unknown kiosks, or a port that would make the call throw", () => {
-  const addresses = new AddressBook(site('10.0.0.1', '10.0.0.2'), 1);
-  expect([2, 3].map((kiosk) => addresses.learnFromPeer([{ kiosk, host: '10.0.0.9', port: 1 }]))).toEqual([true, false]);
+  const { addresses, listHosts } = createBook();
+  addresses.learnFromPeer([2, 3].map((kiosk) => ({ kiosk, host: `10.0.9.${kiosk}`, port: 1 })));
+  expect(listHosts()).toEqual(['10.0.0.2', '10.0.9.2']);
   expect([7_400, 70_000].map((port) => helloSchema.shape.port.safeParse(port).success)).toEqual([true, false]);
 });
 

@@ -1,10 +1,10 @@
+import { once } from 'node:events';
+import net from 'node:net';
 import os from 'node:os';
 import type { KioskId } from '../../shared/ballot';
-import type { Command } from '../../shared/commands';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import type { EnrolledKiosk } from '../log/snapshot';
-import type { Member, Value } from '../log/values';
-import type { PeerAddress } from './options';
+import type { Address, PeerAddress } from './options';
 
 interface NamedAddress extends PeerAddress {
   readonly name: string;
@@ -22,63 +22,65 @@ export class AddressBook {
   private readonly unverifiedAddresses = new Map<KioskId, readonly PeerAddress[]>();
   private siteKiosks: readonly KioskSpec[] = [];
 
+  /** @param onChange called after an address was added or has become a kiosk's newest */
   constructor(
     site: SiteFile,
     private readonly self: KioskId,
+    private readonly onChange: () => void = () => undefined,
   ) {
     this.learnFromSite(site);
   }
 
-  /** Learns the addresses that have changed since the previous site file. Returns whether any of them is new. */
-  learnFromSite({ kiosks }: SiteFile): boolean {
-    const previous = this.siteKiosks;
+  /** Learns addresses from a trusted source, such as the log or a kiosk's own hello. Each becomes the newest address of its kiosk. */
+  learn(addresses: readonly NamedAddress[]): void {
+    let hasChanged = false;
+    for (const { kiosk, name, host, port } of addresses) {
+      const previous = this.trustedAddresses.get(kiosk) ?? [];
+      const [newest] = previous;
+      if (newest?.host === host && newest.port === port && newest.name === name) continue;
+      const others = previous.filter((other) => other.host !== host || other.port !== port);
+      this.trustedAddresses.set(kiosk, [{ kiosk, name, host, port }, ...others].slice(0, ADDRESSES_PER_KIOSK));
+      hasChanged = true;
+    }
+    if (hasChanged) this.onChange();
+  }
+
+  /** Learns the addresses that have changed since the previous site file. */
+  learnFromSite({ kiosks }: SiteFile): void {
+    const changed = kiosks.filter(
+      ({ id, host, port }) => !this.siteKiosks.some((old) => old.id === id && old.host === host && old.port === port),
+    );
     this.siteKiosks = kiosks;
-    return kiosks
-      .filter(({ id, host, port }) => !previous.some((old) => old.id === id && old.host === host && old.port === port))
-      .reduce((changed, { id, name, host, port }) => this.learn({ kiosk: id, name, host, port }) || changed, false);
+    this.learn(changed.map((spec) => ({ ...spec, kiosk: spec.id })));
   }
 
-  learnFromLog(value: Value): boolean {
-    return (value.kind === 'founding' || value.kind === 'configuration') && this.learnFromMembers(value.members);
+  /** Learns the addresses that kiosks had when they were enrolled. A kiosk that already has an address is skipped, because that is newer. */
+  learnFromEnrolled(kiosks: readonly EnrolledKiosk[]): void {
+    const addresses = kiosks.map(({ enrolment, ...address }) => ({ kiosk: enrolment.kiosk, ...address }));
+    this.learn(addresses.filter(({ kiosk }) => !this.trustedAddresses.has(kiosk)));
   }
 
-  learnFromMembers(members: readonly Member[]): boolean {
-    return members.reduce((changed, member) => this.learn(member) || changed, false);
-  }
-
-  /**
-   * Learns the addresses that kiosks had when they were enrolled. Kiosks that already have an address are skipped, because theirs is newer.
-   */
-  learnFromEnrolled(kiosks: readonly EnrolledKiosk[]): boolean {
-    return kiosks
-      .filter(({ enrolment }) => !this.trustedAddresses.has(enrolment.kiosk))
-      .reduce((changed, { enrolment, ...address }) => this.learn({ kiosk: enrolment.kiosk, ...address }) || changed, false);
-  }
-
-  /** Learns an address from mDNS or from another kiosk. It is unverified until the TLS handshake succeeds. */
-  learnFromNetwork(address: PeerAddress): boolean {
-    const { kiosk, host, port } = address;
-    const previous = this.unverifiedAddresses.get(kiosk) ?? [];
-    if (previous.some((other) => isSameAddress(other, address))) return false;
-    this.unverifiedAddresses.set(kiosk, [{ kiosk, host, port, isUnverified: true }, ...previous].slice(0, ADDRESSES_PER_KIOSK));
-    return true;
+  /** Learns addresses from mDNS or from another kiosk. They are unverified until the TLS handshake succeeds. */
+  learnFromNetwork(addresses: readonly PeerAddress[]): void {
+    let hasChanged = false;
+    for (const { kiosk, host, port } of addresses) {
+      const previous = this.unverifiedAddresses.get(kiosk) ?? [];
+      if (previous.some((other) => other.host === host && other.port === port)) continue;
+      this.unverifiedAddresses.set(kiosk, [{ kiosk, host, port, isUnverified: true }, ...previous].slice(0, ADDRESSES_PER_KIOSK));
+      hasChanged = true;
+    }
+    if (hasChanged) this.onChange();
   }
 
   /**
    * Learns addresses that a peer has shared. Addresses of unknown kiosks are ignored, because each would otherwise be probed until the next
    * restart.
    */
-  learnFromPeer(addresses: readonly PeerAddress[]): boolean {
-    return addresses.filter((address) => this.trustedAddresses.has(address.kiosk) && this.learnFromNetwork(address)).length > 0;
+  learnFromPeer(addresses: readonly PeerAddress[]): void {
+    this.learnFromNetwork(addresses.filter(({ kiosk }) => this.trustedAddresses.has(kiosk)));
   }
 
-  learnFromCommand(command: Command): boolean {
-    if (command.op !== 'change' || (command.change.kind !== 'add' && command.change.kind !== 'address')) return false;
-    const { kiosk, host, port } = command.change;
-    if (host === undefined || port === undefined) return false;
-    return this.learn({ kiosk, name: this.get(kiosk)?.name ?? `Kiosk ${kiosk}`, host, port });
-  }
-
+  /** Returns a kiosk's newest trusted address. */
   get(kiosk: KioskId): NamedAddress | undefined {
     return this.trustedAddresses.get(kiosk)?.[0];
   }
@@ -88,22 +90,13 @@ export class AddressBook {
     return [...this.trustedAddresses.values()].map(([newest]) => newest!).sort((a, b) => a.kiosk - b.kiosk);
   }
 
+  /** Returns all addresses at which the other kiosks should be dialled. */
   peers(): readonly PeerAddress[] {
     const trustedAddresses = [...this.trustedAddresses.values()].flat();
     const unverifiedAddresses = [...this.unverifiedAddresses.values()]
       .flat()
       .filter((address) => !trustedAddresses.some((other) => isSameAddress(other, address)));
     return [...trustedAddresses, ...unverifiedAddresses].filter(({ kiosk }) => kiosk !== this.self);
-  }
-
-  /** Makes an address from a trusted source the kiosk's newest. Returns whether that has changed anything. */
-  learn({ kiosk, name, host, port }: NamedAddress): boolean {
-    const previous = this.trustedAddresses.get(kiosk) ?? [];
-    const [newest] = previous;
-    if (newest?.host === host && newest.port === port && newest.name === name) return false;
-    const others = previous.filter((other) => other.host !== host || other.port !== port);
-    this.trustedAddresses.set(kiosk, [{ kiosk, name, host, port }, ...others].slice(0, ADDRESSES_PER_KIOSK));
-    return true;
   }
 }
 
@@ -112,7 +105,7 @@ function isSameAddress(a: PeerAddress, b: PeerAddress): boolean {
 }
 
 /** Returns `host:port`, with an IPv6 address in brackets. */
-export function formatAddress({ host, port }: Pick<PeerAddress, 'host' | 'port'>): string {
+export function formatAddress({ host, port }: Address): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
@@ -132,4 +125,15 @@ export function isLoopback(host: string): boolean {
  */
 export function listenHost({ kiosks }: SiteFile, self: KioskSpec): string | undefined {
   return kiosks.every(({ host }) => isLoopback(host)) ? self.host : undefined;
+}
+
+/** Listens on a port for a moment. Returns the system's error if that fails, and otherwise null. Without a host, it uses all interfaces. */
+export async function tryListen(port: number, host?: string): Promise<NodeJS.ErrnoException | null> {
+  const server = net.createServer().listen(port, host);
+  const error = await once(server, 'listening').then(
+    () => null,
+    (listenError: NodeJS.ErrnoException) => listenError,
+  );
+  await new Promise((resolve) => server.close(resolve));
+  return error;
 }

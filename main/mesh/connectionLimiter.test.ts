@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { ConnectionLimiter } from './connectionLimiter';
 import { ADDRESSES_MAX, HANDSHAKES_BURST, HANDSHAKES_PER_SECOND, UNAUTHENTICATED_MAX, UNAUTHENTICATED_PER_ADDRESS } from './settings';
 
@@ -20,24 +20,21 @@ class FakeSocket extends EventEmitter {
 }
 
 function createLimiter() {
-  const clock = { now: 0 };
+  vi.useFakeTimers();
   const floodingAddresses: string[] = [];
-  const limiter = new ConnectionLimiter(
-    () => clock.now,
-    (address) => floodingAddresses.push(address),
-  );
+  const limiter = new ConnectionLimiter((address) => floodingAddresses.push(address));
   const connect = (address = '10.0.0.1') => {
     const socket = new FakeSocket(address);
     limiter.admit(socket as unknown as Socket);
     return socket;
   };
   const startHandshake = (socket: FakeSocket) => limiter.startHandshake(socket as unknown as Socket);
-  return { limiter, clock, floods: floodingAddresses, connect, startHandshake };
+  return { limiter, floodingAddresses, connect, startHandshake };
 }
 
 describe('the connection limiter', () => {
   it('closes the oldest stranger for a new one, silent ones first', () => {
-    const { limiter, floods: floodingAddresses, connect, startHandshake } = createLimiter();
+    const { limiter, floodingAddresses, connect, startHandshake } = createLimiter();
     const sockets = Array.from({ length: UNAUTHENTICATED_PER_ADDRESS }, () => connect());
     expect(startHandshake(sockets[0]!)).toBe(true);
     connect();
@@ -50,7 +47,7 @@ describe('the connection limiter', () => {
   });
 
   it('limits the handshakes per second of one address after a burst; silent connections cost none', () => {
-    const { clock, connect, startHandshake } = createLimiter();
+    const { connect, startHandshake } = createLimiter();
     for (let attempt = 0; attempt < 5 * HANDSHAKES_BURST; attempt += 1) connect().destroy();
     const countAllowedHandshakes = () => {
       // The loop is bounded, so that the test fails instead of hanging if the limiter never refuses.
@@ -64,9 +61,9 @@ describe('the connection limiter', () => {
       return results.filter((isAllowed) => isAllowed).length;
     };
     expect(countAllowedHandshakes()).toBe(HANDSHAKES_BURST);
-    clock.now += 1_000;
+    vi.advanceTimersByTime(1_000);
     expect(countAllowedHandshakes()).toBe(HANDSHAKES_PER_SECOND);
-    clock.now += 1_000_000;
+    vi.advanceTimersByTime(1_000_000);
     expect(countAllowedHandshakes()).toBe(HANDSHAKES_BURST);
   });
 

@@ -23,10 +23,7 @@ export class ConnectionLimiter {
   /** The IP addresses that are known to belong to the site's kiosks. */
   private readonly kioskAddresses = new Set<string>();
 
-  constructor(
-    private readonly now: () => number,
-    private readonly onFlood: (address: string) => void,
-  ) {}
+  constructor(private readonly onFlood: (address: string) => void) {}
 
   get size(): number {
     return this.connections.size;
@@ -94,7 +91,7 @@ export class ConnectionLimiter {
   }
 
   private refillBucket(address: string): TokenBucket {
-    const now = this.now();
+    const now = performance.now();
     const existing = this.buckets.get(address);
     if (existing !== undefined) {
       existing.tokens = Math.min(HANDSHAKES_BURST, existing.tokens + ((now - existing.refilledAt) / 1_000) * HANDSHAKES_PER_SECOND);

@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest';
 import { skipBecause } from '../../shared/testing/skip';
 import { hasMulticast } from '../kiosk/testing/multicast';
 import { Discovery } from './discovery';
-import type { PeerAddress } from './index';
+import type { PeerAddress } from './options';
 
 const discoveries: Discovery[] = [];
 afterEach(() => Promise.all(discoveries.splice(0).map((discovery) => discovery.close())));

@@ -6,7 +6,7 @@ import { type KioskSpec, portSchema } from '../../shared/domain/site';
 import { hashText } from '../hash';
 import { withTimeout } from '../timeout';
 import { isLoopback } from './addresses';
-import type { PeerAddress } from './index';
+import type { Address, PeerAddress } from './options';
 
 const SERVICE_TYPE = 'quorum-kiosk';
 const SERVICE_NAME = `_${SERVICE_TYPE}._tcp.local`;
@@ -27,8 +27,6 @@ export interface DiscoveryOptions {
   readonly onFound: (address: PeerAddress) => void;
   readonly log: (line: string) => void;
 }
-
-type Address = Pick<PeerAddress, 'host' | 'port'>;
 
 /** The part of multicast-dns, a dependency of bonjour-service, that is used here. */
 interface MulticastDns extends EventEmitter {

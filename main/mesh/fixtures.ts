@@ -8,8 +8,8 @@ import type { Hello, Message } from '../log/messages';
 import { createCertificate } from '../site/certificate';
 import { Keyring } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, type PrivateKeys, signEnrolment } from '../site/keys';
-import { type LinkRefusal, Mesh, type PeerAddress } from './index';
-import type { PairingHandler } from './options';
+import { Mesh } from './mesh';
+import type { LinkRefusal, PairingHandler, PeerAddress } from './options';
 import type { LinkKeys } from './tls';
 
 export const UID = 'uid00000';

@@ -16,8 +16,8 @@ import { FOLLOW_UP_VIEW_MS, type ViewFeed } from '../status/viewFeed';
 import { APP_VERSION } from '../version';
 import { AddressBook, listenHost } from './addresses';
 import type { Discovery } from './discovery';
-import { type LinkRefusal, Mesh, type MeshOptions, type PeerAddress } from './index';
-import type { PairingHandler } from './options';
+import { Mesh } from './mesh';
+import type { LinkRefusal, MeshOptions, PairingHandler, PeerAddress } from './options';
 
 /** mDNS discovery starts after this delay, so that it does not slow down the kiosk's start. */
 const DISCOVERY_DELAY_MS = 500;
@@ -48,7 +48,7 @@ export class Links {
   readonly historyExchange: HistoryExchange;
   private mesh: Mesh | null = null;
   private discovery: Discovery | null = null;
-  private discoveryTimer: NodeJS.Timeout | null = null;
+  private discoveryTimer: NodeJS.Timeout | undefined;
   private closePromise: Promise<void> | null = null;
   /** Kiosks that are being added. They may link even if they were removed earlier, or if their keys are only `vouched` (see `Trust`). */
   private readonly joiningKiosks = new Set<KioskId>();
@@ -70,7 +70,7 @@ export class Links {
 
   constructor(private readonly deps: LinksDeps) {
     const { self, files, history, driver, feed, log } = deps;
-    this.addresses = new AddressBook(files.site, self.id);
+    this.addresses = new AddressBook(files.site, self.id, () => this.mesh?.setPeers(this.addresses.peers()));
     this.reports = new KioskReports({
       self: self.id,
       linked: () => this.mesh?.linkedKiosks() ?? [],
@@ -82,7 +82,7 @@ export class Links {
     this.learnMembers();
   }
 
-  /** Starts listening and dialling, and shortly afterwards mDNS discovery. @throws MeshError if listening fails permanently */
+  /** Starts listening and dialling, and shortly afterwards mDNS discovery. @throws Error if listening fails permanently */
   async open(): Promise<void> {
     await this.startMesh();
     if (this.closePromise === null) this.discoveryTimer = setTimeout(() => void this.startDiscovery(), DISCOVERY_DELAY_MS);
@@ -109,7 +109,6 @@ export class Links {
 
   private async startMesh(): Promise<void> {
     const { self, files, engine, driver, feed, log } = this.deps;
-    const host = listenHost(files.site, self);
     this.mesh = await Mesh.start({
       hello: this.buildHello(),
       dynamicHello: (to) => ({ ...engine.guard.logStatus(driver.now()), remembers: [...engine.observedVotes(to)] }),
@@ -119,7 +118,7 @@ export class Links {
         return linkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.refuseDuplicate(hello);
       },
       acceptsVouched: (kiosk) => this.acceptsVouched(kiosk),
-      onUnlisted: (hello) => this.updatePeersIf(this.addresses.learn(hello)),
+      onUnlisted: (hello) => this.addresses.learn([hello]),
       onLostKey: (kiosk) => {
         this.lostSeenAt.set(kiosk, performance.now());
         this.deps.onLostKiosk();
@@ -132,7 +131,7 @@ export class Links {
         feed.changed();
       },
       onOtherLog: (kiosk, status) => this.reportLog({ kiosk, incarnation: '' }, status),
-      listen: { port: self.port, ...(host === undefined ? {} : { host }) },
+      listen: { port: self.port, host: listenHost(files.site, self) },
       keys: files.keys,
       keyring: files.keyring,
       peers: this.addresses.peers(),
@@ -141,7 +140,7 @@ export class Links {
       onMessage: (from, message) => {
         // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
         if (message.t === 'forward') for (const command of message.commands) this.learnAddress(command);
-        if (message.t === 'addresses') return this.updatePeersIf(this.addresses.learnFromPeer(message.addresses));
+        if (message.t === 'addresses') return this.addresses.learnFromPeer(message.addresses);
         if (this.reports.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
         driver.input({ type: 'message', from, message });
       },
@@ -191,33 +190,34 @@ export class Links {
   }
 
   learnSite(site: SiteFile): void {
-    this.updatePeersIf(this.addresses.learnFromSite(site));
+    this.addresses.learnFromSite(site);
   }
 
   onApplied(value: Value): void {
-    this.updatePeersIf(this.addresses.learnFromLog(value));
+    if (value.kind === 'founding' || value.kind === 'configuration') this.addresses.learn(value.members);
     if (value.kind === 'configuration') for (const { kiosk } of value.members) this.joiningKiosks.delete(kiosk);
   }
 
   /** Learns the members' addresses from the current state, because entries below a snapshot are not applied again. */
   learnMembers(): void {
-    const { memberships } = this.deps.engine.tickets;
-    this.updatePeersIf(memberships.reduce((changed, { members }) => this.addresses.learnFromMembers(members) || changed, false));
+    this.addresses.learn(this.deps.engine.tickets.memberships.flatMap(({ members }) => members));
   }
 
   learnEnrolled(): void {
-    this.updatePeersIf(this.addresses.learnFromEnrolled(this.deps.engine.tickets.roster.enrolled));
+    this.addresses.learnFromEnrolled(this.deps.engine.tickets.roster.enrolled);
   }
 
   /** Learns an address from a command that adds or moves a kiosk, before it is in the log. */
   learnAddress(command: Command): void {
     if (command.op !== 'change') return;
-    const { kind, kiosk } = command.change;
+    const { change } = command;
+    const { kind, kiosk } = change;
     if (kind === 'add' || kind === 'readmit') this.joiningKiosks.add(kiosk);
     // Dial a moved kiosk's new address at once, because the site may have no majority without that kiosk. There is no need to if the kiosk
     // is still linked.
     if (kind === 'address' && this.mesh?.linkedKiosks().includes(kiosk)) return;
-    this.updatePeersIf(this.addresses.learnFromCommand(command));
+    if ((kind !== 'add' && kind !== 'address') || change.host === undefined || change.port === undefined) return;
+    this.addresses.learn([{ kiosk, name: this.addresses.get(kiosk)?.name ?? `Kiosk ${kiosk}`, host: change.host, port: change.port }]);
   }
 
   close(): Promise<void> {
@@ -246,7 +246,7 @@ export class Links {
   }
 
   private async shutDown(): Promise<void> {
-    if (this.discoveryTimer !== null) clearTimeout(this.discoveryTimer);
+    clearTimeout(this.discoveryTimer);
     await Promise.all([this.mesh?.close(), this.discovery?.close()]);
   }
 
@@ -263,15 +263,11 @@ export class Links {
     return { message: `kiosk ${kiosk} runs twice, with two data folders: end the one that says so`, isDouble: true };
   }
 
-  private updatePeersIf(changed: boolean): void {
-    if (changed) this.mesh?.setPeers(this.addresses.peers());
-  }
-
   private onConnected(hello: Hello, address: string): void {
     const { self, engine, driver } = this.deps;
     const { incarnation } = engine.config.self;
     this.hasDuplicateId = false;
-    this.updatePeersIf(this.addresses.learn(hello));
+    this.addresses.learn([hello]);
     driver.input({ type: 'handshake', from: hello, status: hello, linked: true });
     const remembers = hello.remembers.find((vote) => vote.kiosk === self.id && vote.incarnation === incarnation) ?? null;
     driver.input({ type: 'connected', peer: { ...hello, remembers } });
@@ -305,7 +301,7 @@ export class Links {
     this.discovery = new Discovery({
       uid: files.site.uid,
       self,
-      onFound: (address) => this.updatePeersIf(this.addresses.learnFromNetwork(address)),
+      onFound: (address) => this.addresses.learnFromNetwork([address]),
       log,
     });
   }

@@ -25,11 +25,6 @@ import {
 } from './settings';
 import { PAIRING_PROTOCOL, tlsOptions } from './tls';
 
-/** A permanent failure to listen, with a message for the operator. */
-export class MeshError extends Error {
-  override readonly name = 'MeshError';
-}
-
 /** Accepts connections from other kiosks. Each must pass the limiter, prove a key of the site, and send a valid hello. */
 export class Listener {
   /** Accepts TCP connections, and hands those that pass the limiter to `tlsServer`. */
@@ -48,9 +43,8 @@ export class Listener {
     private readonly options: MeshOptions,
     private readonly callbacks: LinkCallbacks,
   ) {
-    this.limiter = new ConnectionLimiter(
-      () => performance.now(),
-      (address) => callbacks.onRefused(`turned away connections from ${address}: too many at once that show no key of this site`),
+    this.limiter = new ConnectionLimiter((address) =>
+      callbacks.onRefused(`turned away connections from ${address}: too many at once that show no key of this site`),
     );
     this.tlsServer = tls.createServer(
       {
@@ -91,7 +85,7 @@ export class Listener {
     return this.listenError;
   }
 
-  /** Resolves after the first attempt, and retries in the background if the port is in use. @throws MeshError for other errors */
+  /** Resolves after the first attempt, and retries in the background if the port is in use. @throws Error with a remedy otherwise */
   async listen(): Promise<void> {
     const { host, port } = this.options.listen;
     this.tcpServer.listen(port, host);
@@ -107,7 +101,7 @@ export class Listener {
       return;
     }
     // A process that is exiting may hold the port a little longer, so retry. Any other error is a configuration error.
-    if (error.code !== 'EADDRINUSE') throw new MeshError(listenErrorMessage(port, error));
+    if (error.code !== 'EADDRINUSE') throw new Error(listenErrorMessage(port, error));
     this.listenError = localized('port_taken', port);
     this.callbacks.onRefused(toEnglish(this.listenError));
     this.retryTimer = setTimeout(() => void this.listen(), LISTEN_RETRY_MS);

@@ -6,7 +6,6 @@ import type { Message } from '../log/messages';
 import { ballot } from '../paxos/fixtures';
 import { batch, buy } from '../tickets/fixtures';
 import { at, listen, makeMessage, makeSiteKeys, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
-import { MeshError } from './index';
 import { HIGHER_ID_DELAY_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
 
 let keys: readonly [TestKeys, TestKeys, TestKeys];
@@ -259,7 +258,6 @@ describe('start and end', () => {
 
   it('fails with a remedy if it can never listen', async () => {
     const starting = network.startMesh(1, keys[0], { host: '203.0.113.7', port: 7401 });
-    await expect(starting).rejects.toThrow(MeshError);
     await expect(starting).rejects.toThrow("can't listen on port 7401 (EADDRNOTAVAIL); correct this kiosk's port in the site file");
   });
 
@@ -286,7 +284,7 @@ describe('start and end', () => {
 
   it('leaves nothing open after a failed start', async () => {
     const two = await network.startMesh(2, keys[1]);
-    await expect(network.startMesh(1, keys[0], { host: '203.0.113.7', peers: [at(2, two)] })).rejects.toThrow(MeshError);
+    await expect(network.startMesh(1, keys[0], { host: '203.0.113.7', peers: [at(2, two)] })).rejects.toThrow("can't listen");
     expect(two.links).toEqual([]);
   });
 });

@@ -30,7 +30,9 @@ export class Mesh {
   private readonly links = new Map<KioskId, Link>();
   private readonly dialers = new Map<KioskId, readonly Dialer[]>();
   private readonly listener: Listener;
-  private readonly refusals: RefusalLog;
+  private readonly refusals = new RefusalLog((message) => {
+    if (!this.closed) this.options.onRefused(message);
+  });
   private readonly resolver = new HostResolver();
   private readonly callbacks: LinkCallbacks = {
     shouldAccept: (hello) => this.shouldAccept(hello),
@@ -46,18 +48,12 @@ export class Mesh {
   private closePromise: Promise<void> | undefined;
 
   private constructor(private readonly options: MeshOptions) {
-    this.refusals = new RefusalLog(
-      (message) => {
-        if (!this.closed) options.onRefused(message);
-      },
-      () => performance.now(),
-    );
     this.listener = new Listener(options, this.callbacks);
   }
 
   /**
    * Creates a mesh that listens and dials its peers until it is closed.
-   * @throws MeshError if listening fails permanently. Its message names the port and a remedy
+   * @throws Error if listening fails permanently. Its message names the port and a remedy
    */
   static async start(options: MeshOptions): Promise<Mesh> {
     const mesh = new Mesh(options);

@@ -5,11 +5,14 @@ import type { Keyring } from '../site/keyring';
 import type { PeerKey } from '../site/peerKey';
 import type { LinkKeys } from './tls';
 
-/** An address at which a kiosk listens. A kiosk is identified by its id, because its address may change. */
-export interface PeerAddress {
-  readonly kiosk: KioskId;
+export interface Address {
   readonly host: string;
   readonly port: number;
+}
+
+/** An address at which a kiosk listens. A kiosk is identified by its id, because its address may change. */
+export interface PeerAddress extends Address {
+  readonly kiosk: KioskId;
   /** True if the address comes from an unauthenticated source, such as mDNS. */
   readonly isUnverified?: boolean;
 }
@@ -57,7 +60,7 @@ export interface MeshOptions {
   /** Called when a peer refuses a link because it has a different log. That peer may no longer be a member. */
   onOtherLog(kiosk: KioskId, status: LogStatus): void;
   /** Port 0 picks a free port. Without a host, the mesh listens on all interfaces. */
-  readonly listen: { readonly host?: string; readonly port: number };
+  readonly listen: { readonly host: string | undefined; readonly port: number };
   readonly keys: LinkKeys;
   readonly keyring: Keyring;
   /** The other kiosks, each with one or more addresses. Kiosks that are not listed may dial us. */

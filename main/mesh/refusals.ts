@@ -5,14 +5,11 @@ import { MESSAGE_BYTES_MAX, QUOTE_CHARS_MAX, REFUSAL_LOG_INTERVAL_MS, REFUSALS_M
 export class RefusalLog {
   private readonly reportedAt = new Map<string, number>();
 
-  constructor(
-    private readonly log: (message: string) => void,
-    private readonly now: () => number,
-  ) {}
+  constructor(private readonly log: (message: string) => void) {}
 
   /** Logs a refusal, unless one with the same key was logged within the last minute. */
   add(message: string, key = message): void {
-    const now = this.now();
+    const now = performance.now();
     for (const [oldKey, at] of this.reportedAt) if (now - at >= REFUSAL_LOG_INTERVAL_MS) this.reportedAt.delete(oldKey);
     if (this.reportedAt.has(key) || this.reportedAt.size >= REFUSALS_MAX) return;
     this.reportedAt.set(key, now);

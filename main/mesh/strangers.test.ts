@@ -3,7 +3,7 @@ import net from 'node:net';
 import tls from 'node:tls';
 import { Server, type Socket as ServerSocket } from 'socket.io';
 import { io, type Socket } from 'socket.io-client';
-import { afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { admit } from './admission';
 import { at, listen, makeHello, makeMessage, makeSiteKeys, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
@@ -222,16 +222,13 @@ describe('rogue peers (S34)', () => {
 describe('refusals', () => {
   it('are logged once a minute each, and their number is bounded', () => {
     const logLines: string[] = [];
-    let now = 0;
-    const refusals = new RefusalLog(
-      (message) => logLines.push(message),
-      () => now,
-    );
+    vi.useFakeTimers();
+    const refusals = new RefusalLog((message) => logLines.push(message));
     for (let attempt = 0; attempt < 3; attempt += 1) refusals.add('a');
     refusals.add('b', 'key');
     refusals.add('c', 'key');
     expect(logLines).toEqual(['a', 'b']);
-    now = REFUSAL_LOG_INTERVAL_MS;
+    vi.advanceTimersByTime(REFUSAL_LOG_INTERVAL_MS);
     refusals.add('a');
     expect(logLines).toEqual(['a', 'b', 'a']);
     for (let index = 0; index < 2 * REFUSALS_MAX; index += 1) refusals.add(`flood ${index}`);

@@ -12,7 +12,7 @@ import { Keyring } from '../site/keyring';
 import { derivePublicKeys } from '../site/keys';
 import type { PeerKey } from '../site/peerKey';
 import { at, enrol, makeHello, makeSiteKeys, type TestKeys, TestNetwork, UID } from './fixtures';
-import type { LinkRefusal } from './index';
+import type { LinkRefusal } from './options';
 import {
   CHOSEN_EVENT,
   CONNECT_TIMEOUT_MS,

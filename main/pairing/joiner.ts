@@ -1,11 +1,11 @@
-import { once } from 'node:events';
 import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { joinerNameSchema } from '../../shared/commands/invite';
 import { COMMANDS_VERSION, KIOSK_NAME_LENGTH_MAX, PROTOCOL_VERSION } from '../../shared/constants';
 import { hostSchema, portSchema, siteSchema } from '../../shared/domain/site';
 import { AppError, appError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import { formatAddress, isLoopback } from '../mesh/addresses';
+import { formatAddress, isLoopback, tryListen } from '../mesh/addresses';
+import type { Address } from '../mesh/options';
 import { connectTls, type LinkKeys, PAIRING_PROTOCOL } from '../mesh/tls';
 import { MEMBERS_MAX } from '../paxos';
 import { BASE_PORT, type KioskFiles } from '../site/create';
@@ -42,11 +42,6 @@ export interface JoinOptions {
   readonly name: string | null;
   /** The id of the site that this app was packaged for, or null if it may join any site. */
   readonly expectedSite: string | null;
-}
-
-interface Address {
-  readonly host: string;
-  readonly port: number;
 }
 
 /** A kiosk that has proved that it has the code. */
@@ -199,14 +194,6 @@ function buildFiles({ kiosk, site, keyring, backupCode }: Welcome, keys: Private
 /** Returns the first `count` ports from `BASE_PORT` on that no process of this machine listens on. */
 export async function findFreePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
-  for (let port = BASE_PORT; ports.length < count; port++) {
-    const server = net.createServer().listen(port);
-    const error = await once(server, 'listening').then(
-      () => null,
-      (listenError: NodeJS.ErrnoException) => listenError,
-    );
-    await new Promise((resolve) => server.close(resolve));
-    if (error?.code !== 'EADDRINUSE') ports.push(port);
-  }
+  for (let port = BASE_PORT; ports.length < count; port++) if ((await tryListen(port))?.code !== 'EADDRINUSE') ports.push(port);
   return ports;
 }

@@ -2,7 +2,6 @@ import { lookup, Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import https from 'node:https';
-import net from 'node:net';
 import os from 'node:os';
 import type { StatusResponse } from '../../../shared/commands/status';
 import type { Check } from '../../../shared/domain/findings';
@@ -11,7 +10,7 @@ import * as texts from '../../../shared/i18n/en';
 import { checkClock, checkPrinter } from '../../../shared/readiness/checks';
 import { findEndpoint } from '../../client/address';
 import { Connection } from '../../client/connection';
-import { isLoopback, listenHost } from '../../mesh/addresses';
+import { isLoopback, listenHost, tryListen } from '../../mesh/addresses';
 import { checkKey, findKeyRefusal } from '../../mesh/admission';
 import { connectTls, createAgent } from '../../mesh/tls';
 import { CupsSpooler, type Spooler } from '../../printing';
@@ -68,19 +67,15 @@ export async function checkPort(site: SiteFile, self: KioskSpec, keys: Keys | nu
     const result = await probe({ ...self, host: host ?? LOCAL_HOST }, keys);
     if (result.kind === 'response') return goodCheck(name, `${port} is this kiosk's`);
   }
-  const errorCode = await new Promise<string | null>((resolve) => {
-    const server = net.createServer();
-    server.once('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? 'unknown'));
-    server.listen(port, host, () => server.close(() => resolve(null)));
-  });
-  if (errorCode === null) return goodCheck(name, `${port} is free`);
-  if (errorCode === 'EADDRINUSE')
+  const error = await tryListen(port, host);
+  if (error === null) return goodCheck(name, `${port} is free`);
+  if (error.code === 'EADDRINUSE')
     return badCheck(
       name,
       `${port} is in use by another program`,
       'end that program, or give this kiosk another port in its site file; the others learn of it',
     );
-  return badCheck(name, `${port} can't be listened on (${errorCode})`, 'choose a port from 1024 on in the site file');
+  return badCheck(name, `${port} can't be listened on (${error.code ?? 'unknown'})`, 'choose a port from 1024 on in the site file');
 }
 
 /**
