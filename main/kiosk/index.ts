@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { ChosenPrinter } from '../../shared/api/printing';
-import type { KioskService } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import type { InvitationView } from '../../shared/commands/invite';
 import type { TicketCode } from '../../shared/domain/codes';
@@ -100,7 +99,7 @@ export async function startKiosk(options: KioskOptions): Promise<KioskStartResul
 
 /** A running kiosk. It creates the components, passes the engine's effects to them, and starts and stops them in order. */
 class Kiosk implements DriverListener {
-  readonly service: KioskService;
+  readonly service: Requests;
   readonly actions: Outbox;
   readonly session: ClerkSession;
   readonly reports: Reports;
@@ -108,7 +107,6 @@ class Kiosk implements DriverListener {
   readonly links: Links;
   readonly backups: AutomaticBackups;
   private readonly self: KioskSpec;
-  private readonly requests: Requests;
   private readonly files: SiteFiles;
   private readonly history: History;
   private readonly engine: Engine;
@@ -167,11 +165,10 @@ class Kiosk implements DriverListener {
     });
     this.links = new Links({ self, files, history, engine, driver, feed, log, onLostKiosk: () => this.checkBlockers() });
     const { links } = this;
-    this.requests = new Requests({ self, files, history, engine, driver, links, feed, log, kiosk: this });
-    this.service = this.requests;
-    this.actions = this.requests.actions;
-    this.session = this.requests.session;
-    this.status = new Status({ backups: this.backups, self, files, history, engine, driver, links, feed, log }, this.requests);
+    this.service = new Requests({ self, files, history, engine, driver, links, feed, log, kiosk: this });
+    this.actions = this.service.actions;
+    this.session = this.service.session;
+    this.status = new Status({ backups: this.backups, self, files, history, engine, driver, links, feed, log }, this.service);
     this.reports = createReports(files, history, engine, links);
     this.unprinted = new UnprintedSales(engine);
   }
@@ -190,7 +187,7 @@ class Kiosk implements DriverListener {
   }
 
   get invitation(): InvitationView {
-    return this.requests.inviter.view();
+    return this.service.inviter.view();
   }
 
   /** The addresses at which this kiosk listens, as host:port. */
@@ -209,12 +206,12 @@ class Kiosk implements DriverListener {
   }
 
   setReprintHandler(enqueue: EnqueueReprint): void {
-    this.requests.reprinter.enqueue = enqueue;
+    this.service.reprinter.enqueue = enqueue;
   }
 
   /** Sets the function that is called when an action of the clerk at this kiosk's window moves cash. */
   setCashHandler(onCash: () => void): void {
-    this.requests.onCash = onCash;
+    this.service.onCash = onCash;
   }
 
   /** Records the printer that is selected in the window, along with its state, and tells the other kiosks. */
@@ -275,7 +272,7 @@ class Kiosk implements DriverListener {
       throw error;
     }
     const { metrics, log } = this.options;
-    const renderMetrics = () => this.requests.metrics.render(this.feed.view, process.memoryUsage.rss());
+    const renderMetrics = () => this.service.metrics.render(this.feed.view, process.memoryUsage.rss());
     if (metrics !== null) this.metrics = await startMetrics(metrics, renderMetrics, log);
     this.tick();
     this.housekeepingTimer = setInterval(() => this.tick(), HOUSEKEEPING_MS);

@@ -1,13 +1,13 @@
 import { parseLine } from '../../shared/api/commandLine';
 import type { ConsoleOutput } from '../../shared/api/ipc';
 import type { Request } from '../../shared/api/requests';
-import type { ProgressResponse, Response, ShowResponse } from '../../shared/api/responses';
+import type { ProgressListener, Refusal, Response, ShowResponse } from '../../shared/api/responses';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../shared/commands/show';
 import { messageFields } from '../../shared/i18n/messages';
 import { formatResponse, progressText } from '../client/format';
 import { collectShowResponse } from '../client/show';
 
-type Execute = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response>;
+type Execute = (request: Request, onProgress: ProgressListener) => Promise<Response>;
 
 /** Runs a line typed in the window's console, and returns what the command-line client would print: any progress, then the result. */
 export async function runConsoleLine(execute: Execute, line: string, currency: string): Promise<ConsoleOutput> {
@@ -22,7 +22,7 @@ export async function runConsoleLine(execute: Execute, line: string, currency: s
   if (request.op === 'status' && request.watch === true)
     return formatRefusal({ ok: false, op: 'status', reason: 'bad_request', ...messageFields('watch_by_client') }, currency);
   const lines: string[] = [];
-  const onProgress = (progress: ProgressResponse) => {
+  const onProgress: ProgressListener = (progress) => {
     const text = progressText(progress);
     if (lines.at(-1) !== text) lines.push(text);
   };
@@ -35,7 +35,7 @@ export async function runConsoleLine(execute: Execute, line: string, currency: s
   return { text: lines.join('\n'), ok: response.ok, requestId, needsPin: !response.ok && response.said?.code === 'needs_pin' };
 }
 
-function formatRefusal(response: Extract<Response, { ok: false }>, currency: string): ConsoleOutput {
+function formatRefusal(response: Refusal, currency: string): ConsoleOutput {
   return { text: formatResponse(response, currency), ok: false };
 }
 

@@ -4,10 +4,9 @@ import { randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { ActionsView } from '../../shared/api/actions';
-import { DELAY_THRESHOLD_MS } from '../../shared/api/actions';
+import { type ActionsView, DELAY_THRESHOLD_MS } from '../../shared/api/actions';
 import { toCommandView } from '../../shared/api/log';
-import type { ProgressResponse, Reason, Refusal, Response } from '../../shared/api/responses';
+import type { ProgressListener, ProgressResponse, Reason, Refusal, Response } from '../../shared/api/responses';
 import { type Command, commandSchema, findLoggedDefinition } from '../../shared/commands';
 import type { ChangeCommand } from '../../shared/commands/change';
 import { BUY_TIMEOUT_MS } from '../../shared/commands/fields';
@@ -19,7 +18,7 @@ import { NO_MAJORITY_MS, type Outcome } from '../engine';
 import { writeDurably } from '../storage/files';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { commandFingerprint } from '../tickets';
-import { explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handlers/handler';
+import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handlers/handler';
 
 export const RETRY_MS = 500;
 const PROCESS_ID_BYTES = 6;
@@ -29,10 +28,11 @@ const POLL_MS = 100;
 /** Refusals that come from this kiosk rather than from the log. They are not final, because an earlier attempt may still succeed. */
 const LOCAL_REFUSAL_REASONS: ReadonlySet<Reason> = new Set(['timeout', 'no_majority', 'faulty']);
 
-type OnProgress = (progress: ProgressResponse) => void;
+/** Makes the first attempt at an action. It must call `Outbox.save` before it sends a command. */
+type Attempt = (onProgress: ProgressListener) => Promise<Response>;
 
 /** Submits a saved command again. `restored` means that an earlier process saved it. */
-export type Resubmit = (command: Command, restored: boolean, onProgress: OnProgress) => Promise<Response>;
+export type Resubmit = (command: Command, restored: boolean, onProgress: ProgressListener) => Promise<Response>;
 
 interface Action {
   readonly clerk: string;
@@ -77,15 +77,8 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     for (const command of this.read()) Object.assign(this.add(command.requestId, command, null), { command, durable: true, delayed: true });
   }
 
-  /**
-   * Runs a request and resolves with its final response, however long that takes. A repeated id gets the response of the first request.
-   * @param attempt makes the first attempt. It must call `save` before it sends a command.
-   */
-  async run(
-    id: RequestId,
-    request: Pick<Action, 'clerk' | 'op'>,
-    attempt: (onProgress: OnProgress) => Promise<Response>,
-  ): Promise<Response> {
+  /** Runs a request and resolves with its final response, however long that takes. A repeated id gets the first request's response. */
+  async run(id: RequestId, request: Pick<Action, 'clerk' | 'op'>, attempt: Attempt): Promise<Response> {
     const action = this.byId.get(id) ?? this.add(id, request, attempt);
     if (action.clerk === request.clerk && action.op === request.op) return action.outcome;
     return refusalFactory(request.op, id)('id_reused', messageFields('id_reused', id));
@@ -132,7 +125,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
   }
 
   /** Registers an action and starts it. `attempt` is null for an action restored from disk. */
-  private add(id: RequestId, { clerk, op }: Pick<Action, 'clerk' | 'op'>, attempt: Parameters<Outbox['run']>[2] | null): Action {
+  private add(id: RequestId, { clerk, op }: Pick<Action, 'clerk' | 'op'>, attempt: Attempt | null): Action {
     const outcome = Promise.resolve().then(async () => {
       const onProgress = (progress: ProgressResponse) => this.update(action, { progress, delayed: true });
       const firstResponse = attempt === null ? null : await this.tryOnce(id, action, () => attempt(onProgress));
@@ -147,7 +140,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
   }
 
   /** Retries until the response is final, and returns it. `firstResponse` is null for an action restored from disk. */
-  private async complete(action: Action, firstResponse: Response | null, onProgress: OnProgress): Promise<Response> {
+  private async complete(action: Action, firstResponse: Response | null, onProgress: ProgressListener): Promise<Response> {
     if (firstResponse !== null && !action.durable) return firstResponse;
     if (firstResponse?.ok === false && firstResponse.reason !== 'timeout' && !isFinal(firstResponse)) {
       // The command never left this kiosk. Remove it from disk before reporting the refusal, or a restart could still send it.
@@ -260,7 +253,10 @@ export class Submitter {
   }
 
   /** Returns the fields common to all commands. `approver` is the manager who authorized the request, if any. */
-  baseFields(request: { readonly id?: string | undefined; readonly clerk?: string | undefined }, approver: string | undefined) {
+  baseFields(
+    request: { readonly id?: string | undefined; readonly clerk?: string | undefined },
+    approver: string | undefined,
+  ): CommandBase {
     const requestId = request.id ?? this.newRequestId();
     return {
       requestId,

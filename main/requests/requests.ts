@@ -1,8 +1,8 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import path from 'node:path';
 import { HELP_TEXT } from '../../shared/api/commandLine';
-import { isMutating, type Request } from '../../shared/api/requests';
-import type { ProgressResponse, Refusal, Response } from '../../shared/api/responses';
+import { isMutating, type MutatingRequest, type Request } from '../../shared/api/requests';
+import type { ProgressListener, Refusal, Response } from '../../shared/api/responses';
 import type { Actor, GateTicket, KioskService, KioskView, LogPageView, SaleView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
@@ -28,7 +28,7 @@ import { currentLocality } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
 import { DRAWER_DEADLINE_MS, movesCash } from './cashDrawer';
 import { handleAdmit, handleVerify, listGateTickets, submitAdmit } from './handlers/admit';
-import { type HandlerDeps, refusalFactory } from './handlers/handler';
+import { type CommandBase, type HandlerDeps, refusalFactory } from './handlers/handler';
 import { MembershipHandler } from './handlers/membership';
 import { handleRecover } from './handlers/recover';
 import { handleRefunds } from './handlers/refunds';
@@ -48,10 +48,6 @@ const EXIT_DELAY_MS = 20;
 const SECRET_LIMIT = 2 ** 32;
 /** The size of the random seed from which the new secrets of replaced tickets are derived. */
 const SEED_BYTES = 16;
-
-type CommandBase = ReturnType<Submitter['baseFields']>;
-
-type OnProgress = (progress: ProgressResponse) => void;
 
 /**
  * Takes the requests of the page and of the command-line client, checks whether they are allowed, and turns them into commands. Reads
@@ -78,7 +74,7 @@ export class Requests implements KioskService {
     this.inviter = createInviter(deps);
   }
 
-  async handle(request: Request, actor: Actor, onProgress?: OnProgress): Promise<Response> {
+  async handle(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
     const clerk = actor.kind === 'clerk' ? this.session.clerk?.id : undefined;
     if (clerk === undefined || !isMutating(request)) return this.attempt(request, actor, onProgress);
     const { op, id = this.submitter.newRequestId() } = request;
@@ -105,7 +101,7 @@ export class Requests implements KioskService {
     return engine.wasServedOffline(id) || (engine.tickets.findSaleByRequest(id) ?? engine.tickets.findStoredResult(id)) !== null;
   }
 
-  private async attempt(request: Request, actor: Actor, onProgress?: OnProgress): Promise<Response> {
+  private async attempt(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
     const authorization = actor.kind === 'operator' ? { request } : await this.session.authorize(request, actor.approval);
     if ('ok' in authorization) return authorization;
     const startedAt = performance.now();
@@ -127,64 +123,39 @@ export class Requests implements KioskService {
     return currentLocality(this.deps).currency;
   }
 
+  /** Returns a freshly built view of this kiosk. */
   view(): KioskView {
     return this.deps.feed.view;
   }
 
+  /** Calls the listener whenever the view has changed. Returns a function that unsubscribes. */
   subscribe(listener: (view: KioskView) => void): () => void {
     return this.deps.feed.subscribe(listener);
   }
 
+  /** Returns up to `limit` applied entries, starting at slot `from`. */
   async log(from: Slot, limit: number): Promise<LogPageView> {
     const { history } = this.deps;
     return { entries: await history.range(from, from + limit - 1), firstSlot: history.firstSlot, applied: history.last };
   }
 
+  /** Looks up a sale in the log or in this kiosk's ledger. Returns null if it is in neither. */
   sale(id: string): SaleView | null {
     return this.deps.engine.sale(id);
   }
 
+  /** Returns the tickets that have these printed numbers, with this gate's verdict on each. */
   gateTickets(query: GateQuery): Promise<readonly GateTicket[]> {
     return listGateTickets(query, this.deps);
   }
 
   /** Dispatches an authorized request to its handler. `approver` is the manager who authorized it, if any. */
-  private async execute(request: Request, approver?: string, onProgress: OnProgress = () => {}): Promise<Response> {
-    const { deps, submitter } = this;
+  private async execute(request: Request, approver?: string, onProgress: ProgressListener = () => {}): Promise<Response> {
+    if (isMutating(request)) return this.executeMutating(request, this.submitter.baseFields(request, approver), onProgress);
+    const { deps } = this;
     switch (request.op) {
-      case 'buy':
-        return this.buy(request, submitter.baseFields(request, approver));
-      case 'cancel':
-        return this.cancel(request, submitter.baseFields(request, approver));
-      case 'print':
-        return this.print(request, submitter.baseFields(request, approver));
-      case 'void':
-        return this.voidSale(request, submitter.baseFields(request, approver));
-      case 'replace':
-        return this.replace(request, submitter.baseFields(request, approver));
-      case 'hold':
-        return this.hold(request, submitter.baseFields(request, approver));
-      case 'clerk':
-        return this.changeClerk(request, submitter.baseFields(request, approver));
-      case 'shift':
-        return this.changeShift(request, submitter.baseFields(request, approver));
-      case 'reprint':
-        return this.reprinter.reprint(request, request.id ?? submitter.newRequestId());
-      case 'admit':
-        return handleAdmit(request, approver, submitter, deps);
       case 'verify':
         return handleVerify(request, deps);
-      case 'import':
-        return handleImport(request, approver, submitter, deps);
-      case 'write-off':
-        return handleWriteOff(request, approver, submitter, deps);
-      case 'stolen':
-        return handleStolen(
-          { op: 'stolen', ...submitter.baseFields(request, approver), kiosks: request.kiosks },
-          submitter,
-          deps,
-          request.timeoutMs,
-        );
       case 'invite':
         return handleInvite(request, approver, this.inviter, deps);
       case 'recover':
@@ -206,25 +177,58 @@ export class Requests implements KioskService {
         }
       case 'help':
         return { ok: true, op: 'help', text: HELP_TEXT };
-      case 'add_kiosk':
-      case 'change':
-        return this.membership.change(request, submitter.baseFields(request, approver), onProgress);
       case 'stop':
         void deps.kiosk.stop();
         return { ok: true, op: 'stop' };
       case 'exit':
         setTimeout(() => process.kill(process.pid, 'SIGKILL'), EXIT_DELAY_MS);
         return { ok: true, op: 'exit' };
+    }
+  }
+
+  /** Dispatches a request that changes the state of the site. `base` has the fields that all commands share. */
+  private async executeMutating(request: MutatingRequest, base: CommandBase, onProgress: ProgressListener): Promise<Response> {
+    const { deps, submitter } = this;
+    switch (request.op) {
+      case 'buy':
+        return this.buy(request, base);
+      case 'cancel':
+        return this.cancel(request, base);
+      case 'print':
+        return this.print(request, base);
+      case 'void':
+        return this.voidSale(request, base);
+      case 'replace':
+        return this.replace(request, base);
+      case 'hold':
+        return this.hold(request, base);
+      case 'clerk':
+        return this.changeClerk(request, base);
+      case 'shift':
+        return this.changeShift(request, base);
+      case 'reprint':
+        return this.reprinter.reprint(request, base.requestId);
+      case 'admit':
+        return handleAdmit(request, base, submitter, deps);
+      case 'import':
+        return handleImport(request, base, submitter, deps);
+      case 'write-off':
+        return handleWriteOff(request, base, submitter, deps);
+      case 'stolen':
+        return handleStolen({ op: 'stolen', ...base, kiosks: request.kiosks }, submitter, deps, request.timeoutMs);
+      case 'add_kiosk':
+      case 'change':
+        return this.membership.change(request, base, onProgress);
       default: {
         // All other requests become commands unchanged.
         const { id: _, timeoutMs, ...fields } = request;
-        return submitter.submit({ ...fields, ...submitter.baseFields(request, approver) }, timeoutMs);
+        return submitter.submit({ ...fields, ...base }, timeoutMs);
       }
     }
   }
 
   /** Submits the command of an earlier attempt again, unchanged. */
-  private resubmit(command: Command, restored: boolean, onProgress: OnProgress): Promise<Response> {
+  private resubmit(command: Command, restored: boolean, onProgress: ProgressListener): Promise<Response> {
     switch (command.op) {
       case 'buy':
         return this.resubmitBuy(command, restored);

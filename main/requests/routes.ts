@@ -5,7 +5,7 @@ import type { IpcReply, Route, RouteTable, WindowMode } from '../../shared/api/i
 import { PRINT_DECISIONS } from '../../shared/api/printing';
 import { exportSchema, reportQuerySchema, searchQuerySchema } from '../../shared/api/reports';
 import { isMutating, type PageRequest, type Request, requestSchema } from '../../shared/api/requests';
-import type { ProgressResponse, Response } from '../../shared/api/responses';
+import type { ProgressListener, Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { type Approval, signInSchema } from '../../shared/api/session';
 import { type Settings, settingsSchema } from '../../shared/api/settings';
@@ -65,21 +65,8 @@ export interface Machine {
 }
 
 export interface RouteDeps {
-  /** The running kiosk. Its `service` is an instance of the `Requests` class in `requests.ts`. */
-  readonly kiosk: Pick<
-    RunningKiosk,
-    | 'service'
-    | 'session'
-    | 'setUnplugged'
-    | 'hasOtherOwner'
-    | 'reports'
-    | 'actions'
-    | 'backups'
-    | 'recoverySheet'
-    | 'invitation'
-    | 'addresses'
-    | 'abandonData'
-  >;
+  /** The running kiosk. Its `service` is the `Requests` object of `requests.ts`. */
+  readonly kiosk: RunningKiosk;
   readonly exportFolder: string;
   readonly queue: PrintQueue;
   readonly openSales: Pick<OpenSales, 'view'>;
@@ -171,7 +158,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     const { expected: _, ...rest } = response;
     return rest;
   };
-  const execute = async (request: Request, approval: Approval | null, onProgress?: (progress: ProgressResponse) => void) =>
+  const execute = async (request: Request, approval: Approval | null, onProgress?: ProgressListener) =>
     hideExpectedCash(await service.handle(request, { kind: 'clerk', approval }, onProgress));
   const listActions = () => {
     const view = actions.view(isVisible);

@@ -5,8 +5,7 @@ import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskService } from '../../shared/api/service';
 import type { Approval, SessionView, SignInResult } from '../../shared/api/session';
 import type { KioskId } from '../../shared/ballot';
-import type { Command } from '../../shared/commands';
-import { findDefinition } from '../../shared/commands';
+import { type Command, findDefinition } from '../../shared/commands';
 import type { RequiredPermission } from '../../shared/commands/definition';
 import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../shared/constants';
 import { type Clerk, type ClerkView, OPERATOR } from '../../shared/domain/clerks';
@@ -15,6 +14,7 @@ import { AppError, appError, type MessageFields, messageFields } from '../../sha
 import type { Engine } from '../engine';
 import type { Driver } from '../kiosk/driver';
 import type { ViewFeed } from '../status/viewFeed';
+import { refusalFactory } from './handlers/handler';
 import { PinThrottle, verifyPin } from './pins';
 
 const DEMO_RETRY_MS = 250;
@@ -353,12 +353,5 @@ function tooManyTries(waitMs: number): SignInResult {
 }
 
 function refusal(request: Request, reason: Refusal['reason'], { message, said }: MessageFields): Refusal {
-  return {
-    ok: false,
-    op: request.op,
-    ...('id' in request && request.id !== undefined ? { requestId: request.id } : {}),
-    reason,
-    message,
-    said,
-  };
+  return refusalFactory(request.op, 'id' in request ? request.id : undefined)(reason, { message, said });
 }

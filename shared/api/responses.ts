@@ -31,6 +31,9 @@ export interface ProgressResponse {
   readonly percent: number;
 }
 
+/** Receives the progress of a membership change, each time that it advances. */
+export type ProgressListener = (progress: ProgressResponse) => void;
+
 export interface Refusal {
   readonly ok: false;
   /** The operation, or the first word of a line that can't be parsed. */

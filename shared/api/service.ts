@@ -1,6 +1,5 @@
 import type { KioskId, Slot } from '../ballot';
 import type { Command } from '../commands';
-import type { GateQuery } from '../commands/admit';
 import type { BackupState } from '../commands/backups';
 import type { AppliedReason } from '../commands/results';
 import type { Role } from '../commands/status';
@@ -12,7 +11,7 @@ import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messag
 import type { KioskReport } from './kioskReport';
 import type { LogEntryView } from './log';
 import type { Request } from './requests';
-import type { ProgressResponse, Response } from './responses';
+import type { ProgressListener, Response } from './responses';
 import type { Approval, SessionView } from './session';
 
 /** Whether a kiosk can sell. While it is `starting`, it does not know yet which peers it can reach. */
@@ -205,7 +204,7 @@ export interface LogPageView {
 /** Who makes a request: the operator, who may do anything, or the clerk at the window, optionally with a manager's approval. */
 export type Actor = { readonly kind: 'operator' } | { readonly kind: 'clerk'; readonly approval: Approval | null };
 
-/** The API of a running kiosk, for its window and the command-line client. */
+/** What the command-line client's socket needs from a running kiosk. `Requests` implements it. */
 export interface KioskService {
   /** The currency of all amounts. */
   readonly currency: string;
@@ -213,14 +212,5 @@ export interface KioskService {
    * Executes a request if the actor is allowed to make it. It never throws, and returns refusals as responses. `exit` and `stop` respond
    * before they take effect. A clerk's state-changing request never times out: it resolves only when its outcome is final.
    */
-  handle(request: Request, actor: Actor, onProgress?: (progress: ProgressResponse) => void): Promise<Response>;
-  view(): KioskView;
-  /** Calls the listener whenever the view has changed. Returns a function that unsubscribes. */
-  subscribe(listener: (view: KioskView) => void): () => void;
-  /** Returns up to `limit` applied entries, starting at slot `from`. */
-  log(from: Slot, limit: number): Promise<LogPageView>;
-  /** Looks up a sale in the log or in this kiosk's ledger. Returns null if it is in neither. */
-  sale(id: string): SaleView | null;
-  /** Returns the tickets that have these printed numbers, with this gate's verdict on each. */
-  gateTickets(query: GateQuery): Promise<readonly GateTicket[]>;
+  handle(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response>;
 }

@@ -26,23 +26,6 @@ export class FakeService implements KioskService {
   async waitForRequests(count: number): Promise<void> {
     while (this.requests.length < count) await once(this.arrivals, 'request');
   }
-
-  view(): never {
-    throw new Error("clients don't use the view");
-  }
-  subscribe(): never {
-    throw new Error("clients don't subscribe");
-  }
-  log(): never {
-    throw new Error('clients only read the log with show');
-  }
-  async gateTickets() {
-    return [];
-  }
-
-  sale(): null {
-    return null;
-  }
 }
 
 export function soldResponse(request: Request, ticket = 1): Response {

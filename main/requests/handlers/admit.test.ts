@@ -16,8 +16,8 @@ function openGate(mode: 'online' | 'offline') {
   office.changeEvent({ idChecks: ['child'], reentry: true });
   const deps = () => ({ engine: { tickets: office.tickets, escrow: office, siteTime: 0 } }) as unknown as HandlerDeps;
   let count = 0;
+  const base = () => ({ requestId: `scan${count++}`, kiosk: 1, clerk: 'ann', issued: office.tickets.applied, at: 0 });
   const submitter = {
-    baseFields: () => ({ requestId: `scan${count++}`, kiosk: 1, clerk: 'ann', issued: office.tickets.applied, at: 0 }),
     submit(command: AdmitCommand) {
       if (mode === 'online') return office.execute(command);
       const record = office.ledger.planCommand(command, 0, []);
@@ -27,7 +27,7 @@ function openGate(mode: 'online' | 'offline') {
     },
   } as unknown as Submitter;
   const enter = (ticket: AdmitRequest['ticket'], fields: Partial<AdmitRequest> = {}) =>
-    handleAdmit({ op: 'admit', ticket, gate: 'match', ...fields }, undefined, submitter, deps());
+    handleAdmit({ op: 'admit', ticket, gate: 'match', ...fields }, base(), submitter, deps());
   const list = (ticket: NonNullable<AdmitRequest['ticket']>) => listGateTickets({ ticket, action: 'in', gate: 'match' }, deps());
   return { office, enter, list };
 }

@@ -13,16 +13,10 @@ import { deriveReserveId, hasUnknownSecret, parseSaleSlot } from '../../tickets'
 import { readCodeAtGate } from '../codes';
 import type { Submitter } from '../outbox';
 import { findByNumber, type GateState, readNumber } from '../ticketNumbers';
-import { type HandlerDeps, refusalFactory } from './handler';
+import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 
 /** Admits a ticket holder. The replicated log decides whether the ticket was already used. An offline kiosk asks its own ledger. */
-export async function handleAdmit(
-  request: AdmitRequest,
-  approver: string | undefined,
-  submitter: Submitter,
-  deps: HandlerDeps,
-): Promise<Response> {
-  const base = submitter.baseFields(request, approver);
+export async function handleAdmit(request: AdmitRequest, base: CommandBase, submitter: Submitter, deps: HandlerDeps): Promise<Response> {
   const code = await readTicket(request, deps);
   if (!code.ok) return refusalFactory('admit', base.requestId)(reasonIfNotFound(request), toMessageFields(code.why));
   const { ok: _, ...ticket } = code;
@@ -39,20 +33,19 @@ export async function submitAdmit(command: AdmitCommand, submitter: Submitter, d
 
 /** Verifies a code's signature, and checks the ticket against this kiosk's copy of the log. */
 export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): Promise<VerifyResponse | Refusal> {
+  const refuse = refusalFactory('verify');
   const code = await readTicket(request, deps);
-  if (!code.ok) return { ok: false, op: 'verify', reason: reasonIfNotFound(request), ...toMessageFields(code.why) };
+  if (!code.ok) return refuse(reasonIfNotFound(request), toMessageFields(code.why));
   const { ok: _, ...ticket } = code;
   const { sale, event, number } = ticket;
   const tickets = deps.engine.tickets;
   const isKnown = tickets.sale(sale) !== null || tickets.reserves.get(deriveReserveId(sale)) !== undefined;
   // A stolen kiosk can sign tickets that were never sold. A sale id starts with its log slot, so if this kiosk has applied that slot and
   // doesn't know the sale, the ticket is forged.
-  if (!isKnown && parseSaleSlot(sale) <= tickets.applied)
-    return { ok: false, op: 'verify', reason: 'unknown_sale', ...messageFields('never_made', sale) };
+  if (!isKnown && parseSaleSlot(sale) <= tickets.applied) return refuse('unknown_sale', messageFields('never_made', sale));
   // An unknown secret may be that of a replacement, but only if this kiosk could have missed one.
   const isUnconfirmed = tickets.sale(sale) !== null && hasUnknownSecret(tickets, ticket);
-  if (isUnconfirmed && deps.feed.view.connection === 'selling')
-    return { ok: false, op: 'verify', reason: 'bad_code', ...messageFields('ticket_forged', sale) };
+  if (isUnconfirmed && deps.feed.view.connection === 'selling') return refuse('bad_code', messageFields('ticket_forged', sale));
   const at = deps.engine.siteTime;
   const verdict = deps.engine.escrow.ledger.checkScan({ ...ticket, action: 'in', clerk: OPERATOR, at, gate: resolveGate(request, deps) });
   if (!verdict.ok && (isKnown || verdict.reason !== 'unknown_sale')) return { ...addRefusalDetails(verdict, ticket, deps), op: 'verify' };

@@ -1,5 +1,6 @@
 /** What all handlers of requests share: their dependencies, and the refusals that come from this kiosk rather than from the log. */
 import type { Refusal } from '../../../shared/api/responses';
+import type { Command } from '../../../shared/commands';
 import type { KioskSpec } from '../../../shared/domain/site';
 import { localized, type MessageFields, messageFields, type NotDone, toMessageFields } from '../../../shared/i18n/messages';
 import type { Engine, Outcome } from '../../engine';
@@ -23,9 +24,13 @@ export interface HandlerDeps {
   readonly log: (line: string) => void;
 }
 
-/** Returns a function that builds the refusals of one request. */
-export function refusalFactory(op: string, requestId: string) {
-  return (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op, requestId, reason, ...explanation });
+/** The fields that every command has. */
+export type CommandBase = Pick<Command, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at' | 'approver'>;
+
+/** Returns a function that builds the refusals of one request. Only a request that changes the state of the site has an id. */
+export function refusalFactory(op: string, requestId?: string) {
+  const id = requestId === undefined ? {} : { requestId };
+  return (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op, ...id, reason, ...explanation });
 }
 
 /** Explains why a request ended without a result. `notDone` names the action in the message. */

@@ -1,4 +1,4 @@
-import type { ProgressResponse, Response } from '../../../shared/api/responses';
+import type { ProgressListener, ProgressResponse, Response } from '../../../shared/api/responses';
 import type { Slot } from '../../../shared/ballot';
 import type { AddKioskRequest, Change, ChangeCommand, ChangeRequest, ChangeResponse } from '../../../shared/commands/change';
 import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
@@ -6,7 +6,7 @@ import { type MessageFields, messageFields, toMessageFields } from '../../../sha
 import type { EngineView } from '../../engine';
 import { ALPHA } from '../../paxos';
 import type { Outbox } from '../outbox';
-import { explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handler';
+import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handler';
 
 const PROGRESS_INTERVAL_MS = 100;
 
@@ -17,57 +17,48 @@ export class MembershipHandler {
     private readonly outbox: Pick<Outbox, 'save'>,
   ) {}
 
-  /**
-   * Resolves once the change is in force or refused.
-   * @param base the command's common fields
-   * @param onProgress called at each step of a change that takes time
-   */
-  async change(
-    request: ChangeRequest | AddKioskRequest,
-    base: Omit<ChangeCommand, 'op' | 'change'>,
-    onProgress: (progress: ProgressResponse) => void,
-  ): Promise<Response> {
-    const { op, kiosk } = request;
+  /** Resolves once the change is in force or refused. */
+  async change(request: ChangeRequest | AddKioskRequest, base: CommandBase, onProgress: ProgressListener): Promise<Response> {
+    const { engine, files, links } = this.deps;
+    const { op, kiosk, host, port } = request;
     const refuse = refusalFactory(op, base.requestId);
-    const problem = this.deps.engine.problem;
-    if (problem !== null) return refuse('faulty', toMessageFields(problem));
+    if (engine.problem !== null) return refuse('faulty', toMessageFields(engine.problem));
     const kind = op === 'add_kiosk' ? 'add' : request.change;
-    const isAdd = kind === 'add';
-    if (kind !== 'remove' && this.deps.files.keyring.trust(kiosk) === 'stolen')
-      return refuse('not_allowed', messageFields('kiosk_stolen', kiosk));
-    if (isAdd && request.host === undefined) await this.deps.files.refreshSite();
-    const address = isAdd
-      ? request.host === undefined
-        ? this.deps.links.addresses.get(kiosk)
-        : { host: request.host, port: request.port }
-      : undefined;
-    if (isAdd && address === undefined) {
-      const knownKiosks = this.deps.links.addresses.all().map((other) => other.kiosk);
-      return refuse('unknown_kiosk', messageFields('kiosk_nowhere', kiosk, op, knownKiosks));
-    }
-    const change = buildChange(kind, request, address);
-    if (change === null) return refuse('bad_request', messageFields('say_where', kiosk));
+    if (kind !== 'remove' && files.keyring.trust(kiosk) === 'stolen') return refuse('not_allowed', messageFields('kiosk_stolen', kiosk));
+    let change: Change;
+    if (kind === 'add') {
+      if (host === undefined) await files.refreshSite();
+      const address = host === undefined ? links.addresses.get(kiosk) : { host, port };
+      if (address === undefined) {
+        const knownKiosks = links.addresses.all().map((other) => other.kiosk);
+        return refuse('unknown_kiosk', messageFields('kiosk_nowhere', kiosk, op, knownKiosks));
+      }
+      change = address.port === undefined ? { kind, kiosk } : { kind, kiosk, host: address.host, port: address.port };
+    } else if (kind === 'address') {
+      if (host === undefined || port === undefined) return refuse('bad_request', messageFields('say_where', kiosk));
+      change = { kind, kiosk, host, port };
+    } else change = { kind, kiosk };
     const command: ChangeCommand = { op: 'change', ...base, change };
     return (await this.outbox.save(command)) ?? this.submit(op, command, onProgress, request.timeoutMs);
   }
 
   /** Submits a saved change again, unless the log already has it. */
-  async resubmit(command: ChangeCommand, onProgress: (progress: ProgressResponse) => void): Promise<Response> {
+  async resubmit(command: ChangeCommand, onProgress: ProgressListener): Promise<Response> {
     const { requestId, change } = command;
     const refuse = refusalFactory('change', requestId);
-    const problem = this.deps.engine.problem;
+    const { problem } = this.deps.engine;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
     if (!this.deps.engine.tickets.knownResult(command)?.ok) return this.submit('change', command, onProgress);
     if (change.kind === 'leader' && this.deps.driver.view().leader !== change.kiosk)
       return refuse('not_allowed', messageFields('not_leading', change.kiosk));
     if (!this.deps.driver.view().inForce) return refuse('timeout', messageFields('unknown_yet', requestId));
-    return this.successResponse('change', requestId, change.kiosk, null);
+    return this.buildResponse('change', requestId, change.kiosk, null);
   }
 
   private async submit(
-    op: 'add_kiosk' | 'change',
+    op: ChangeResponse['op'],
     command: ChangeCommand,
-    onProgress: (progress: ProgressResponse) => void,
+    onProgress: ProgressListener,
     timeoutMs = CHANGE_TIMEOUT_MS,
   ): Promise<Response> {
     const { requestId, change } = command;
@@ -75,7 +66,7 @@ export class MembershipHandler {
     this.deps.links.learnAddress(command);
     let lastStep = '';
     const reportProgress = () => {
-      const progress = this.progress(op, command);
+      const progress = this.measureProgress(op, command);
       const step = `${progress.progress} ${progress.percent}`;
       if (step !== lastStep) onProgress(progress);
       lastStep = step;
@@ -84,18 +75,17 @@ export class MembershipHandler {
     reportProgress();
     const outcome = await this.deps.driver.request(command, timeoutMs);
     clearInterval(progressTimer);
-    if (outcome.kind !== 'applied') {
-      const [reason, message] =
-        outcome.kind === 'no_majority'
-          ? [outcome.kind, this.explainNoMajority()]
-          : explainOutcome(outcome, requestId, 'changed', this.deps);
-      return refuse(reason, outcome.kind === 'timeout' && change.kind === 'add' ? this.explainJoinTimeout(command) : message);
+    if (outcome.kind === 'no_majority') return refuse('no_majority', this.explainNoMajority());
+    if (outcome.kind === 'timeout' && change.kind === 'add') {
+      const address = change.host === undefined ? null : `${change.host}:${change.port}`;
+      return refuse('timeout', messageFields('still_joining', change.kiosk, this.measureProgress(op, command).progress, address));
     }
+    if (outcome.kind !== 'applied') return refuse(...explainOutcome(outcome, requestId, 'changed', this.deps));
     if (!outcome.result.ok) return refuse(outcome.result.reason, outcome.result);
-    return this.successResponse(op, requestId, change.kiosk, outcome.slot);
+    return this.buildResponse(op, requestId, change.kiosk, outcome.slot);
   }
 
-  private successResponse(op: 'add_kiosk' | 'change', requestId: string, kiosk: number, slot: Slot | null): ChangeResponse {
+  private buildResponse(op: ChangeResponse['op'], requestId: string, kiosk: number, slot: Slot | null): ChangeResponse {
     const { members, inForceFrom } = this.deps.driver.view();
     return {
       ok: true,
@@ -107,13 +97,13 @@ export class MembershipHandler {
     };
   }
 
-  private progress(op: 'add_kiosk' | 'change', command: ChangeCommand): ProgressResponse {
+  private measureProgress(op: ChangeResponse['op'], command: ChangeCommand): ProgressResponse {
     const { kiosk } = command.change;
     const base = { ok: true as const, op, requestId: command.requestId, kiosk };
     const replica = this.deps.driver.view();
     const chosenSlot = this.deps.engine.requests.findChosenSlot(command);
     if (chosenSlot !== null) return { ...base, progress: 'voting', percent: percent(replica.commitIndex - chosenSlot, ALPHA) };
-    if (command.change.kind === 'remove') return this.removalProgress(base, replica, kiosk);
+    if (command.change.kind === 'remove') return this.measureRemoval(base, replica, kiosk);
     if (command.change.kind === 'leader' || command.change.kind === 'address') return { ...base, progress: 'voting', percent: 0 };
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
     if (kiosk === this.deps.self.id)
@@ -127,7 +117,7 @@ export class MembershipHandler {
   }
 
   /** Returns the progress of a removal, which has to wait until a majority of the remaining members have the whole history. */
-  private removalProgress(base: Omit<ProgressResponse, 'progress' | 'percent'>, replica: EngineView, kiosk: number): ProgressResponse {
+  private measureRemoval(base: Omit<ProgressResponse, 'progress' | 'percent'>, replica: EngineView, kiosk: number): ProgressResponse {
     const remainingMembers = replica.members.filter((member) => member.kiosk !== kiosk);
     const fractions = remainingMembers.map((member) => {
       if (member.kiosk === this.deps.self.id) return historyFraction(this.deps.history.firstSlot, replica.applied);
@@ -154,30 +144,6 @@ export class MembershipHandler {
       unreachableMembers.map(({ kiosk }) => kiosk),
       this.deps.files.site.site,
     );
-  }
-
-  private explainJoinTimeout(command: ChangeCommand): MessageFields {
-    const { progress } = this.progress('add_kiosk', command);
-    const { kiosk, host, port } = command.change.kind === 'add' ? command.change : { ...command.change, host: undefined, port: undefined };
-    return messageFields('still_joining', kiosk, progress, host === undefined ? null : `${host}:${port}`);
-  }
-}
-
-function buildChange(
-  kind: Change['kind'],
-  request: ChangeRequest | AddKioskRequest,
-  address: { readonly host: string; readonly port?: number | undefined } | undefined,
-): Change | null {
-  const { kiosk, host, port } = request;
-  switch (kind) {
-    case 'add':
-      return { kind, kiosk, ...(address?.port === undefined ? {} : { host: address.host, port: address.port }) };
-    case 'address':
-      return host === undefined || port === undefined ? null : { kind, kiosk, host, port };
-    case 'remove':
-    case 'readmit':
-    case 'leader':
-      return { kind, kiosk };
   }
 }
 

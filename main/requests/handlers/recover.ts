@@ -1,14 +1,14 @@
-import type { Refusal, Response } from '../../../shared/api/responses';
+import type { Response } from '../../../shared/api/responses';
 import type { RecoverRequest } from '../../../shared/commands/recover';
 import { countHeld } from '../../../shared/domain/holds';
-import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { chooseRecoveryTime } from '../../engine';
 import { unknownEventMessage } from '../../tickets';
-import type { HandlerDeps } from './handler';
+import { type HandlerDeps, refusalFactory } from './handler';
 
 /** Recovers a site that has lost its majority. The request is refused if this kiosk can still reach a majority, or has been removed. */
 export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Response {
-  const refuse = (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op: 'recover', reason, ...explanation });
+  const refuse = refusalFactory('recover');
   const problem = deps.engine.problem;
   if (problem !== null) return refuse('faulty', toMessageFields(problem));
   const replica = deps.driver.view();

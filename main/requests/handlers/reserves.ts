@@ -11,17 +11,16 @@ import { readLedger } from '../../storage';
 import { LEDGER_FILE } from '../../storage/ledgerFile';
 import { deriveReserveId, Ledger } from '../../tickets';
 import type { Submitter } from '../outbox';
-import { type HandlerDeps, refusalFactory } from './handler';
+import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 
 /** Writes off a kiosk's offline ticket reserve. This is refused while that kiosk is reachable, unless it is reported stolen. */
 export async function handleWriteOff(
   request: WriteOffRequest,
-  approver: string | undefined,
+  base: CommandBase,
   submitter: Submitter,
   deps: HandlerDeps,
 ): Promise<Response> {
   const { op, reserve: id, soldUpTo, timeoutMs } = request;
-  const base = submitter.baseFields(request, approver);
   const reserve = deps.engine.tickets.reserves.get(id);
   if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.escrow.reachesHolder(reserve))
     return refusalFactory(op, base.requestId)('not_allowed', messageFields('holder_runs', reserve.kiosk));
@@ -32,13 +31,9 @@ export async function handleWriteOff(
  * Imports a kiosk's offline ledger file by submitting the records that the log lacks, one at a time. After a failure, repeating the request
  * imports the rest.
  */
-export async function handleImport(
-  request: ImportRequest,
-  approver: string | undefined,
-  submitter: Submitter,
-  deps: HandlerDeps,
-): Promise<Response> {
-  const { op, file, clerk, timeoutMs, id: requestId = submitter.newRequestId() } = request;
+export async function handleImport(request: ImportRequest, base: CommandBase, submitter: Submitter, deps: HandlerDeps): Promise<Response> {
+  const { op, file, timeoutMs } = request;
+  const { requestId, clerk, approver } = base;
   const { engine, files } = deps;
   const refuse = refusalFactory(op, requestId);
   const contents = await readLedgerIfRegularFile(file).catch(() => null);
