@@ -1,8 +1,7 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { DiskSpace, HUNG_AFTER_MS, MEASURE_INTERVAL_MS } from './diskSpace';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['performance', 'setTimeout'] }));
-afterEach(() => void vi.useRealTimers());
 
 it('measures once a minute, however often it is read', async () => {
   const measure = vi.fn<() => Promise<number>>().mockResolvedValueOnce(900).mockRejectedValueOnce(new Error('EIO'));

@@ -35,7 +35,7 @@ describe('the log file', () => {
     file.write('one');
     await waitForSuffix('one\n');
     file.write('two');
-    // Yield, so that `finish` is called while the background write is in progress.
+    // Yield, so that `flushSync` is called while the background write is in progress.
     await new Promise(setImmediate);
     file.flushSync();
     file.write('three');

@@ -1,15 +1,16 @@
 import type { SaleView } from '../../shared/api/service';
 import { MAX_RESERVE_TOTAL } from '../../shared/constants';
 import { isOver } from '../../shared/domain/eventTimes';
-import type { Note, Reserve, ReserveView } from '../../shared/domain/reserves';
+import type { Note, ReserveView } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { describeNote } from '../../shared/i18n/reserveText';
 import type { Driver } from '../kiosk/driver';
-import type { Identity } from '../paxos';
 import { ALARM_MS, listReserveNumbers, type Tickets } from '../tickets';
 
-/** Returns the non-empty reserves, ordered by kiosk. `runningKiosks` lists this kiosk and its linked peers. */
-export function reserveViews(tickets: Tickets, runningKiosks: readonly Identity[]): readonly ReserveView[] {
+/** Returns the non-empty reserves, ordered by kiosk. A reserve is `lost` if its holder has left the site or has lost its data. */
+export function listReserves(driver: Driver): readonly ReserveView[] {
+  const { tickets, config } = driver.engine;
+  const runningKiosks = [config.self, ...driver.view().peers];
   const views = tickets.reserves.all.map((reserve): ReserveView => {
     const { id, kiosk, incarnation, since, state } = reserve;
     const isLost =
@@ -17,10 +18,6 @@ export function reserveViews(tickets: Tickets, runningKiosks: readonly Identity[
     return { id, kiosk, since, state: state === 'open' && isLost ? 'lost' : state, items: listReserveNumbers(reserve) };
   });
   return views.filter(({ items }) => items.length > 0).sort((a, b) => a.kiosk - b.kiosk);
-}
-
-export function listReserves(driver: Driver): readonly ReserveView[] {
-  return reserveViews(driver.engine.tickets, [driver.engine.config.self, ...driver.view().peers]);
 }
 
 /** Returns when the cause of an alarm happened. For a conflict at the gates, that is its later scan and not the time of its report. */
@@ -39,11 +36,6 @@ export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveVi
       .map((note) => describeNote(note, tickets.locality?.timeZone)),
     ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => localized('reserve_lost', id, kiosk)),
   ];
-}
-
-/** Returns a warning that explains how to free the ticket numbers of a reserve that this kiosk has lost, or null if none is lost. */
-export function lostReserveWarning(reserve: Reserve | null): LocalizedMessage | null {
-  return reserve === null ? null : localized('own_reserve_lost', reserve.id);
 }
 
 /** Returns warnings about events that get a smaller offline reserve than configured, or none, because of quotas or the size limit. */

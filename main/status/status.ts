@@ -14,8 +14,8 @@ import type { SiteFiles } from '../site/siteFiles';
 import { findStalledWrite } from '../storage/files';
 import { APP_VERSION } from '../version';
 import { DiskSpace, readFreeSpace } from './diskSpace';
-import { listMissingReserveWarnings, listReserveAlarms, listReserves, lostReserveWarning } from './reserveViews';
-import { buildView } from './view';
+import { listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
+import { buildClusterView } from './view';
 import { FOLLOW_UP_VIEW_MS, type ViewFeed } from './viewFeed';
 
 /** The grace period after startup during which the screen shows "starting" instead of reporting missing links. */
@@ -104,21 +104,19 @@ export class Status {
 
   /** Logs new warnings, and refreshes the elapsed times on the screen. Call it regularly. */
   tick(): void {
-    const warnings = this.warnings().map(toEnglish);
+    const warnings = this.listWarnings().map(toEnglish);
     for (const warning of warnings) if (!this.loggedWarnings.includes(warning)) this.deps.log(`warning: ${warning}`);
     this.loggedWarnings = warnings;
     this.deps.feed.changed();
   }
 
+  /** Builds everything that this kiosk's screens show. */
   view(): Omit<KioskView, 'version'> {
     const { self, files, engine, driver, links } = this.deps;
-    return buildView({
+    const cluster = buildClusterView({
       replica: driver.view(),
       starting: performance.now() < this.startingUntil,
-      site: files.site,
-      locality: currentLocality(this.deps),
       self,
-      events: engine.tickets.events(),
       addresses: links.addresses,
       keyring: files.keyring,
       roster: engine.tickets.roster,
@@ -127,17 +125,22 @@ export class Status {
       reportedRemovedFrom: engine.fences.removedFrom,
       linkError: links.linkError,
       problem: engine.problem,
+    });
+    return {
+      ...cluster,
+      site: { id: files.site.site, ...currentLocality(this.deps) },
+      events: engine.tickets.events(),
       session: this.requests.session.view(),
-      warnings: this.warnings(),
+      warnings: this.listWarnings(),
       reserves: listReserves(driver),
       reserve: engine.escrow.view(),
       backup: this.deps.backups.state,
       unplugged: links.isUnplugged,
-    });
+    };
   }
 
   /** Warns of members that run but have no link with this kiosk. The site works, but one more failure may stop it. */
-  private linkWarnings(): readonly LocalizedMessage[] {
+  private checkLinks(): readonly LocalizedMessage[] {
     const { driver, self } = this.deps;
     const { members, peers } = driver.view();
     const now = driver.now();
@@ -154,14 +157,15 @@ export class Status {
       .map((id) => localized('link_missing', id));
   }
 
-  private warnings(): readonly LocalizedMessage[] {
+  private listWarnings(): readonly LocalizedMessage[] {
     const { files, engine, driver } = this.deps;
+    const { lostReserve } = engine.escrow;
     const stalledFile = findStalledWrite(WRITE_STALLED_MS);
     return [
       ...listReserveAlarms(engine.tickets, listReserves(driver)),
       ...listMissingReserveWarnings(engine.tickets),
-      ...this.linkWarnings(),
-      lostReserveWarning(engine.escrow.lostReserve),
+      ...this.checkLinks(),
+      lostReserve === null ? null : localized('own_reserve_lost', lostReserve.id),
       stalledFile === null ? null : localized('write_stalled', stalledFile),
       this.requests.actions.warning,
       checkClock(driver.view().clockOffMs),
@@ -175,16 +179,11 @@ export function currentLocality({ engine, files }: Pick<StatusDeps, 'engine' | '
   return engine.tickets.locality ?? pickLocality(files.site);
 }
 
-/**
- * Returns a warning about a wrong clock, or null if `offsetMs` is 0. `offsetMs` is how far this machine's clock is ahead of the site's
- * time.
- */
+/** Returns a warning that this machine's clock is `offsetMs` ahead of the site's time, or null if `offsetMs` is 0. */
 function checkClock(offsetMs: number): LocalizedMessage | null {
   if (offsetMs === 0) return null;
   const minutes = Math.round(Math.abs(offsetMs) / MINUTE_MS);
-  return offsetMs > 0
-    ? localized('clock_ahead', Math.floor(minutes / 60), minutes % 60)
-    : localized('clock_behind', Math.floor(minutes / 60), minutes % 60);
+  return localized(offsetMs > 0 ? 'clock_ahead' : 'clock_behind', Math.floor(minutes / 60), minutes % 60);
 }
 
 /** Returns a warning if the site file and the log disagree on currency, time zone or place, and otherwise null. */

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
+import type { SiteFile } from '../../shared/domain/site';
 import { localized } from '../../shared/i18n/messages';
 import { GOOD_REPORT } from '../../shared/testing/kioskReport';
-import { LOCALITY } from '../../shared/testing/locality';
 import type { EngineView } from '../engine';
 import { AddressBook } from '../mesh/addresses';
 import { Keyring } from '../site/keyring';
 import { Tickets } from '../tickets';
 import { fakeEnrolment } from '../tickets/fixtures';
-import { buildView, classifyConnection } from './view';
+import { buildClusterView, classifyConnection, type ViewSources } from './view';
 
 /** A kiosk in a site of three that has not heard from the others yet. */
 const ISOLATED_KIOSK = {
@@ -64,12 +64,11 @@ describe('the list of kiosks', () => {
   const site = {
     site: 'e2e',
     kiosks: [1, 2, 3, 4, 5].map((id) => ({ id, name: `Gate ${id}`, host: '10.0.0.1', port: 7400 + id, priority: 0 })),
-  } as unknown as Sources['site'];
-  type Sources = Parameters<typeof buildView>[0];
+  } as unknown as SiteFile;
 
   /** Builds the view of kiosk 1, one of three members. Kiosk 2 leads, 3 is unreachable, 4 is a learner, and 5 has never been seen. */
-  function view(overrides: Partial<Sources> = {}, replica: object = {}) {
-    return buildView({
+  function view(overrides: Partial<ViewSources> = {}, replica: object = {}) {
+    return buildClusterView({
       replica: {
         role: 'follower',
         canPropose: true,
@@ -89,11 +88,8 @@ describe('the list of kiosks', () => {
         connected: [2, 4],
         peers: [peer(2, { heardMs: 3_900, reached: false }), peer(4, { commitIndex: 10, reaches: [1, 2] })],
         ...replica,
-      } as unknown as Sources['replica'],
-      site,
-      locality: LOCALITY,
+      } as unknown as ViewSources['replica'],
       self: site.kiosks[0]!,
-      events: [],
       addresses: new AddressBook(site, 1),
       keyring: new Keyring('uid', []),
       roster: new Tickets().roster,
@@ -101,14 +97,8 @@ describe('the list of kiosks', () => {
       msSinceHeard: (kiosk) => (kiosk === 3 ? 185_000 : null),
       problem: null,
       starting: false,
-      session: {} as Sources['session'],
       reportedRemovedFrom: null,
       linkError: null,
-      warnings: [],
-      reserves: [],
-      reserve: null,
-      backup: { target: null, isOnOwnDisk: false, lastGoodAt: null, error: null, isRunning: false },
-      unplugged: false,
       ...overrides,
     });
   }

@@ -1,8 +1,6 @@
 import type { Connection, KioskSummary, KioskView, NotSelling } from '../../shared/api/service';
-import type { SessionView } from '../../shared/api/session';
 import { formatBallot, type KioskId } from '../../shared/ballot';
-import type { EventState } from '../../shared/domain/events';
-import type { KioskSpec, Locality, SiteFile } from '../../shared/domain/site';
+import type { KioskSpec } from '../../shared/domain/site';
 import { type LocalizedMessage, notSellingText, toEnglish } from '../../shared/i18n/messages';
 import type { EngineView } from '../engine';
 import type { Member } from '../log/values';
@@ -12,17 +10,14 @@ import type { Tickets } from '../tickets';
 import { APP_VERSION } from '../version';
 import type { KioskReports } from './kioskReports';
 
-export const RUNTIME = process.versions.electron === undefined ? `node ${process.versions.node}` : `electron ${process.versions.electron}`;
+const RUNTIME = process.versions.electron === undefined ? `node ${process.versions.node}` : `electron ${process.versions.electron}`;
 
 const SECOND_MS = 1_000;
 const MINUTE_MS = 60_000;
 
-export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve' | 'backup' | 'unplugged'> {
+export interface ViewSources {
   readonly replica: EngineView;
-  readonly site: SiteFile;
-  readonly locality: Locality;
   readonly self: KioskSpec;
-  readonly events: readonly EventState[];
   readonly addresses: AddressBook;
   readonly keyring: Keyring;
   readonly roster: Tickets['roster'];
@@ -30,37 +25,32 @@ export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve' | 'b
   /** Returns the time since a disconnected kiosk was last heard, or null if it never was. */
   readonly msSinceHeard: (kiosk: KioskId) => number | null;
   readonly problem: LocalizedMessage | null;
-  /** The kiosk has just started and has not been able to sell yet. */
+  /** True if the kiosk has just started and has not been able to sell yet. */
   readonly starting: boolean;
-  readonly session: SessionView;
   /** The slot at which this kiosk was removed, according to its peers. */
   readonly reportedRemovedFrom: number | null;
   /** Why this kiosk can't reach the others, if known. */
   readonly linkError: LocalizedMessage | null;
-  readonly warnings: readonly LocalizedMessage[];
 }
 
-/** Builds everything that a kiosk's screen shows. It only reads its sources. */
-export function buildView(sources: ViewSources): Omit<KioskView, 'version'> {
-  const { replica, site, locality, self, events, problem } = sources;
+/** Builds the part of a kiosk's view that describes the cluster and this kiosk's place in it. It only reads its sources. */
+export function buildClusterView(sources: ViewSources) {
+  const { replica, self, problem, reportedRemovedFrom } = sources;
   const reached = listReachedMembers(replica, self.id);
   const connection = classifyConnection(sources, reached);
   const why = connection === 'selling' ? null : explainNotSelling(sources, reached);
   return {
     kiosk: { id: self.id, name: self.name },
-    site: { id: site.site, ...locality },
     connection,
     reason: why === null ? null : notSellingText(why, self.id),
     why,
-    role: problem === null ? displayedRole(sources) : 'faulty',
+    role: problem !== null ? 'faulty' : reportedRemovedFrom !== null ? 'removed' : replica.role,
     leader: problem === null ? replica.leader : null,
     ballot: formatBallot(replica.ballot),
     reached: reached.length,
     memberCount: replica.members.length,
-    events,
     kiosks: listKiosks(sources),
     lostKiosks: sources.keyring.save().lost,
-    session: sources.session,
     applied: replica.applied,
     runtime: RUNTIME,
     appVersion: APP_VERSION,
@@ -74,16 +64,7 @@ export function buildView(sources: ViewSources): Omit<KioskView, 'version'> {
     lostData: replica.lostData,
     generation: replica.generation,
     problem: problem === null ? null : toEnglish(problem),
-    warnings: sources.warnings,
-    reserves: sources.reserves,
-    reserve: sources.reserve,
-    backup: sources.backup,
-    unplugged: sources.unplugged,
-  };
-}
-
-function displayedRole({ replica, reportedRemovedFrom }: ViewSources): KioskView['role'] {
-  return reportedRemovedFrom === null ? replica.role : 'removed';
+  } satisfies Partial<KioskView>;
 }
 
 function listReachedMembers(replica: EngineView, self: number): readonly number[] {

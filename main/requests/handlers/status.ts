@@ -1,20 +1,15 @@
-import { formatBallot } from '../../../shared/ballot';
 import type { StatusRequest, StatusResponse } from '../../../shared/commands/status';
 import { pickLocality } from '../../../shared/domain/site';
 import * as texts from '../../../shared/i18n/en';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { listOwnChecks } from '../../../shared/readiness/readiness';
-import { listReserves } from '../../status/reserveViews';
-import { RUNTIME } from '../../status/view';
-import { APP_VERSION } from '../../version';
 import type { HandlerDeps } from './handler';
 
+/** Returns this kiosk's state as it sees it. It asks no other kiosk, so it also works without a majority. */
 export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusResponse {
   const replica = deps.driver.view();
-  const problem = deps.engine.problem;
   const { view } = deps.feed;
-  const { role, reason, kiosks, warnings, site } = view;
-  const [reserves, reserve] = [listReserves(deps.driver), deps.engine.escrow.view()];
+  const { role, leader, ballot, problem, reason, kiosks, warnings, site, reserves, reserve } = view;
   return {
     ok: true,
     op: 'status',
@@ -22,17 +17,17 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     ...pickLocality(site),
     incarnation: deps.engine.config.self.incarnation,
     role,
-    leader: problem === null ? replica.leader : null,
-    ballot: formatBallot(replica.ballot),
+    leader,
+    ballot,
     applied: deps.engine.tickets.applied,
     committed: replica.commitIndex,
     members: replica.members.map(({ kiosk }) => kiosk),
     connected: problem === null ? [...replica.connected].sort((a, b) => a - b) : [],
     majority: problem === null && replica.majority,
     pid: process.pid,
-    runtime: RUNTIME,
-    version: APP_VERSION,
-    problem: problem === null ? null : toEnglish(problem),
+    runtime: view.runtime,
+    version: view.appVersion,
+    problem,
     notSelling: reason,
     lost: kiosks.filter(({ standing }) => standing === 'lost').map(({ id }) => id),
     warnings: warnings.map(toEnglish),
