@@ -1,4 +1,4 @@
-import { voterKey } from './configurations';
+import { isMember } from './configurations';
 import type { Core } from './core';
 import { CLOCK_SKEW_MAX_MS, type Millis } from './timing';
 import type { Identity } from './values';
@@ -33,8 +33,9 @@ export class ClusterTime {
   /** How far the local clock is ahead of the median, or 0 if it is within CLOCK_SKEW_MAX_MS. */
   get skewMs(): Millis {
     const { core, peerOffsets } = this;
-    if (peerOffsets.length === 0) return 0;
     const localOffset = core.config.clock() - core.now;
+    // This runs several times in every step, so skip the sorting in the usual case that all clocks agree.
+    if (peerOffsets.every((offset) => Math.abs(localOffset - offset) <= CLOCK_SKEW_MAX_MS)) return 0;
     const offsets = (core.isVoter ? [localOffset, ...peerOffsets] : [...peerOffsets]).sort((a, b) => a - b);
     const offsetMs = localOffset - offsets[(offsets.length - 1) >> 1]!;
     return Math.abs(offsetMs) > CLOCK_SKEW_MAX_MS ? offsetMs : 0;
@@ -42,9 +43,8 @@ export class ClusterTime {
 
   /** Stores the latest readings of the peers' clocks. Peers that are not members are ignored. */
   update(peers: Iterable<PeerClock>): void {
-    const voters = new Set(this.core.voters.map(voterKey));
-    this.peerOffsets = [...peers].flatMap(({ peer, clockOffsetMs }) =>
-      clockOffsetMs !== null && voters.has(voterKey(peer)) ? [clockOffsetMs] : [],
-    );
+    const { voters } = this.core;
+    const clocks = [...peers].filter(({ peer, clockOffsetMs }) => clockOffsetMs !== null && isMember(voters, peer));
+    this.peerOffsets = clocks.map(({ clockOffsetMs }) => clockOffsetMs!);
   }
 }

@@ -147,6 +147,10 @@ export class Election {
     return [...this.neighbours.values()];
   }
 
+  private reachableNeighbours(): readonly Neighbour[] {
+    return this.allNeighbours().filter((neighbour) => this.reaches(neighbour));
+  }
+
   /** Reports whether the peer has responded to a recent round, which shows that the link works in both directions. */
   reaches(neighbour: Neighbour): boolean {
     return this.core.now <= this.reachedUntil(neighbour);
@@ -181,7 +185,7 @@ export class Election {
    */
   onActivity(at: Millis = this.core.now): void {
     const { isIdle: wasIdle } = this;
-    const reachablePeers = wasIdle ? this.allNeighbours().filter((neighbour) => this.reaches(neighbour)) : [];
+    const reachablePeers = wasIdle ? this.reachableNeighbours() : [];
     this.activeAt = Math.max(this.activeAt ?? at, at);
     if (!wasIdle || this.isIdle) return;
     this.tickAt = this.core.now;
@@ -280,7 +284,7 @@ export class Election {
       slow: this.core.hasSlowDisk,
       clock: this.core.config.clock(),
       wrongClock: this.time.isWrong,
-      reaches: this.allNeighbours().flatMap((neighbour) => (this.reaches(neighbour) ? [neighbour.peer.kiosk] : [])),
+      reaches: this.reachableNeighbours().map(({ peer }) => peer.kiosk),
       ...(this.hash === undefined ? {} : { hash: this.hash }),
     };
   }

@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import type { FencesByKind } from '../../shared/domain/fences';
 import { toEnglish } from '../../shared/i18n/messages';
@@ -95,6 +96,9 @@ const EMPTY_DISK: Omit<Disk, 'records'> = {
 const HISTORY_RETRY_MS = { min: 100, max: 2_000 };
 
 const FENCE_WRITE_MS = 10;
+
+/** Every record that a kiosk writes is validated, so the schema is compiled for speed. */
+const compiledRecordSchema = z.compile(journalRecordSchema);
 
 /** A simulated kiosk. It runs the production engine on a simulated disk, which may lose unsynced writes in a crash. */
 export class SimulatedKiosk {
@@ -483,7 +487,7 @@ export class SimulatedKiosk {
   private store(records: readonly JournalRecord[]): void {
     if (records.length === 0) return;
     // Pass the records through JSON and the real journal's schema, as writing and reading them would.
-    const parsedRecords = records.map((record) => journalRecordSchema.parse(JSON.parse(JSON.stringify(record))));
+    const parsedRecords = records.map((record) => compiledRecordSchema.parse(JSON.parse(JSON.stringify(record))));
     this.disk.records.push(...parsedRecords);
     this.disk.written += parsedRecords.length;
     this.site.checker.onDurable(this, parsedRecords);

@@ -1,9 +1,10 @@
+import { z } from 'zod';
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { Change } from '../../shared/commands/change';
 import type { CommandResult } from '../../shared/commands/results';
 import type { VoidCommand } from '../../shared/commands/void';
-import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
+import { COMMANDS_VERSION, KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
 import { LOCALITY } from '../../shared/testing/locality';
 import { ENGINE_RULES, type EngineConfig, type EngineRules, haveLogsDiverged, type Outcome, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
@@ -35,6 +36,7 @@ const DOWN_MS = { min: 50, max: 2_000 };
 const MAX_RECORDED_MESSAGES = 20_000;
 /** One message in this many is validated against the wire schema. The others are only copied. */
 const SCHEMA_CHECK_INTERVAL = 16;
+const compiledMessageSchema = z.compile(messageSchema);
 
 export interface SiteOptions {
   readonly seed: number;
@@ -102,17 +104,17 @@ export class Site implements World {
   );
   readonly schedule = new Scheduler();
   /** Directed pairs of kiosks whose messages are dropped. */
-  private readonly cuts = new Set<string>();
+  private readonly cuts = new Set<LinkKey>();
   /** The kiosks that each kiosk's keyring lists as stolen. A keyring survives crashes and the loss of the data folder. */
   private readonly lockedOut = new Map<KioskId, readonly KioskId[]>();
-  /** Directed pairs `a>b` for which kiosk a believes that it has a link with kiosk b. */
-  private readonly links = new Set<string>();
+  /** Directed pairs of kiosks of which the first believes that it has a link with the second. */
+  private readonly links = new Set<LinkKey>();
   /** The requests that wait for a response, by handle. */
   private readonly requests = new Map<number, ClientRequest>();
   private readonly reads = new Map<string, ClientRead>();
   private readonly diskDelays = new Map<KioskId, number>();
   /** For each link, the time at which it will have finished transmitting the messages that were sent so far. */
-  private readonly linkFreeAt = new Map<string, number>();
+  private readonly linkFreeAt = new Map<LinkKey, number>();
   private redeliveries: (() => void)[] | null = null;
   private counter = 0;
   private epoch = 0;
@@ -527,14 +529,14 @@ export class Site implements World {
     for (let copy = 0; copy < copyCount; copy += 1) {
       if (random.chance(faults.loss) || this.cuts.has(linkKey(from.id, to))) continue;
       const extraDelayMs = random.chance(faults.lateChance) ? random.int(0, faults.lateMax) : 0;
-      const { deserialize, bytes } = serialize(message);
+      const { deserialize, bytes } = serialize(message, faults);
       const delayMs = random.int(faults.delayMin, faults.delayMax) + extraDelayMs + this.transferMs(linkKey(from.id, to), bytes);
       this.schedule.after(delayMs, () => this.deliver(from.id, to, identity, deserialize()));
     }
   }
 
   /** Returns how long a message takes to cross a link of limited bandwidth, including the wait behind earlier messages. */
-  private transferMs(link: string, bytes: number): number {
+  private transferMs(link: LinkKey, bytes: number): number {
     const { bandwidth } = this.faults;
     const doneAt = Math.max(this.now, this.linkFreeAt.get(link) ?? 0) + (bandwidth === 0 ? 0 : bytes / bandwidth);
     this.linkFreeAt.set(link, doneAt);
@@ -546,7 +548,7 @@ export class Site implements World {
     this.counter += 1;
     if (this.redeliveries !== null && this.redeliveries.length < MAX_RECORDED_MESSAGES)
       this.redeliveries.push(() => this.deliver(from, to, identity, json));
-    const parsed = this.counter % SCHEMA_CHECK_INTERVAL === 0 ? messageSchema.parse(json) : json;
+    const parsed = this.counter % SCHEMA_CHECK_INTERVAL === 0 ? compiledMessageSchema.parse(json) : json;
     const message = this.diverged === from || this.diverged === to ? withOtherHash(parsed) : parsed;
     if (message.t !== 'ping' && message.t !== 'pong') this.log(to, () => `<- ${from}  ${formatForTrace(message)}`);
     this.kiosk(to).input({ type: 'message', from: identity, message });
@@ -598,8 +600,12 @@ export class Site implements World {
   }
 }
 
-/** Copies a message by way of JSON, so that sender and receiver share nothing. */
-function serialize(message: Message): { readonly deserialize: () => Message; readonly bytes: number } {
+/**
+ * Copies a message by way of JSON, so that sender and receiver share nothing. Most messages are heartbeats, so to save time those are
+ * copied only in runs with limited bandwidth, where their size matters.
+ */
+function serialize(message: Message, { bandwidth }: Faults): { readonly deserialize: () => Message; readonly bytes: number } {
+  if (bandwidth === 0 && (message.t === 'ping' || message.t === 'pong')) return { deserialize: () => message, bytes: 0 };
   if (message.t === 'snapshot-page') {
     const { bytes, ...rest } = message;
     const copy = bytes.slice();
@@ -621,6 +627,9 @@ function bothDirections(a: KioskId, b: KioskId): [KioskId, KioskId][] {
   ];
 }
 
-function linkKey(from: KioskId, to: KioskId): string {
-  return `${from}>${to}`;
+/** Identifies one direction of a link. It is a number because it is looked up several times for every message. */
+type LinkKey = number;
+
+function linkKey(from: KioskId, to: KioskId): LinkKey {
+  return from * (KIOSK_ID_MAX + 1) + to;
 }
