@@ -4,7 +4,7 @@ import type { ChangeCommand } from '../../shared/commands/change';
 import type { CommandResult } from '../../shared/commands/results';
 import type { RequestId } from '../../shared/domain/ids';
 import type { AppliedEntry } from '../log/appliedEntry';
-import type { Millis } from '../paxos';
+import { isSameAttempt, type Millis } from '../paxos';
 import type { EngineDeps, Outcome, RequestEvent } from './effects';
 
 /** While there is no leader, a request that has not been sent is refused after this long. The docs promise a response within 1 s. */
@@ -260,9 +260,4 @@ function isAddition(command: Command): command is ChangeCommand {
 /** Reports whether the log refused a command without executing it, because its id was reused or it had expired. */
 function wasNotExecuted(result: CommandResult | null): boolean {
   return result !== null && !result.ok && (result.reason === 'id_reused' || result.reason === 'expired');
-}
-
-/** Reports whether the applied command is this request, and not one with the same id from an earlier run or another kiosk. */
-function isSameAttempt(submitted: Command, applied: Command): boolean {
-  return submitted.kiosk === applied.kiosk && submitted.at === applied.at && submitted.issued === applied.issued;
 }

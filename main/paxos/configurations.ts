@@ -161,16 +161,16 @@ export class Configurations {
    * was one. The transport can use this to refuse a removed node, which keeps its credentials even if its disk is wiped.
    */
   fencedFrom(kiosk: KioskId): Slot | null {
-    const includesKiosk = ({ members }: Configuration) => members.some((member) => member.kiosk === kiosk);
-    const lastIndex = this.list.findLastIndex(includesKiosk);
-    if (lastIndex === -1 || lastIndex === this.list.length - 1) return null;
-    return this.list[lastIndex + 1]!.from;
+    return this.findEndOfMembership((members) => members.some((member) => member.kiosk === kiosk));
   }
 
   /** Returns the slot from which this incarnation is no longer a member, or null if it still is or never was. */
   removedFrom(identity: Identity): Slot | null {
-    const lastIndex = this.list.findLastIndex((configuration) => isMember(configuration.members, identity));
-    if (lastIndex === -1 || lastIndex === this.list.length - 1) return null;
-    return this.list[lastIndex + 1]!.from;
+    return this.findEndOfMembership((members) => isMember(members, identity));
+  }
+
+  private findEndOfMembership(includes: (members: readonly Member[]) => boolean): Slot | null {
+    const lastIndex = this.list.findLastIndex(({ members }) => includes(members));
+    return lastIndex === -1 ? null : (this.list[lastIndex + 1]?.from ?? null);
   }
 }

@@ -43,7 +43,7 @@ export class DivergenceCheck {
   onApplied(slot: Slot, hash: string): void {
     if (slot % HASH_INTERVAL !== 0) return;
     this.localHashes.set(slot, hash);
-    this.election.setHash(slot, hash);
+    this.election.hash = { slot, hash };
     if (this.localHashes.size > HASHES_KEPT) this.localHashes.delete(this.localHashes.keys().next().value!);
   }
 

@@ -9,7 +9,6 @@ import {
   BACK_OFF_MAX_MS,
   BACK_OFF_MS,
   CAMPAIGN_STAGGER_MS,
-  HASH_INTERVAL,
   HEARTBEAT_MS,
   IDLE_AFTER_MS,
   IDLE_HEARTBEAT_MS,
@@ -446,10 +445,6 @@ export class Election {
   /** Sends this node's status to all peers now, instead of with the next routine round. */
   broadcastStatus(): void {
     this.startRound();
-  }
-
-  setHash(slot: number, hash: string): void {
-    if (slot % HASH_INTERVAL === 0) this.hash = { slot, hash };
   }
 
   private updateStatus(from: Identity, status: PeerStatus): void {

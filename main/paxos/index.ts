@@ -24,6 +24,7 @@ export {
   createValueSchema,
   type Entry,
   type Identity,
+  isSameAttempt,
   MEMBERS_MAX,
   type Member,
   NO_OP,

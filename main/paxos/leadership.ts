@@ -360,8 +360,7 @@ export class Leadership {
     core.log.put(slot, ballot, value);
     const ownLsn = core.write({ t: 'accept', slot, ballot, value, chosen: core.log.commitIndex });
     this.inFlight.set(slot, { value, acks: new Set(), ownLsn, sentAt: core.now });
-    if (value.kind === 'batch') for (const command of value.commands) core.out.markInFlight(command.requestId);
-    if (value.kind === 'configuration') core.out.markInFlight(value.command.requestId);
+    for (const { requestId } of commandsIn(value)) core.out.markInFlight(requestId);
   }
 
   /** Counts a vote for a slot. The slot is chosen once a majority of the members that decide it has voted in this ballot. */

@@ -284,7 +284,6 @@ export class Replica<A extends App = App> {
         return;
       case 'snapshot-page':
         this.snapshots.onPage(from, message);
-        this.core.installing = this.snapshots.isInstalling;
         // A leader that installs a snapshot must step down too, because the snapshot's slots may have been chosen in a higher ballot.
         if (this.core.installing && this.leadership?.isServing) this.stepDown();
         return;
@@ -518,7 +517,6 @@ export class Replica<A extends App = App> {
     core.savedCommitIndex = Math.max(core.savedCommitIndex, start.slot);
     core.installing = false;
     this.lastTakenSlot = start.slot;
-    this.snapshots.onInstalled();
     for (const [id, command] of core.pending) if (core.isSettled(command)) this.routing.onCommitted(id);
   }
 

@@ -16,7 +16,17 @@ import {
   type Millis,
   TICK_MS,
 } from './timing';
-import { type ChangeCommand, type Command, commandsIn, type Identity, isChange, type RequestId, type Value } from './values';
+import {
+  type Attempt,
+  type ChangeCommand,
+  type Command,
+  commandsIn,
+  type Identity,
+  isChange,
+  isSameAttempt,
+  type RequestId,
+  type Value,
+} from './values';
 
 // A command or a read passes through two queues: `Routing` at the node where it was submitted, and `WorkQueue` at the leader.
 
@@ -272,9 +282,6 @@ function markSentIfDue(queued: Pick<QueuedCommand, 'sentAt' | 'retryMs'>, now: M
 /** The capacity of each of the two maps of recently committed requests, which keep late duplicates out of the log. */
 const RECENT_MAX = 5_000;
 
-/** The fields that distinguish a resent command from a client's new attempt with the same id. */
-type Attempt = Pick<Command, 'kiosk' | 'issued' | 'at'>;
-
 interface WaitingRead {
   readonly id: RequestId;
   readonly from: KioskId;
@@ -430,8 +437,4 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     }
     return null;
   }
-}
-
-function isSameAttempt(a: Attempt, b: Attempt): boolean {
-  return a.kiosk === b.kiosk && a.issued === b.issued && a.at === b.at;
 }

@@ -38,7 +38,6 @@ export class SnapshotExchange {
   private readonly pinned = new Map<Slot, { readonly snapshot: Snapshot; requestedAt: Millis }>();
   private download: Download | null = null;
   private readonly sizer = new ChunkSizer(SNAPSHOT_PART_BYTES);
-  private installingSlot: Slot | null = null;
 
   constructor(
     private readonly core: Core,
@@ -47,15 +46,11 @@ export class SnapshotExchange {
 
   /** Whether a snapshot is being fetched or installed. No log pages are requested meanwhile. */
   get isBusy(): boolean {
-    return (this.download !== null && this.download.from !== null) || this.installingSlot !== null;
-  }
-
-  get isInstalling(): boolean {
-    return this.installingSlot !== null;
+    return (this.download !== null && this.download.from !== null) || this.core.installing;
   }
 
   get progress(): Progress | null {
-    if (this.installingSlot !== null) return { have: 1, of: 1 };
+    if (this.core.installing) return { have: 1, of: 1 };
     return this.download === null || !this.isBusy ? null : { have: this.download.parts.length, of: Math.max(1, this.download.partCount) };
   }
 
@@ -74,7 +69,7 @@ export class SnapshotExchange {
   }
 
   onRequest(from: Identity, message: MessageOf<'snapshot-request'>): void {
-    const snapshot = this.findSnapshot(message.slot);
+    const snapshot = this.pinned.get(message.slot)?.snapshot ?? this.newest;
     if (snapshot === null) return;
     // If the requested snapshot is gone, send the beginning of the newest one.
     const isAvailable = snapshot.slot === message.slot && message.part < snapshot.parts.length;
@@ -117,12 +112,8 @@ export class SnapshotExchange {
       return;
     }
     this.download = null;
-    this.installingSlot = download.slot;
+    this.core.installing = true;
     this.core.out.install({ slot: download.slot, hash: download.hash, parts: download.parts });
-  }
-
-  onInstalled(): void {
-    this.installingSlot = null;
   }
 
   onDisconnected(kiosk: KioskId): void {
@@ -143,10 +134,6 @@ export class SnapshotExchange {
     const source = this.election.neighbour(download.from);
     if (source === undefined || !this.election.reaches(source)) download.from = null;
     else this.requestChunk(download);
-  }
-
-  private findSnapshot(slot: Slot): Snapshot | null {
-    return this.pinned.get(slot)?.snapshot ?? this.newest;
   }
 
   private requestChunk(download: Download): void {

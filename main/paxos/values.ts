@@ -54,6 +54,13 @@ export interface Command {
   readonly at?: number | undefined;
 }
 
+/** The fields that distinguish a resent command from a client's new attempt with the same id. */
+export type Attempt = Pick<Command, 'kiosk' | 'issued' | 'at'>;
+
+export function isSameAttempt(a: Attempt, b: Attempt): boolean {
+  return a.kiosk === b.kiosk && a.issued === b.issued && a.at === b.at;
+}
+
 export type Change =
   | { readonly kind: 'add'; readonly kiosk: KioskId }
   | { readonly kind: 'remove'; readonly kiosk: KioskId }

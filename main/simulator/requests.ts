@@ -1,10 +1,11 @@
 import type { KioskId } from '../../shared/ballot';
 import { COUNTER_VERSION } from '../../shared/constants';
+import type { CommandBody } from '../engine';
 import { deriveSecret } from '../tickets/commands/replace';
 import { PIN } from '../tickets/fixtures';
 import { EPOCH_MS } from './kiosk';
 import type { Random } from './random';
-import type { ClientRequest, CommandContents, Site } from './site';
+import type { ClientRequest, Site } from './site';
 
 /** How many recent requests are searched when picking a sale (SALE_LOOKBACK), or a shift or a hold (SHIFT_HOLD_LOOKBACK). */
 const SALE_LOOKBACK = 20;
@@ -89,7 +90,7 @@ function findNewSecret(requests: readonly ClientRequest[], sale: string, event: 
   return command?.op === 'replace' ? { secret: deriveSecret(command.seed, event, number) } : {};
 }
 
-function randomHoldAction(random: Random, now: number, requests: readonly ClientRequest[]): CommandContents {
+function randomHoldAction(random: Random, now: number, requests: readonly ClientRequest[]): CommandBody {
   const hold = random.chance(0.3) ? pickRecent(random, requests, findHoldId) : undefined;
   if (hold !== undefined) return { op: 'hold', action: { kind: 'release', hold } };
   return { op: 'hold', action: { kind: 'make', event: 'demo', n: random.int(1, 50), for: 'Smith', until: randomTimeSoon(random, now) } };
@@ -99,7 +100,7 @@ function randomTimeSoon(random: Random, now: number): string {
   return new Date(EPOCH_MS + now + random.int(0, DEADLINE_MAX_MS)).toISOString();
 }
 
-function randomShiftAction(random: Random, shift: number | undefined): CommandContents {
+function randomShiftAction(random: Random, shift: number | undefined): CommandBody {
   if (shift === undefined || random.chance(0.3)) return { op: 'shift', action: { kind: 'open', float: 1_000 } };
   if (random.chance(0.3)) return { op: 'shift', action: { kind: 'close', shift, counted: 0 } };
   const kind = random.pick(['in', 'out'] as const);
@@ -107,7 +108,7 @@ function randomShiftAction(random: Random, shift: number | undefined): CommandCo
 }
 
 /** Returns a random event or clerk command. Some of them reopen the event, so that the site can go on selling after a close. */
-function randomManagerAction(random: Random, now: number): CommandContents {
+function randomManagerAction(random: Random, now: number): CommandBody {
   switch (random.int(0, 10)) {
     case 0:
       return { op: 'event', action: { kind: 'close', event: 'demo' } };

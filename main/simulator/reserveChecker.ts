@@ -119,9 +119,7 @@ export class ReserveChecker {
       const { spec, free, lent = 0, heldBack = 0 } = pool.state();
       const { lent: lentNumbers, sold } = this.model.events.get(spec.id)!;
       const takenNumbers = [...lentNumbers.keys(), ...sold.keys()];
-      const areDisjoint = !takenNumbers.some((n) =>
-        free.some(([firstRequestId, count]) => n >= firstRequestId && n < firstRequestId + count),
-      );
+      const areDisjoint = !takenNumbers.some((n) => free.some(([first, count]) => n >= first && n < first + count));
       assertRule(areDisjoint, 'pool', `a number of ${spec.id} is more than one of free, lent and sold`);
       const sum = free.reduce((total, [, count]) => total + count, takenNumbers.length);
       assertRule(sum === spec.capacity, 'pool', `${sum} numbers of ${spec.id} are accounted for, but it has ${spec.capacity}`);

@@ -6,7 +6,7 @@ import type { CommandResult } from '../../shared/commands/results';
 import type { VoidCommand } from '../../shared/commands/void';
 import { COMMANDS_VERSION, KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
 import { LOCALITY } from '../../shared/testing/locality';
-import { ENGINE_RULES, type EngineConfig, type EngineRules, haveLogsDiverged, type Outcome, TICK_MS } from '../engine';
+import { type CommandBody, ENGINE_RULES, type EngineConfig, type EngineRules, haveLogsDiverged, type Outcome, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type Message, messageSchema } from '../log/messages';
 import { ALPHA, type Peer } from '../paxos';
@@ -79,9 +79,6 @@ export interface ClientRead {
   readonly floor: number;
   confirmed: boolean;
 }
-
-/** A command without the fields that the kiosk fills in. */
-export type CommandContents<C = Command> = C extends Command ? Omit<C, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at'> : never;
 
 /** A simulated site: kiosks, network and clients, all driven by one seed. */
 export class Site implements World {
@@ -341,9 +338,9 @@ export class Site implements World {
     return this.submit(kiosk, { op: 'print', sale, tickets: numbers.map((number) => ({ event: 'demo', number })) }, requestId);
   }
 
-  submit(kiosk: KioskId, contents: CommandContents, requestId = this.newId('o')): ClientRequest {
+  submit(kiosk: KioskId, body: CommandBody, requestId = this.newId('o')): ClientRequest {
     const issued = this.kiosk(kiosk).tickets.applied;
-    return this.sendRequest(kiosk, { ...contents, requestId, kiosk, clerk: 'ann', issued, at: Math.round(this.now) });
+    return this.sendRequest(kiosk, { ...body, requestId, kiosk, clerk: 'ann', issued, at: Math.round(this.now) });
   }
 
   /** Stops forwarding a buy, as when a clerk's request times out. */

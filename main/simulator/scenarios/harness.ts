@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
-import { type ClientRequest, type CommandContents, Site, type SiteOptions } from '../site';
+import type { CommandBody } from '../../engine';
+import { type ClientRequest, Site, type SiteOptions } from '../site';
 
 /** Every scenario runs with several seeds, which change the delays. */
 export const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8] as const;
@@ -34,7 +35,7 @@ export function sell(site: Site, id: number, n = 1, requestId?: string) {
 }
 
 /** Sends a command, and expects it to succeed. */
-export function execute(site: Site, id: number, command: CommandContents): void {
+export function execute(site: Site, id: number, command: CommandBody): void {
   expect(awaitResult(site, site.submit(id, command))).toMatchObject({ ok: true });
 }
 
