@@ -9,21 +9,19 @@ import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { Reports, type ReportsDeps } from '../reports/reports';
 import { Tickets } from '../tickets';
-import { batch, bootstrap, event } from '../tickets/fixtures';
+import { batch, bootstrapSite, event } from '../tickets/fixtures';
 import { movesCash } from './cashDrawer';
 import { resultToResponse } from './outbox';
-import { hashPin } from './pins';
 import { createRunningRoutes, type RouteDeps } from './routes';
-import { ClerkSession } from './session';
+import { createSession, hashTestPin } from './testing/session';
 
 const MIA: Approval = { clerk: 'mia', pin: '1111' };
 const payOut = (cents: number, reason = 'safe') => ({ op: 'shift', action: { kind: 'out', shift: 1, cents, reason } }) as const;
 
 /** A kiosk at which Ann, who may not see reports, has opened shift 1 with 100.00 and has sold for 36.00 in cash. Mia may see reports. */
 async function createKiosk() {
-  const state = { tickets: new Tickets(), firstSlot: 1 };
+  const state = { tickets: bootstrapSite(event('match', 100)), firstSlot: 1 };
   const entries: LogEntryView[] = [];
-  state.tickets.apply(1, bootstrap(event('match', 100)));
   const apply = (fields: object) => {
     const slot = state.tickets.applied + 1;
     const command = { requestId: `r${slot}`, kiosk: 1, clerk: 'ann', issued: 0, at: slot * 1_000, ...fields } as ShiftCommand;
@@ -32,7 +30,7 @@ async function createKiosk() {
     entries.push(toLogEntryView({ slot, ballot: { round: 1, kiosk: 1 }, value, results } as unknown as AppliedEntry));
     return resultToResponse(command.op, command.requestId, results[0]!);
   };
-  const pin = await hashPin(MIA.pin);
+  const pin = hashTestPin(MIA.pin);
   const staff: Record<string, Permission[]> = { mia: ['sell', 'reports', 'clerks'], ann: ['sell', 'kiosks'], bob: ['sell'] };
   for (const [target, permissions] of Object.entries(staff))
     apply({ op: 'clerk', action: { kind: 'add', target, name: target, permissions, pin } });
@@ -53,14 +51,7 @@ async function createKiosk() {
       approver: permit.approver,
     });
   };
-  const session: ClerkSession = new ClerkSession({
-    kiosk: 1,
-    demo: false,
-    engine: { tickets: state.tickets, findOpenShift: (clerk) => state.tickets.shifts.findOpen(1, clerk) },
-    requests: { handle: vi.fn(), findOpenCommand: () => null },
-    driver: { confirm: async () => true, now: () => 0 },
-    feed: { changedUrgently: () => {} },
-  });
+  const session = createSession(state.tickets);
   const actions = { view: () => ({ actions: [{ response: apply(payOut(100)) }] }), acknowledge() {} };
   const log = vi.fn();
   const routes = createRunningRoutes({

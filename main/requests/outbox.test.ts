@@ -45,11 +45,11 @@ function start(...retryResponses: Response[]) {
           ),
       );
     });
-  return { actions, resubmit, run, inFlight: startInFlight };
+  return { actions, resubmit, run, startInFlight };
 }
 
 it('saves a command before it is sent, and keeps it until its own clerk has seen the outcome', async () => {
-  const { actions, inFlight: startInFlight } = start();
+  const { actions, startInFlight } = start();
   const respond = await startInFlight(PAY_OUT);
   expect(readSaved()).toEqual([PAY_OUT]);
   actions.acknowledge('a', allVisible);
@@ -67,7 +67,7 @@ it('saves a command before it is sent, and keeps it until its own clerk has seen
 it.each([SUCCESS, refusal('no_shift')])(
   'after a timeout, retries the same command until the log responds with %j',
   async (finalResponse) => {
-    const { resubmit, inFlight: startInFlight } = start(refusal('no_majority'), refusal('faulty'), refusal('timeout'), finalResponse);
+    const { resubmit, startInFlight } = start(refusal('no_majority'), refusal('faulty'), refusal('timeout'), finalResponse);
     const outcome = (await startInFlight(PAY_OUT))(refusal('timeout'));
     await vi.advanceTimersByTimeAsync(RETRY_MS - 1);
     expect(resubmit).toHaveBeenCalledTimes(1);
@@ -91,7 +91,7 @@ it('does not say that nothing was done if the log has forgotten an action from b
 });
 
 it('says that nothing was done only when no restart can send the command', async () => {
-  const { run, inFlight: startInFlight } = start(SUCCESS);
+  const { run, startInFlight } = start(SUCCESS);
   expect(await run(PAY_OUT, () => refusal('no_majority'))).toMatchObject({ reason: 'no_majority' });
   expect(readSaved()).toEqual([]);
   const respond = await startInFlight(BUY);
@@ -107,7 +107,7 @@ it('warns if it cannot read what an earlier process has saved', () => {
 });
 
 it('warns of the actions that went into quarantine with the data folder, and does not send them', async () => {
-  await start().inFlight(PAY_OUT);
+  await start().startInFlight(PAY_OUT);
   await quarantine(path.dirname(file));
   const { actions } = start();
   expect(actions.warning).toMatchObject({ code: 'actions_lost' });
@@ -125,7 +125,7 @@ it('sends nothing that it cannot save', async () => {
 });
 
 it('gives a repeated id the first outcome, and refuses an open action under a new id', async () => {
-  const { run, inFlight: startInFlight } = start();
+  const { run, startInFlight } = start();
   const respond = await startInFlight(PAY_OUT);
   const send = vi.fn();
   const repeatedOutcome = run(PAY_OUT, send);
@@ -142,7 +142,7 @@ it.each([
   [SUCCESS, refusal('cancelled')],
   [refusal('printed'), SUCCESS],
 ])('a sale that succeeds while it is being cancelled waits for the cancellation (S22): %j', async (cancellation, expected) => {
-  const { actions, inFlight: startInFlight } = start(refusal('cancelled'));
+  const { actions, startInFlight } = start(refusal('cancelled'));
   const [respondToBuy, respondToCancel] = [await startInFlight(BUY), await startInFlight(CANCEL)];
   const outcome = respondToBuy(SUCCESS);
   await vi.advanceTimersByTimeAsync(DELAY_THRESHOLD_MS);
@@ -153,7 +153,7 @@ it.each([
 });
 
 it('shows a cancellation only once it is on disk', async () => {
-  const { actions, inFlight: startInFlight } = start();
+  const { actions, startInFlight } = start();
   await startInFlight(BUY);
   vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
   const pendingSend = startInFlight(CANCEL);

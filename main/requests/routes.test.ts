@@ -4,7 +4,7 @@ import { DEFAULT_SETTINGS, EMPTY_TILL } from '../../shared/api/defaults';
 import type { RouteArgument, RouteTable, WindowMode } from '../../shared/api/ipc';
 import type { SessionView } from '../../shared/api/session';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
-import { localized } from '../../shared/i18n/messages';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { Slip } from '../printing';
 import { makeReport } from '../printing/testing/job';
 import { readSlip } from '../printing/testing/slip';
@@ -122,28 +122,17 @@ it.each(['demo', 'plain'] as const)('unplugs a kiosk only in the demo: %s', asyn
   expect(setUnplugged).toHaveBeenCalledTimes(mode === 'demo' ? 1 : 0);
 });
 
-it.each([
-  ['is damaged', localized('snapshot_damaged', 'file'), false],
-  ['was overtaken by a recovery at another kiosk', localized('recovered_twice', 2, 1), true],
-])('lets the only member rejoin only if another kiosk has the sales: it %s', async (_, said, isAllowed) => {
-  const view = () => ({ memberCount: 1, kiosks: [{ self: true, standing: 'member' }], why: { kind: 'problem', said } });
+it.each<[string, object | null, LocalizedMessage | null, boolean]>([
+  ['it is the only member, and is damaged', null, localized('snapshot_damaged', 'file'), false],
+  ['it is the only member, and was superseded by a recovery elsewhere', null, localized('recovered_twice', 2, 1), true],
+  ['the other member has its data', { standing: 'member', stolen: null }, null, true],
+  ['the other member has lost its data', { standing: 'lost', stolen: null }, null, false],
+  ['the other member is stolen', { standing: 'member', stolen: 'here' }, null, false],
+])('lets a kiosk rejoin only if another one can give the sales back: %s', async (_, other, said, isAllowed) => {
+  const members = [{ self: true, standing: 'member', stolen: null }, ...(other === null ? [] : [other])];
+  const kiosks = [...members, { standing: 'learner', stolen: null }];
+  const view = () => ({ memberCount: members.length, kiosks, why: said && { kind: 'problem', said } });
   const kiosk = { service: { view }, session: { requireManager() {} }, abandonData: vi.fn() };
-  const routes = createRunningRoutes({ kiosk, machine: { restart() {} } } as unknown as RouteDeps);
-  expect(await routerFor(signedIn(), routes)('rejoin', { approval: null })).toMatchObject({ ok: isAllowed });
-  expect(kiosk.abandonData).toHaveBeenCalledTimes(Number(isAllowed));
-});
-
-it.each([
-  ['is a member', { standing: 'member', stolen: null }, true],
-  ['has lost its data', { standing: 'lost', stolen: null }, false],
-  ['is stolen', { standing: 'member', stolen: 'here' }, false],
-])('lets one of two members rejoin only if the other can give the sales back: the other %s', async (_, other, isAllowed) => {
-  const kiosks = [{ self: true, standing: 'member', stolen: null }, other, { standing: 'learner', stolen: null }];
-  const kiosk = {
-    service: { view: () => ({ memberCount: 2, kiosks, why: null }) },
-    session: { requireManager() {} },
-    abandonData: vi.fn(),
-  };
   const routes = createRunningRoutes({ kiosk, machine: { restart() {} } } as unknown as RouteDeps);
   expect(await routerFor(signedIn(), routes)('rejoin', { approval: null })).toMatchObject({ ok: isAllowed });
   expect(kiosk.abandonData).toHaveBeenCalledTimes(Number(isAllowed));

@@ -9,12 +9,13 @@ import { COMMANDS } from '../../shared/commands';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
 import { messageFields } from '../../shared/i18n/messages';
 import { Tickets } from '../tickets';
-import { batch, bootstrap, event } from '../tickets/fixtures';
+import { applyOne, bootstrap, event } from '../tickets/fixtures';
 import { refusalFactory } from './handlers/handler';
 import { resultToResponse } from './outbox';
 import { hashPin, PinThrottle, verifyPin } from './pins';
 import { createRouter, createRunningRoutes, type RouteDeps } from './routes';
-import { ClerkSession } from './session';
+import type { ClerkSession } from './session';
+import { createSession, hashTestPin } from './testing/session';
 
 /** The requests whose outcome is unknown, by id. */
 const OPEN_COMMANDS: Readonly<Record<string, object>> = {
@@ -24,7 +25,7 @@ const OPEN_COMMANDS: Readonly<Record<string, object>> = {
 };
 
 /** A kiosk that carries out every permitted request at once. */
-async function createKiosk({ demo = false, hasLog = true } = {}) {
+function createKiosk({ demo = false, hasLog = true } = {}) {
   const tickets = new Tickets();
   const freeEvent = { ...event('gift', 100), categories: [{ id: 'adult', name: 'Adult', price: 0 }] };
   if (hasLog) tickets.apply(1, bootstrap(event('match', 100), freeEvent));
@@ -42,14 +43,12 @@ async function createKiosk({ demo = false, hasLog = true } = {}) {
     const requestId = 'id' in request && request.id !== undefined ? request.id : `x${requestCount}`;
     requestCount += 1;
     if (fake.offline) return refusalFactory(request.op, requestId)('no_majority', messageFields('stopped'));
-    const command = await toCommand(request, requestId, tickets);
+    const command = toCommand(request, requestId, tickets);
     if (command === null) return { ok: true, op: 'help', text: '' };
-    return resultToResponse(command.op, requestId, tickets.apply(tickets.applied + 1, batch(command))[0]!);
+    return resultToResponse(command.op, requestId, applyOne(tickets, command));
   };
-  const session = new ClerkSession({
-    kiosk: 1,
+  const session = createSession(tickets, {
     demo,
-    engine: { tickets, findOpenShift: (clerk) => tickets.shifts.findOpen(1, clerk) },
     requests: { handle: (request) => execute({ request }), findOpenCommand: (id) => (OPEN_COMMANDS[id] as Command | undefined) ?? null },
     driver: {
       confirm: async () => {
@@ -58,21 +57,28 @@ async function createKiosk({ demo = false, hasLog = true } = {}) {
       },
       now: () => fake.now,
     },
-    feed: { changedUrgently: () => {} },
   });
-  const run = async (request: Request, approval: { clerk: string; pin: string } | null = null) => {
+  const run = async (request: Request, approval: Approval | null = null) => {
     const authorization = await session.authorize(request, approval);
     if ('ok' in authorization) return authorization;
     const response = await execute(authorization);
     session.onResponse(response);
     return response;
   };
-  return { tickets, fake, session, run };
+  /** Applies a command that was made elsewhere, and so does not pass this session. */
+  const apply = (fields: object) =>
+    applyOne(tickets, { requestId: `r${tickets.applied}`, kiosk: 1, clerk: 'mia', issued: tickets.applied, at: 0, ...fields } as Command);
+  /** Runs a buy, and returns the id of its sale. */
+  const sell = async (request: Request = buyRequest) => {
+    const response = await run(request);
+    return response.ok && response.op === 'buy' ? response.sale : '';
+  };
+  return { tickets, fake, session, run, apply, sell };
 }
 
 type LoggedCommand = Exclude<Command, { op: 'change' }>;
 
-async function toCommand(request: Request, requestId: string, tickets: Tickets): Promise<LoggedCommand | null> {
+function toCommand(request: Request, requestId: string, tickets: Tickets): LoggedCommand | null {
   const clerk = ('clerk' in request ? request.clerk : undefined) ?? 'operator';
   const base = { requestId, kiosk: 1, clerk, issued: tickets.applied, at: 0 };
   switch (request.op) {
@@ -89,9 +95,9 @@ async function toCommand(request: Request, requestId: string, tickets: Tickets):
       return request.action.kind === 'open' ? { op: 'shift', ...base, action: request.action } : null;
     case 'clerk': {
       const { action } = request;
-      if (action.kind === 'add') return { op: 'clerk', ...base, action: { ...action, pin: await hashPin(action.pin) } };
+      if (action.kind === 'add') return { op: 'clerk', ...base, action: { ...action, pin: hashTestPin(action.pin) } };
       const { pin, ...rest } = action;
-      return { op: 'clerk', ...base, action: { ...rest, ...(pin === undefined ? {} : { pin: await hashPin(pin) }) } };
+      return { op: 'clerk', ...base, action: { ...rest, ...(pin === undefined ? {} : { pin: hashTestPin(pin) }) } };
     }
     default:
       return null;
@@ -105,19 +111,23 @@ const addClerk = (target: string, pin: string, permissions: readonly Permission[
 const buyRequest: Request = { op: 'buy', items: [{ n: 1 }] };
 const openShift: Request = { op: 'shift', action: { kind: 'open', float: 0 } };
 
-/** A site with a manager (mia, 1111) and a clerk (ann, 2222), nobody signed in. */
-async function createStaffedKiosk() {
-  const kiosk = await createKiosk();
+const MIA: Approval = { clerk: 'mia', pin: '1111' };
+const ANN: Approval = { clerk: 'ann', pin: '2222' };
+
+/** A site with a manager (Mia) and a seller (Ann). `signedIn` is the one who is signed in, if any. */
+async function createStaffedKiosk(signedIn?: Approval) {
+  const kiosk = createKiosk();
   await kiosk.run(addClerk('mia', '1111', PERMISSIONS));
   await kiosk.run(addClerk('ann', '2222'));
   kiosk.session.signOut();
+  if (signedIn !== undefined) await kiosk.session.signIn(signedIn.clerk, signedIn.pin);
   kiosk.fake.executed.length = 0;
   return kiosk;
 }
 
 describe('a site without clerks', () => {
   it('can be set up by anybody, and signs in the first manager', async () => {
-    const { session, run } = await createKiosk();
+    const { session, run } = createKiosk();
     expect(session.view()).toMatchObject({ state: 'set_up', clerk: { id: 'operator' } });
     expect(await run(buyRequest)).toMatchObject({ ok: true });
     expect(await run(addClerk('mia', '1111', PERMISSIONS))).toMatchObject({ ok: true });
@@ -128,7 +138,7 @@ describe('a site without clerks', () => {
 
 describe('a kiosk that knows no clerks', () => {
   it('allows only looking, cancelling and closing until a majority confirms that there are none', async () => {
-    const { fake, run } = await createKiosk();
+    const { fake, run } = createKiosk();
     fake.offline = true;
     for (const request of [openShift, addClerk('eve', '1111', PERMISSIONS)])
       expect(await run(request)).toMatchObject({ ok: false, reason: 'signed_out', message: expect.stringMatching(/does not know yet/) });
@@ -151,7 +161,7 @@ describe('a kiosk that knows no clerks', () => {
       { op: 'change', change: 'address', kiosk: 2, host: '10.0.0.2', port: 7401 },
     ];
     for (const hasLog of [true, false]) {
-      const { fake, run } = await createKiosk({ hasLog });
+      const { fake, run } = createKiosk({ hasLog });
       fake.offline = true;
       for (const request of [...repairs, { op: 'stolen', kiosks: [2] } satisfies Request]) await run(request);
       expect(fake.executed.map(({ request }) => request.op)).toEqual(hasLog ? ['recover', 'change'] : []);
@@ -159,7 +169,7 @@ describe('a kiosk that knows no clerks', () => {
   });
 
   it('asks the majority as soon as it reaches a leader, before the first sale', async () => {
-    const { fake, session, run } = await createKiosk();
+    const { fake, session, run } = createKiosk();
     expect(session.areClerksUnknown).toBe(true);
     session.checkForClerks();
     await expect.poll(() => session.areClerksUnknown).toBe(false);
@@ -168,19 +178,9 @@ describe('a kiosk that knows no clerks', () => {
   });
 
   it('cannot be used to get round the clerks that the other kiosks know', async () => {
-    const { tickets, fake, run, session } = await createKiosk();
-    fake.catchUp = () => {
-      const command = { requestId: 'c1', kiosk: 2, clerk: 'operator', issued: 1, at: 0 };
-      const pin = { salt: 'AAAAAAAAAAAAAAAAAAAAAA==', hash: 'A'.repeat(43) };
-      tickets.apply(
-        2,
-        batch({
-          op: 'clerk',
-          ...command,
-          action: { kind: 'add', target: 'mia', name: 'Mia', permissions: [...PERMISSIONS], pin },
-        } as never),
-      );
-    };
+    const { fake, session, run, apply } = createKiosk();
+    const action = { kind: 'add', target: 'mia', name: 'Mia', permissions: [...PERMISSIONS], pin: hashTestPin(MIA.pin) };
+    fake.catchUp = () => apply({ op: 'clerk', kiosk: 2, action });
     expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'signed_out' });
     expect(fake.executed).toEqual([]);
     expect(session.view().state).toBe('signed_out');
@@ -189,7 +189,7 @@ describe('a kiosk that knows no clerks', () => {
 
 describe('signing in', () => {
   it('needs the right PIN, and nothing is allowed before', async () => {
-    const { session, run, fake } = await createStaffedKiosk();
+    const { fake, session, run } = await createStaffedKiosk();
     expect(session.view()).toMatchObject({ state: 'signed_out', clerk: null });
     expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'signed_out' });
     expect(await run({ op: 'show' })).toMatchObject({ ok: false, reason: 'signed_out' });
@@ -201,8 +201,7 @@ describe('signing in', () => {
   });
 
   it('unlocks a locked screen, for the same clerk or another', async () => {
-    const { session, run } = await createStaffedKiosk();
-    await session.signIn('ann', '2222');
+    const { session, run } = await createStaffedKiosk(ANN);
     session.lock();
     expect(session.view()).toMatchObject({ state: 'locked', clerk: { id: 'ann' } });
     expect(await run(openShift)).toMatchObject({ ok: false, reason: 'signed_out' });
@@ -214,7 +213,7 @@ describe('signing in', () => {
   });
 
   it('has to wait after some wrong PINs, also if many are tried at once', async () => {
-    const { session, fake } = await createStaffedKiosk();
+    const { fake, session } = await createStaffedKiosk();
     const results = await Promise.all(Array.from({ length: 8 }, (_, index) => session.signIn('ann', `000${index}`)));
     expect(results.map((result) => (result.ok ? '' : result.reason))).toEqual([...Array(3).fill('wrong_pin'), ...Array(5).fill('wait')]);
     // Even the correct PIN is refused during the backoff.
@@ -225,10 +224,8 @@ describe('signing in', () => {
   });
 
   it('ends when the clerk is disabled', async () => {
-    const { session, tickets, run } = await createStaffedKiosk();
-    await session.signIn('ann', '2222');
-    const base = { requestId: 'off', kiosk: 2, clerk: 'mia', issued: 0, at: 0 };
-    tickets.apply(tickets.applied + 1, batch({ op: 'clerk', ...base, action: { kind: 'change', target: 'ann', active: false } }));
+    const { session, run, apply } = await createStaffedKiosk(ANN);
+    apply({ op: 'clerk', kiosk: 2, action: { kind: 'change', target: 'ann', active: false } });
     expect(session.view().state).toBe('signed_out');
     expect(await run(openShift)).toMatchObject({ reason: 'signed_out' });
     expect(await session.signIn('ann', '2222')).toMatchObject({ reason: 'unknown_clerk' });
@@ -237,25 +234,21 @@ describe('signing in', () => {
 
 describe('a clerk', () => {
   it('sells in their own name, and only with an open shift', async () => {
-    const { session, run, tickets } = await createStaffedKiosk();
-    await session.signIn('ann', '2222');
+    const { tickets, session, run, sell } = await createStaffedKiosk(ANN);
     expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'no_shift' });
     expect(await run(openShift)).toMatchObject({ ok: true, shift: 1 });
     expect(session.view().shift).toMatchObject({ shift: 1, clerk: 'ann' });
-    const response = await run({ ...buyRequest, clerk: 'mia' } as Request);
-    expect(tickets.sale(response.ok && response.op === 'buy' ? response.sale : '')).toMatchObject({ clerk: 'ann' });
+    expect(tickets.sale(await sell({ ...buyRequest, clerk: 'mia' } as Request))).toMatchObject({ clerk: 'ann' });
   });
 
   it('is refused everything else, unless a manager allows it with a PIN', async () => {
-    const { session, run, fake } = await createStaffedKiosk();
-    await session.signIn('ann', '2222');
+    const { fake, session, run, sell } = await createStaffedKiosk(ANN);
     await run(openShift);
-    const response = await run(buyRequest);
-    const voidRequest: Request = { op: 'void', sale: response.ok && response.op === 'buy' ? response.sale : '', reason: 'rain' };
+    const voidRequest: Request = { op: 'void', sale: await sell(), reason: 'rain' };
     expect(await run(voidRequest)).toMatchObject({ ok: false, reason: 'not_permitted', needs: 'void' });
     expect(await run(voidRequest, { clerk: 'mia', pin: '2222' })).toMatchObject({ ok: false, reason: 'wrong_pin' });
-    expect(await run(voidRequest, { clerk: 'ann', pin: '2222' })).toMatchObject({ ok: false, reason: 'not_permitted' });
-    expect(await run(voidRequest, { clerk: 'mia', pin: '1111' })).toMatchObject({ ok: true });
+    expect(await run(voidRequest, ANN)).toMatchObject({ ok: false, reason: 'not_permitted' });
+    expect(await run(voidRequest, MIA)).toMatchObject({ ok: true });
     expect(fake.executed.at(-1)).toMatchObject({ request: { op: 'void', clerk: 'ann' }, approver: 'mia' });
     // An undo needs no manager. The session passes it on, and the log checks that it is the clerk's own sale from the last minute.
     expect(await run({ ...voidRequest, undo: true })).toMatchObject({ ok: false, reason: 'already_void' });
@@ -273,12 +266,9 @@ describe('a clerk', () => {
   });
 
   it('can return cash only from their own open drawer, which is checked before a manager has to come', async () => {
-    const { session, run, tickets, fake } = await createStaffedKiosk();
-    const sellAndBuildVoid = async (kind: 'cash' | 'card', eventId: string) => {
-      const response = await run({ op: 'buy', items: [{ n: 1, event: eventId }], payment: { kind } });
-      return { op: 'void', sale: response.ok && response.op === 'buy' ? response.sale : '' } as const;
-    };
-    await session.signIn('mia', '1111');
+    const { tickets, fake, session, run, sell } = await createStaffedKiosk(MIA);
+    const sellAndBuildVoid = async (kind: 'cash' | 'card', eventId: string) =>
+      ({ op: 'void', sale: await sell({ op: 'buy', items: [{ n: 1, event: eventId }], payment: { kind } }) }) as const;
     await run(openShift);
     const [cash, card, free] = [
       await sellAndBuildVoid('cash', 'match'),
@@ -289,37 +279,29 @@ describe('a clerk', () => {
     await session.signIn('ann', '2222');
     const drawerRefusal = { ok: false, op: 'void', reason: 'no_shift', said: { code: 'cash_back_drawer', values: ['ann'] } };
     expect(await run(cash)).toMatchObject(drawerRefusal);
-    expect(await run(cash, { clerk: 'mia', pin: '1111' })).toMatchObject(drawerRefusal);
+    expect(await run(cash, MIA)).toMatchObject(drawerRefusal);
     expect(fake.executed).toEqual([]);
     expect(tickets.sale(cash.sale)).toMatchObject({ status: 'live' });
     // Card payments and free tickets need no drawer.
-    for (const request of [card, free]) expect(await run(request, { clerk: 'mia', pin: '1111' })).toMatchObject({ ok: true });
+    for (const request of [card, free]) expect(await run(request, MIA)).toMatchObject({ ok: true });
     // A void of a sale that this kiosk doesn't know skips the drawer check, and is refused by the log instead.
-    expect(await run({ op: 'void', sale: '99.1' }, { clerk: 'mia', pin: '1111' })).toMatchObject({ ok: false, reason: 'unknown_sale' });
+    expect(await run({ op: 'void', sale: '99.1' }, MIA)).toMatchObject({ ok: false, reason: 'unknown_sale' });
     await run(openShift);
-    expect(await run(cash, { clerk: 'mia', pin: '1111' })).toMatchObject({ ok: true });
+    expect(await run(cash, MIA)).toMatchObject({ ok: true });
   });
 
   it('cannot return cash from a drawer that was closed while the manager typed the PIN', async () => {
-    const { session, run, tickets } = await createStaffedKiosk();
-    await session.signIn('ann', '2222');
+    const { tickets, run, apply, sell } = await createStaffedKiosk(ANN);
     await run(openShift);
-    const response = await run(buyRequest);
-    const sale = response.ok && response.op === 'buy' ? response.sale : '';
-    const refund = run({ op: 'void', sale }, { clerk: 'mia', pin: '1111' });
-    const closeAction = { kind: 'close', shift: 1, counted: 0 } as const;
-    tickets.apply(tickets.applied + 1, {
-      kind: 'batch',
-      at: 0,
-      commands: [{ op: 'shift', requestId: 'closed', kiosk: 1, clerk: 'mia', issued: tickets.applied, at: 0, action: closeAction }],
-    });
+    const sale = await sell();
+    const refund = run({ op: 'void', sale }, MIA);
+    apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } });
     expect(await refund).toMatchObject({ ok: false, reason: 'no_shift' });
     expect(tickets.sale(sale)).toMatchObject({ status: 'live' });
   });
 
   it('can change only their own PIN', async () => {
-    const { session, run } = await createStaffedKiosk();
-    await session.signIn('ann', '2222');
+    const { session, run } = await createStaffedKiosk(ANN);
     const changePin = (target: string): Request => ({ op: 'clerk', action: { kind: 'change', target, pin: '4444' } });
     expect(await run(changePin('mia'))).toMatchObject({ ok: false, reason: 'not_permitted' });
     // A clerk who changes their own PIN may not change any other field in the same request.
@@ -344,17 +326,16 @@ describe('leaving kiosk mode', () => {
       if (sessionState === 'locked') session.lock();
       expect(await run(stopRequest), sessionState).toMatchObject({ ok: false });
       expect(await run(stopRequest, { clerk: 'mia', pin: '9999' }), sessionState).toMatchObject({ ok: false, reason: 'wrong_pin' });
-      expect(await run(stopRequest, { clerk: 'ann', pin: '2222' }), sessionState).toMatchObject({ ok: false, reason: 'not_permitted' });
+      expect(await run(stopRequest, ANN), sessionState).toMatchObject({ ok: false, reason: 'not_permitted' });
       expect(fake.executed, sessionState).toEqual([]);
-      expect(await run(stopRequest, { clerk: 'mia', pin: '1111' }), sessionState).toMatchObject({ ok: true });
+      expect(await run(stopRequest, MIA), sessionState).toMatchObject({ ok: true });
       expect(fake.executed.splice(0), sessionState).toEqual([{ request: stopRequest, approver: 'mia' }]);
     }
     expect(session.view().state).toBe('locked');
   });
 
   it('is refused to a signed-in manager who types a wrong PIN', async () => {
-    const { fake, session, run } = await createStaffedKiosk();
-    await session.signIn('mia', '1111');
+    const { fake, run } = await createStaffedKiosk(MIA);
     expect(await run(stopRequest, { clerk: 'mia', pin: '9999' })).toMatchObject({ ok: false, reason: 'wrong_pin' });
     expect(fake.executed).toEqual([]);
   });
@@ -414,19 +395,18 @@ describe('the guided flows', () => {
     return count;
   }
 
-  it.each(['ann', 'mia'])("need a manager's PIN while %s is signed in, also offline", async (clerk) => {
-    const kiosk = await createStaffedKiosk();
+  it.each([ANN, MIA])("need a manager's PIN while $clerk is signed in, also offline", async (clerk) => {
+    const kiosk = await createStaffedKiosk(clerk);
     kiosk.fake.offline = true;
-    await kiosk.session.signIn(clerk, clerk === 'mia' ? '1111' : '2222');
     expect(await countEffects(kiosk, null)).toBe(0);
-    expect(await countEffects(kiosk, { clerk: 'ann', pin: '2222' })).toBe(0);
+    expect(await countEffects(kiosk, ANN)).toBe(0);
     // The last three routes are closed to a seller, even with a manager's PIN.
-    expect(await countEffects(kiosk, { clerk: 'mia', pin: '1111' })).toBe(calls.length - (clerk === 'ann' ? 3 : 0));
+    expect(await countEffects(kiosk, MIA)).toBe(calls.length - (clerk === ANN ? 3 : 0));
     expect(await countEffects(kiosk, { clerk: 'mia', pin: '9999' })).toBe(0);
   });
 
   it('let a kiosk without a log rejoin, or leave and keep its data, without a PIN, and nothing else', async () => {
-    const kiosk = await createKiosk({ hasLog: false });
+    const kiosk = createKiosk({ hasLog: false });
     kiosk.fake.offline = true;
     expect(await countEffects(kiosk, null)).toBe(2);
     kiosk.fake.offline = false;
@@ -438,8 +418,7 @@ describe("a manager's unlocked screen", () => {
   const change = (target: string, fields: object): Request => ({ op: 'clerk', action: { kind: 'change', target, ...fields } });
 
   it("does not let a passer-by get a manager's PIN or permissions", async () => {
-    const { session, run } = await createStaffedKiosk();
-    await session.signIn('mia', '1111');
+    const { session, run } = await createStaffedKiosk(MIA);
     for (const request of [
       addClerk('eve', '3333', ['kiosks']),
       addClerk('max', '3333', ['clerks']),
@@ -449,7 +428,7 @@ describe("a manager's unlocked screen", () => {
       change('mia', { pin: '4444' }),
     ]) {
       expect(await run(request), JSON.stringify(request)).toMatchObject({ ok: false, needs: 'clerks' });
-      expect(await run(request, { clerk: 'mia', pin: '1111' })).toMatchObject({ ok: true });
+      expect(await run(request, MIA)).toMatchObject({ ok: true });
     }
     // A manager who may not edit clerks approves the change of their own PIN, but of nobody else's.
     await session.signIn('eve', '3333');
@@ -460,8 +439,7 @@ describe("a manager's unlocked screen", () => {
   });
 
   it('needs no PIN for other changes to clerks', async () => {
-    const { session, run } = await createStaffedKiosk();
-    await session.signIn('mia', '1111');
+    const { run } = await createStaffedKiosk(MIA);
     for (const request of [addClerk('bob', '3333'), change('ann', { pin: '4444', permissions: ['void'] }), change('mia', { name: 'M' })])
       expect(await run(request)).toMatchObject({ ok: true });
   });
@@ -469,7 +447,7 @@ describe("a manager's unlocked screen", () => {
 
 describe('a demo', () => {
   it('begins with a clerk and an open shift as soon as the site has a majority, and finds them again later', async () => {
-    const { session, fake, tickets, run } = await createKiosk({ demo: true });
+    const { tickets, fake, session, run } = createKiosk({ demo: true });
     fake.offline = true;
     expect(await session.trySignInDemoClerk()).toBe(false);
     fake.offline = false;
@@ -539,14 +517,13 @@ it('every command is checked for every role, and refused when signed out or lock
     ['help', anyClerk],
   ];
   expect(new Set(cases.map(([op]) => op))).toEqual(new Set(COMMANDS.map(({ op }) => op)));
-  const { session, run, tickets } = await createKiosk();
+  const { session, run, apply } = createKiosk();
   for (const target of ['boss', 'role']) await run(addClerk(target, '4711', PERMISSIONS), { clerk: 'boss', pin: '4711' });
   await session.signIn('role', '4711');
   await run({ op: 'shift', action: { kind: 'open', float: 0 } });
   const allowedRoles = cases.map((): string[] => []);
   const checkRole = async (role: string, ...permissions: Permission[]) => {
-    const action = { kind: 'change', target: 'role', permissions } as const;
-    tickets.apply(tickets.applied + 1, batch({ op: 'clerk', requestId: role, kiosk: 1, clerk: 'boss', issued: 1, at: 0, action }));
+    apply({ op: 'clerk', clerk: 'boss', action: { kind: 'change', target: 'role', permissions } });
     for (const [index, [op, , fields]] of cases.entries())
       if ('request' in (await session.authorize({ op, ...fields } as Request, null))) allowedRoles[index]!.push(role);
   };

@@ -2,19 +2,18 @@ import { describe, expect, it, vi } from 'vitest';
 import type { Command } from '../../shared/commands';
 import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
 import { Ledger, Tickets } from '../tickets';
-import { batch, bootstrap, buy, event } from '../tickets/fixtures';
+import { applyOne, bootstrapSite, buy, event } from '../tickets/fixtures';
 import { UnprintedSales } from './unprintedSales';
 
 function openSite() {
   const ledger: Ledger = new Ledger(() => engine.tickets, []);
-  const engine = { tickets: new Tickets(), escrow: { ledger } };
-  engine.tickets.apply(1, bootstrap(event('match', 100_000), event('gala', 10)));
+  const engine = { tickets: bootstrapSite(event('match', 100_000), event('gala', 10)), escrow: { ledger } };
   const index = new UnprintedSales(engine);
   /** Applies a command in a slot of its own, and returns the id that a sale has there. */
   const apply = (fields: object) => {
     const slot = engine.tickets.applied + 1;
     const command = { kiosk: 1, clerk: 'operator', at: 0, ...fields, issued: slot - 1, requestId: `r${slot}` } as Command;
-    expect(engine.tickets.apply(slot, batch(command))[0]).toMatchObject({ ok: true });
+    expect(applyOne(engine.tickets, command)).toMatchObject({ ok: true });
     return `${slot}.1`;
   };
   return {

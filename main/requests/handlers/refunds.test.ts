@@ -1,16 +1,21 @@
 import { expect, it } from 'vitest';
 import type { Command } from '../../../shared/commands';
 import { formatResponse } from '../../client/format';
-import { Tickets } from '../../tickets';
-import { batch, bootstrap, buy, event } from '../../tickets/fixtures';
+import { batch, bootstrapSite, buy, event } from '../../tickets/fixtures';
 import { handleRefunds } from './refunds';
 
+const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
+
+function openSite() {
+  const tickets = bootstrapSite(event('match', 10), event('gala', 10));
+  return {
+    run: (...commands: Command[]) => tickets.apply(tickets.applied + 1, batch(...commands)),
+    list: (eventId?: string) => handleRefunds({ op: 'refunds', event: eventId }, tickets),
+  };
+}
+
 it('lists what is left to refund of cancelled events, with totals', async () => {
-  const tickets = new Tickets();
-  tickets.apply(1, bootstrap(event('match', 10), event('gala', 10)));
-  const run = (...commands: Command[]) => tickets.apply(tickets.applied + 1, batch(...commands));
-  const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
-  const list = (eventId?: string) => handleRefunds({ op: 'refunds', event: eventId }, tickets);
+  const { run, list } = openSite();
   run(buy('a', '2 gala + 1 match'), { ...buy('b', '1 gala/child'), payment: { kind: 'card' } }, buy('c', '1 match'));
   expect(formatResponse(await list(), 'USD')).toBe('nothing is left to refund');
   run({ op: 'event', ...base('cancel'), action: { kind: 'cancel', event: 'gala' } });
@@ -26,18 +31,12 @@ it('lists what is left to refund of cancelled events, with totals', async () => 
 });
 
 it('counts the cash of a sale with two cancelled events once, and names used tickets', async () => {
-  const tickets = new Tickets();
-  tickets.apply(1, bootstrap(event('match', 10), event('gala', 10)));
-  const run = (...commands: Command[]) => tickets.apply(tickets.applied + 1, batch(...commands));
-  const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
+  const { run, list } = openSite();
   run({ ...buy('a', '1 gala + 1 match'), payment: { kind: 'split', cash: 1_000 } });
   run({ op: 'admit', ...base('in'), action: 'in', sale: '2.1', event: 'gala', number: 1, gate: 'gala' });
   for (const eventId of ['gala', 'match']) run({ op: 'event', ...base(eventId), action: { kind: 'cancel', event: eventId } });
-  expect(
-    formatResponse(await handleRefunds({ op: 'refunds' }, tickets), 'USD')
-      .split('\n')
-      .sort(),
-  ).toEqual([
+  const lines = formatResponse(await list(), 'USD').split('\n');
+  expect(lines.sort()).toEqual([
     'left to refund: 2 sales, 2 tickets, 24.00; 10.00 of it in cash',
     'void 2.1 --ticket gala/1 --manager  12.00 split',
     'void 2.1 --ticket match/1  12.00 split',

@@ -11,6 +11,7 @@ export interface RouteCase<A> {
   readonly anyText?: true;
 }
 
+const approval = { clerk: 'mia', pin: '4711' };
 const SALES_ROLES = 'sell void reprint reports';
 const PRINT_ROLES = 'sell reprint';
 
@@ -30,25 +31,25 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   setSetting: { roles: 'clerks', validArgument: { lockMinutes: 0 } },
   till: { roles: 'sell', validArgument: undefined },
   keepTill: { roles: 'sell', validArgument: EMPTY_TILL },
-  signIn: { roles: 'anyone', validArgument: { clerk: 'mia', pin: '4711' } },
+  signIn: { roles: 'anyone', validArgument: approval },
   signOut: { roles: 'clerk', validArgument: undefined },
   lock: { roles: 'anyone', validArgument: undefined },
   execute: { roles: 'clerk', validArgument: { op: 'reprint', sale: '2.1', id: 'r1', timeoutMs: 1_000 }, optional: ['timeoutMs'] },
-  approve: { roles: 'clerk', validArgument: { request: { op: 'void', sale: '2.1', id: 'r1' }, approval: { clerk: 'mia', pin: '4711' } } },
-  console: { roles: 'kiosks', validArgument: { line: 'help', approval: { clerk: 'mia', pin: '4711' } } },
+  approve: { roles: 'clerk', validArgument: { request: { op: 'void', sale: '2.1', id: 'r1' }, approval } },
+  console: { roles: 'kiosks', validArgument: { line: 'help', approval } },
   actions: { roles: 'clerk', validArgument: undefined },
   acknowledge: { roles: 'clerk', validArgument: 'r1' },
   freshness: { roles: 'anyone', validArgument: undefined },
   log: { roles: 'kiosks', validArgument: { from: 1, limit: 10 } },
   membershipChanges: { roles: 'kiosks', validArgument: undefined },
   invitation: { roles: 'kiosks', validArgument: undefined },
-  checkManager: { roles: 'clerk', validArgument: { clerk: 'mia', pin: '4711' } },
+  checkManager: { roles: 'clerk', validArgument: approval },
   machine: { roles: 'clerk', validArgument: undefined },
   ledgers: { roles: 'clerk', validArgument: undefined },
   calendars: { roles: 'events', validArgument: undefined },
   calendar: { roles: 'events', validArgument: '/media/stick/season.ics', anyText: true },
-  rejoin: { roles: 'clerk', validArgument: { approval: { clerk: 'mia', pin: '4711' } } },
-  leaveSite: { roles: 'clerk', validArgument: { erase: false, approval: { clerk: 'mia', pin: '4711' } } },
+  rejoin: { roles: 'clerk', validArgument: { approval } },
+  leaveSite: { roles: 'clerk', validArgument: { erase: false, approval } },
   sale: { roles: SALES_ROLES, validArgument: '2.1' },
   search: { roles: SALES_ROLES, validArgument: { event: 'match', from: 0, kiosk: 1, limit: 20 }, optional: ['event', 'from', 'kiosk'] },
   gateTickets: { roles: 'admit', validArgument: { ticket: { number: 1 }, action: 'in', gate: 'match' }, optional: ['gate'] },
@@ -74,9 +75,9 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   openSales: { roles: PRINT_ROLES, validArgument: undefined },
   openSaleDetails: { roles: PRINT_ROLES, validArgument: undefined },
   drives: { roles: 'kiosks', validArgument: undefined },
-  chooseBackupTarget: { roles: 'kiosks', validArgument: { target: '/media/stick', approval: { clerk: 'mia', pin: '4711' } } },
-  recoverySheet: { roles: 'clerks', validArgument: { approval: { clerk: 'mia', pin: '4711' } } },
-  printRecoverySheet: { roles: 'clerks', validArgument: { approval: { clerk: 'mia', pin: '4711' } } },
+  chooseBackupTarget: { roles: 'kiosks', validArgument: { target: '/media/stick', approval } },
+  recoverySheet: { roles: 'clerks', validArgument: { approval } },
+  printRecoverySheet: { roles: 'clerks', validArgument: { approval } },
   backUpNow: { roles: 'kiosks', validArgument: undefined },
   setCable: { roles: 'kiosks', validArgument: 'out' },
   startKiosk: { roles: 'kiosks', validArgument: 4 },

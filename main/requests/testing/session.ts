@@ -1,0 +1,23 @@
+import { scryptSync } from 'node:crypto';
+import type { PinHash } from '../../../shared/domain/clerks';
+import type { Tickets } from '../../tickets';
+import { ClerkSession, type ClerkSessionDeps } from '../session';
+
+/** Hashes a PIN at the lowest cost that the log allows, so that verifying it takes a sixteenth of the usual time. */
+export function hashTestPin(pin: string): PinHash {
+  const [cost, salt] = [10, Buffer.alloc(16)];
+  return { cost, salt: salt.toString('hex'), key: scryptSync(pin, salt, 32, { N: 2 ** cost }).toString('hex') };
+}
+
+/** Returns the session of kiosk 1. By default the kiosk reaches a majority, and its clock stands still. */
+export function createSession(tickets: Tickets, overrides: Partial<ClerkSessionDeps> = {}): ClerkSession {
+  return new ClerkSession({
+    kiosk: 1,
+    demo: false,
+    engine: { tickets, findOpenShift: (clerk) => tickets.shifts.findOpen(1, clerk) },
+    requests: { handle: () => Promise.reject(new Error('unexpected request')), findOpenCommand: () => null },
+    driver: { confirm: async () => true, now: () => 0 },
+    feed: { changedUrgently: () => {} },
+    ...overrides,
+  });
+}
