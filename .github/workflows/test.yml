@@ -41,7 +41,7 @@ jobs:
       - run: node scripts/setup.mjs
       - name: Check that Electron is the official one, not the fallback
         id: electron
-        run: node -e "import('./scripts/setup/runtime.mjs').then((runtime) => process.exit(Number(runtime.isFallback())))"
+        run: node -e "import('./scripts/setup/runtime.mjs').then((runtime) => process.exit(Number(runtime.isFallbackRuntime())))"
       - run: npm test
       - run: npm run dist
         if: ${{ !cancelled() && steps.electron.outcome == 'success' }}
