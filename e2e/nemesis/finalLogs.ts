@@ -31,16 +31,19 @@ export async function collectFinalLogs(site: TestSite): Promise<readonly LogDump
  * @throws Error if that takes too long
  */
 export async function waitUntilSelling(site: TestSite): Promise<readonly KioskId[]> {
-  let members: readonly KioskId[] = [];
+  let sellers: readonly KioskId[] = [];
   const isSelling = async () => {
-    members = findAgreedMembers(await site.operator.statuses(STATUS_TIMEOUT_MS));
-    if (members.length === 0 || !(await sellEverywhere(site, members))) return false;
     const statuses = await site.operator.statuses(STATUS_TIMEOUT_MS);
-    const slots = new Set(statuses.filter(({ kiosk }) => members.includes(kiosk)).map(({ applied }) => applied));
-    return findAgreedMembers(statuses).join() === members.join() && slots.size === 1;
+    const members = findAgreedMembers(statuses);
+    if (members.length === 0) return false;
+    if (members.join() === sellers.join())
+      return new Set(statuses.filter(({ kiosk }) => members.includes(kiosk)).map(({ applied }) => applied)).size === 1;
+    // Sell only once, because followers learn of a sale with a delay. If every poll sold, they would rarely be seen at the same slot.
+    if (await sellEverywhere(site, members)) sellers = members;
+    return false;
   };
   await waitUntil(site, 'the kiosks agree and sell', isSelling, AGREE_TIMEOUT_MS);
-  return members;
+  return sellers;
 }
 
 /** Returns the leader's list of members if all of them are healthy and have the same list, and otherwise an empty list. */
