@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { KioskId } from '../../shared/ballot';
 import type { StatusResponse } from '../../shared/commands/status';
-import { LARGE_EVENT } from './clients';
+import { LARGE_EVENT, makeItem } from './clients';
 import type { LogDump, LogEntryView } from './logs';
 import { now } from './requester';
 import { type TestSite, waitUntil } from './scenario';
@@ -55,7 +55,7 @@ function findAgreedMembers(statuses: readonly StatusResponse[]): readonly KioskI
 }
 
 async function sellEverywhere({ requester }: TestSite, members: readonly KioskId[]): Promise<boolean> {
-  const items = [{ event: LARGE_EVENT.event, category: LARGE_EVENT.category, n: 1 }];
+  const items = [makeItem(LARGE_EVENT, 1)];
   const attempts = await Promise.all(
     members.map((kiosk) =>
       requester.ask(`site-${kiosk}`, kiosk, { op: 'buy', requestId: `site-${kiosk}:${now()}`, items }, BUY_TIMEOUT_MS),

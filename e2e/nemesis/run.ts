@@ -9,7 +9,7 @@ import { Connections } from '../harness/connections';
 import { Hosts } from '../harness/hosts';
 import { Site } from '../harness/site';
 import { checkHistory } from './checker';
-import { LARGE_EVENT, runClients, SCARCE_EVENT } from './clients';
+import { LARGE_EVENT, runClients, SCARCE_EVENT, type TestEvent } from './clients';
 import { SmallDisk } from './disk';
 import { computeStats, hasMajoritySold } from './figures';
 import { collectFinalLogs, waitUntilSelling } from './finalLogs';
@@ -105,13 +105,7 @@ export async function run(options: RunOptions): Promise<RunResult> {
   }
 }
 
-interface SitePlan {
-  readonly size: number;
-  readonly members: number;
-  readonly events: readonly { readonly event: string; readonly capacity: number; readonly priceCents: number; readonly keep?: number }[];
-}
-
-function planSite(mode: RunMode): SitePlan {
+function planSite(mode: RunMode): { size: number; members: number; events: readonly TestEvent[] } {
   if (mode.kind === 'reserves') return { size: 3, members: 3, events: [RESERVE_EVENT, LARGE_EVENT] };
   const events = [SCARCE_EVENT, LARGE_EVENT];
   return mode.kind === 'cuts' ? { size: mode.kiosks, members: mode.kiosks, events } : { size: 5, members: 3, events };
@@ -130,7 +124,7 @@ function timedScenario(
   return {
     plan: plan.map(describePlannedFault),
     async run(site) {
-      const { kiosks, requester, nemesis, history } = site;
+      const { kiosks, nemesis, history } = site;
       const minimums = { sold: seconds * MIN_SOLD_PER_S, confirmedShows: seconds * MIN_SHOWS_PER_S };
       const isEnough = () => {
         const { sold, confirmedShows } = computeStats(history);
@@ -143,7 +137,7 @@ function timedScenario(
         }
       };
       const stopClients = new AbortController();
-      await Promise.all([runClients(ids, requester, random, stopClients.signal), injectFaults().finally(() => stopClients.abort())]);
+      await Promise.all([runClients(site, random, stopClients.signal), injectFaults().finally(() => stopClients.abort())]);
       const dumps = await collectFinalLogs(site);
       const problems = [...checkFaultCount(plan, nemesis, seconds)];
       const verdict = checkHistory({ history, dumps, events: (await kiosks.site.readSite()).events }, minimums);

@@ -33,19 +33,19 @@ export interface Scenario {
 }
 
 /**
- * Waits until a condition holds.
- * @throws Error with `what` and the state of each kiosk, if it does not hold in time
+ * Calls `check` until it returns a truthy value, and returns that value.
+ * @throws Error with `what` and the state of each kiosk, if that takes too long
  */
-export async function waitUntil(
+export async function waitUntil<T>(
   site: TestSite,
   what: string,
-  condition: () => boolean | Promise<boolean>,
+  check: () => T | false | Promise<T | false>,
   withinMs = DEFAULT_TIMEOUT_MS,
-): Promise<void> {
-  const deadline = now() + withinMs;
-  while (!(await condition())) {
+): Promise<T> {
+  for (const deadline = now() + withinMs; ; await pause(POLL_MS)) {
+    const value = await check();
+    if (value) return value;
     if (now() > deadline)
       throw new Error(`timeout after ${withinMs} ms of waiting until ${what}: ${JSON.stringify(await site.operator.statuses())}`);
-    await pause(POLL_MS);
   }
 }

@@ -1,7 +1,8 @@
 import { encodeTicket, readSaleSecret } from '../../../main/kiosk/testing/codes';
 import type { KioskId } from '../../../shared/ballot';
+import type { BuyAttempt } from '../history';
 import { type TestSite, waitUntil } from '../scenario';
-import { RESERVE_EVENT } from './clients';
+import { makeBuyCall, RESERVE_EVENT } from './clients';
 
 const TIMEOUT_MS = 30_000;
 /** The reasons for a refusal that have nothing to do with the ticket. A scan that is refused for one of them is repeated. */
@@ -21,18 +22,14 @@ export class GateCheck {
 
   /** Buys the tickets at the gate, which must be connected. */
   static async prepare(site: TestSite, gate: KioskId, requestId: string): Promise<GateCheck> {
-    const { event, category } = RESERVE_EVENT;
-    const codes: string[] = [];
-    let sale = '';
-    await waitUntil(site, `kiosk ${gate} sells ${requestId}`, async () => {
-      const items = [{ event, category, n: 2 }];
-      const { outcome } = await site.requester.ask(requestId, gate, { op: 'buy', requestId, items }, TIMEOUT_MS);
-      if (outcome.kind !== 'ok' || !('total' in outcome.answer)) return false;
-      sale = outcome.answer.sale;
-      const secret = await readSaleSecret(site.kiosks.site, gate, requestId);
-      for (const number of outcome.answer.tickets) codes.push(await encodeTicket(site.kiosks.site, { event, number, sale, secret }));
-      return true;
+    const { sale, tickets } = await waitUntil(site, `kiosk ${gate} sells ${requestId}`, async () => {
+      const { outcome } = (await site.requester.ask(requestId, gate, makeBuyCall(requestId, 2), TIMEOUT_MS)) as BuyAttempt;
+      return outcome.kind === 'ok' && outcome.answer;
     });
+    const secret = await readSaleSecret(site.kiosks.site, gate, requestId);
+    const codes = await Promise.all(
+      tickets.map((number) => encodeTicket(site.kiosks.site, { event: RESERVE_EVENT.event, number, sale, secret })),
+    );
     return new GateCheck(site, gate, site.kiosks.all.find((kiosk) => kiosk !== gate)!, sale, codes);
   }
 

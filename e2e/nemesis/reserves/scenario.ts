@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Random } from '../../../main/simulator/random';
 import type { KioskId } from '../../../shared/ballot';
 import { MAX_TICKETS_PER_BUY } from '../../../shared/constants';
+import { type Client, createClients } from '../clients';
 import { collectFinalLogs } from '../finalLogs';
 import { formatViolations } from '../findings';
 import type { ShowAttempt } from '../history';
@@ -9,10 +10,9 @@ import { type Capabilities, describePlannedFault, generatePlan, type PlannedFaul
 import { now } from '../requester';
 import { type Scenario, type TestSite, waitUntil } from '../scenario';
 import { checkReserveHistory, offlineSaleTimes } from './checker';
-import { Client, RESERVE_EVENT } from './clients';
+import { buy, buyAndPrint, makeBuyCall, RESERVE_EVENT, RETRY_CHANCES } from './clients';
 import { GateCheck } from './gates';
 
-const CLIENTS_PER_KIOSK = 2;
 /**
  * The minimum and maximum number of sales that a kiosk must make while it is cut off, and again after a restart. Together these can exceed
  * `MAX_SALES_PER_SETTLE`, so that some kiosks need two log entries to report their offline sales.
@@ -72,9 +72,7 @@ export function reservesScenario(random: Random, kiosks: readonly KioskId[], cap
       ...afterwards.map((planned) => `  ${describePlannedFault(planned)}`),
     ]),
     async run(site) {
-      const clients = kiosks.flatMap((home) =>
-        Array.from({ length: CLIENTS_PER_KIOSK }, (_, index) => new Client(`c${home}-${index + 1}`, home, kiosks, site.requester, random)),
-      );
+      const clients = createClients(site, random, RETRY_CHANCES);
       await runRounds(site, clients, rounds);
       await sellOut(site, clients);
       const dumps = await collectFinalLogs(site);
@@ -87,7 +85,7 @@ export function reservesScenario(random: Random, kiosks: readonly KioskId[], cap
 
 async function runRounds(site: TestSite, clients: readonly Client[], rounds: readonly Round[]): Promise<void> {
   const stop = new AbortController();
-  const clientRuns = Promise.all(clients.map((client) => client.run(stop.signal)));
+  const clientRuns = Promise.all(clients.map((client) => buyAndPrint(client, stop.signal)));
   try {
     for (const [index, round] of rounds.entries()) {
       await waitForReserves(site, round.cut, RESERVE_EVENT.keep);
@@ -144,11 +142,11 @@ async function sellOffline(site: TestSite, kiosk: KioskId, { killed, sales, drai
 }
 
 /** Buys all tickets that are left in a kiosk's reserve, and then tries to buy one more. */
-function drain(site: TestSite, kiosk: KioskId): Promise<void> {
-  return waitUntil(site, `kiosk ${kiosk} has sold its whole reserve`, async () => {
+async function drain(site: TestSite, kiosk: KioskId): Promise<void> {
+  await waitUntil(site, `kiosk ${kiosk} has sold its whole reserve`, async () => {
     const remaining = (await site.operator.status(kiosk))?.reserve?.left[0]?.n;
-    const items = [{ event: RESERVE_EVENT.event, category: RESERVE_EVENT.category, n: Math.min(remaining || 1, MAX_TICKETS_PER_BUY) }];
-    await site.requester.ask(`group-${kiosk}`, kiosk, { op: 'buy', requestId: `group-${kiosk}:${now()}`, items }, DRAIN_MS);
+    const call = makeBuyCall(`group-${kiosk}:${now()}`, Math.min(remaining || 1, MAX_TICKETS_PER_BUY));
+    await site.requester.ask(`group-${kiosk}`, kiosk, call, DRAIN_MS);
     return remaining === 0;
   });
 }
@@ -161,7 +159,7 @@ async function sellOut(site: TestSite, clients: readonly Client[]): Promise<void
       while (surplus > 0) {
         const n = Math.min(surplus, MAX_TICKETS_PER_BUY);
         surplus -= n;
-        await client.buy(n);
+        await buy(client, n);
       }
     }),
   );
@@ -171,8 +169,8 @@ async function sellOut(site: TestSite, clients: readonly Client[]): Promise<void
   const recallQuantity = (await showAll(site)) - (site.kiosks.all.length - 1);
   await Promise.all(
     clients.map(async (client) => {
-      await client.buy(recallQuantity);
-      while (await client.buy(1));
+      await buy(client, recallQuantity);
+      while (await buy(client, 1));
     }),
   );
 }
@@ -187,8 +185,8 @@ async function wasRecalled({ kiosks, connections }: TestSite): Promise<boolean> 
 }
 
 /** Waits until these kiosks are connected, have reported all their sales, and hold at least n tickets each. */
-function waitForReserves(site: TestSite, kiosks: readonly KioskId[], n: number): Promise<void> {
-  return waitUntil(site, `kiosks ${kiosks.join(', ')} have reported and hold ${n} tickets`, async () => {
+async function waitForReserves(site: TestSite, kiosks: readonly KioskId[], n: number): Promise<void> {
+  await waitUntil(site, `kiosks ${kiosks.join(', ')} have reported and hold ${n} tickets`, async () => {
     const statuses = await Promise.all(kiosks.map((kiosk) => site.operator.status(kiosk)));
     return statuses.every((status) => status?.majority && status.reserve?.unreported.length === 0 && (status.reserve.left[0]?.n ?? 0) >= n);
   });
@@ -196,12 +194,10 @@ function waitForReserves(site: TestSite, kiosks: readonly KioskId[], n: number):
 
 /** Records the state of all kiosks at the same slot, and returns the number of remaining tickets. */
 async function showAll(site: TestSite): Promise<number> {
-  let remaining = 0;
-  await waitUntil(site, 'all kiosks show the same slot', async () => {
+  const shown = await waitUntil(site, 'all kiosks show the same slot', async () => {
     const attempts = site.kiosks.all.map((kiosk) => site.requester.ask(`site-${kiosk}`, kiosk, { op: 'show' }, 0));
     const states = ((await Promise.all(attempts)) as ShowAttempt[]).map(({ outcome }) => (outcome.kind === 'ok' ? outcome.answer : null));
-    remaining = states[0]?.events.find(({ id }) => id === RESERVE_EVENT.event)?.remaining ?? 0;
-    return states.every((state) => state?.confirmed && state.applied === states[0]?.applied);
+    return states.every((state) => state?.confirmed && state.applied === states[0]?.applied) && states[0]!;
   });
-  return remaining;
+  return shown.events.find(({ id }) => id === RESERVE_EVENT.event)!.remaining;
 }
