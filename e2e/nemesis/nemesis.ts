@@ -1,22 +1,20 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { KioskId } from '../../shared/ballot';
+import { invariant } from '../../shared/invariant';
 import type { Hosts } from '../harness/hosts';
-import type { SmallDisk } from './disk';
 import type { Kiosks } from './kiosks';
 import type { Operator } from './operator';
-import { type Direction, describeFault, type Fault, type FaultKind, type PlannedFault, type Target } from './plan';
+import { type Direction, describeFault, type Fault, type FaultKind, isProcessFault, type PlannedFault, type Target } from './plan';
 import { now, type Requester } from './requester';
+import type { SmallDisk } from './sandbox';
 
 const DIRECTIONS: readonly Direction[] = ['in', 'out'];
 /** The tc settings for a link so slow that messages queue up, as on bad Wi-Fi. Packets that wait longer than `latency` are lost. */
 const SLOW_LINK = 'tbf rate 256kbit burst 4kb latency 400ms';
 
-/** These faults must not overlap: a kiosk with a full disk can't start, and one that is not running can't be paused. */
-const PROCESS_FAULTS: ReadonlySet<FaultKind> = new Set(['kill', 'blackout', 'pause', 'clock', 'full-disk']);
-
 type Heal = () => Promise<void>;
 
-export interface NemesisDeps {
+interface NemesisDeps {
   readonly kiosks: Kiosks;
   readonly operator: Operator;
   readonly requester: Requester;
@@ -24,6 +22,7 @@ export interface NemesisDeps {
   readonly disk: SmallDisk | null;
 }
 
+/** Injects faults into a running site, and undoes them. */
 export class Nemesis {
   /** The number of injected faults of each kind. */
   readonly done = new Map<FaultKind, number>();
@@ -40,7 +39,7 @@ export class Nemesis {
       plan.map(async (planned) => {
         await pause(Math.max(0, planned.at - (now() - startedAt)));
         const isOverdue = () => now() - startedAt > planned.at + planned.lastsMs;
-        await (PROCESS_FAULTS.has(planned.fault.kind) ? this.enqueue(planned, isOverdue) : this.execute(planned));
+        await (isProcessFault(planned.fault) ? this.enqueue(planned, isOverdue) : this.execute(planned));
       }),
     );
     await this.deps.operator.waitUntilIdle();
@@ -76,7 +75,7 @@ export class Nemesis {
 
   /** Injects a fault. Returns a function that undoes it, or null if the fault is not possible now. */
   private async inject(fault: Fault): Promise<Heal | null> {
-    const { kiosks, operator, disk } = this.deps;
+    const { kiosks, operator } = this.deps;
     switch (fault.kind) {
       case 'kill': {
         const kiosk = await this.resolve(fault.target);
@@ -97,62 +96,53 @@ export class Nemesis {
         return async () => kiosks.setClock(kiosk, 0);
       }
       case 'full-disk':
-        return disk === null ? null : this.fillDisk(disk);
+        return this.fillDisk();
       case 'members':
         return operator.tryStartChange() ? async () => {} : null;
       case 'isolate':
-      case 'split':
-      case 'cut-off':
-      case 'one-way':
-      case 'loss':
-      case 'slow':
-        return this.deps.hosts === null ? null : this.injectNetworkFault(fault, this.deps.hosts);
-    }
-  }
-
-  private async injectNetworkFault(
-    fault: Extract<Fault, { kind: 'isolate' | 'split' | 'cut-off' | 'one-way' | 'loss' | 'slow' }>,
-    hosts: Hosts,
-  ): Promise<Heal | null> {
-    switch (fault.kind) {
-      case 'isolate':
         // The site always has three members or more, so a single kiosk is a minority.
-        return this.isolate([await this.resolve(fault.target)], DIRECTIONS, hosts);
+        return this.isolate([await this.resolve(fault.target)], DIRECTIONS);
       case 'cut-off':
-        return this.isolate(fault.side, fault.directions, hosts);
+        return this.isolate(fault.side, fault.directions);
       case 'split':
-        return this.cut(fault.side, DIRECTIONS, hosts);
+        return this.cut(fault.side, DIRECTIONS);
       case 'one-way': {
         const kiosk = await this.resolve(fault.target);
         const others = fault.others.filter((other) => other !== kiosk);
         if (others.length === 0) return null;
-        return hosts.drop(kiosk, matchPackets(others, fault.direction, hosts));
+        return this.drop(kiosk, others, fault.direction);
       }
       case 'loss':
-        return hosts.drop(await this.resolve(fault.target), `INPUT -m statistic --mode random --probability ${fault.share}`);
+        return this.hosts.drop(await this.resolve(fault.target), `INPUT -m statistic --mode random --probability ${fault.share}`);
       case 'slow': {
         const kiosk = await this.resolve(fault.target);
         // Skip the fault if the link is slow already. The link recovers when the earlier fault ends.
         if (this.slowKiosks.has(kiosk)) return null;
         this.slowKiosks.add(kiosk);
-        await hosts.run(kiosk, `tc qdisc add dev cable${kiosk} root ${SLOW_LINK}`);
-        return () => hosts.run(kiosk, `tc qdisc del dev cable${kiosk} root`).then(() => void this.slowKiosks.delete(kiosk));
+        await this.hosts.run(kiosk, `tc qdisc add dev cable${kiosk} root ${SLOW_LINK}`);
+        return () => this.hosts.run(kiosk, `tc qdisc del dev cable${kiosk} root`).then(() => void this.slowKiosks.delete(kiosk));
       }
     }
   }
 
-  private async cut(side: readonly KioskId[], directions: readonly Direction[], hosts: Hosts): Promise<Heal> {
+  /** Makes a kiosk drop the packets from these peers, or to them. */
+  private drop(kiosk: KioskId, peers: readonly KioskId[], direction: Direction): Promise<Heal> {
+    const addresses = peers.map((peer) => this.hosts.address(peer)).join(',');
+    return this.hosts.drop(kiosk, `${direction === 'in' ? 'INPUT -s' : 'OUTPUT -d'} ${addresses}`);
+  }
+
+  private async cut(side: readonly KioskId[], directions: readonly Direction[]): Promise<Heal> {
+    const others = this.deps.kiosks.all.filter((kiosk) => !side.includes(kiosk));
     const heals: Heal[] = [];
-    for (const kiosk of side)
-      for (const direction of directions) heals.push(await hosts.drop(kiosk, matchPackets(this.otherKiosks(side), direction, hosts)));
+    for (const kiosk of side) for (const direction of directions) heals.push(await this.drop(kiosk, others, direction));
     return async () => {
       for (const heal of heals) await heal();
     };
   }
 
   /** Cuts off a minority, and records the interval so that the checker can verify that the minority sold nothing. */
-  private async isolate(kiosks: readonly KioskId[], directions: readonly Direction[], hosts: Hosts): Promise<Heal> {
-    const heal = await this.cut(kiosks, directions, hosts);
+  private async isolate(kiosks: readonly KioskId[], directions: readonly Direction[]): Promise<Heal> {
+    const heal = await this.cut(kiosks, directions);
     const start = now();
     return async () => {
       this.deps.requester.record({ type: 'isolation', kiosks, hears: !directions.includes('in'), start, end: now() });
@@ -160,8 +150,9 @@ export class Nemesis {
     };
   }
 
-  private async fillDisk(disk: SmallDisk): Promise<Heal> {
-    const { kiosks, operator } = this.deps;
+  private async fillDisk(): Promise<Heal> {
+    const { kiosks, operator, disk } = this.deps;
+    invariant(disk !== null, 'a full disk is planned, but there is no small disk');
     await disk.fill();
     return async () => {
       const status = await operator.status(disk.kiosk);
@@ -178,12 +169,8 @@ export class Nemesis {
     return (await this.deps.operator.findLeader()) ?? this.deps.kiosks.all[0]!;
   }
 
-  private otherKiosks(kiosks: readonly KioskId[]): readonly KioskId[] {
-    return this.deps.kiosks.all.filter((kiosk) => !kiosks.includes(kiosk));
+  private get hosts(): Hosts {
+    invariant(this.deps.hosts !== null, 'a network fault is planned, but there are no hosts');
+    return this.deps.hosts;
   }
-}
-
-/** Returns the iptables rule that matches the packets from these peers, or to them. */
-function matchPackets(peers: readonly KioskId[], direction: Direction, hosts: Hosts): string {
-  return `${direction === 'in' ? 'INPUT -s' : 'OUTPUT -d'} ${peers.map((peer) => hosts.address(peer)).join(',')}`;
 }

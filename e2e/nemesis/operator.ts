@@ -14,10 +14,10 @@ const TRIES_MAX = 4;
 /** The timeout for a status request. It is short because a kiosk may be paused. */
 const STATUS_TIMEOUT_MS = 400;
 
+/** Reads the status of the kiosks, and changes the site's members and its leader at random. */
 export class Operator {
   private idCounter = 0;
-  private pendingChange: Promise<void> = Promise.resolve();
-  private isIdle = true;
+  private pendingChange: Promise<void> | null = null;
 
   constructor(
     private readonly kiosks: readonly KioskId[],
@@ -26,6 +26,7 @@ export class Operator {
     private readonly random: Random,
   ) {}
 
+  /** Returns the status of each kiosk that responds in time. */
   async statuses(timeoutMs = STATUS_TIMEOUT_MS): Promise<readonly StatusResponse[]> {
     const responses = await Promise.all(this.kiosks.map((kiosk) => this.status(kiosk, timeoutMs)));
     return responses.filter((response) => response !== null);
@@ -45,16 +46,15 @@ export class Operator {
 
   /** Begins a membership change. Returns false if the previous one is still pending. */
   tryStartChange(): boolean {
-    if (!this.isIdle) return false;
-    this.isIdle = false;
+    if (this.pendingChange !== null) return false;
     this.pendingChange = this.execute().finally(() => {
-      this.isIdle = true;
+      this.pendingChange = null;
     });
     return true;
   }
 
-  waitUntilIdle(): Promise<void> {
-    return this.pendingChange;
+  async waitUntilIdle(): Promise<void> {
+    await this.pendingChange;
   }
 
   private async execute(): Promise<void> {

@@ -3,7 +3,7 @@ import { Random } from '../../main/simulator/random';
 import { type Capabilities, describeFault, type FaultKind, generatePlan } from './plan';
 
 const KIOSKS = [1, 2, 3, 4, 5];
-const ALL_CAPABILITIES: Capabilities = { network: true, clock: true, smallDisk: 2 };
+const ALL_CAPABILITIES: Capabilities = { network: true, clock: true, smallDisk: true };
 const LENGTH_MS = 20_000;
 
 function drawFaultKinds(capabilities: Capabilities): ReadonlySet<FaultKind> {
@@ -25,7 +25,12 @@ describe('the plan of a run', () => {
   });
 
   it('only has possible faults', () => {
-    expect([...drawFaultKinds({ network: false, clock: false, smallDisk: null })].sort()).toEqual(['blackout', 'kill', 'members', 'pause']);
+    expect([...drawFaultKinds({ network: false, clock: false, smallDisk: false })].sort()).toEqual([
+      'blackout',
+      'kill',
+      'members',
+      'pause',
+    ]);
   });
 
   it('begins every fault within the run, in order', () => {

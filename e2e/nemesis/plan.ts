@@ -36,10 +36,11 @@ export interface PlannedFault {
   readonly lastsMs: number;
 }
 
+/** The kinds of faults that this machine can inject, apart from those that work everywhere. */
 export interface Capabilities {
   readonly network: boolean;
   readonly clock: boolean;
-  readonly smallDisk: KioskId | null;
+  readonly smallDisk: boolean;
 }
 
 interface FaultGenerator {
@@ -57,6 +58,7 @@ const HOUR_S = 3_600;
 const CLOCK_BACK_MAX_S = 20 * HOUR_S;
 const CLOCK_AHEAD_MAX_S = 2 * 365 * 24 * HOUR_S;
 
+/** These faults must not overlap: a kiosk with a full disk can't start, and one that is not running can't be paused. */
 const PROCESS_FAULTS: Readonly<Record<'kill' | 'blackout' | 'pause' | 'full-disk' | 'clock', FaultGenerator>> = {
   kill: { weight: 5, lastsMs: [50, 2_500], draw: (random, kiosks) => ({ kind: 'kill', target: pickTarget(random, kiosks) }) },
   blackout: { weight: 1, lastsMs: [50, 600], draw: () => ({ kind: 'blackout' }) },
@@ -101,6 +103,10 @@ const NETWORK_FAULTS: Readonly<Record<'isolate' | 'split' | 'one-way' | 'loss' |
   slow: { weight: 2, lastsMs: [800, 3_500], draw: (random, kiosks) => ({ kind: 'slow', target: pickTarget(random, kiosks) }) },
 };
 
+export function isProcessFault({ kind }: Fault): boolean {
+  return kind in PROCESS_FAULTS;
+}
+
 function pickTarget(random: Random, kiosks: readonly KioskId[]): Target {
   return random.chance(LEADER_CHANCE) ? 'leader' : random.pick(kiosks);
 }
@@ -116,7 +122,7 @@ export function generatePlan(
   lengthMs: number,
 ): readonly PlannedFault[] {
   const processGenerators = Object.entries(PROCESS_FAULTS)
-    .filter(([kind]) => (kind !== 'clock' || capabilities.clock) && (kind !== 'full-disk' || capabilities.smallDisk !== null))
+    .filter(([kind]) => (kind !== 'clock' || capabilities.clock) && (kind !== 'full-disk' || capabilities.smallDisk))
     .map(([, generator]) => generator);
   const changeGenerator: FaultGenerator = { weight: 1, lastsMs: [0, 0], draw: () => ({ kind: 'members' }) };
   const plan = [
@@ -127,13 +133,13 @@ export function generatePlan(
   return plan.sort((a, b) => a.at - b.at);
 }
 
-/** The minimum length of a network cut. `GAP_AFTER_CUT_MS` is the pause that follows it. */
+/** The minimum length of a network cut, and the pause between two cuts. */
 const CUT_MS = 2_600;
 export const GAP_AFTER_CUT_MS = 900;
 
 /** Plans up to `maxCuts` cuts in random order. Each cuts off a minority, in one direction or both. */
 export function planCuts(random: Random, kiosks: readonly KioskId[], maxCuts: number): readonly PlannedFault[] {
-  const sides = subsets(kiosks).filter(({ length }) => length > 0 && length * 2 < kiosks.length);
+  const sides = listSubsets(kiosks).filter(({ length }) => length > 0 && length * 2 < kiosks.length);
   const faults = sides.flatMap((side) =>
     ([['in', 'out'], ['in'], ['out']] as const).map((directions): Fault => ({ kind: 'cut-off', side, directions })),
   );
@@ -145,10 +151,10 @@ export function planCuts(random: Random, kiosks: readonly KioskId[], maxCuts: nu
   return plan;
 }
 
-function subsets(kiosks: readonly KioskId[]): readonly (readonly KioskId[])[] {
+function listSubsets(kiosks: readonly KioskId[]): readonly (readonly KioskId[])[] {
   const [first, ...rest] = kiosks;
   if (first === undefined) return [[]];
-  const restSubsets = subsets(rest);
+  const restSubsets = listSubsets(rest);
   return [...restSubsets, ...restSubsets.map((side) => [first, ...side])];
 }
 

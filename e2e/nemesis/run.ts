@@ -10,7 +10,6 @@ import { Hosts } from '../harness/hosts';
 import { Site } from '../harness/site';
 import { checkHistory } from './checker';
 import { LARGE_EVENT, runClients, SCARCE_EVENT, type TestEvent } from './clients';
-import { SmallDisk } from './disk';
 import { computeStats, hasMajoritySold } from './figures';
 import { collectFinalLogs, waitUntilSelling } from './finalLogs';
 import { formatViolations } from './findings';
@@ -30,7 +29,7 @@ import {
 import { now, Requester } from './requester';
 import { RESERVE_EVENT } from './reserves/clients';
 import { reservesScenario } from './reserves/scenario';
-import { firstLine } from './sandbox';
+import { SmallDisk, summarizeError } from './sandbox';
 import { type Scenario, type ScenarioResult, type TestSite, waitUntil } from './scenario';
 
 const SECOND_MS = 1_000;
@@ -76,7 +75,7 @@ export async function run(options: RunOptions): Promise<RunResult> {
   const { size, members, events } = planSite(mode);
   const ids = Array.from({ length: size }, (_, index) => index + 1);
   const { hosts, disk, clockLibrary, missing } = await prepareEnvironment(options, random, ids);
-  const capabilities: Capabilities = { network: hosts !== null, clock: clockLibrary !== null, smallDisk: disk?.kiosk ?? null };
+  const capabilities: Capabilities = { network: hosts !== null, clock: clockLibrary !== null, smallDisk: disk !== null };
   const scenario = mode.kind === 'reserves' ? reservesScenario(random, ids, capabilities) : timedScenario(mode, random, ids, capabilities);
   await writeFile(path.join(folder, 'plan.txt'), `${scenario.plan.join('\n')}\n`);
   const specs = events.map(({ event, capacity, priceCents }) => `${event}=${capacity}:${priceCents}`);
@@ -147,19 +146,8 @@ function timedScenario(
   };
 }
 
-interface Environment {
-  readonly hosts: Hosts | null;
-  readonly disk: SmallDisk | null;
-  readonly clockLibrary: string | null;
-  readonly missing: readonly string[];
-}
-
-/** Sets up the network namespaces, the small disk and the fake clocks, as far as this machine allows. */
-async function prepareEnvironment(
-  { mode, folder, whyNoSandbox }: RunOptions,
-  random: Random,
-  kiosks: readonly KioskId[],
-): Promise<Environment> {
+/** Sets up the network namespaces, the small disk and the fake clocks, as far as this machine allows. `missing` lists the rest. */
+async function prepareEnvironment({ mode, folder, whyNoSandbox }: RunOptions, random: Random, kiosks: readonly KioskId[]) {
   const clockLibrary = mode.kind !== 'cuts' ? findClockLibrary() : null;
   const missing = mode.kind !== 'cuts' && clockLibrary === null ? ['clock jumps: libfaketime is not installed'] : [];
   if (whyNoSandbox !== null) {
@@ -170,13 +158,13 @@ async function prepareEnvironment(
   if (mode.kind !== 'cuts') {
     const kiosk = random.pick(kiosks);
     disk = await SmallDisk.mount(kiosk, path.join(folder, `k${kiosk}`)).catch((error: unknown) => {
-      missing.push(`a full disk: ${firstLine(error)}`);
+      missing.push(`a full disk: ${summarizeError(error)}`);
       return null;
     });
   }
   const hosts = await openHosts(kiosks).catch((error: unknown) => {
     if (mode.kind !== 'random') throw error;
-    missing.push(`faults of the network: ${firstLine(error)}`);
+    missing.push(`faults of the network: ${summarizeError(error)}`);
     return null;
   });
   return { hosts, disk, clockLibrary, missing };
