@@ -29,8 +29,11 @@ export type ViolationCode =
   | 'minority-sold'
   | 'minority-read';
 
-export interface Violation<C extends string = ViolationCode> {
-  readonly code: C;
+/** The kinds of violations that only a run with reserves can have. */
+export type ReserveCode = 'sold-offline-twice' | 'unsold' | 'idle-offline' | 'no-recall';
+
+interface Violation {
+  readonly code: ViolationCode | ReserveCode;
   readonly message: string;
   /** The parts of the history or the logs that show the violation. */
   readonly evidence: readonly unknown[];
@@ -39,17 +42,17 @@ export interface Violation<C extends string = ViolationCode> {
 const MAX_EXAMPLES = 5;
 const MAX_EVIDENCE_LENGTH = 700;
 
-/** Collects violations. `Extra` is the type of the codes that another checker adds. */
-export class Findings<Extra extends string = never> {
-  readonly violations: Violation<ViolationCode | Extra>[] = [];
+/** Collects the violations of one run. */
+export class Findings {
+  readonly violations: Violation[] = [];
 
-  add(code: ViolationCode | Extra, message: string, ...evidence: readonly unknown[]): void {
+  add(code: Violation['code'], message: string, ...evidence: readonly unknown[]): void {
     this.violations.push({ code, message, evidence: evidence.filter((item) => item !== undefined) });
   }
 }
 
 /** Returns the lines of a report, with a few examples of each kind of violation. */
-export function formatViolations(violations: readonly Violation<string>[]): string[] {
+export function formatViolations(violations: readonly Violation[]): string[] {
   return [...new Set(violations.map(({ code }) => code))].flatMap((code) => {
     const sameCodeViolations = violations.filter((violation) => violation.code === code);
     const examples = sameCodeViolations

@@ -22,7 +22,7 @@ export interface LogDump {
 }
 
 /** Checks that the dumps have no gaps, agree with each other, and never shrink. Returns the entries of the longest. */
-export function compareDumps(dumps: readonly LogDump[], findings: Pick<Findings, 'add'>): readonly LogEntryView[] {
+export function compareDumps(dumps: readonly LogDump[], findings: Findings): readonly LogEntryView[] {
   const longest = [...dumps].sort((a, b) => b.entries.length - a.entries.length)[0]?.entries ?? [];
   const signatures = longest.map(entryFingerprint);
   for (const { kiosk, sequence, complete, entries } of dumps) {

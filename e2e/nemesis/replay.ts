@@ -21,7 +21,7 @@ export class Replay {
     events: readonly EventSpec[],
     entries: readonly LogEntryView[],
     findCommand: (logged: LoggedCommand) => Command | null,
-    private readonly findings: Pick<Findings, 'add'>,
+    private readonly findings: Findings,
   ) {
     this.model = new Model(events);
     this.recordCounts();

@@ -82,7 +82,7 @@ function isFromLog(attempt: CommandAttempt, attemptsById: AttemptsById, { model 
  * Checks that no ticket was printed as an original twice, and that no printed sale was cancelled. Retries of a print claim count as one
  * claim, and offline claims are included. Returns the number of originals.
  */
-export function checkPrints(prints: readonly PrintAttempt[], { model }: Replay, findings: Pick<Findings, 'add'>): number {
+export function checkPrints(prints: readonly PrintAttempt[], { model }: Replay, findings: Findings): number {
   const originals = new Map<string, PrintAttempt>();
   for (const attempt of prints) {
     const { call, outcome } = attempt;
@@ -107,7 +107,7 @@ export function checkShows(
   shows: readonly ShowAttempt[],
   entries: readonly LogEntryView[],
   { countsAfter }: Replay,
-  findings: Pick<Findings, 'add'>,
+  findings: Findings,
 ): Read<Attempt>[] {
   const firstShowBySlot = new Map<number, { readonly hash: string; readonly show: ShowAttempt }>();
   return shows.flatMap((show) => {

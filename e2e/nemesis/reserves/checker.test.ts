@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { ViolationCode } from '../findings';
+import type { ReserveCode, ViolationCode } from '../findings';
 import type { HistoryLine } from '../history';
 import type { LoggedCommand } from '../logs';
-import { checkReserveHistory, type ReserveCode } from './checker';
+import { checkReserveHistory } from './checker';
 
 const event = 'match';
 const EVENTS = [{ id: event, name: 'Match', capacity: 6, categories: [{ id: 'adult', name: 'Adult', price: 100 }] }];

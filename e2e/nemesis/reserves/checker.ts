@@ -8,15 +8,13 @@ import { compareDumps, type LogDump, type LoggedCommand } from '../logs';
 import { Replay } from '../replay';
 import { checkPrints, checkShows } from '../responses';
 
-export type ReserveCode = 'sold-offline-twice' | 'unsold' | 'idle-offline' | 'no-recall';
-
 /**
  * Checks a run with reserves, at the end of which the first event was sold out. The log must agree with the reference model, and every
  * response must agree with the log. Together, these ensure that no two valid tickets have the same number. Offline sales enter the log
  * late, so their order is not checked.
  */
 export function checkReserveHistory(history: readonly HistoryLine[], dumps: readonly LogDump[], events: readonly EventSpec[]) {
-  const findings = new Findings<ReserveCode>();
+  const findings = new Findings();
   const { id, capacity, categories } = events[0]!;
   const entries = compareDumps(dumps, findings);
   const replay = new Replay(events, entries, (logged) => toCommand(logged, categories[0]!.price), findings);
@@ -81,7 +79,7 @@ export function offlineSaleTimes(history: readonly HistoryLine[], at: KioskId, s
 }
 
 /** @param refusedIds the requests that the log refused for lack of tickets */
-function checkBuy(attempt: BuyAttempt, model: Model, refusedIds: ReadonlySet<string>, findings: Findings<ReserveCode>): void {
+function checkBuy(attempt: BuyAttempt, model: Model, refusedIds: ReadonlySet<string>, findings: Findings): void {
   const { kiosk, call, outcome } = attempt;
   if (outcome.kind === 'refused' && !(refusedIds.has(call.requestId) && ['sold_out', 'not_enough'].includes(outcome.reason)))
     findings.add('wrong-response', `${call.requestId} was refused as ${outcome.reason}, but not by the log`, attempt);
@@ -97,7 +95,7 @@ function checkBuy(attempt: BuyAttempt, model: Model, refusedIds: ReadonlySet<str
 }
 
 /** Checks that a client requested each sale at the kiosk that made it, and that no kiosk made two offline sales for one request. */
-function checkRequests(buys: readonly BuyAttempt[], model: Model, findings: Findings<ReserveCode>): void {
+function checkRequests(buys: readonly BuyAttempt[], model: Model, findings: Findings): void {
   const requestKeys = new Set(buys.map(({ kiosk, call }) => `${kiosk} ${call.requestId} ${call.items[0]?.n}`));
   const offlineSales = new Map<string, ModelSale>();
   for (const sale of model.sales.values()) {
@@ -111,7 +109,7 @@ function checkRequests(buys: readonly BuyAttempt[], model: Model, findings: Find
 }
 
 /** Checks that every kiosk sold each time it was cut off. Returns the times in ms from each cut to the first sale. */
-function checkCuts(history: readonly HistoryLine[], findings: Findings<ReserveCode>): readonly number[] {
+function checkCuts(history: readonly HistoryLine[], findings: Findings): readonly number[] {
   const cuts = history.filter((line) => line.type === 'isolation');
   return cuts.flatMap(({ kiosks, start, end }) =>
     kiosks.map((kiosk) => {
