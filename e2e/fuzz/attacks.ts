@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import net from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import tls from 'node:tls';
 import { tlsOptions } from '../../main/mesh/tls';
 import type { Stranger } from '../../main/pairing/testing/stranger';
@@ -9,7 +10,6 @@ import { KioskLink, type LinkOptions } from './link';
 import { randomMalformed } from './messages';
 
 /** How long an attack keeps its connection open, unless the kiosk closes it first. */
-
 const LINGER_MS = 200;
 const TLS_LINGER_MS = 1_000;
 
@@ -167,6 +167,6 @@ async function attackLink(target: LinkOptions, sendHello: boolean, attack: (link
   const link = await KioskLink.open(target, sendHello).catch(() => null);
   if (link === null) return;
   attack(link);
-  await Promise.race([link.closed, new Promise((resolve) => setTimeout(resolve, LINGER_MS))]);
+  await Promise.race([link.closed, sleep(LINGER_MS)]);
   link.close();
 }

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { messageSchema } from '../../main/log/messages';
 import { Random } from '../../main/simulator/random';
 import { randomMalformed, SAMPLES } from './messages';
@@ -21,15 +21,12 @@ describe('a running kiosk', () => {
     const seed = Math.floor(Math.random() * SEED_RANGE);
     process.stdout.write(`fuzz: seed ${seed}\n`);
     const site = await openSite();
-    try {
-      const result = await fuzz(site, ATTACK_COUNT, seed);
-      process.stdout.write(`fuzz: ${JSON.stringify(result)}\n`);
-      expect(result.failures).toEqual([]);
-      expect(result.sent).toBe(ATTACK_COUNT);
-      expect(result.handshakes * 100).toBeLessThanOrEqual(ATTACK_COUNT);
-      expect(Object.keys(result.attacks).length).toBeGreaterThan(5);
-    } finally {
-      await site.remove();
-    }
+    onTestFinished(() => site.remove());
+    const result = await fuzz(site, ATTACK_COUNT, seed);
+    process.stdout.write(`fuzz: ${JSON.stringify(result)}\n`);
+    expect(result.failures).toEqual([]);
+    expect(result.sent).toBe(ATTACK_COUNT);
+    expect(result.handshakes * 100).toBeLessThanOrEqual(ATTACK_COUNT);
+    expect(Object.keys(result.attacks).length).toBeGreaterThan(5);
   });
 });

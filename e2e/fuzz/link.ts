@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
+import http from 'node:http';
 import tls from 'node:tls';
 import { type LinkKeys, tlsOptions } from '../../main/mesh/tls';
 import { FrameReader, frame } from './frames';
@@ -13,7 +14,8 @@ export interface LinkOptions {
 }
 
 const OPEN_TIMEOUT_MS = 10_000;
-const HEAD_END = '\r\n\r\n';
+const SOCKET_IO_PATH = '/socket.io/?EIO=4&transport=websocket';
+const UPGRADE_HEADERS = { Host: 'kiosk', Connection: 'Upgrade', Upgrade: 'websocket', 'Sec-WebSocket-Version': '13' };
 
 /** A hand-written client for a kiosk's peer port: TLS, the WebSocket upgrade, and optionally the greeting. It answers heartbeats. */
 export class KioskLink {
@@ -30,16 +32,8 @@ export class KioskLink {
     const timer = setTimeout(() => socket.destroy(), OPEN_TIMEOUT_MS);
     try {
       await new Promise<void>((resolve, reject) => {
-        let head = '';
-        let reader: FrameReader | null = null;
         socket.once('close', () => reject(new Error('the kiosk closed the connection')));
-        socket.once('secureConnect', () => {
-          const key = randomBytes(16).toString('base64');
-          socket.write(
-            `GET /socket.io/?EIO=4&transport=websocket HTTP/1.1\r\nHost: kiosk\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Key: ${key}\r\nSec-WebSocket-Version: 13\r\n\r\n`,
-          );
-        });
-        const onText = (text: string) => {
+        const reader = new FrameReader((text) => {
           // Packet types: 0 is engine.io's "open" and 2 its "ping"; 40 is socket.io's "connected" and 44 its "refused".
           if (text.startsWith('0')) {
             if (sendHello) link.sendText(`40${JSON.stringify(hello)}`);
@@ -53,17 +47,12 @@ export class KioskLink {
             resolve();
           }
           if (text.startsWith('44')) reject(new Error(text));
-        };
-        socket.on('data', (chunk: Buffer) => {
-          if (reader !== null) {
-            reader.add(chunk);
-            return;
-          }
-          head += chunk.toString('latin1');
-          const end = head.indexOf(HEAD_END);
-          if (end === -1) return;
-          reader = new FrameReader(onText);
-          reader.add(Buffer.from(head.slice(end + HEAD_END.length), 'latin1'));
+        });
+        const headers = { ...UPGRADE_HEADERS, 'Sec-WebSocket-Key': randomBytes(16).toString('base64') };
+        const request = http.get({ createConnection: () => socket, path: SOCKET_IO_PATH, headers });
+        request.on('error', reject).on('upgrade', (_response, _socket, firstBytes) => {
+          reader.add(firstBytes);
+          socket.on('data', (chunk) => reader.add(chunk));
         });
       });
       return link;
@@ -79,13 +68,12 @@ export class KioskLink {
     return this.socket.writable;
   }
 
-  /** Returns false if the caller should wait for `waitForDrain` before it writes more. */
-  write(bytes: Buffer): boolean {
-    return this.socket.writable && this.socket.write(bytes);
+  write(bytes: Buffer): void {
+    if (this.socket.writable) this.socket.write(bytes);
   }
 
-  sendText(text: string): boolean {
-    return this.write(frame(Buffer.from(text)));
+  sendText(text: string): void {
+    this.write(frame(Buffer.from(text)));
   }
 
   /** Resolves when everything was sent or the link is closed. */

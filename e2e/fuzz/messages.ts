@@ -1,5 +1,6 @@
 import { type Message, messageSchema } from '../../main/log/messages';
 import type { Random } from '../../main/simulator/random';
+import type { Command } from '../../shared/commands';
 import { GOOD_REPORT } from '../../shared/testing/kioskReport';
 import { LOCALITY } from '../../shared/testing/locality';
 
@@ -21,7 +22,7 @@ const STATUS = {
 };
 const MEMBER = { kiosk: 2, incarnation: '0123456789abcdef', name: 'Two', host: '127.0.0.1', port: 7402, priority: 0 };
 const EVENT = { id: 'match', name: 'Match', capacity: 10, categories: [{ id: 'adult', name: 'Adult', price: 1 }] };
-const COMMAND = {
+const COMMAND: Command = {
   op: 'buy',
   requestId: 'r',
   kiosk: 1,
@@ -29,7 +30,7 @@ const COMMAND = {
   issued: 0,
   at: 0,
   items: [{ event: 'match', category: 'adult', n: 1 }],
-} as const;
+};
 const NO_OP = { kind: 'no-op' } as const;
 
 /** One valid message of each type. The fuzzer makes malformed messages by mutating these. */
@@ -38,12 +39,7 @@ export const SAMPLES: readonly Message[] = [
   { t: 'pong', round: 1, status: STATUS },
   { t: 'prepare', ballot: BALLOT, from: 1 },
   { t: 'promise', ballot: BALLOT, from: 1, chosen: 4, entries: [{ slot: 5, ballot: BALLOT, value: NO_OP }] },
-  {
-    t: 'accept',
-    ballot: BALLOT,
-    chosen: 4,
-    entries: [{ slot: 5, value: { kind: 'batch', at: 0, commands: [{ ...COMMAND, items: [...COMMAND.items] }] } }],
-  },
+  { t: 'accept', ballot: BALLOT, chosen: 4, entries: [{ slot: 5, value: { kind: 'batch', at: 0, commands: [COMMAND] } }] },
   { t: 'accepted', ballot: BALLOT, slots: [5] },
   { t: 'reject', ballot: BALLOT, promised: BALLOT },
   { t: 'commit', ballot: BALLOT, chosen: 4 },
@@ -53,7 +49,7 @@ export const SAMPLES: readonly Message[] = [
   { t: 'log-page', generation: 1, recovery: '', entries: [{ slot: 5, ballot: BALLOT, value: NO_OP }], chosen: 5 },
   { t: 'snapshot-request', slot: 0, part: 0, at: 0, bytes: 1_000 },
   { t: 'snapshot-page', slot: 4, hash: 'a'.repeat(64), part: 0, parts: 1, kind: 'head', size: 4, at: 0, bytes: new Uint8Array(4) },
-  { t: 'forward', commands: [{ ...COMMAND, items: [...COMMAND.items] }], hops: 0 },
+  { t: 'forward', commands: [COMMAND], hops: 0 },
   { t: 'read', id: 'r', hops: 0 },
   { t: 'read-index', id: 'r', index: 4 },
   { t: 'sign', founding: { kind: 'founding', uid: 'uid00000', locality: LOCALITY, members: [MEMBER], events: [EVENT] } },
@@ -131,6 +127,7 @@ function replaceAt(value: unknown, [step, ...rest]: readonly (string | number)[]
   return { ...object, [step]: replaceAt(object[step], rest, replacement) };
 }
 
+/** Returns a value that the message schema rejects. Most are valid messages with up to three fields changed or removed. */
 export function randomMalformed(random: Random): unknown {
   for (;;) {
     const value = random.chance(0.15) ? randomJson(random) : mutateSample(random);

@@ -16,7 +16,7 @@ import { randomMalformed } from './messages';
 
 /** The attacker uses the keys of kiosk 1, which is not running. The other kiosks are the site's members. */
 const ROGUE_KIOSK = 1;
-export const MEMBERS = [2, 3, 4] as const;
+const MEMBERS = [2, 3, 4] as const;
 /** At most one in this many attacks opens a new connection, because TLS handshakes slow down the fuzzer too. */
 const ATTACKS_PER_HANDSHAKE = 100;
 const BATCH_SIZE = 500;
@@ -104,8 +104,7 @@ export async function fuzz(site: Site, count: number, seed: number, onProgress: 
   const stallLimitMs = Math.max(STALL_MS, STALL_FACTOR * baseline.worstMs);
   if (underAttack.worstMs > stallLimitMs) failures.push(`a sale took ${underAttack.worstMs.toFixed(0)} ms`);
   if (sender.worstResponseMs > stallLimitMs) failures.push(`kiosk ${victim} took ${sender.worstResponseMs.toFixed(0)} ms to answer`);
-  const { sent, handshakes, worstResponseMs } = sender;
-  const attacks = Object.fromEntries(sender.attacks);
+  const { sent, handshakes, attacks, worstResponseMs } = sender;
   return { seed, sent, handshakes, seconds, attacks, baseline, underAttack, worstResponseMs, memoryBefore, memoryAfter, failures };
 }
 
@@ -151,7 +150,7 @@ class Sender {
   sent = 0;
   handshakes = 0;
   worstResponseMs = 0;
-  readonly attacks = new Map<string, number>();
+  readonly attacks: Record<string, number> = {};
   private link: KioskLink | null = null;
 
   constructor(
@@ -195,7 +194,7 @@ class Sender {
 
   private recordAttack(name: string): void {
     this.sent += 1;
-    this.attacks.set(name, (this.attacks.get(name) ?? 0) + 1);
+    this.attacks[name] = (this.attacks[name] ?? 0) + 1;
   }
 
   private async ensureLink(): Promise<KioskLink> {
