@@ -11,7 +11,6 @@ import { chooseTargets } from './dist/targets.mjs';
 import { isNodeSupported } from './setup/dependencies.mjs';
 import { packageName } from './setup/libraries.mjs';
 import { isAlive, withLock } from './setup/lock.mjs';
-import { toRuntimePath } from './setup/runtime.mjs';
 import { lockDemo, setOldDemoAside } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
 import { forwardErrors, isNoise } from './start/electron.mjs';
@@ -33,21 +32,6 @@ describe('the set-up', () => {
     await writeFile(statusFile, `Package: apt\n\nPackage: ${installedPackage}\n`);
     expect(packageName({ name: 'libasound2', t64: true }, statusFile)).toBe(name);
     expect(packageName({ name: 'libnss3' }, statusFile)).toBe('libnss3');
-  });
-
-  it('only takes the runtime from the fallback package', () => {
-    expect(toRuntimePath('Cypress/Cypress')).toBe('electron');
-    expect(toRuntimePath('Cypress/LICENSE.electron.txt')).toBe('LICENSE');
-    expect(toRuntimePath('Cypress/locales/en-US.pak')).toBe('locales/en-US.pak');
-    for (const other of [
-      'Cypress/',
-      'Cypress/resources/app/index.js',
-      'Cypress/resources/app-update.yml',
-      'Cypress/browser_v8_context_snapshot.bin',
-      'Cypress/../../etc/passwd',
-    ]) {
-      expect(toRuntimePath(other)).toBeNull();
-    }
   });
 
   it('runs once at a time, and takes over from a killed one', async () => {

@@ -1,3 +1,5 @@
+import { stripVTControlCharacters } from 'node:util';
+
 /**
  * Converts the runners' JSON reports to common counts.
  * @typedef {{ name: string, reason: string, file?: string | undefined }} TestOutcome file: the failed test's file, if known
@@ -8,8 +10,7 @@ const NO_REASON = 'no reason given';
 
 /** The first line of a message, without terminal colours. @param {string | undefined} message */
 function firstLine(message) {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: this strips ANSI colour codes.
-  const plainText = (message ?? '').replace(/\u001b\[[\d;]*m/g, '').trim();
+  const plainText = stripVTControlCharacters(message ?? '').trim();
   return plainText.split('\n')[0] || NO_REASON;
 }
 
