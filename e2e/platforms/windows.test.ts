@@ -28,12 +28,11 @@ async function waitForReady(kiosk: WindowsProcess): Promise<number> {
 }
 
 it('npm start, npm test and npm run dist start in cmd.exe', async () => {
-  for (const script of ['start', 'test', 'dist']) {
-    const result = await npm('run', script, '--', '--help').exited;
-    expect(result).toEqual({ status: 0, output: expect.stringMatching(new RegExp(`^npm (run )?${script} `, 'm')) });
-  }
+  const runs = ['start', 'test', 'dist'].map((script) => ({ script, run: npm('run', script, '--', '--help') }));
   // The exit status must get through cmd.exe, because the CI workflow depends on it.
   expect(await npm('test', '--', 'fast').exited).toEqual({ status: 2, output: expect.stringContaining('there is no runner "fast"') });
+  for (const { script, run } of runs)
+    expect(await run.exited).toEqual({ status: 0, output: expect.stringMatching(new RegExp(`^npm (run )?${script} `, 'm')) });
 });
 
 it('the other scripts use no more of the shell than these', () => {

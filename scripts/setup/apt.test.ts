@@ -16,6 +16,8 @@ const CONTROL_FILE = 'Package: qk-tiny\nVersion: 1\nArchitecture: all\nMaintaine
 const LOCK_SCRIPT = `use Fcntl; open(F, '>', shift) or die $!; my $lock = pack('s s x4 q q i x4', F_WRLCK, 0, 0, 0, 0);
   fcntl(F, F_SETLK, $lock) or die $!; $| = 1; print 'held'; <STDIN>;`;
 
+// Retry at once instead of after a second.
+vi.mock('node:timers/promises', () => ({ setTimeout: async () => {} }));
 skipAllBecause(existsSync('/usr/bin/apt-get') && process.getuid?.() === 0 ? null : 'needs root on Debian: it runs apt-get');
 
 let stderrLines: string[];

@@ -189,12 +189,14 @@ async function downloadOfficial(version, folder, stallMs, progress) {
 }
 
 /**
+ * Downloads a file, and passes the share that has arrived to `progress`, for example "40 %".
+ * @throws SetupError if the server refuses, the connection fails, nothing arrives for `stallMs`, or the download takes over an hour
  * @param {string} url
  * @param {string} file
  * @param {number} stallMs
  * @param {(text: string) => void} progress
  */
-async function fetchFile(url, file, stallMs, progress) {
+export async function fetchFile(url, file, stallMs, progress) {
   const { FetchDownloader, HTTPError } = require('@electron/get');
   const { host } = new URL(url);
   const controller = new AbortController();

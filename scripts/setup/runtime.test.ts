@@ -3,18 +3,17 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createReadStream, existsSync } from 'node:fs';
 import { chmod, cp, mkdir, readdir, readFile, rename, rm, stat, symlink, utimes, writeFile } from 'node:fs/promises';
-import { createServer, type RequestListener, type Server } from 'node:http';
+import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { path7za } from '7zip-bin';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { TestProcess } from '../../e2e/harness/process';
 import { tempPath } from '../../shared/testing/folder';
 import { skipAllBecause } from '../../shared/testing/skip';
-import { toRuntimePath, unzipRuntime } from './runtime.mjs';
+import { fetchFile, toRuntimePath, unzipRuntime } from './runtime.mjs';
 
 const execute = promisify(execFile);
 const nodeModules = path.resolve(import.meta.dirname, '../../node_modules');
@@ -143,18 +142,20 @@ describe('the official runtime', () => {
 });
 
 it('a slow download is not aborted', async () => {
-  await makeRuntime(tempPath('new'), '2.0.0');
-  await publish(tempPath('new'));
-  const zip = await readFile(tempPath(RELEASE_ZIP));
-  handler = async (_, response) => {
-    for (let offset = 0; offset < zip.length; offset += zip.length / 55) {
-      response.write(zip.subarray(offset, offset + zip.length / 55));
-      await wait(100);
-    }
-    response.end();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const pieces = [...'slowly'];
+  let download: ServerResponse;
+  const sendPieceLater = () => {
+    vi.advanceTimersByTime(20_000);
+    if (pieces.length > 0) download.write(pieces.shift());
+    else download.end();
   };
-  await setUp(5000);
-  expect(await readVersion()).toBe('2.0.0');
+  handler = (_, response) => {
+    download = response;
+    sendPieceLater();
+  };
+  await fetchFile(mirrorUrl(), tempPath('file'), 30_000, sendPieceLater);
+  expect(await readFile(tempPath('file'), 'utf8')).toBe('slowly');
 });
 
 it('the installed runtime still starts after it was zipped, downloaded and unpacked', async () => {
