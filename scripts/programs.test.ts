@@ -2,13 +2,13 @@ import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { TestProcess } from '../e2e/harness/process';
-
-const root = path.resolve(import.meta.dirname, '..');
+import { SOURCES } from './setup/build.mjs';
+import { ROOT, readJson } from './setup/paths.mjs';
 
 /** Runs a built program, and returns its exit status and all its output. */
 async function run(program: string, args: readonly string[]): Promise<{ status: number | string; text: string }> {
   const [file = '', ...subcommand] = program.split(' ');
-  const child = new TestProcess([process.execPath, path.join(root, file), ...subcommand, ...args]);
+  const child = new TestProcess([process.execPath, path.join(ROOT, file), ...subcommand, ...args]);
   return { status: await child.ended, text: child.stdout + child.stderr };
 }
 
@@ -74,20 +74,25 @@ describe('every program has a help text', () => {
 
 it('the README and the page for clerks say that this is not a certified cash register', async () => {
   for (const page of ['README.md', 'docs/clerks.md'])
-    expect((await readFile(path.join(root, page), 'utf8')).replace(/\s+/g, ' '), page).toContain('This is not a certified cash register.');
+    expect((await readFile(path.join(ROOT, page), 'utf8')).replace(/\s+/g, ' '), page).toContain('This is not a certified cash register.');
 });
 
-describe('a window does not load at its start', () => {
-  const out = path.join(root, 'out');
+it('the build is renewed if any file of its programs changes', async () => {
+  const folder = path.join(ROOT, 'out', 'main');
+  const maps = (await readdir(folder, { recursive: true })).filter((name) => name.endsWith('.map')).map((name) => path.join(folder, name));
+  const bundled = maps.flatMap((map) => readJson(map).sources.map((source: string) => path.resolve(path.dirname(map), source)));
+  const isWatched = (file: string) => [...SOURCES, 'node_modules'].some((source) => file.startsWith(path.join(ROOT, source)));
+  expect(bundled.length).toBeGreaterThan(0);
+  expect(bundled.filter((file) => /\.(ts|mjs)$/.test(file) && !isWatched(file))).toEqual([]);
+});
 
-  it('the schemas of commands', async () => {
-    const renderer = path.join(out, 'renderer');
-    const html = await readFile(path.join(renderer, 'index.html'), 'utf8');
-    const names = [...html.matchAll(/(?:src|href)="\.\/(assets\/[^"]*\.js)"/g)].map(([, name]) => name!);
-    const containsZod = async (name: string) => (await readFile(path.join(renderer, name), 'utf8')).includes('ZodError');
-    expect(names.length).toBeGreaterThan(0);
-    for (const name of names) expect(await containsZod(name), name).toBe(false);
-    const bundles = (await readdir(path.join(renderer, 'assets'))).filter((name) => name.endsWith('.js'));
-    expect((await Promise.all(bundles.map((name) => containsZod(`assets/${name}`)))).filter(Boolean)).toHaveLength(1);
-  });
+it('a window does not load the schemas of commands at its start', async () => {
+  const renderer = path.join(ROOT, 'out', 'renderer');
+  const html = await readFile(path.join(renderer, 'index.html'), 'utf8');
+  const names = [...html.matchAll(/(?:src|href)="\.\/(assets\/[^"]*\.js)"/g)].map(([, name]) => name!);
+  const containsZod = async (name: string) => (await readFile(path.join(renderer, name), 'utf8')).includes('ZodError');
+  expect(names.length).toBeGreaterThan(0);
+  for (const name of names) expect(await containsZod(name), name).toBe(false);
+  const bundles = (await readdir(path.join(renderer, 'assets'))).filter((name) => name.endsWith('.js'));
+  expect((await Promise.all(bundles.map((name) => containsZod(`assets/${name}`)))).filter(Boolean)).toHaveLength(1);
 });

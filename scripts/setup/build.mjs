@@ -5,7 +5,8 @@ import { run } from './command.mjs';
 import { ROOT } from './paths.mjs';
 import { step } from './report.mjs';
 
-const SOURCES = [
+/** The files and folders that the build reads. The benchmarks and the harness import some of the scripts. */
+export const SOURCES = [
   'main',
   'preload',
   'renderer',
@@ -14,6 +15,7 @@ const SOURCES = [
   'e2e/fuzz',
   'e2e/harness',
   'e2e/nemesis',
+  'scripts',
   'electron.vite.config.ts',
   'package.json',
   'package-lock.json',
