@@ -33,10 +33,11 @@ function measureNodes(cluster: Cluster): () => ProcessorTime[] {
   return () => meters.map((read) => read());
 }
 
-export async function latency(folder: string, { passes, seconds }: Options): Promise<Row[]> {
+/** Measures the latency and the rate of sales with one client and with many, compared with etcd. */
+export async function measureLatency(folder: string, { passes, seconds }: Options): Promise<Row[]> {
   const clusters = await startClusters(folder);
   const passMs = 1_000 * seconds;
-  const measureLatency = async (clientCount: number, role: 'leader' | 'follower') => {
+  const measureClients = async (clientCount: number, role: 'leader' | 'follower') => {
     logProgress(`  ${clientCount} at the ${role}`);
     const runPass = async (cluster: Cluster, durationMs: number) => {
       const leader = await cluster.waitForLeader();
@@ -51,9 +52,9 @@ export async function latency(folder: string, { passes, seconds }: Options): Pro
     for (const cluster of clusters) await runPass(cluster, 3 * passMs);
     return compareSamples('etcd', await measureInterleaved(clusters, passes, (cluster) => runPass(cluster, passMs)));
   };
-  const manyClients = await measureLatency(MANY_CLIENTS, 'leader');
-  const follower = await measureLatency(1, 'follower');
-  const oneClient = await measureLatency(1, 'leader');
+  const manyClients = await measureClients(MANY_CLIENTS, 'leader');
+  const follower = await measureClients(1, 'follower');
+  const oneClient = await measureClients(1, 'leader');
   for (const cluster of clusters) await cluster.kill();
   return [
     { what: '1 client at the leader, p50', unit: 'ms', ...oneClient((pass) => pass.p50), atMost: 2 },
@@ -68,7 +69,7 @@ export async function latency(folder: string, { passes, seconds }: Options): Pro
 }
 
 /** Measures how long nothing can be sold after the leader is killed or paused, compared with etcd. */
-export async function outage(folder: string, { rounds, seconds }: Options): Promise<Row[]> {
+export async function measureFailover(folder: string, { rounds, seconds }: Options): Promise<Row[]> {
   const clusters = await startClusters(folder);
   // Fill the log first, so that the failover does not happen in an empty cluster.
   for (const cluster of clusters) await sell(cluster, await cluster.waitForLeader(), MANY_CLIENTS, { ms: 1_000 * seconds });
@@ -99,15 +100,15 @@ export async function outage(folder: string, { rounds, seconds }: Options): Prom
 }
 
 /** Measures a kiosk's processor time while its site prints one sale per second, compared with the baseline checkout if there is one. */
-export async function evening(folder: string, options: Options): Promise<Row[]> {
+export async function measureEvening(folder: string, options: Options): Promise<Row[]> {
   // Measure both ways of printing: by default an installed kiosk prints at once, whereas the demo shows the print dialog.
   return [
-    ...(await measureEvening(path.join(folder, 'a'), options, true)),
-    ...(await measureEvening(path.join(folder, 'b'), options, false)),
+    ...(await measurePrintMode(path.join(folder, 'a'), options, true)),
+    ...(await measurePrintMode(path.join(folder, 'b'), options, false)),
   ];
 }
 
-async function measureEvening(folder: string, { passes, seconds, baseline }: Options, printsAtOnce: boolean): Promise<Row[]> {
+async function measurePrintMode(folder: string, { passes, seconds, baseline }: Options, printsAtOnce: boolean): Promise<Row[]> {
   const serve = (page: Page) => (printsAtOnce ? page.sell(BETWEEN_TAPS_MS) : page.sellAndPrint(BETWEEN_TAPS_MS));
   const sites: { site: Site; pages: Page[] }[] = [];
   for (const checkout of baseline === undefined ? [ROOT] : [ROOT, baseline]) {

@@ -14,7 +14,7 @@ const STRACE = 'strace -D -f --seccomp-bpf -qq -y -e trace=fdatasync -e status=s
  * two syncs for each sale. Then 64 clients sell during a simulated power cut, and no acknowledged sale may be lost. The power cut is
  * simulated by copying the disk image, because the copy lacks whatever was not synced.
  */
-export async function durability(folder: string): Promise<Row[]> {
+export async function checkDurability(folder: string): Promise<Row[]> {
   if (process.getuid?.() !== 0) throw new Error('the check of durability needs root: it mounts disks of its own and traces the kiosks');
   ensureInstalled('strace', 'strace');
   const [image, imageCopy] = [path.join(folder, 'disk.img'), path.join(folder, 'cut.img')];

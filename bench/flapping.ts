@@ -25,7 +25,7 @@ const PATTERNS = {
 } as const;
 
 /** Drops the packets of real kiosks for five seconds at a time, while a clerk at each of them sells and prints in the window. */
-export async function flapping(folder: string, { rounds }: Options): Promise<Row[]> {
+export async function measureFlapping(folder: string, { rounds }: Options): Promise<Row[]> {
   const site = await Site.create(path.join(folder, 'site'), 3);
   const hosts = await Hosts.open(site.nodes);
   if (typeof hosts === 'string') throw new Error(hosts);

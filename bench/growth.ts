@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { MANY_CLIENTS, sell } from './load';
 import type { Options } from './options';
 import { Page } from './page';
-import { memoryMb } from './processes';
+import { readMemoryMb } from './processes';
 import { measureInterleaved, median, type Row } from './report';
 import { Site } from './site';
 import { logProgress } from './system';
@@ -14,7 +14,7 @@ const SEARCH_BOUND_SALES = 100_000;
 const QUERIES = [{ text: '1' }, { text: '999999' }, { clerk: 'nobody' }, { event: 'gala' }, { text: '50.1' }, { text: 'bench:700' }];
 
 /** Measures a single kiosk twice: after a tenth of `count` sales, and after all of them. */
-export async function growth(folder: string, { count, passes }: Options): Promise<Row[]> {
+export async function measureGrowth(folder: string, { count, passes }: Options): Promise<Row[]> {
   const site = await Site.create(folder, 1);
   const rows: Row[] = [];
   for (const totalSales of [Math.ceil(count / 10), count]) {
@@ -26,8 +26,8 @@ export async function growth(folder: string, { count, passes }: Options): Promis
     const salesPhase = await watchPauses(site, () => sell(site, KIOSK, MANY_CLIENTS, { sales }));
     addRow('rate on the way there', '/s', [salesPhase.result.perSecond]);
     addRow('longest pause on the way there', 'ms', [salesPhase.pauseMs], { atMost: 100 });
-    addRow('memory of the main process', 'MB', [memoryMb(page.app.pid)], { atMost: 300 });
-    addRow('memory of all processes', 'MB', [page.app.memoryMb()]);
+    addRow('memory of the main process', 'MB', [readMemoryMb(page.app.pid)], { atMost: 300 });
+    addRow('memory of all processes', 'MB', [page.app.readMemoryMb()]);
 
     const queryPhase = await watchPauses(site, async () => ({
       searches: await measureInterleaved(QUERIES, passes, (query) => page.evaluate(timeCall, 'search', { ...query, limit: 50 })),

@@ -4,24 +4,31 @@ import os from 'node:os';
 import path from 'node:path';
 import { FAILURE_STATUS, runProgram, UsageError } from '../main/cli/command';
 import { ROOT } from './app';
-import { evening, latency, outage } from './compare';
-import { durability } from './durability';
-import { flapping } from './flapping';
-import { growth } from './growth';
+import { measureEvening, measureFailover, measureLatency } from './compare';
+import { checkDurability } from './durability';
+import { measureFlapping } from './flapping';
+import { measureGrowth } from './growth';
 import { defineProgram, type Options } from './options';
 import { checkBound, drawChart, formatTable, type Row } from './report';
 import { ensureInstalled, logProgress } from './system';
-import { click, firstByte, frames, memory, scroll, start, withBaseline } from './window';
+import { measureFirstByte, measureFrames, measureMemory, measureScrolling, measureStart, measureTaps, withBaseline } from './window';
 
 /** One part of a bench. `folder` is an empty folder for its files. If a part throws, the bench kills the part's programs and exits. */
 type Part = (folder: string, options: Options) => Promise<Row[]>;
 
 const BENCHES: Record<string, Record<string, Part>> = {
-  compare: { latency, outage, evening },
-  window: { start: withBaseline(start), click: withBaseline(click), printer: firstByte, memory, frames, scroll },
-  growth: { growth },
-  durability: { durability },
-  flapping: { flapping },
+  compare: { latency: measureLatency, outage: measureFailover, evening: measureEvening },
+  window: {
+    start: withBaseline(measureStart),
+    click: withBaseline(measureTaps),
+    printer: measureFirstByte,
+    memory: measureMemory,
+    frames: measureFrames,
+    scroll: measureScrolling,
+  },
+  growth: { growth: measureGrowth },
+  durability: { durability: checkDurability },
+  flapping: { flapping: measureFlapping },
 };
 
 async function main(options: Options): Promise<void> {

@@ -29,7 +29,7 @@ function readProc(pid: number, file: string): string {
  * Returns a process's memory use in MB. This is its proportional set size (PSS), which divides shared pages among the processes that use
  * them. If the kernel reports no PSS, the resident set size (RSS) is used.
  */
-export function memoryMb(pid: number): number {
+export function readMemoryMb(pid: number): number {
   const match = /^Pss:\s+(\d+)/m.exec(readProc(pid, 'smaps_rollup')) ?? /^VmRSS:\s+(\d+)/m.exec(readProc(pid, 'status'));
   return Number(match?.[1] ?? 0) / 1_024;
 }
@@ -57,8 +57,8 @@ export class Program {
     };
   }
 
-  memoryMb(): number {
-    return sum(this.processes().map(({ pid }) => memoryMb(pid)));
+  readMemoryMb(): number {
+    return sum(this.processes().map(({ pid }) => readMemoryMb(pid)));
   }
 
   /** Kills all of the program's processes, and resolves when they have exited. */

@@ -57,7 +57,7 @@ export function compareSamples<R>(name: string, [ours, theirs]: readonly R[][]) 
   });
 }
 
-function ratios({ samples, reference }: Row): number[] | undefined {
+function computeRatios({ samples, reference }: Row): number[] | undefined {
   return reference?.samples.map((theirs, pass) => samples[pass]! / theirs);
 }
 
@@ -65,7 +65,7 @@ function ratios({ samples, reference }: Row): number[] | undefined {
 export function checkBound(row: Row): '' | 'holds' | 'ahead' | 'MISSED' {
   const bound = row.atMost ?? row.atLeast;
   if (bound === undefined) return '';
-  const value = median(ratios(row) ?? row.samples);
+  const value = median(computeRatios(row) ?? row.samples);
   const reaches = (limit: number) => (row.atMost === undefined ? value >= limit : value <= limit);
   if (!reaches(bound)) return 'MISSED';
   return row.reference !== undefined && reaches(1) ? 'ahead' : 'holds';
@@ -89,7 +89,7 @@ export function formatTable(rows: readonly Row[]): string {
     row.unit,
     formatSamples(row.samples),
     row.reference === undefined ? '' : `${row.reference.name} ${formatSamples(row.reference.samples)}`,
-    formatSamples(ratios(row)),
+    formatSamples(computeRatios(row)),
     formatBound('<=', row.atMost) + formatBound('>=', row.atLeast),
     checkBound(row),
   ]);
@@ -118,7 +118,7 @@ export function drawChart(rows: readonly Row[], caption: string): string {
     };
     return [
       `<text class="label" x="${LABEL_WIDTH - 12}" y="${y + 15}">${escapeXml(row.what)}</text>`,
-      `<text class="ratio" x="${LABEL_WIDTH - 12}" y="${y + 31}">${escapeXml(`${formatNumber(median(ratios(row)!))} of etcd, ${row.atLeast === undefined ? 'less' : 'more'} is better`)}</text>`,
+      `<text class="ratio" x="${LABEL_WIDTH - 12}" y="${y + 31}">${escapeXml(`${formatNumber(median(computeRatios(row)!))} of etcd, ${row.atLeast === undefined ? 'less' : 'more'} is better`)}</text>`,
       drawBar(ours, y + 3, 'ours'),
       drawBar(theirs, y + 20, 'theirs'),
     ].join('\n');

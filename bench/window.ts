@@ -49,7 +49,7 @@ export function withBaseline(part: (folder: string, options: Options, checkout: 
 }
 
 /** Measures the time until a kiosk can sell, compared with the time until an empty Electron window is drawn. */
-export async function start(folder: string, { rounds }: Options, checkout: string): Promise<Row[]> {
+export async function measureStart(folder: string, { rounds }: Options, checkout: string): Promise<Row[]> {
   const site = await prepareSite(folder, 3, checkout);
   const startFile = (name: string) => path.join(ROOT, 'bench', 'start', name);
   const probeOptions = (url: string, script: string) => ({
@@ -71,7 +71,8 @@ export async function start(folder: string, { rounds }: Options, checkout: strin
   return [{ what: 'start until it can sell', unit: 'ms', ...pickSamples((ms) => ms), atMost: 1.5 }];
 }
 
-export async function click(folder: string, { rounds }: Options, checkout: string): Promise<Row[]> {
+/** Measures the time from a tap on Sell to the result on screen, and from a tap on Print to the PDF. */
+export async function measureTaps(folder: string, { rounds }: Options, checkout: string): Promise<Row[]> {
   const site = await prepareSite(folder, 3, checkout);
   const page = await Page.open(site, KIOSK);
   const taps = [
@@ -105,7 +106,7 @@ export async function click(folder: string, { rounds }: Options, checkout: strin
  * Measures the time from a tap on Print until a receipt printer gets the first byte of a ticket's image, compared with the time until the
  * PDF has appeared. The same kiosk prints to each in turn.
  */
-export async function firstByte(folder: string, { rounds }: Options): Promise<Row[]> {
+export async function measureFirstByte(folder: string, { rounds }: Options): Promise<Row[]> {
   const [site, receiptPrinter] = [await prepareSite(folder), await ReceiptPrinter.start()];
   const page = await Page.open(site, KIOSK);
   const form = { name: null, label: 'Bench', address: `127.0.0.1:${receiptPrinter.port}`, paper: 'roll80', hasDrawer: true } as const;
@@ -151,23 +152,23 @@ function recordTaps({ what, button, text, result }: Record<'what' | 'button' | '
 }
 
 /** Measures the memory of all processes of a kiosk that has made one sale, before and after clients make `count` sales. */
-export async function memory(folder: string, { count }: Options): Promise<Row[]> {
+export async function measureMemory(folder: string, { count }: Options): Promise<Row[]> {
   // Run only one kiosk: others on this machine would share Electron's memory pages with it and lower the result.
   const site = await prepareSite(folder, 1);
   const page = await Page.open(site, KIOSK);
   await page.tap('.key', '2');
   await page.tap('.sell-button');
   await sleep(GC_PAUSE_MS);
-  const reference = { name: 'before', samples: [page.app.memoryMb()] };
+  const reference = { name: 'before', samples: [page.app.readMemoryMb()] };
   await sell(site, KIOSK, MANY_CLIENTS, { sales: count });
   await sleep(GC_PAUSE_MS);
-  const samples = [page.app.memoryMb()];
+  const samples = [page.app.readMemoryMb()];
   await site.kill();
   return [{ what: `memory after ${count} sales`, unit: 'MB', samples, reference, atMost: 1.3 }];
 }
 
 /** Counts the extra frames that each screen drops while another kiosk is selling, compared with an idle site. */
-export async function frames(folder: string, { seconds }: Options): Promise<Row[]> {
+export async function measureFrames(folder: string, { seconds }: Options): Promise<Row[]> {
   const site = await prepareSite(folder);
   const page = await Page.open(site, KIOSK);
   const countDropped = async () => {
@@ -188,7 +189,7 @@ export async function frames(folder: string, { seconds }: Options): Promise<Row[
 }
 
 /** Measures a fast scroll through a log of `count` entries. The page's work per frame must allow 60 frames per second. */
-export async function scroll(folder: string, { count, seconds }: Options): Promise<Row[]> {
+export async function measureScrolling(folder: string, { count, seconds }: Options): Promise<Row[]> {
   const site = await Site.create(folder, 1);
   await writeSeason(site.files, KIOSK, count);
   const page = await Page.open(site, KIOSK);

@@ -61,8 +61,8 @@ export function findProblems(manifest, lock, findLicence) {
   return problems;
 }
 
-/** The licence of an installed package. @param {string} folder */
-export function installedLicence(folder) {
+/** Returns the licence that an installed package declares, if any. @param {string} folder */
+export function readInstalledLicence(folder) {
   try {
     return readJson(path.join(ROOT, folder, 'package.json')).license;
   } catch {
@@ -119,7 +119,7 @@ function parseJson(text) {
 
 async function main() {
   const lock = readJson(path.join(ROOT, 'package-lock.json'));
-  const problems = findProblems(readJson(path.join(ROOT, 'package.json')), lock, installedLicence);
+  const problems = findProblems(readJson(path.join(ROOT, 'package.json')), lock, readInstalledLicence);
   const vulnerabilityProblems = await findVulnerabilities(lock);
   if (vulnerabilityProblems === null) log('npm audit does not answer, so known vulnerabilities were not checked');
   else problems.push(...vulnerabilityProblems);

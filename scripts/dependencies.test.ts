@@ -6,10 +6,11 @@ import path from 'node:path';
 // @ts-expect-error The package has no typings.
 import { minVersion, satisfies } from 'semver';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findProblems, findVulnerabilities, installedLicence, isLicenceAllowed } from './dependencies.mjs';
+import { findProblems, findVulnerabilities, isLicenceAllowed, readInstalledLicence } from './dependencies.mjs';
+import { ROOT, readJson } from './setup/paths.mjs';
 
-const root = path.resolve(import.meta.dirname, '..');
-const readJson = (name: string) => JSON.parse(readFileSync(path.join(root, name), 'utf8'));
+const manifest = readJson(path.join(ROOT, 'package.json'));
+const lock = readJson(path.join(ROOT, 'package-lock.json'));
 /** These packages declare a newer Node version but work on 20.19.0. They download Electron or are loaded by the packager. */
 const ENGINE_EXCEPTIONS = {
   'node_modules/electron': '>= 22.12.0',
@@ -22,7 +23,7 @@ const INTEGRITY = `sha512-${'A'.repeat(86)}==`;
 
 describe('what the project installs', () => {
   it('is pinned, has a checksum and an allowed licence, and runs no scripts', () => {
-    expect(findProblems(readJson('package.json'), readJson('package-lock.json'), installedLicence)).toEqual([]);
+    expect(findProblems(manifest, lock, readInstalledLicence)).toEqual([]);
   });
 
   it('each exception is reported', () => {
@@ -47,17 +48,16 @@ describe('what the project installs', () => {
   });
 
   it('runs on the oldest Node that package.json allows', () => {
-    const oldestNode = minVersion(readJson('package.json').engines.node)!;
-    const packages = Object.entries<{ engines?: { node?: string } }>(readJson('package-lock.json').packages);
+    const oldestNode = minVersion(manifest.engines.node)!;
+    const packages = Object.entries<{ engines?: { node?: string } }>(lock.packages);
     const needNewerNode = packages.filter(([, { engines }]) => !satisfies(oldestNode, engines?.node ?? '*'));
     expect(Object.fromEntries(needNewerNode.map(([folder, { engines }]) => [folder, engines?.node]))).toEqual(ENGINE_EXCEPTIONS);
   });
 
   it('docs/security.md gives a reason for each package that ships', () => {
-    const docs = readFileSync(path.join(root, 'docs/security.md'), 'utf8');
+    const docs = readFileSync(path.join(ROOT, 'docs/security.md'), 'utf8');
     const documentedNames = [...docs.slice(docs.indexOf('## Dependencies')).matchAll(/`([^`]+)`/g)].map(([, name]) => name);
-    const { dependencies, optionalDependencies } = readJson('package.json');
-    for (const name of Object.keys({ ...dependencies, ...optionalDependencies })) expect(documentedNames).toContain(name);
+    for (const name of Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies })) expect(documentedNames).toContain(name);
   });
 
   it('reads SPDX expressions', () => {
@@ -68,7 +68,6 @@ describe('what the project installs', () => {
 });
 
 describe('known vulnerabilities', () => {
-  const lock = readJson('package-lock.json');
   let server: Server;
   let auditResponse: { readonly status: number; readonly body: unknown };
   beforeAll(async () => {

@@ -1,7 +1,7 @@
 import { chmodSync, existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { makePackageFiles } from './dist/papers.mjs';
+import { makePackageFiles } from './dist/packageFiles.mjs';
 import { formatRevision, prepareSite } from './dist/site.mjs';
 import { chooseTargets, whyUnbuildable } from './dist/targets.mjs';
 import { parseOptions } from './setup/options.mjs';

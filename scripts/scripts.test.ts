@@ -11,7 +11,7 @@ import { chooseTargets } from './dist/targets.mjs';
 import { isNodeSupported } from './setup/dependencies.mjs';
 import { packageName } from './setup/libraries.mjs';
 import { isAlive, withLock } from './setup/lock.mjs';
-import { lockDemo, setOldDemoAside } from './start/demo.mjs';
+import { archiveOldDemo, lockDemo } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
 import { forwardErrors, isNoise } from './start/electron.mjs';
 import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sumCounts, type TestOutcome } from './test/counts.mjs';
@@ -90,10 +90,10 @@ describe('npm start', () => {
     await mkdir(tempPath('kiosk-1'));
     await writeFile(tempPath('start.pid'), '1');
     await writeFile(tempPath('site.json'), JSON.stringify({ kiosks: [{ id: 1, keys: {} }] }));
-    setOldDemoAside(tempPath());
+    archiveOldDemo(tempPath());
     expect(await readdir(tempPath())).toContain('site.json');
     await writeFile(tempPath('site.json'), JSON.stringify({ kiosks: [{ id: 1 }] }));
-    setOldDemoAside(tempPath());
+    archiveOldDemo(tempPath());
     expect((await readdir(tempPath(), { recursive: true })).sort()).toEqual([
       '0.1.0',
       path.join('0.1.0', 'kiosk-1'),

@@ -2,13 +2,13 @@ import path from 'node:path';
 import { build, isBuildFresh } from './setup/build.mjs';
 import { areDependenciesFresh, checkNode, installDependencies } from './setup/dependencies.mjs';
 import {
+  findMissingPackages,
   hasDisplay,
   installBrowser,
   installFaultTools,
   installLibraries,
   installPrintTools,
   installWine,
-  missingPackages,
 } from './setup/libraries.mjs';
 import { withLock } from './setup/lock.mjs';
 import { ROOT } from './setup/paths.mjs';
@@ -55,7 +55,7 @@ export async function setup({
  * @param {boolean} virtualDisplay
  */
 function isReady(window, virtualDisplay) {
-  return areDependenciesFresh() && isBuildFresh() && (!window || (isRuntimeFresh() && missingPackages(virtualDisplay).length === 0));
+  return areDependenciesFresh() && isBuildFresh() && (!window || (isRuntimeFresh() && findMissingPackages(virtualDisplay).length === 0));
 }
 
 /** Runs `work` under a lock in out/, a folder that exists before node_modules and is never deleted. @param {() => Promise<void>} work */

@@ -190,7 +190,7 @@ Ctrl-C stops them all. Their data is kept. See also npm start -- --help`);
     );
 }
 
-/** @param {string[]} pictures */
+/** Waits until all screenshots exist, or gives up silently. @param {string[]} pictures */
 async function waitForPictures(pictures) {
   const deadline = Date.now() + PICTURE_TIMEOUT_MS;
   while (Date.now() < deadline && pictures.some((file) => !existsSync(file))) await new Promise((resolve) => setTimeout(resolve, 100));

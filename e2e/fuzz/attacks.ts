@@ -5,7 +5,7 @@ import tls from 'node:tls';
 import { tlsOptions } from '../../main/mesh/tls';
 import type { Stranger } from '../../main/pairing/testing/stranger';
 import type { Random } from '../../main/simulator/random';
-import { frame, OPCODES } from './frames';
+import { encodeFrame, OPCODES } from './frames';
 import { KioskLink, type LinkOptions } from './link';
 import { randomMalformed } from './messages';
 
@@ -21,7 +21,7 @@ export interface Target extends LinkOptions {
 
 type Attack = (random: Random, target: Target) => Promise<void>;
 
-function noise(random: Random, length: number): Buffer {
+function randomNoise(random: Random, length: number): Buffer {
   return Buffer.from(Array.from({ length }, () => random.int(0, 255)));
 }
 
@@ -49,7 +49,7 @@ async function sendOverTls(target: LinkOptions, withCertificate: boolean, data: 
 }
 
 /** Returns the first record of a real TLS handshake. */
-async function clientHello(): Promise<Buffer> {
+async function captureClientHello(): Promise<Buffer> {
   const server = net.createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   tls.connect({ host: '127.0.0.1', port: (server.address() as net.AddressInfo).port }).on('error', () => undefined);
@@ -109,53 +109,53 @@ const BAD_GREETINGS = [
   '42["m",{"t":"ping"}]',
 ];
 
-function badFrame(random: Random): Buffer {
-  const payload = noise(random, random.int(0, 300));
+function makeBadFrame(random: Random): Buffer {
+  const payload = randomNoise(random, random.int(0, 300));
   return random.pick([
-    () => frame(payload, { reserved: random.int(1, 7) }),
-    () => frame(payload, { opcode: random.pick([3, 4, 5, 6, 7, 11, 15]) }),
-    () => frame(payload, { masked: false }),
-    () => frame(payload, { opcode: OPCODES.continuation }),
-    () => frame(payload, { opcode: OPCODES.ping, length: 4_000 }),
-    () => frame(payload, { fin: false, opcode: OPCODES.close }),
-    () => frame(payload, { length: random.pick([2 ** 31, 2 ** 40, Number.MAX_SAFE_INTEGER]) }),
-    () => frame(Buffer.from([0xc3, 0x28, 0xff])),
-    () => frame(Buffer.from([0x03]), { opcode: OPCODES.close }),
-    () => noise(random, random.int(1, 200)),
+    () => encodeFrame(payload, { reserved: random.int(1, 7) }),
+    () => encodeFrame(payload, { opcode: random.pick([3, 4, 5, 6, 7, 11, 15]) }),
+    () => encodeFrame(payload, { masked: false }),
+    () => encodeFrame(payload, { opcode: OPCODES.continuation }),
+    () => encodeFrame(payload, { opcode: OPCODES.ping, length: 4_000 }),
+    () => encodeFrame(payload, { fin: false, opcode: OPCODES.close }),
+    () => encodeFrame(payload, { length: random.pick([2 ** 31, 2 ** 40, Number.MAX_SAFE_INTEGER]) }),
+    () => encodeFrame(Buffer.from([0xc3, 0x28, 0xff])),
+    () => encodeFrame(Buffer.from([0x03]), { opcode: OPCODES.close }),
+    () => randomNoise(random, random.int(1, 200)),
   ])();
 }
 
 /** Returns a malformed version of a pairing message, with or without the newline that ends it. */
-function badPairingMessage(random: Random, message: object): Buffer {
+function makeBadPairingMessage(random: Random, message: object): Buffer {
   const text = JSON.stringify(message);
   const body = random.pick([
     () => corrupt(random, Buffer.from(text)),
     () => Buffer.from(JSON.stringify({ ...message, [random.pick(Object.keys(message))]: randomMalformed(random) })),
     () => Buffer.from(JSON.stringify(randomMalformed(random)) ?? ''),
     () => Buffer.from(random.pick(['', 'null', '['.repeat(2_000), `{"__proto__":${text}}`, 'x'.repeat(2_000_000)])),
-    () => noise(random, random.int(1, 9_000)),
+    () => randomNoise(random, random.int(1, 9_000)),
   ])();
   return random.chance(0.8) ? Buffer.concat([body, Buffer.from('\n')]) : body;
 }
 
 export const ATTACKS: Readonly<Record<string, Attack>> = {
-  'noise instead of TLS': (random, target) => sendRaw(target, noise(random, random.int(1, 2_000))),
-  'a spoilt ClientHello': async (random, target) => sendRaw(target, corrupt(random, await clientHello())),
+  'noise instead of TLS': (random, target) => sendRaw(target, randomNoise(random, random.int(1, 2_000))),
+  'a spoilt ClientHello': async (random, target) => sendRaw(target, corrupt(random, await captureClientHello())),
   'a record that never ends': (_random, target) => sendRaw(target, Buffer.from([22, 3, 1, 0x40, 0, 1]), 1_000),
   'HTTP instead of TLS': (random, target) => sendRaw(target, random.pick(BAD_HTTP_REQUESTS)),
   'TLS without a certificate': (random, target) => sendOverTls(target, false, random.pick(BAD_HTTP_REQUESTS)),
   'a bad request under TLS': (random, target) => sendOverTls(target, true, random.pick(BAD_HTTP_REQUESTS)),
-  'noise under TLS': (random, target) => sendOverTls(target, true, noise(random, random.int(1, 9_000))),
+  'noise under TLS': (random, target) => sendOverTls(target, true, randomNoise(random, random.int(1, 9_000))),
   'a bad proof of the code': async (random, { stranger, port }) => {
-    const message = badPairingMessage(random, { proof: noise(random, 32).toString('base64url') });
+    const message = makeBadPairingMessage(random, { proof: randomNoise(random, 32).toString('base64url') });
     await send((await stranger.connect(port)).socket, message, LINGER_MS);
   },
   'a bad request to join': async (random, { stranger, port, code }) => {
     // The request names another site and version, so that it is refused even if it is still well-formed.
-    const message = badPairingMessage(random, { ...stranger.request, site: 'other', protocol: -1 });
+    const message = makeBadPairingMessage(random, { ...stranger.request, site: 'other', protocol: -1 });
     await send((await stranger.prove(code, port)).socket, message, LINGER_MS);
   },
-  'a bad frame': (random, target) => attackLink(target, random.chance(0.5), (link) => link.write(badFrame(random))),
+  'a bad frame': (random, target) => attackLink(target, random.chance(0.5), (link) => link.write(makeBadFrame(random))),
   'a bad packet': (random, target) => attackLink(target, random.chance(0.5), (link) => link.sendText(random.pick(BAD_PACKETS))),
   'a bad greeting': (random, target) => attackLink(target, false, (link) => link.sendText(random.pick(BAD_GREETINGS))),
   'a message of more than a megabyte': (_random, target) =>

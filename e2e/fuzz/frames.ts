@@ -15,7 +15,8 @@ export interface FrameOptions {
   readonly length: number;
 }
 
-export function frame(payload: Buffer, shape: Partial<FrameOptions> = {}): Buffer {
+/** Encodes a client's WebSocket frame (RFC 6455, section 5.2). By default it is a valid text frame. */
+export function encodeFrame(payload: Buffer, shape: Partial<FrameOptions> = {}): Buffer {
   const { fin = true, reserved = 0, opcode = OPCODES.text, masked = true, length = payload.length } = shape;
   const extendedLengthBytes = length <= LENGTH_7BIT_MAX ? 0 : length <= LENGTH_16BIT_MAX ? 2 : 8;
   const head = Buffer.alloc(2 + extendedLengthBytes);

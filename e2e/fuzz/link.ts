@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import http from 'node:http';
 import tls from 'node:tls';
 import { type LinkKeys, tlsOptions } from '../../main/mesh/tls';
-import { FrameReader, frame } from './frames';
+import { encodeFrame, FrameReader } from './frames';
 
 export interface LinkOptions {
   readonly port: number;
@@ -73,7 +73,7 @@ export class KioskLink {
   }
 
   sendText(text: string): void {
-    this.write(frame(Buffer.from(text)));
+    this.write(encodeFrame(Buffer.from(text)));
   }
 
   /** Resolves when everything was sent or the link is closed. */

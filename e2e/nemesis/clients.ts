@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Random } from '../../main/simulator/random';
 import { listTickets } from '../../main/tickets/testing/model';
 import type { KioskId } from '../../shared/ballot';
@@ -52,7 +52,7 @@ export class Client {
     const attempt = await this.site.requester.ask(this.name, kiosk, call, random.int(...TIMEOUT_MS));
     const retryChance = isSettled(attempt) ? retryChances.afterFinalResponse : retryChances.withoutFinalResponse;
     if (tries === 1 || !random.chance(retryChance)) return attempt;
-    await pause(RETRY_MS);
+    await sleep(RETRY_MS);
     return this.send(call, this.pickKiosk(), tries - 1);
   }
 
@@ -106,7 +106,7 @@ export async function runClients(site: TestSite, random: Random, signal: AbortSi
       while (!signal.aborted) {
         if (random.chance(0.2)) await site.requester.ask(client.name, client.home, { op: 'show' }, 0, random.int(1, 5));
         else await sendCommand(client);
-        await pause(random.int(...THINK_MS));
+        await sleep(random.int(...THINK_MS));
       }
     }),
   );

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { KioskId } from '../../shared/ballot';
 import type { StatusResponse } from '../../shared/commands/status';
 import { LARGE_EVENT, makeItem } from './clients';
@@ -76,7 +76,7 @@ async function readLogs(site: TestSite, sequence: number, required: readonly Kio
         entries.push(...response.log);
         from = response.nextSlot;
       } else if (!complete) return [];
-      else if (now() < deadline) return pause(POLL_MS).then(() => read(kiosk));
+      else if (now() < deadline) return sleep(POLL_MS).then(() => read(kiosk));
       else throw new Error(`kiosk ${kiosk} did not show its whole log within ${HISTORY_TIMEOUT_MS} ms`);
     }
     return [{ kiosk, sequence, complete, entries }];

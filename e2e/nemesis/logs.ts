@@ -24,12 +24,12 @@ export interface LogDump {
 /** Checks that the dumps have no gaps, agree with each other, and never shrink. Returns the entries of the longest. */
 export function compareDumps(dumps: readonly LogDump[], findings: Findings): readonly LogEntryView[] {
   const longest = [...dumps].sort((a, b) => b.entries.length - a.entries.length)[0]?.entries ?? [];
-  const signatures = longest.map(entryFingerprint);
+  const signatures = longest.map(fingerprintEntry);
   for (const { kiosk, sequence, complete, entries } of dumps) {
     const name = `dump ${sequence} of kiosk ${kiosk}`;
     const gapIndex = entries.findIndex(({ slot }, index) => slot !== index + 1);
     if (gapIndex >= 0) findings.add('log-gap', `${name} lacks slot ${gapIndex + 1}`, entries[gapIndex]);
-    const mismatchIndex = entries.findIndex((entry, index) => entryFingerprint(entry) !== signatures[index]);
+    const mismatchIndex = entries.findIndex((entry, index) => fingerprintEntry(entry) !== signatures[index]);
     if (mismatchIndex >= 0)
       findings.add(
         'log-diverged',
@@ -46,7 +46,7 @@ export function compareDumps(dumps: readonly LogDump[], findings: Findings): rea
 }
 
 /** Returns the part of an entry that must be the same at every kiosk, as text. The ballot may differ. */
-export function entryFingerprint({ ballot: _, ...entry }: LogEntryView): string {
+export function fingerprintEntry({ ballot: _, ...entry }: LogEntryView): string {
   return canonicalJson(entry);
 }
 

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { KioskId } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import type { Hosts } from '../harness/hosts';
@@ -25,7 +25,7 @@ interface NemesisDeps {
 /** Injects faults into a running site, and undoes them. */
 export class Nemesis {
   /** The number of injected faults of each kind. */
-  readonly done = new Map<FaultKind, number>();
+  readonly faultCounts = new Map<FaultKind, number>();
   /** A message for each fault that could not be injected or undone. */
   readonly problems: string[] = [];
   private readonly slowKiosks = new Set<KioskId>();
@@ -37,7 +37,7 @@ export class Nemesis {
     const startedAt = now();
     await Promise.all(
       plan.map(async (planned) => {
-        await pause(Math.max(0, planned.at - (now() - startedAt)));
+        await sleep(Math.max(0, planned.at - (now() - startedAt)));
         const isOverdue = () => now() - startedAt > planned.at + planned.lastsMs;
         await (isProcessFault(planned.fault) ? this.enqueue(planned, isOverdue) : this.execute(planned));
       }),
@@ -55,7 +55,7 @@ export class Nemesis {
   }
 
   private execute({ fault, lastsMs }: PlannedFault): Promise<void> {
-    return this.withFault(fault, () => pause(lastsMs));
+    return this.withFault(fault, () => sleep(lastsMs));
   }
 
   /** Injects a fault, runs `action`, and then undoes the fault. Errors are added to `problems`. */
@@ -64,7 +64,7 @@ export class Nemesis {
     try {
       const heal = await this.inject(fault);
       if (heal === null) return;
-      this.done.set(fault.kind, (this.done.get(fault.kind) ?? 0) + 1);
+      this.faultCounts.set(fault.kind, (this.faultCounts.get(fault.kind) ?? 0) + 1);
       await action().finally(heal);
     } catch (error) {
       this.problems.push(`${describeFault(fault)}: ${(error as Error).message}`);

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
 import type { StatusResponse } from '../../shared/commands/status';
@@ -33,7 +33,7 @@ export class Operator {
   }
 
   async status(kiosk: KioskId, timeoutMs = STATUS_TIMEOUT_MS): Promise<StatusResponse | null> {
-    const timeout = pause(timeoutMs, null);
+    const timeout = sleep(timeoutMs, null);
     const response = await Promise.race([this.connections.ask(kiosk, { op: 'status' }), timeout]);
     return response?.ok && response.op === 'status' ? response : null;
   }
@@ -66,7 +66,7 @@ export class Operator {
     for (let tries = 0; tries < TRIES_MAX; tries += 1) {
       const attempt = await this.requester.ask('operator', random.pick(this.kiosks), call, TIMEOUT_MS);
       if (isSettled(attempt)) return;
-      await pause(RETRY_MS);
+      await sleep(RETRY_MS);
     }
   }
 

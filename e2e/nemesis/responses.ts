@@ -3,7 +3,7 @@ import type { RequestId } from '../../shared/domain/ids';
 import type { SoldItem } from '../../shared/domain/sales';
 import type { Findings } from './findings';
 import { type Attempt, type CommandAttempt, isSettled, type PrintAttempt, type ShowAttempt, wasDecidedOffline } from './history';
-import { entryFingerprint, type LogEntryView } from './logs';
+import { fingerprintEntry, type LogEntryView } from './logs';
 import type { Read, Span, Write } from './order';
 import { type Replay, toCommand } from './replay';
 
@@ -124,7 +124,7 @@ export function checkShows(
       if (!events.some((event) => matches(event, expected)))
         findings.add('wrong-counts', `kiosk ${show.kiosk} should show ${JSON.stringify(expected)} after slot ${applied}`, show);
     for (const entry of log)
-      if (entryFingerprint(entry) !== entryFingerprint(entries[entry.slot - 1] ?? entry))
+      if (fingerprintEntry(entry) !== fingerprintEntry(entries[entry.slot - 1] ?? entry))
         findings.add('log-diverged', `kiosk ${show.kiosk} showed another entry in slot ${entry.slot}`, entry, entries[entry.slot - 1]);
     const position = toNumber({ slot: applied, index: SLOT_SIZE - 1 });
     const spans: Span[] = applied > entries.length ? [] : [[position, position]];

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
@@ -96,7 +96,7 @@ export async function run(options: RunOptions): Promise<RunResult> {
       .then(() => scenario.run(site))
       .catch((error: Error) => ({ problems: [error.message], figures: null }));
     const report = [...problems, ...nemesis.problems, ...requester.problems, ...kiosks.unexpectedExits].join('\n');
-    return { seed, ok: report === '', report, missing, faults: Object.fromEntries(nemesis.done), figures };
+    return { seed, ok: report === '', report, missing, faults: Object.fromEntries(nemesis.faultCounts), figures };
   } finally {
     connections.close();
     await kiosks.killAll();
@@ -179,8 +179,8 @@ async function openHosts(kiosks: readonly KioskId[]): Promise<Hosts> {
 }
 
 /** Returns a message if too few faults were injected, and otherwise an empty list. */
-function checkFaultCount(plan: readonly PlannedFault[], { done }: Nemesis, seconds: number): readonly string[] {
-  const count = [...done.values()].reduce((sum, times) => sum + times, 0);
+function checkFaultCount(plan: readonly PlannedFault[], { faultCounts }: Nemesis, seconds: number): readonly string[] {
+  const count = [...faultCounts.values()].reduce((sum, times) => sum + times, 0);
   const minimum = Math.min(plan.length / 2, seconds * MIN_FAULTS_PER_S);
   return count < minimum ? [`TOO LITTLE only ${count} faults were injected, but there must be ${minimum.toFixed(0)}`] : [];
 }
@@ -193,10 +193,10 @@ function checkFaultCount(plan: readonly PlannedFault[], { done }: Nemesis, secon
 async function runCuts(site: TestSite, plan: readonly PlannedFault[]): Promise<void> {
   for (const { fault, lastsMs } of plan) {
     invariant(fault.kind === 'cut-off', 'a plan of cuts has another fault');
-    await pause(GAP_AFTER_CUT_MS);
+    await sleep(GAP_AFTER_CUT_MS);
     await site.nemesis.withFault(fault, async () => {
       const start = now();
-      await pause(lastsMs);
+      await sleep(lastsMs);
       await waitUntil(site, 'the majority has sold', () => hasMajoritySold(site.history, fault.side, start));
     });
     if (site.nemesis.problems.length > 0) return;

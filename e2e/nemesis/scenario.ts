@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connections } from '../harness/connections';
 import type { HistoryLine } from './history';
 import type { Kiosks } from './kiosks';
@@ -42,7 +42,7 @@ export async function waitUntil<T>(
   check: () => T | false | Promise<T | false>,
   withinMs = DEFAULT_TIMEOUT_MS,
 ): Promise<T> {
-  for (const deadline = now() + withinMs; ; await pause(POLL_MS)) {
+  for (const deadline = now() + withinMs; ; await sleep(POLL_MS)) {
     const value = await check();
     if (value) return value;
     if (now() > deadline)

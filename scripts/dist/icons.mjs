@@ -5,7 +5,7 @@ import { initWasm, Resvg } from '@resvg/resvg-wasm';
 
 const SOURCE = path.join(import.meta.dirname, 'resources', 'icon.svg');
 /** Sizes in pixels: those of the hicolor theme, and 1024 for high-resolution screens. */
-export const SIZES = [16, 22, 24, 32, 48, 64, 96, 128, 256, 512, 1024];
+const SIZES = [16, 22, 24, 32, 48, 64, 96, 128, 256, 512, 1024];
 const ICO_SIZES = [16, 24, 32, 48, 64, 128, 256];
 /** Types of the PNG entries in Apple's icon files. @type {[type: string, size: number][]} */
 const ICNS_TYPES = [

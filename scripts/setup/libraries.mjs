@@ -51,7 +51,7 @@ export function hasDisplay() {
 }
 
 /** Returns the system packages that windows need but that are missing. @param {boolean} virtualDisplay also check those for Xvfb */
-export function missingPackages(virtualDisplay) {
+export function findMissingPackages(virtualDisplay) {
   return findMissing(virtualDisplay ? [...XVFB_PACKAGES, ...WINDOW_LIBRARIES] : WINDOW_LIBRARIES);
 }
 
@@ -100,7 +100,7 @@ export function isDebianRoot() {
 
 /** Installs the libraries that Electron needs or, if this user can't, throws an error that lists them. @param {boolean} virtualDisplay */
 export async function installLibraries(virtualDisplay) {
-  const missing = missingPackages(virtualDisplay);
+  const missing = findMissingPackages(virtualDisplay);
   if (missing.length === 0) return;
   if (!isDebian())
     throw new SetupError(
@@ -112,7 +112,7 @@ export async function installLibraries(virtualDisplay) {
     );
   log(`Installing missing system libraries with apt-get: ${missing.join(' ')}`);
   await step('system libraries', () => installPackages(missing));
-  const stillMissing = missingPackages(virtualDisplay);
+  const stillMissing = findMissingPackages(virtualDisplay);
   if (stillMissing.length > 0) throw new SetupError(`These system libraries are still missing: ${stillMissing.join(' ')}`);
 }
 
@@ -144,7 +144,7 @@ export function installBrowser() {
 /** The name of Debian's package for headless Chromium, which is also the name of the executable. */
 const HEADLESS_CHROMIUM = 'chromium-headless-shell';
 
-/** The absolute path of a Chromium or Chrome on PATH, or null. */
+/** Returns the absolute path of a Chromium or Chrome on PATH, or null if there is none. */
 export function findChromium() {
   return findProgram(HEADLESS_CHROMIUM, 'chromium', 'chromium-browser', 'google-chrome');
 }

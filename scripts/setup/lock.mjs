@@ -7,7 +7,7 @@ const RETRY_INTERVAL_MS = 200;
 /** A lock without a valid owner is taken over after this time. */
 const ORPHAN_TIMEOUT_MS = 10_000;
 
-/** Whether a process is running (a zombie is not). @param {number} pid */
+/** Reports whether a process is running. A zombie does not count. @param {number} pid */
 export function isAlive(pid) {
   try {
     if (process.platform === 'linux') return !/\) [ZX] /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));

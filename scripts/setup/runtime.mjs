@@ -50,6 +50,7 @@ const EXECUTABLE = EXECUTABLES[process.platform] ?? 'electron';
 /** Loads the modules that the electron package uses for its installation. */
 const require = createRequire(path.join(ELECTRON_FOLDER, 'install.js'));
 
+/** Returns the version of the installed Electron, such as "33.2.1", or null if none is installed. */
 export function runtimeVersion() {
   try {
     const executable = readFileSync(path.join(ELECTRON_FOLDER, 'path.txt'), 'utf8').trim();
@@ -76,10 +77,11 @@ function failureFile() {
 /** Reports whether the installed runtime should be kept. It is false if there is none, or if the download should be retried. */
 export function isRuntimeFresh() {
   const version = runtimeVersion();
-  return version !== null && (version === officialVersion() || recentFailure() !== null || !canAccess(ELECTRON_FOLDER, constants.W_OK));
+  return version !== null && (version === officialVersion() || readRecentFailure() !== null || !canAccess(ELECTRON_FOLDER, constants.W_OK));
 }
 
-function recentFailure() {
+/** Returns why the download failed if that was less than a day ago and from the same mirror, and otherwise null. */
+function readRecentFailure() {
   try {
     const file = failureFile();
     const [reason = '', mirror = ''] = readFileSync(file, 'utf8').split('\n');
@@ -94,7 +96,7 @@ export async function installRuntime(stallMs = STALL_TIMEOUT_MS) {
   if (isRuntimeFresh()) return;
   const installedVersion = runtimeVersion();
   const hasFallback = process.platform === 'linux' && process.arch === 'x64';
-  const failure = (hasFallback ? recentFailure() : null) ?? (await installOfficial(stallMs));
+  const failure = (hasFallback ? readRecentFailure() : null) ?? (await installOfficial(stallMs));
   if (failure === null) return;
   if (installedVersion === null && !hasFallback)
     throw new SetupError(

@@ -34,7 +34,7 @@ export function demoFolder() {
 export function makeDemoSite() {
   const folder = demoFolder();
   const site = path.join(folder, 'site.json');
-  if (existsSync(site)) setOldDemoAside(folder);
+  if (existsSync(site)) archiveOldDemo(folder);
   const existed = existsSync(site);
   if (!existed) {
     mkdirSync(folder, { recursive: true });
@@ -53,7 +53,7 @@ export function makeDemoSite() {
  * Moves the demo site into a subfolder if it was created by version 0.1.0, whose kiosks had no keys of their own.
  * @param {string} folder
  */
-export function setOldDemoAside(folder) {
+export function archiveOldDemo(folder) {
   if (readJson(path.join(folder, 'site.json')).kiosks[0].keys !== undefined) return;
   const target = path.join(folder, OLD_DEMO_FOLDER);
   mkdirSync(target, { recursive: true });
@@ -141,7 +141,7 @@ function isStartScript(pid) {
 }
 
 /**
- * The kiosks in the site file whose port is in use.
+ * Returns the id, host and port of each of these kiosks whose port is in use.
  * @param {string} siteFile
  * @param {readonly number[]} kiosks
  */

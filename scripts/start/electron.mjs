@@ -5,6 +5,7 @@ import { ROOT } from '../setup/paths.mjs';
 import { log } from '../setup/report.mjs';
 import { sandboxArguments } from './sandbox.mjs';
 
+/** Returns the executable and the arguments that start the app in this checkout. */
 export function electronCommand() {
   const folder = path.join(ROOT, 'node_modules', 'electron');
   const command = path.join(folder, 'dist', readFileSync(path.join(folder, 'path.txt'), 'utf8').trim());

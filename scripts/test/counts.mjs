@@ -8,7 +8,7 @@ import { stripVTControlCharacters } from 'node:util';
 
 const NO_REASON = 'no reason given';
 
-/** The first line of a message, without terminal colours. @param {string | undefined} message */
+/** Returns the first line of a message, without terminal colours. @param {string | undefined} message */
 function firstLine(message) {
   const plainText = stripVTControlCharacters(message ?? '').trim();
   return plainText.split('\n')[0] || NO_REASON;

@@ -39,7 +39,7 @@ export function checkReserveHistory(history: readonly HistoryLine[], dumps: read
   const liveSales = [...model.sales.values()].filter(({ status }) => status === 'live');
   const figures = {
     sales: liveSales.length,
-    ...Object.fromEntries(kiosks.map((kiosk) => [`offlineAt${kiosk}`, offlineSaleTimes(history, kiosk, 0).length])),
+    ...Object.fromEntries(kiosks.map((kiosk) => [`offlineAt${kiosk}`, listOfflineSaleTimes(history, kiosk, 0).length])),
     replaced: model.sales.size - liveSales.length,
     soldElsewhereToo: liveSales.length - new Set(liveSales.map(({ requestId }) => requestId)).size,
     originals: originalCount,
@@ -70,7 +70,7 @@ function toCommand(logged: LoggedCommand, price: number): Command | null {
 }
 
 /** Returns the times after `since` at which the kiosk `at` responded with a new sale from its reserve. */
-export function offlineSaleTimes(history: readonly HistoryLine[], at: KioskId, since: number): readonly number[] {
+export function listOfflineSaleTimes(history: readonly HistoryLine[], at: KioskId, since: number): readonly number[] {
   const times = new Map<string, number>();
   for (const { kiosk, outcome, end } of listAttempts(history, 'buy'))
     if (kiosk === at && outcome.kind === 'ok' && outcome.answer.unreported && !times.has(outcome.answer.sale))
@@ -113,7 +113,7 @@ function checkCuts(history: readonly HistoryLine[], findings: Findings): readonl
   const cuts = history.filter((line) => line.type === 'isolation');
   return cuts.flatMap(({ kiosks, start, end }) =>
     kiosks.map((kiosk) => {
-      const firstSaleAt = Math.min(end, ...offlineSaleTimes(history, kiosk, start));
+      const firstSaleAt = Math.min(end, ...listOfflineSaleTimes(history, kiosk, start));
       if (firstSaleAt === end) findings.add('idle-offline', `kiosk ${kiosk} sold nothing while it was cut off`, { start, end });
       return firstSaleAt - start;
     }),

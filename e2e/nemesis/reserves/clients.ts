@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { BuyResponse } from '../../../shared/commands/buy';
 import { type Client, makeItem, makePrintCall, type RetryChances, TRIES_MAX } from '../clients';
 import { type BuyAttempt, type CommandCall, isSettled } from '../history';
@@ -30,7 +30,7 @@ export async function buyAndPrint(client: Client, signal: AbortSignal): Promise<
       if (random.chance(REPRINT_CHANCE))
         await client.send(makePrintCall(client.newId(), random.pick(sales.slice(-RECENT_SALE_COUNT))), client.pickKiosk());
     }
-    await pause(random.int(...THINK_MS));
+    await sleep(random.int(...THINK_MS));
   }
 }
 

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Random } from '../../../main/simulator/random';
 import type { KioskId } from '../../../shared/ballot';
 import { MAX_TICKETS_PER_BUY } from '../../../shared/constants';
@@ -9,7 +9,7 @@ import type { ShowAttempt } from '../history';
 import { type Capabilities, describePlannedFault, generatePlan, type PlannedFault } from '../plan';
 import { now } from '../requester';
 import { type Scenario, type TestSite, waitUntil } from '../scenario';
-import { checkReserveHistory, offlineSaleTimes } from './checker';
+import { checkReserveHistory, listOfflineSaleTimes } from './checker';
 import { buy, buyAndPrint, makeBuyCall, RESERVE_EVENT, RETRY_CHANCES } from './clients';
 import { GateCheck } from './gates';
 
@@ -99,7 +99,7 @@ async function runRounds(site: TestSite, clients: readonly Client[], rounds: rea
       });
       for (const upMs of round.flaps) {
         if (!mayFlap) break;
-        await pause(upMs);
+        await sleep(upMs);
         await whileCutOff(site, round.cut, async () => {
           await Promise.all(round.cut.map((kiosk) => sellOffline(site, kiosk, { ...round, killed: [], sales: 1 })));
           mayFlap = await haveTicketsLeft(site, round.cut);
@@ -131,7 +131,7 @@ function whileCutOff(site: TestSite, [kiosk, ...others]: readonly KioskId[], act
 async function sellOffline(site: TestSite, kiosk: KioskId, { killed, sales, drained }: Round): Promise<void> {
   const waitForSales = (when: string) => {
     const since = now();
-    return waitUntil(site, `kiosk ${kiosk} sells offline ${when}`, () => offlineSaleTimes(site.history, kiosk, since).length >= sales);
+    return waitUntil(site, `kiosk ${kiosk} sells offline ${when}`, () => listOfflineSaleTimes(site.history, kiosk, since).length >= sales);
   };
   await waitForSales('after the cut');
   if (killed.includes(kiosk)) {
