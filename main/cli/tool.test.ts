@@ -1,27 +1,19 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import os from 'node:os';
-import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { writeFile } from 'node:fs/promises';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { writeInstallation } from '../site/installation';
 import { findToolArguments } from '../window/commandLine';
 import { capture, cli } from './testing/run';
 import { runTool } from './tool';
 
-let root: string;
-let home: string;
-let siteFolder: string;
-beforeAll(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-tools-'));
-  home = path.join(root, 'home');
-  siteFolder = path.join(home, 'arena');
-  expect(await cli('site', 'create', siteFolder, '--site', 'arena', '--kiosks', '1', '--members', '1')).toMatchObject({ status: 0 });
+beforeEach(async () => {
+  expect(await cli('site', 'create', tempPath('arena'), '--site', 'arena', '--kiosks', '1')).toMatchObject({ status: 0 });
   const choices = { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false };
-  await writeInstallation({ version: 2, site: 'arena', kiosk: 1, ...choices, metrics: null }, home);
+  await writeInstallation({ version: 2, site: 'arena', kiosk: 1, ...choices, metrics: null }, tempPath());
 });
-afterAll(() => rm(root, { recursive: true, force: true }));
 
 async function run(...args: string[]): Promise<{ status: number; text: string }> {
-  const { status, stdout, stderr } = await capture(() => runTool(args, home));
+  const { status, stdout, stderr } = await capture(() => runTool(args, tempPath()));
   return { status, text: stdout + stderr };
 }
 
@@ -47,7 +39,7 @@ describe("the operator's programs of an installed kiosk", () => {
   });
 
   it('use the installed site unless another one is given', async () => {
-    const invalidSiteFile = path.join(root, 'code');
+    const invalidSiteFile = tempPath('code');
     await writeFile(invalidSiteFile, 'x');
     expect(await run('verify', 'QK2NONSENSE')).toMatchObject({ status: 1, text: expect.stringContaining('NOT VALID') });
     expect(await run('verify', 'QK2NONSENSE', '--site', invalidSiteFile)).toMatchObject({
@@ -56,6 +48,6 @@ describe("the operator's programs of an installed kiosk", () => {
     });
     // No kiosk has run at the installed site yet, so the client exits with status 3 (kiosk not running).
     expect(await run('client', '1', 'status')).toMatchObject({ status: 3 });
-    expect(await run('site', 'check', path.join(home, 'arena'))).toMatchObject({ status: 0 });
+    expect(await run('site', 'check', tempPath('arena'))).toMatchObject({ status: 0 });
   });
 });

@@ -1,18 +1,17 @@
-import { type KeyObject, sign } from 'node:crypto';
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { type KeyObject, randomUUID, sign } from 'node:crypto';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Enrolment } from '../../shared/domain/enrolment';
+import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { cli } from '../cli/testing/run';
 import { canonicalJson, hashText } from '../hash';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { EMPTY_KEYRING } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
-import { readArchive } from '../storage';
 import { chainHash, FIRST_HASH, type Tickets } from '../tickets';
 import { type Anchor, NO_ANCHOR } from './anchor';
 import { audit, formatReport } from './audit';
@@ -27,22 +26,15 @@ const SITE: Anchor = { ...NO_ANCHOR, uid: UID, keyring: pinning(ROOT) };
 const LAST_SLOT = 60;
 const HEAD: Parameters<typeof writeBackupFile>[1] = { site: 'one', uid: UID, kiosk: 1, version: '0.2.0', at: 1, keyring: pinning(ROOT) };
 
-let root: string;
-let entries: readonly AppliedEntry[];
-let tickets: Tickets;
-beforeEach(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-audit-'));
-  ({ entries, tickets } = makeHistory(LAST_SLOT));
-});
-afterEach(() => rm(root, { recursive: true, force: true }));
+const { entries, tickets } = makeHistory(LAST_SLOT);
 
-async function auditAll(sourcePaths: readonly string[], site: Anchor | null) {
+async function auditAll(sourcePaths: readonly string[], anchor = NO_ANCHOR) {
   const sources = await Promise.all(sourcePaths.map(async (sourcePath) => unwrap(await openSource(sourcePath))));
-  return audit(sources, site ?? NO_ANCHOR);
+  return audit(sources, anchor);
 }
 
-async function auditOne(sourcePath: string, site: Anchor | null) {
-  return (await auditAll([sourcePath], site))[0]!;
+async function auditOne(sourcePath: string, anchor = NO_ANCHOR) {
+  return (await auditAll([sourcePath], anchor))[0]!;
 }
 
 /** Returns the history with one changed entry. With `rehash`, all later hashes are recomputed, as a forger could do. */
@@ -64,14 +56,18 @@ function changeClerk(entry: AppliedEntry): AppliedEntry {
   return JSON.parse(JSON.stringify(entry).replace('"operator"', '"somebody"')) as AppliedEntry;
 }
 
+/** Writes a data folder with this name, and returns its path. */
+async function writeFolder(name: string, history = entries, snapshot: Tickets | null = null): Promise<string> {
+  await writeDataFolder(tempPath(name), history, snapshot);
+  return tempPath(name);
+}
+
 async function auditFolder(history: readonly AppliedEntry[], snapshot: Tickets | null = null) {
-  const folder = path.join(root, `data-${(await readdir(root)).length}`);
-  await writeDataFolder(folder, history, snapshot);
-  return auditOne(folder, null);
+  return auditOne(await writeFolder(randomUUID(), history, snapshot));
 }
 
 async function writeBackup(file: string, key: KeyObject | null = KEYS.signing, head = HEAD): Promise<string> {
-  const target = path.join(root, file);
+  const target = tempPath(file);
   await writeBackupFile(target, head, Readable.from(entries), key);
   return target;
 }
@@ -137,9 +133,7 @@ describe('the audit of a data folder', () => {
     expect((await auditFolder(forgedEntries, tickets)).problems).toEqual([
       expect.stringMatching(/the snapshot there has .*rewritten, with new hashes/),
     ]);
-    await writeDataFolder(path.join(root, 'a'), forgedEntries);
-    await writeDataFolder(path.join(root, 'b'), entries);
-    const [first, second] = await auditAll([path.join(root, 'a'), path.join(root, 'b')], null);
+    const [first, second] = await auditAll([await writeFolder('a', forgedEntries), await writeFolder('b')]);
     // The audit can't tell which of the two histories was rewritten, so neither is verified.
     for (const [result, other] of [
       [first!, 'b'],
@@ -150,7 +144,7 @@ describe('the audit of a data folder', () => {
       expect(formatReport(result)).toMatch(/totals of the whole history.*THE HISTORY IS NOT VERIFIED/s);
     }
     const file = await writeBackup('season.export');
-    const [folderResult, backupResult] = await auditAll([path.join(root, 'a'), file], SITE);
+    const [folderResult, backupResult] = await auditAll([tempPath('a'), file], SITE);
     expect(backupResult).toMatchObject({ finding: { slot: 33 }, signature: 'checked' });
     expect(folderResult).toMatchObject({ finding: { slot: 33 }, signature: 'none', totals: { slots: LAST_SLOT } });
   });
@@ -170,30 +164,30 @@ describe('the audit of a data folder', () => {
     expect((await auditFolder(entries.slice(0, LAST_SLOT - 5), tickets)).problems).toEqual([
       expect.stringMatching(/it ends at slot 55, but there is a snapshot of slot 60: the entries between are missing/),
     ]);
-    await writeDataFolder(path.join(root, 'whole'), entries);
-    await writeDataFolder(path.join(root, 'cut'), entries.slice(0, LAST_SLOT - 5));
-    const [fullResult, truncatedResult] = await auditAll([path.join(root, 'whole'), path.join(root, 'cut')], null);
+    const [fullResult, truncatedResult] = await auditAll([
+      await writeFolder('whole'),
+      await writeFolder('cut', entries.slice(0, LAST_SLOT - 5)),
+    ]);
     expect(formatReport(fullResult!)).not.toContain('more slots');
     expect(formatReport(truncatedResult!)).toMatch(/whole has 5 more slots/);
   });
 
   it('finds missing, repeated and invalid entries', async () => {
-    const file = path.join(root, 'x.export');
+    const file = tempPath('x.export');
     const cases: readonly [unknown[], RegExp][] = [
       [entries.filter(({ slot }) => slot !== 20), /slot 21 is in the place of slot 20/],
       [entries.flatMap((entry) => (entry.slot === 20 ? [entry, entry] : [entry])), /slot 20 is in the place of slot 21/],
       [entries.map((entry) => (entry.slot === 20 ? 'sold' : entry)), /this is not an entry of a log/],
     ];
+    const lines = await readExportLines();
     for (const [tamperedEntries, pattern] of cases) {
-      const lines = await readExportLines();
       await writeFile(file, gzipSync([lines[0], ...tamperedEntries.map((item) => JSON.stringify(item)), lines.at(-1)].join('\n')));
       expect((await auditOne(file, SITE)).finding!.what).toMatch(pattern);
     }
   });
 
   it('finds the slot of a line changed by hand, also in the newest file, and ignores a torn end', async () => {
-    const folder = path.join(root, 'data');
-    await writeDataFolder(folder, entries);
+    const folder = await writeFolder('data');
     const [name] = await readdir(path.join(folder, 'archive'));
     expect(name).toMatch(/-open\.db$/);
     const file = path.join(folder, 'archive', name!);
@@ -203,16 +197,17 @@ describe('the audit of a data folder', () => {
       const editedLines = lines.map((line, index) => (index === slot - 1 ? line.replace(/"round":1/, '"round":2') : line));
       expect(editedLines).not.toEqual(lines);
       await writeFile(file, editedLines.join('\n'), 'latin1');
-      const [result] = await auditAll([folder], null);
-      expect(result).toMatchObject({ problems: [expect.stringContaining(`was changed at slot ${slot}:`)], totals: { slots: slot - 1 } });
+      expect(await auditOne(folder)).toMatchObject({
+        problems: [expect.stringContaining(`was changed at slot ${slot}:`)],
+        totals: { slots: slot - 1 },
+      });
     }
     await writeFile(file, text.slice(0, -40), 'latin1');
-    expect(await auditOne(folder, null)).toMatchObject({ problems: [], totals: { slots: LAST_SLOT - 1 } });
+    expect(await auditOne(folder)).toMatchObject({ problems: [], totals: { slots: LAST_SLOT - 1 } });
   });
 
   it('reports a damaged file, and history that is still missing', async () => {
-    const folder = path.join(root, 'data');
-    await writeDataFolder(folder, entries);
+    const folder = await writeFolder('data');
     const [name] = await readdir(path.join(folder, 'archive'));
     const file = path.join(folder, 'archive', name!);
     const bytes = await readFile(file);
@@ -220,12 +215,10 @@ describe('the audit of a data folder', () => {
     // Rename the archive file as a restarted kiosk would: a closed file is named after its range of slots.
     await rm(file);
     await writeFile(path.join(folder, 'archive', `${'1'.padStart(12, '0')}-${String(LAST_SLOT).padStart(12, '0')}.db`), bytes);
-    expect((await auditOne(folder, null)).problems).toEqual([
+    expect((await auditOne(folder)).problems).toEqual([
       expect.stringMatching(/the file .* is damaged or was changed at slot 3\d: a running kiosk fetches it again/),
     ]);
-    const incompleteFolder = path.join(root, 'late');
-    await writeDataFolder(incompleteFolder, entries.slice(30));
-    expect((await auditOne(incompleteFolder, null)).problems).toEqual([
+    expect((await auditFolder(entries.slice(30))).problems).toEqual([
       expect.stringMatching(/the history up to slot 30 is not complete yet/),
     ]);
   });
@@ -241,7 +234,7 @@ describe('a backup file', () => {
       totals: { slots: LAST_SLOT },
     });
     const text = gunzipSync(await readFile(file)).toString();
-    const tamperedFile = path.join(root, 'other.export');
+    const tamperedFile = tempPath('other.export');
     for (let offset = 0; offset < text.length; offset += 997) {
       const letter = text[offset] === '1' ? '2' : '1';
       await writeFile(tamperedFile, gzipSync(text.slice(0, offset) + letter + text.slice(offset + 1)));
@@ -255,9 +248,9 @@ describe('a backup file', () => {
   });
 
   it('is not verified if it is unsigned, signed with another key, of another site, or unchecked', async () => {
-    const findProblems = async (file: string, site: Anchor | null) => (await auditOne(file, site)).problems;
+    const findProblems = async (file: string, anchor: Anchor) => (await auditOne(file, anchor)).problems;
     const file = await writeBackup('season.export');
-    expect(await findProblems(file, null)).toEqual([
+    expect(await findProblems(file, NO_ANCHOR)).toEqual([
       expect.stringMatching(/^nothing shows that its signer.*--site FILE, or --fingerprint/),
     ]);
     expect(await findProblems(await writeBackup('plain.export', null), SITE)).toEqual([expect.stringContaining('it is not signed')]);
@@ -273,7 +266,7 @@ describe('a backup file', () => {
   it('is reported if it is cut short or not a backup', async () => {
     const file = await writeBackup('season.export');
     const bytes = await readFile(file);
-    const truncatedFile = path.join(root, 'cut.export');
+    const truncatedFile = tempPath('cut.export');
     for (const length of [0, 1, 20, bytes.length >> 1, bytes.length - 1]) {
       await writeFile(truncatedFile, bytes.subarray(0, length));
       const openResult = await openSource(truncatedFile);
@@ -331,7 +324,7 @@ describe('the signer of a backup', () => {
 describe('the last line of a backup', () => {
   it('has a signature over site, length and last hash, in a format that never changes', async () => {
     const lines = await readExportLines();
-    const file = path.join(root, 'said.export');
+    const file = tempPath('said.export');
     const findProblems = async (change: { uid?: string; slots?: number; hash?: string }) => {
       const digest = hashText(`${lines.slice(0, -1).join('\n')}\n`);
       const { uid, slots, hash } = { uid: UID, slots: LAST_SLOT, hash: tickets.hash, ...change };
@@ -349,10 +342,10 @@ describe('the last line of a backup', () => {
   it('is never written for an invalid history', async () => {
     const before = await readFile(await writeBackup('season.export'));
     const forgedEntries = Readable.from(forge(lowerTotal, 33, true));
-    const file = path.join(root, 'season.export');
+    const file = tempPath('season.export');
     await expect(writeBackupFile(file, HEAD, forgedEntries, KEYS.signing)).rejects.toThrow(/^slot 33: /);
     expect(await readFile(file)).toEqual(before);
-    expect(await readdir(root)).toEqual(['season.export']);
+    expect(await readdir(tempPath())).toEqual(['season.export']);
   });
 });
 
@@ -360,34 +353,30 @@ describe('npm run audit', () => {
   const run = (...args: string[]) => cli('audit', ...args);
 
   it('prints text or JSON, and returns an exit status', async () => {
-    const folder = path.join(root, 'data');
-    await writeDataFolder(folder, entries);
+    const folder = await writeFolder('data');
     expect(await run(folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('THE HISTORY IS VERIFIED') });
     expect(JSON.parse((await run(folder, '--json')).stdout)).toMatchObject({ finding: null, totals: { slots: LAST_SLOT } });
-    const forgedFolder = path.join(root, 'forged');
-    await writeDataFolder(forgedFolder, forge(lowerTotal, 33, false));
+    const forgedFolder = await writeFolder('forged', forge(lowerTotal, 33, false));
     expect(await run(forgedFolder)).toMatchObject({
       status: 1,
       stdout: expect.stringMatching(/slot 33.*\n {4}33 {2}1\.0\.1 .*buy 2 match/),
     });
-    const rewrittenFolder = path.join(root, 'rewritten');
-    await writeDataFolder(rewrittenFolder, forge(changeClerk, 33, true), tickets);
+    const rewrittenFolder = await writeFolder('rewritten', forge(changeClerk, 33, true), tickets);
     expect(await run(rewrittenFolder)).toMatchObject({
       status: 1,
       stdout: expect.stringMatching(/NOT VERIFIED: .*THE HISTORY IS NOT VERIFIED/s),
     });
     expect(await run()).toMatchObject({ status: 2 });
-    expect(await run(path.join(root, 'nothing'))).toMatchObject({
+    expect(await run(tempPath('nothing'))).toMatchObject({
       status: 2,
       stderr: expect.stringContaining("can't read"),
     });
-    expect(await run(root)).toMatchObject({ status: 2, stderr: expect.stringContaining("is not a kiosk's data folder") });
+    expect(await run(tempPath())).toMatchObject({ status: 2, stderr: expect.stringContaining("is not a kiosk's data folder") });
     expect(await run('--fast')).toMatchObject({ status: 2 });
   });
 
   it('changes nothing in the folder', async () => {
-    const folder = path.join(root, 'data');
-    await writeDataFolder(folder, entries, tickets);
+    const folder = await writeFolder('data', entries, tickets);
     const readFiles = async () => {
       const files = (await readdir(folder, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
       return Promise.all(
@@ -397,8 +386,5 @@ describe('npm run audit', () => {
     const before = await readFiles();
     expect((await run(folder)).status).toBe(0);
     expect(await readFiles()).toEqual(before);
-    let count = 0;
-    for await (const _ of readArchive(folder)) count += 1;
-    expect(count).toBe(LAST_SLOT);
   });
 });

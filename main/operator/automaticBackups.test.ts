@@ -1,8 +1,7 @@
-import { mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import os from 'node:os';
-import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { appError, localized } from '../../shared/i18n/messages';
+import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { AppError, appError, localized } from '../../shared/i18n/messages';
+import { tempPath } from '../../shared/testing/folder';
 import { cli } from '../cli/testing/run';
 import { refused } from '../site/load';
 import { AutomaticBackups, createJobRunner, type JobRunner, START_DELAY_MS } from './automaticBackups';
@@ -12,47 +11,40 @@ import { BACKUP_JOBS } from './backupJobs';
 import { selectSurplus } from './backupRecord';
 import { isEmptyMountPoint, listDrives } from './drives';
 import { isSealed } from './sealedFile';
-import { createSoldSite } from './testing/sold';
+import { createSoldSite, useCheapKeyDerivation } from './testing/sold';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 
-let root: string;
 let siteFile: string;
 let closedShifts: number | null;
 let isOnline: boolean;
-const inRoot = (...names: string[]) => path.join(root, ...names);
-const listStick = async () => (await readdir(inRoot('stick', BACKUPS_FOLDER))).sort();
+const listStick = async () => (await readdir(tempPath('stick', BACKUPS_FOLDER))).sort();
 
 beforeEach(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-automatic-'));
-  siteFile = await createSoldSite(inRoot('site'), inRoot('data'));
-  await mkdir(inRoot('stick'));
+  siteFile = await createSoldSite(tempPath('site'), tempPath('data'));
+  await mkdir(tempPath('stick'));
+  useCheapKeyDerivation();
   closedShifts = 0;
   isOnline = true;
   vi.useFakeTimers({ toFake: ['Date', 'performance'], now: Date.UTC(2027, 0, 1) });
 });
-afterEach(async () => {
-  vi.useRealTimers();
-  vi.restoreAllMocks();
-  await rm(root, { recursive: true, force: true });
-});
 
 const runHere: JobRunner = async (name, argument) => {
   const result = await BACKUP_JOBS[name](argument as never);
-  if (!result.ok) throw appError(result.said.code as 'unexpected', ...(result.said.values as [string]));
+  if (!result.ok) throw new AppError(result.said);
   return result.value as never;
 };
 
 function start(runJob = runHere) {
-  const deps = { siteFile, kiosk: 1, dataFolder: inRoot('data'), runJob, flush: async () => {}, onChange() {}, log() {} };
+  const deps = { siteFile, kiosk: 1, dataFolder: tempPath('data'), runJob, flush: async () => {}, onChange() {}, log() {} };
   return new AutomaticBackups({ ...deps, countClosedShifts: () => closedShifts, isOnline: () => isOnline });
 }
 
 async function startOnStick(runJob = runHere) {
   const backups = start(runJob);
-  await backups.choose(inRoot('stick'));
+  await backups.choose(tempPath('stick'));
   await backups.backUp();
   return backups;
 }
@@ -68,21 +60,14 @@ async function attemptsAfter(backups: AutomaticBackups, ms: number): Promise<boo
 
 describe('an automatic backup', () => {
   it('is made when a target is chosen, after a closed shift, daily, and after the kiosk was off', async () => {
-    const pretend = (async (_name, order) => ({
-      made: { ok: true, value: { file: `${Date.now()}`, at: Date.now() } },
-      removed: [],
-      order,
-    })) as JobRunner;
+    const pretend = (async () => ({ made: { ok: true, value: { file: `${Date.now()}`, at: Date.now() } }, removed: [] })) as JobRunner;
     expect(await attemptsAfter(start(pretend), DAY_MS)).toBe(false);
     const backups = await startOnStick(pretend);
-    expect(backups.state).toEqual({ target: inRoot('stick'), lastGoodAt: Date.now(), error: null, isRunning: false });
+    expect(backups.state).toEqual({ target: tempPath('stick'), lastGoodAt: Date.now(), error: null, isRunning: false });
     expect(await attemptsAfter(backups, HOUR_MS)).toBe(false);
     closedShifts = 1;
-    expect([await attemptsAfter(backups, 1), await attemptsAfter(backups, DAY_MS - 1), await attemptsAfter(backups, 1)]).toEqual([
-      true,
-      false,
-      true,
-    ]);
+    expect(await attemptsAfter(backups, 1)).toBe(true);
+    expect([await attemptsAfter(backups, DAY_MS - 1), await attemptsAfter(backups, 1)]).toEqual([false, true]);
     expect(await attemptsAfter(start(pretend), START_DELAY_MS)).toBe(false);
     closedShifts = 2;
     const restarted = start(pretend);
@@ -102,7 +87,7 @@ describe('an automatic backup', () => {
   it('is encrypted with the backup code, and replaces only its own old files', async () => {
     const backups = await startOnStick();
     const [first] = await listStick();
-    const file = inRoot('stick', BACKUPS_FOLDER, first!);
+    const file = tempPath('stick', BACKUPS_FOLDER, first!);
     expect(await isSealed(file)).toBe(true);
     expect(await cli('audit', file, '--site', siteFile)).toMatchObject({ status: 0 });
     const foreignFiles = [
@@ -111,7 +96,7 @@ describe('an automatic backup', () => {
       'one-2027-01-01T00-00-00-000Z-kiosk-2.backup.new',
       'one-north-2027-01-01T00-00-00-000Z-kiosk-1.backup.new',
     ];
-    for (const name of [...foreignFiles, `${first}.new`]) await writeFile(inRoot('stick', BACKUPS_FOLDER, name), 'x');
+    for (const name of [...foreignFiles, `${first}.new`]) await writeFile(tempPath('stick', BACKUPS_FOLDER, name), 'x');
     closedShifts = 1;
     await attemptsAfter(backups, HOUR_MS);
     for (let day = 0; day < 3; day += 1) await attemptsAfter(backups, DAY_MS);
@@ -122,15 +107,15 @@ describe('an automatic backup', () => {
   it('does not go to the mount point of an unplugged stick, and follows when the stick returns', async () => {
     const backups = await startOnStick();
     const { lastGoodAt } = backups.state;
-    await rename(inRoot('stick'), inRoot('pocket'));
-    await mkdir(inRoot('stick'));
+    await rename(tempPath('stick'), tempPath('pocket'));
+    await mkdir(tempPath('stick'));
     await attemptsAfter(backups, DAY_MS);
     expect(backups.state).toMatchObject({ lastGoodAt, error: { code: 'backup_target_missing' } });
-    expect(await readdir(inRoot('stick'))).toEqual([]);
-    expect([await listDrives([root]), await isEmptyMountPoint(inRoot('stick'), [root])]).toEqual([[], true]);
-    await rm(inRoot('stick'), { recursive: true });
-    await expect(backups.choose(inRoot('stick'))).rejects.toMatchObject({ said: { code: 'backup_folder_unknown' } });
-    await rename(inRoot('pocket'), inRoot('stick'));
+    expect(await readdir(tempPath('stick'))).toEqual([]);
+    expect([await listDrives([tempPath()]), await isEmptyMountPoint(tempPath('stick'), [tempPath()])]).toEqual([[], true]);
+    await rm(tempPath('stick'), { recursive: true });
+    await expect(backups.choose(tempPath('stick'))).rejects.toMatchObject({ said: { code: 'backup_folder_unknown' } });
+    await rename(tempPath('pocket'), tempPath('stick'));
     expect([await attemptsAfter(backups, 1), await attemptsAfter(backups, MINUTE_MS)]).toEqual([false, true]);
     expect(backups.state).toMatchObject({ lastGoodAt: Date.now(), error: null });
   });
@@ -184,7 +169,7 @@ describe('an automatic backup', () => {
     await expect(hang('drives', null, 100)).rejects.toMatchObject({ said: { code: 'backup_target_silent' } });
     await expect(runScript('process.exit(7)')('drives', null, MINUTE_MS)).rejects.toMatchObject({ said: localized('backup_crashed', '7') });
     const backups = start((name, ...rest) => (name === 'prepare' ? runHere : hang)(name, ...rest));
-    await backups.choose(inRoot('stick'));
+    await backups.choose(tempPath('stick'));
     await backups.abort();
     expect(backups.state).toMatchObject({ isRunning: false, error: null });
   });

@@ -1,74 +1,61 @@
-import { mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import os from 'node:os';
-import path from 'node:path';
+import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
+import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { cli, failure } from '../cli/testing/run';
-import { highWaterMarkFolder } from '../site/folders';
-import { siteFileIn } from '../site/load';
-import { Store } from '../storage';
 import { Ledger, Tickets } from '../tickets';
 import { checkLedger } from './doctor/checks';
-import { applyCommands, makeHistory, UID, writeDataFolder, writeOfflineFolder } from './testing/sold';
+import { applyCommands, createTestSite, makeHistory, openStore, UID, writeDataFolder, writeOfflineFolder } from './testing/sold';
 
 const LAST_SLOT = 60;
 
-let root: string;
 let siteFile: string;
 beforeEach(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-backup-'));
-  const folder = path.join(root, 'site');
-  await cli('site', 'create', folder, '--site', 'one', '--kiosks', '1');
-  siteFile = siteFileIn(folder);
-  await writeFile(siteFile, JSON.stringify({ ...JSON.parse(await readFile(siteFile, 'utf8')), uid: UID }));
+  siteFile = await createTestSite(tempPath('site'));
 });
-afterEach(() => rm(root, { recursive: true, force: true }));
 
-const inRoot = (name: string) => path.join(root, name);
-const backup = (data = 'data') => cli('backup', '1', inRoot('backup'), '--site', siteFile, '--data', inRoot(data));
+const backup = (data = 'data') => cli('backup', '1', tempPath('backup'), '--site', siteFile, '--data', tempPath(data));
 const restore = (source: string, ...extraArgs: string[]) =>
-  cli('restore', inRoot(source), '1', '--site', siteFile, '--data', inRoot('restored'), ...extraArgs);
-const openStore = (name: string, rejoin = false) =>
-  Store.open({ folder: inRoot(name), marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID, rejoin });
+  cli('restore', tempPath(source), '1', '--site', siteFile, '--data', tempPath('restored'), ...extraArgs);
 
 describe('a backup', () => {
   const { entries, tickets } = makeHistory(LAST_SLOT);
 
   it('of a data folder is complete, signed, verified, and readable only by its owner', async () => {
-    await writeDataFolder(inRoot('data'), entries, tickets);
+    await writeDataFolder(tempPath('data'), entries, tickets);
     expect(await backup()).toMatchObject({
       status: 0,
       stdout: expect.stringContaining(`slots 1 to ${LAST_SLOT}, hash ${tickets.hash}`),
       stderr: expect.stringMatching(/^it is not encrypted/),
     });
-    expectMode(await stat(inRoot('backup')), 0o600);
-    expect(await cli('audit', inRoot('backup'), '--site', siteFile)).toMatchObject({
+    expectMode(await stat(tempPath('backup')), 0o600);
+    expect(await cli('audit', tempPath('backup'), '--site', siteFile)).toMatchObject({
       status: 0,
       stdout: expect.stringContaining('signed by the site'),
     });
   });
 
   it('is refused for another site’s folder and for one that is no kiosk’s, and never restored into a folder with data', async () => {
-    await writeDataFolder(inRoot('data'), entries);
-    expect(await cli('restore', inRoot('data'), '1', '--site', siteFile, '--data', inRoot('data'), '--nothing-since')).toMatchObject(
+    await writeDataFolder(tempPath('data'), entries);
+    expect(await cli('restore', tempPath('data'), '1', '--site', siteFile, '--data', tempPath('data'), '--nothing-since')).toMatchObject(
       failure('already has data'),
     );
     expect(await backup('nowhere')).toMatchObject(failure("is not a kiosk's data folder"));
     await writeFile(siteFile, JSON.stringify({ ...JSON.parse(await readFile(siteFile, 'utf8')), uid: `${UID}x` }));
     expect(await backup()).toMatchObject(failure('belongs to kiosk 1 of the site with uid'));
-    expect((await readdir(root)).sort()).toEqual(['data', 'site']);
+    expect((await readdir(tempPath())).sort()).toEqual(['data', 'site']);
   });
 
   it('restores a kiosk whose next ballot is higher than all in the log', async () => {
     const laterBallot = { round: 41, priority: 9, kiosk: 9, incarnation: 'ffffffffffffffff' };
     await writeDataFolder(
-      inRoot('data'),
+      tempPath('data'),
       entries.map((entry) => (entry.slot === 30 ? { ...entry, ballot: laterBallot } : entry)),
     );
     expect(await restore('data', '--nothing-since')).toMatchObject({ status: 0 });
-    const store = await openStore('restored');
+    const store = await openStore(tempPath('restored'));
     const { snapshot, promised, records } = store.takeState();
     await store.close();
     // If the restore was killed half-way, this kiosk must not bootstrap a new site together with kiosks that have empty folders.
@@ -88,11 +75,11 @@ describe('a backup', () => {
       { ...scan, number: 1 },
       { ...scan, number: 2, manual: true },
     ]);
-    await writeDataFolder(inRoot('data'), history.entries, history.tickets);
+    await writeDataFolder(tempPath('data'), history.entries, history.tickets);
     expect([await backup(), await restore('backup', '--nothing-since')]).toMatchObject([{ status: 0 }, { status: 0 }]);
-    const sources = ['data', 'backup', 'restored'].map(inRoot);
+    const sources = ['data', 'backup', 'restored'].map((name) => tempPath(name));
     expect(await cli('audit', ...sources, '--site', siteFile)).toMatchObject({ status: 0 });
-    const store = await openStore('restored');
+    const store = await openStore(tempPath('restored'));
     await store.close();
     const restored = new Tickets(store.takeState().snapshot);
     const ledger = new Ledger(() => restored, []);
@@ -105,13 +92,13 @@ describe('a backup', () => {
   });
 
   it('is not restored before the operator has said, for each event with tickets left, what was sold since', async () => {
-    await writeDataFolder(inRoot('data'), entries);
+    await writeDataFolder(tempPath('data'), entries);
     const refusal = await restore('data');
     expect(refusal).toMatchObject(failure('would be sold AGAIN'));
     const events = [...refusal.stderr.matchAll(/--sold-up-to (\S+?)=/g)].map(([, event]) => event!);
     expect(events.length).toBeGreaterThan(0);
     expect(await restore('data', '--sold-up-to', 'nothing=1')).toMatchObject(failure('there is no event "nothing"'));
-    expect((await readdir(root)).sort()).toEqual(['data', 'site']);
+    expect((await readdir(tempPath())).sort()).toEqual(['data', 'site']);
     const soldUpToArgs = events.flatMap((event) => ['--sold-up-to', `${event}=1`]);
     expect(await restore('data', ...soldUpToArgs)).toMatchObject({ status: 0 });
   });
@@ -121,7 +108,7 @@ describe('a backup', () => {
     ['has lost its beginning', (slot: number) => slot > 10, /history up to slot 10 is still being fetched/],
   ])('of a history that %s is not written', async (_what, keepSlot, pattern) => {
     await writeDataFolder(
-      inRoot('data'),
+      tempPath('data'),
       entries.filter(({ slot }) => keepSlot(slot)),
       tickets,
     );
@@ -129,7 +116,7 @@ describe('a backup', () => {
     // The incomplete data folder can't be restored either.
     const restoreRun = await restore('data', '--nothing-since');
     expect(restoreRun).toMatchObject(failure('nothing was restored, because the backup is not verified'));
-    expect((await readdir(root)).sort()).toEqual(['data', 'site']);
+    expect((await readdir(tempPath())).sort()).toEqual(['data', 'site']);
   });
 });
 
@@ -138,10 +125,10 @@ describe('offline sales', () => {
   const FULL_AUDIT = { problems: [], finding: null, totals: { sales: 30, taken: 36_000, events: [{ sold: 30 }] } };
 
   it.each([0, 2, 30])('count once in the audit of a folder and of its backup, when %i of 30 are reported', async (reportedCount) => {
-    await writeOfflineFolder(inRoot('data'), 30, reportedCount);
+    await writeOfflineFolder(tempPath('data'), 30, reportedCount);
     expect(await backup()).toMatchObject({ status: 0 });
     for (const source of ['data', 'backup'])
-      expect(await runAudit(inRoot(source))).toMatchObject({ ...FULL_AUDIT, offline: 30 - reportedCount });
+      expect(await runAudit(tempPath(source))).toMatchObject({ ...FULL_AUDIT, offline: 30 - reportedCount });
   });
 
   it.each([
@@ -149,37 +136,37 @@ describe('offline sales', () => {
     ['backup', '--sold-up-to=match=35'],
     ['data', '--nothing-since'],
   ])('are restored with their prints from %s, %s', async (source, option) => {
-    await writeOfflineFolder(inRoot('data'), 30, 2);
+    await writeOfflineFolder(tempPath('data'), 30, 2);
     await backup();
     expect(await restore(source, option)).toMatchObject({ status: 0 });
-    expect(await runAudit(inRoot('restored'))).toMatchObject({ ...FULL_AUDIT, offline: 0 });
-    const store = await openStore('restored');
+    expect(await runAudit(tempPath('restored'))).toMatchObject({ ...FULL_AUDIT, offline: 0 });
+    const store = await openStore(tempPath('restored'));
     await store.close();
     expect(new Tickets(store.takeState().snapshot).sales.find('2.1030')).toMatchObject({ claims: [2], confirmed: [true], receipts: 1 });
   });
 
   it('are found in a ledger that was set aside', async () => {
-    const entries = await writeOfflineFolder(inRoot('data'), 30, 2);
-    const store = await openStore('data', true);
+    const entries = await writeOfflineFolder(tempPath('data'), 30, 2);
+    const store = await openStore(tempPath('data'), true);
     await store.archive.append(entries);
     await store.close();
-    expect(await runAudit(inRoot('data'))).toMatchObject(FULL_AUDIT);
+    expect(await runAudit(tempPath('data'))).toMatchObject(FULL_AUDIT);
   });
 
   it('cannot be changed in a backup', async () => {
-    await writeOfflineFolder(inRoot('data'), 5, 0);
+    await writeOfflineFolder(tempPath('data'), 5, 0);
     await backup();
-    await writeFile(inRoot('backup'), gzipSync(String(gunzipSync(await readFile(inRoot('backup')))).replace('offline-5', 'offline-6')));
-    expect(await runAudit(inRoot('backup'))).toMatchObject({ problems: ['the file was changed after it was written'] });
+    await writeFile(tempPath('backup'), gzipSync(String(gunzipSync(await readFile(tempPath('backup')))).replace('offline-5', 'offline-6')));
+    expect(await runAudit(tempPath('backup'))).toMatchObject({ problems: ['the file was changed after it was written'] });
   });
 
   it('in a damaged ledger fail the audit, the backup and the doctor', async () => {
-    await writeOfflineFolder(inRoot('data'), 5, 0);
-    expect(await checkLedger(inRoot('data'), UID)).toMatchObject({ state: 'good' });
-    await writeFile(inRoot('data/ledger.db'), (await readFile(inRoot('data/ledger.db'), 'utf8')).replace('offline-2', 'offline-7'));
+    await writeOfflineFolder(tempPath('data'), 5, 0);
+    expect(await checkLedger(tempPath('data'), UID)).toMatchObject({ state: 'good' });
+    await writeFile(tempPath('data/ledger.db'), (await readFile(tempPath('data/ledger.db'), 'utf8')).replace('offline-2', 'offline-7'));
     const damageMessage = expect.stringContaining('ledger.db is damaged');
-    expect(await runAudit(inRoot('data'))).toMatchObject({ problems: [damageMessage] });
+    expect(await runAudit(tempPath('data'))).toMatchObject({ problems: [damageMessage] });
     expect(await backup()).toMatchObject({ status: 1, stderr: damageMessage });
-    expect(await checkLedger(inRoot('data'), UID)).toMatchObject({ state: 'bad', what: damageMessage });
+    expect(await checkLedger(tempPath('data'), UID)).toMatchObject({ state: 'bad', what: damageMessage });
   });
 });

@@ -1,8 +1,8 @@
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { listPinnedEnrolments } from '../../shared/domain/site';
+import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { cli, failure } from '../cli/testing/run';
 import { unpackReleaseData } from '../kiosk/testing/keptRelease';
@@ -19,23 +19,19 @@ import { Tickets } from '../tickets';
 import { writeBackup } from './backup';
 import { findBackups } from './findBackups';
 import { inspectBackup, restoreAsNewSite } from './newSite';
-import { createSoldSite, UID } from './testing/sold';
+import { createSoldSite, createTestSite, UID, useCheapKeyDerivation } from './testing/sold';
 
 const SELF = { host: 'new-machine', port: 7401 };
 const NOTHING_SINCE = new Map<string, number>();
 
-let root: string;
-const inRoot = (...names: string[]) => path.join(root, ...names);
 beforeEach(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-new-site-'));
-  await mkdir(inRoot('media/STICK'), { recursive: true });
+  await mkdir(tempPath('media/STICK'), { recursive: true });
 });
-afterEach(() => rm(root, { recursive: true, force: true }));
 
 /** Backs up a kiosk of the site in `folder` to the stick, and returns what its recovery sheet says. */
 async function backUp(folder: string, kiosk: number, name: string) {
   const location = unwrap(await locateKiosk(kiosk, { site: siteFileIn(folder), data: path.join(folder, `kiosk-${kiosk}`) }));
-  const file = inRoot('media/STICK', name);
+  const file = tempPath('media/STICK', name);
   const code = unwrap(readKeys(folder, kiosk)).backupCode;
   unwrap(await writeBackup(location, file, code));
   return { file, code, fingerprint: formatFingerprint(location.site.uid, listPinnedEnrolments(location.site)[0]!) };
@@ -43,8 +39,8 @@ async function backUp(folder: string, kiosk: number, name: string) {
 
 async function restoreIn(home: string, backup: string, code: string | null, soldUpTo = NOTHING_SINCE) {
   const inspected = unwrap(await inspectBackup(backup, code));
-  const files = unwrap(await restoreAsNewSite(inspected, { self: SELF, soldUpTo, home: inRoot(home) }));
-  const folder = inRoot(home, files.site.site);
+  const files = unwrap(await restoreAsNewSite(inspected, { self: SELF, soldUpTo, home: tempPath(home) }));
+  const folder = tempPath(home, files.site.site);
   await writeKioskFiles(folder, files);
   return { ...files, folder, summary: inspected.summary };
 }
@@ -52,8 +48,9 @@ async function restoreIn(home: string, backup: string, code: string | null, sold
 describe('a site whose keys are lost', () => {
   let sheet: Awaited<ReturnType<typeof backUp>>;
   beforeEach(async () => {
-    await createSoldSite(inRoot('old/one'), inRoot('old/one/kiosk-1'));
-    sheet = await backUp(inRoot('old/one'), 1, 'first.backup');
+    useCheapKeyDerivation();
+    await createSoldSite(tempPath('old/one'), tempPath('old/one/kiosk-1'));
+    sheet = await backUp(tempPath('old/one'), 1, 'first.backup');
   });
 
   it('is restored as a new root, whose own backups restore again', async () => {
@@ -76,27 +73,27 @@ describe('a site whose keys are lost', () => {
   });
 
   it('shows no signer for a data folder, which anybody could have written', async () => {
-    expect(unwrap(await inspectBackup(inRoot('old/one/kiosk-1'), null)).summary).toMatchObject({ fingerprint: null, chain: [] });
+    expect(unwrap(await inspectBackup(tempPath('old/one/kiosk-1'), null)).summary).toMatchObject({ fingerprint: null, chain: [] });
   });
 
   it('is not restored with a wrong code, or from a damaged file', async () => {
     expect(await inspectBackup(sheet.file, 'WRONG')).toMatchObject({ said: { code: 'backup_code_wrong' } });
-    expect(await inspectBackup(inRoot('old/one/site.json'), null)).toMatchObject({ said: { code: 'backup_unreadable' } });
-    const [archive] = await readdir(inRoot('old/one/kiosk-1/archive'));
-    const file = inRoot('old/one/kiosk-1/archive', archive!);
+    expect(await inspectBackup(tempPath('old/one/site.json'), null)).toMatchObject({ said: { code: 'backup_unreadable' } });
+    const [archive] = await readdir(tempPath('old/one/kiosk-1/archive'));
+    const file = tempPath('old/one/kiosk-1/archive', archive!);
     await writeFile(file, (await readFile(file, 'latin1')).replace('adult', 'adolt'), 'latin1');
-    expect(await inspectBackup(inRoot('old/one/kiosk-1'), null)).toMatchObject({ said: { code: 'backup_not_verified' } });
+    expect(await inspectBackup(tempPath('old/one/kiosk-1'), null)).toMatchObject({ said: { code: 'backup_not_verified' } });
   });
 
   it('is found on sticks and in old folders, but not in what an interrupted restore has left', async () => {
     const inspected = unwrap(await inspectBackup(sheet.file, sheet.code));
     const contents = await readFile(sheet.file);
     const changed = { ...inspected, audit: { ...inspected.audit, totals: { ...inspected.audit.totals, hash: 'another' } } };
-    const options = { self: SELF, soldUpTo: NOTHING_SINCE, home: inRoot('old') };
+    const options = { self: SELF, soldUpTo: NOTHING_SINCE, home: tempPath('old') };
     expect(await restoreAsNewSite(changed, options)).toMatchObject({ said: { code: 'restore_failed' } });
-    expect(await inspectBackup(inRoot('old/one/kiosk-3'), null)).toMatchObject({ ok: false });
-    await writeFile(inRoot('media/STICK/._first.backup'), 'the attributes that macOS has added');
-    expect(await findBackups(inRoot('old'), [inRoot('media')])).toMatchObject([
+    expect(await inspectBackup(tempPath('old/one/kiosk-3'), null)).toMatchObject({ ok: false });
+    await writeFile(tempPath('media/STICK/._first.backup'), 'the attributes that macOS has added');
+    expect(await findBackups(tempPath('old'), [tempPath('media')])).toMatchObject([
       { name: 'first.backup', drive: 'STICK', isEncrypted: true },
       { name: path.join('one', 'kiosk-1'), drive: null, isEncrypted: false },
     ]);
@@ -105,37 +102,40 @@ describe('a site whose keys are lost', () => {
   });
 
   it('is restored from the data that a rejoin has set aside', async () => {
-    const aside = await quarantine(inRoot('old/one/kiosk-1'));
-    expect(await findBackups(inRoot('old'), [])).toMatchObject([{ path: aside, name: path.join('one', 'kiosk-1', 'aside', '1') }]);
+    const aside = await quarantine(tempPath('old/one/kiosk-1'));
+    expect(await findBackups(tempPath('old'), [])).toMatchObject([{ path: aside, name: path.join('one', 'kiosk-1', 'aside', '1') }]);
     expect(await restoreIn('a', aside, null)).toMatchObject({ site: { site: 'one' }, keyring: { lost: [1, 2] } });
   });
 
   it('is restored from the command line only with its fingerprint, and under an unused number', async () => {
-    await writeFile(inRoot('code'), sheet.code);
-    const paths = ['--site', inRoot('new/site.json'), '--data', inRoot('new/data'), '--code-file', inRoot('code')];
+    await writeFile(tempPath('code'), sheet.code);
+    const paths = ['--site', tempPath('new/site.json'), '--data', tempPath('new/data'), '--code-file', tempPath('code')];
     const restore = (...args: string[]) => cli('restore', sheet.file, ...args, '--nothing-since', ...paths);
     expect(await restore('3')).toMatchObject(failure('--fingerprint'));
     expect(await restore('3', '--fingerprint', 'AAAA')).toMatchObject(failure('its fingerprint is not AAAA'));
     expect(await restore('2', '--fingerprint', sheet.fingerprint)).toMatchObject(failure('restore as kiosk 3'));
     expect(await restore('3', '--fingerprint', sheet.fingerprint)).toMatchObject({ status: 0 });
-    expect(await cli('audit', sheet.file, '--site', inRoot('new/site.json'), '--code-file', inRoot('code'))).toMatchObject({ status: 0 });
+    expect(await cli('audit', sheet.file, '--site', tempPath('new/site.json'), '--code-file', tempPath('code'))).toMatchObject({
+      status: 0,
+    });
   });
 });
 
 describe('the data of version 0.1.0', () => {
   it.each([true, false])('become a new site in which printed tickets stay valid; old site folder at hand: %s', async (hasSiteFolder) => {
-    const { uid, key, said } = await unpackReleaseData(inRoot('old'), '0.1.0');
-    const siteFile = inRoot('site/site.json');
+    useCheapKeyDerivation();
+    const { uid, key, said } = await unpackReleaseData(tempPath('old'), '0.1.0');
+    const siteFile = tempPath('site/site.json');
     if (hasSiteFolder) {
-      const { kiosks, ...site } = unwrap(await loadSite(await createSoldSite(inRoot('template'), inRoot('template/data'))));
-      await mkdir(inRoot('site'));
+      const { kiosks, ...site } = unwrap(await loadSite(await createTestSite(tempPath('template'))));
+      await mkdir(tempPath('site'));
       await writeFile(siteFile, JSON.stringify({ ...site, uid, revoked: ['AB'], kiosks: kiosks.map(({ keys: _, ...spec }) => spec) }));
-      await writeFile(inRoot('site/tickets.pub'), key!);
+      await writeFile(tempPath('site/tickets.pub'), key!);
     }
-    const paths = ['--site', siteFile, '--data', inRoot('site/kiosk-1')];
-    expect(await cli('restore', inRoot('old/k2'), '1', '--nothing-since', ...paths)).toMatchObject({ status: 0 });
+    const paths = ['--site', siteFile, '--data', tempPath('site/kiosk-1')];
+    expect(await cli('restore', tempPath('old/k2'), '1', '--nothing-since', ...paths)).toMatchObject({ status: 0 });
     // The old keys, or the knowledge that they are gone, must also survive the next restore.
-    const { file, code } = await backUp(inRoot('site'), 1, 'later.backup');
+    const { file, code } = await backUp(tempPath('site'), 1, 'later.backup');
     const { site, keyring: saved, folder, kiosk } = await restoreIn('next', file, code);
     expect(site.oldTicketKeys).toHaveLength(hasSiteFolder ? 1 : 0);
     const files = { site, keyring: new Keyring(uid, listPinnedEnrolments(site), saved) };
@@ -149,7 +149,7 @@ describe('the data of version 0.1.0', () => {
 });
 
 describe('a backup that version 0.1.0 has written', () => {
-  const file = () => inRoot('media/STICK/old.backup');
+  const file = () => tempPath('media/STICK/old.backup');
   beforeEach(() => writeFile(file(), oldBackup.backup, 'base64'));
 
   async function expectTicketValid(folder: string, kiosk: number): Promise<void> {
@@ -160,20 +160,20 @@ describe('a backup that version 0.1.0 has written', () => {
   }
 
   it('is restored on a new machine, where its printed tickets stay valid', async () => {
-    expect(await findBackups(inRoot('new'), [inRoot('media')])).toMatchObject([{ path: file(), isEncrypted: true }]);
+    expect(await findBackups(tempPath('new'), [tempPath('media')])).toMatchObject([{ path: file(), isEncrypted: true }]);
     const { summary, folder, kiosk } = await restoreIn('new', file(), oldBackup.code);
     expect(summary).toMatchObject({ site: 'old', sales: 1, fingerprint: null });
     await expectTicketValid(folder, kiosk);
   });
 
   it("is audited and restored with the old site's folder, whose key has signed it", async () => {
-    await mkdir(inRoot('site'));
-    await writeFile(inRoot('site/site.json'), JSON.stringify(oldBackup.site));
-    await writeFile(inRoot('site/tickets.pub'), oldBackup.ticketKey);
-    await writeFile(inRoot('code'), oldBackup.code);
-    const args = ['--code-file', inRoot('code'), '--site', inRoot('site/site.json')];
+    await mkdir(tempPath('site'));
+    await writeFile(tempPath('site/site.json'), JSON.stringify(oldBackup.site));
+    await writeFile(tempPath('site/tickets.pub'), oldBackup.ticketKey);
+    await writeFile(tempPath('code'), oldBackup.code);
+    const args = ['--code-file', tempPath('code'), '--site', tempPath('site/site.json')];
     expect(await cli('audit', file(), ...args)).toMatchObject({ status: 0, stdout: expect.stringContaining('a key of version 0.1.0') });
-    expect(await cli('restore', file(), '1', '--nothing-since', ...args, '--data', inRoot('site/kiosk-1'))).toMatchObject({ status: 0 });
-    await expectTicketValid(inRoot('site'), 1);
+    expect(await cli('restore', file(), '1', '--nothing-since', ...args, '--data', tempPath('site/kiosk-1'))).toMatchObject({ status: 0 });
+    await expectTicketValid(tempPath('site'), 1);
   });
 });

@@ -1,39 +1,28 @@
 import { execFileSync } from 'node:child_process';
-import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { cp, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { cli } from '../cli/testing/run';
-import { highWaterMarkFolder } from '../site/folders';
-import { Store } from '../storage';
-import { makeHistory, UID, writeDataFolder } from './testing/sold';
+import { createTestSite, makeHistory, openStore, writeDataFolder } from './testing/sold';
 
-let root: string;
-const inRoot = (name: string) => path.join(root, name);
 const run = async (...args: string[]) => (await cli(...args)).status;
-const create = (folder: string) => run('site', 'create', inRoot(folder), '--site', 'one', '--kiosks', '2');
-const pathOptions = (data: string) => ['--site', inRoot('site/site.json'), '--data', inRoot(data)];
-const backup = (file: string) => run('backup', '1', inRoot(file), ...pathOptions('data'));
-const restore = (folder: string) => run('restore', inRoot('data'), '1', '--nothing-since', ...pathOptions(folder));
+const create = (folder: string) => run('site', 'create', tempPath(folder), '--site', 'one', '--kiosks', '2');
+const pathOptions = (data: string) => ['--site', tempPath('site/site.json'), '--data', tempPath(data)];
+const backup = (file: string) => run('backup', '1', tempPath(file), ...pathOptions('data'));
+const restore = (folder: string) => run('restore', tempPath('data'), '1', '--nothing-since', ...pathOptions(folder));
 
 async function createFile(name: string, text = 'mine'): Promise<void> {
-  await mkdir(path.dirname(inRoot(name)), { recursive: true });
-  await writeFile(inRoot(name), text);
+  await mkdir(path.dirname(tempPath(name)), { recursive: true });
+  await writeFile(tempPath(name), text);
 }
 
-async function writeSales(): Promise<void> {
-  await createFile('site/site.json', JSON.stringify({ ...JSON.parse(await readFile(inRoot('site/site.json'), 'utf8')), uid: UID }));
-  await writeDataFolder(inRoot('data'), makeHistory(5).entries);
-}
+const writeSales = () => writeDataFolder(tempPath('data'), makeHistory(5).entries);
 
-beforeEach(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-own-files-'));
-  await create('site');
-});
-afterEach(() => rm(root, { recursive: true, force: true }));
+beforeEach(async () => void (await createTestSite(tempPath('site'))));
 
 describe('git add .', () => {
-  const git = (...args: string[]) => execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: 'pipe' });
+  const git = (...args: string[]) => execFileSync('git', args, { cwd: tempPath(), encoding: 'utf8', stdio: 'pipe' });
   const stageAll = () => {
     git('add', '.');
     return git('ls-files').split('\n').filter(Boolean);
@@ -41,17 +30,17 @@ describe('git add .', () => {
   beforeEach(() => void git('init'));
 
   it('takes nothing of a site or a copied folder of keys', async () => {
-    await cp(inRoot('site/keys/kiosk-2'), inRoot('copy'), { recursive: true });
+    await cp(tempPath('site/keys/kiosk-2'), tempPath('copy'), { recursive: true });
     await createFile('site/notes');
     expect(stageAll()).toEqual(['site/notes']);
   });
 
   it('takes nothing of a data folder, a backup, its code or a restored folder', async () => {
     await writeSales();
-    expect([await backup('#1 [a].backup'), await run('backup', '--new-code', inRoot('code')), await restore('restored')]).toEqual([
+    expect([await backup('#1 [a].backup'), await run('backup', '--new-code', tempPath('code')), await restore('restored')]).toEqual([
       0, 0, 0,
     ]);
-    await (await Store.open({ folder: inRoot('data'), marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID, rejoin: true })).close();
+    await (await openStore(tempPath('data'), true)).close();
     await Promise.all([createFile('data/anything'), createFile('#1 a.backup'), createFile('src/code')]);
     expect(stageAll()).toEqual(['#1 a.backup', 'src/code']);
   });
@@ -62,13 +51,13 @@ describe('git add .', () => {
     await writeSales();
     expect([await backup('backup'), await backup('backup')]).toEqual([0, 0]);
     expect(stageAll()).toEqual(['.gitignore', 'data/notes', 'notes', 'site.json']);
-    expect(await readFile(inRoot('.gitignore'), 'utf8')).toBe('*.tmp\n/backup\n/backup.new\n');
+    expect(await readFile(tempPath('.gitignore'), 'utf8')).toBe('*.tmp\n/backup\n/backup.new\n');
   });
 });
 
 describe('a program refuses, and changes no file', () => {
   async function readAllFiles(): Promise<Record<string, string>> {
-    const entries = await readdir(root, { recursive: true, withFileTypes: true });
+    const entries = await readdir(tempPath(), { recursive: true, withFileTypes: true });
     const files = entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
     return Object.fromEntries(await Promise.all(files.map(async (file) => [file, await readFile(file, 'latin1')])));
   }

@@ -1,10 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import os from 'node:os';
-import path from 'node:path';
+import { readFile, stat, writeFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { unwrap } from '../cli/command';
 import { generateBackupCode } from '../site/backupCode';
@@ -13,23 +12,17 @@ import { audit } from './audit';
 import { writeBackupFile } from './backupFile';
 import { decryptFile, encrypt, readCodeFile, SEALED_CHUNK_BYTES, writeCodeFile } from './sealedFile';
 import { openSource } from './source';
-import { makeHistory, UID } from './testing/sold';
+import { makeHistory, UID, useCheapKeyDerivation } from './testing/sold';
 
 const CODE = generateBackupCode();
 const TAG_BYTES = 16;
 
-let root: string;
-beforeAll(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-sealed-'));
-});
-afterAll(() => rm(root, { recursive: true, force: true }));
-
-async function seal(bytes: Buffer, chunkSize: number, code = CODE): Promise<string> {
-  const file = path.join(root, 'sealed');
+async function seal(bytes: Buffer, chunkSize: number): Promise<string> {
+  const file = tempPath('sealed');
   const chunks = Array.from({ length: Math.ceil(bytes.length / chunkSize) }, (_, index) =>
     bytes.subarray(index * chunkSize, (index + 1) * chunkSize),
   );
-  await writeFile(file, encrypt(Readable.from(chunks), code));
+  await writeFile(file, encrypt(Readable.from(chunks), CODE));
   return file;
 }
 
@@ -40,6 +33,8 @@ async function unseal(file: string, code = CODE): Promise<Buffer> {
 }
 
 describe('an encrypted file', () => {
+  beforeEach(useCheapKeyDerivation);
+
   it('returns the original data, for lengths around a piece and any chunks', async () => {
     for (const length of [0, 1, SEALED_CHUNK_BYTES - 1, SEALED_CHUNK_BYTES, SEALED_CHUNK_BYTES + 1, 3 * SEALED_CHUNK_BYTES, 200_001]) {
       const bytes = randomBytes(length);
@@ -67,7 +62,7 @@ describe('an encrypted file', () => {
       Buffer.from(original.toString('latin1', 0, headerBytes).replace('"cost":15', '"cost":16'), 'latin1'),
       original.subarray(headerBytes),
     ]);
-    const file = path.join(root, 'forged');
+    const file = tempPath('forged');
     for (const [description, bytes] of [
       ['a flipped bit', withFlippedBit],
       ['another head', withChangedHeader],
@@ -90,7 +85,7 @@ describe('an encrypted file', () => {
 
 describe('an encrypted backup', () => {
   it('can be verified only with its code, is readable only by its owner, and reveals no sales', async () => {
-    const file = path.join(root, 'season.backup');
+    const file = tempPath('season.backup');
     const { entries } = makeHistory(60);
     // An earlier attempt has left a file with other permissions.
     await writeFile(`${file}.new`, 'x', { mode: 0o666 });
@@ -111,7 +106,7 @@ describe('an encrypted backup', () => {
 
 describe('a code file', () => {
   it('is never overwritten, is readable only by its owner, and is refused if its code is too short', async () => {
-    const file = path.join(root, 'code');
+    const file = tempPath('code');
     expect(await writeCodeFile(file)).toBeNull();
     expectMode(await stat(file), 0o600);
     expect(await writeCodeFile(file)).toContain('already');

@@ -1,13 +1,13 @@
 import { once } from 'node:events';
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import net, { type AddressInfo } from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import tls, { type TLSSocket } from 'node:tls';
-import { afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
 import type { SiteFile } from '../../shared/domain/site';
+import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { PAIRING_PROTOCOL, tlsOptions } from '../mesh/tls';
 import { pinKeys, writeSite } from '../site/create';
@@ -40,11 +40,7 @@ const SITE: SiteFile = pinKeys(
   ROOT,
 );
 
-let stranger: Stranger;
-beforeAll(async () => {
-  stranger = await Stranger.create();
-});
-afterEach(() => vi.restoreAllMocks());
+const stranger = await Stranger.create();
 
 function welcome({ link, signing, name, ports }: Joiner): Welcome {
   const enrolment = signEnrolment(UID, { kiosk: 2, link, signing, by: 1 }, rootKeys.signing);
@@ -356,12 +352,10 @@ describe('without a screen', () => {
 
   async function prepare() {
     const invitation = await openInvitation();
-    const folder = await mkdtemp(path.join(os.tmpdir(), 'qk-join-'));
-    onTestFinished(() => rm(folder, { recursive: true, force: true }));
-    const args = { address: invitation.address, codeFile: path.join(folder, 'code'), name: null };
+    const args = { address: invitation.address, codeFile: tempPath('code'), name: null };
     await writeFile(args.codeFile, `${invitation.code}\r\nmore\r\n`);
-    const home = path.join(folder, 'home');
-    return { ...invitation, folder, args, home, sitePath: path.join(home, 'stadium', 'site.json') };
+    const home = tempPath('home');
+    return { ...invitation, args, home, sitePath: path.join(home, 'stadium', 'site.json') };
   }
 
   it('an installed app joins once, and then says how to start it', async () => {
@@ -373,8 +367,8 @@ describe('without a screen', () => {
   });
 
   it('unattended.json sets a new machine up', async () => {
-    const { address, folder, home } = await prepare();
-    const file = path.join(folder, 'unattended.json');
+    const { address, home } = await prepare();
+    const file = tempPath('unattended.json');
     expect(await joinFromUnattendedFile(null, file, home)).toEqual({ ok: true, value: null });
     await writeFile(file, JSON.stringify({ provisioning: 'kiosk-3.provision', codeFile: 'code' }));
     expect(await joinFromUnattendedFile(null, file, home)).toMatchObject({ message: expect.stringContaining('is invalid') });

@@ -1,7 +1,7 @@
-import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { type KioskFiles, pinKeys, writeKioskFiles } from './create';
 import { formerSitesFolder, installationFile, restoredDataFolder } from './folders';
@@ -22,10 +22,9 @@ const CHOICES = { kioskMode: true, startAtLogin: false, language: 'de', printsAt
 const NOT_SET_UP = { ok: true, value: null };
 
 let home: string;
-beforeEach(async () => {
-  home = await mkdtemp(path.join(os.tmpdir(), 'qk-installation-'));
+beforeEach(() => {
+  home = tempPath();
 });
-afterEach(() => rm(home, { recursive: true, force: true }));
 
 function makeFiles(kiosk: number, siteId = 'gate'): KioskFiles {
   const keys = { ...generateKeys(), backupCode: 'code' };

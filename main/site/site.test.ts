@@ -1,8 +1,8 @@
-import { chmod, cp, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { chmod, cp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { listPinnedEnrolments, parseSite, type SiteFile } from '../../shared/domain/site';
+import { tempPath } from '../../shared/testing/folder';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { unwrap } from '../cli/command';
 import { cli, failure } from '../cli/testing/run';
@@ -11,36 +11,26 @@ import { EMPTY_KEYRING } from './keyring';
 import { findKiosk, loadSite, siteFileIn } from './load';
 import { readSiteFiles } from './siteFiles';
 
-let root: string;
-/** A site of three kiosks. Tests may read and copy it but not change it. */
-let templateFolder: string;
 let folder: string;
-let testCount = 0;
-
-beforeAll(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-site-'));
-  templateFolder = path.join(root, 'model');
-  expect(await run('create', templateFolder, '--site', 'model', '--kiosks', '3')).toMatchObject({ status: 0 });
-});
-afterAll(() => rm(root, { recursive: true, force: true }));
 beforeEach(() => {
-  testCount += 1;
-  folder = path.join(root, `site-${testCount}`);
+  folder = tempPath('site');
 });
 
 const run = (...args: readonly string[]) => cli('site', ...args);
 
-async function copyTemplate(): Promise<void> {
-  await cp(templateFolder, folder, { recursive: true });
+/** Creates a site of three kiosks in `folder`. */
+async function createSite(): Promise<void> {
+  expect(await run('create', folder, '--site', 'model', '--kiosks', '3')).toMatchObject({ status: 0 });
 }
+
+const EXAMPLE_FOLDER = path.resolve('examples/ucsb-soccer');
 
 async function readSite(siteFolder: string): Promise<SiteFile> {
   return unwrap(await loadSite(siteFileIn(siteFolder)));
 }
 
-async function editSite(siteFolder: string, change: (site: SiteFile) => unknown): Promise<void> {
-  const site = await readSite(siteFolder);
-  await writeFile(siteFileIn(siteFolder), JSON.stringify(change(site)));
+async function editSite(change: (site: SiteFile) => unknown): Promise<void> {
+  await writeFile(siteFileIn(folder), JSON.stringify(change(await readSite(folder))));
 }
 
 describe('create', () => {
@@ -87,46 +77,45 @@ describe('create', () => {
     ['Asia/Kolkata', true],
     ['Europe/Atlantis', false],
   ])('%s is a time zone: %s', async (timeZone, isKnown) => {
-    const site = await readSite(templateFolder);
+    const site = await readSite(EXAMPLE_FOLDER);
     expect(parseSite(JSON.stringify({ ...site, timeZone }))).toMatchObject(
       isKnown ? { ok: true } : { ok: false, message: expect.stringContaining('is not a time zone that this machine knows') },
     );
   });
 
   it('copies the settings of another site file, with its own keys and uid', async () => {
-    const example = path.resolve('examples/ucsb-soccer/site.json');
-    const season = parseSite(await readFile(example, 'utf8'));
-    if (!season.ok) throw new Error(season.message);
+    const example = siteFileIn(EXAMPLE_FOLDER);
+    const season = await readSite(EXAMPLE_FOLDER);
     expect(await run('create', folder, '--from', example)).toMatchObject({ status: 0 });
     const site = await readSite(folder);
     expect(site).toEqual({
-      ...season.site,
+      ...season,
       uid: site.uid,
-      kiosks: season.site.kiosks.map((kiosk) => ({ ...kiosk, keys: expect.any(Object) })),
+      kiosks: season.kiosks.map((kiosk) => ({ ...kiosk, keys: expect.any(Object) })),
     });
-    expect(site.uid).not.toBe(season.site.uid);
+    expect(site.uid).not.toBe(season.uid);
     await rm(folder, { recursive: true });
     expect(await run('create', folder, '--from', example, '--site', 'mine', '--kiosks', '6', '--event', 'one=1')).toMatchObject({
       status: 0,
     });
     const customSite = await readSite(folder);
-    expect(customSite).toMatchObject({ site: 'mine', place: season.site.place, events: [{ id: 'one' }] });
-    expect(customSite.kiosks.map(({ name }) => name)).toEqual([...season.site.kiosks.map(({ name }) => name), 'Kiosk 6']);
+    expect(customSite).toMatchObject({ site: 'mine', place: season.place, events: [{ id: 'one' }] });
+    expect(customSite.kiosks.map(({ name }) => name)).toEqual([...season.kiosks.map(({ name }) => name), 'Kiosk 6']);
   });
 
   it('never overwrites a site', async () => {
-    await copyTemplate();
+    await createSite();
     const originalSite = await readFile(siteFileIn(folder), 'utf8');
     expect(await run('create', folder, '--site', 'other')).toMatchObject(failure('there is a site in'));
+    expect(await readFile(siteFileIn(folder), 'utf8')).toBe(originalSite);
     await rm(siteFileIn(folder));
     const keys = await readFile(keysFile(folder, 1), 'utf8');
     expect(await run('create', folder, '--site', 'other')).toMatchObject(failure('site.json is gone'));
     expect(await readFile(keysFile(folder, 1), 'utf8')).toBe(keys);
-    expect(originalSite).toBe(await readFile(siteFileIn(templateFolder), 'utf8'));
   });
 
   it('starts over after an interrupted creation', async () => {
-    await copyTemplate();
+    await createSite();
     await rm(siteFileIn(folder));
     await writeFile(path.join(folder, '.unfinished'), '');
     expect(await run('create', folder, '--site', 'arena', '--kiosks', '3')).toMatchObject({ status: 0 });
@@ -200,7 +189,7 @@ describe('an impossible folder', () => {
 });
 
 describe('add', () => {
-  beforeEach(copyTemplate);
+  beforeEach(createSite);
 
   it('adds a kiosk to site.json and makes its keys', async () => {
     expect(await run('add', folder, '--kiosk', '6')).toMatchObject({
@@ -242,83 +231,75 @@ describe('add', () => {
     expect(await run('add', folder, '--kiosk', '4', '--port', '7402')).toMatchObject(failure('address 127.0.0.1:7402 appears twice'));
     await rm(path.join(folder, 'keys'), { recursive: true });
     expect(await run('add', folder, '--kiosk', '4')).toMatchObject(failure('add the kiosk where the site was made'));
-    expect(await run('add', path.join(root, 'nowhere'), '--kiosk', '4')).toMatchObject(failure('there is no site file'));
+    expect(await run('add', tempPath('nowhere'), '--kiosk', '4')).toMatchObject(failure('there is no site file'));
   });
 });
 
 describe('check and list', () => {
+  beforeEach(createSite);
+
   it('lists kiosks and events', async () => {
-    const { stdout } = await run('list', templateFolder);
+    const { stdout } = await run('list', folder);
     expect(stdout).toMatch(/^site model \(uid [a-f0-9]+\), no place given, USD, America\/Los_Angeles\n/);
     expect(stdout).toContain('kiosk 1  Kiosk 1  127.0.0.1:7401  founding member\n');
     expect(stdout).toContain('event demo  demo  100 tickets: adult 12.00\n');
-    expect(await run('list', folder)).toMatchObject(failure('there is no site file'));
+    expect(await run('list', tempPath('nowhere'))).toMatchObject(failure('there is no site file'));
   });
 
-  it.each<[string, (siteFolder: string) => Promise<unknown>, RegExp]>([
-    ['missing keys', (siteFolder) => rm(keysFile(siteFolder, 2)), /keys of kiosk 2 .* are missing; copy site\.json and keys\/kiosk-2/],
-    ['damaged keys', (siteFolder) => writeFile(keysFile(siteFolder, 2), 'x'), /keys of kiosk 2 .* are damaged/],
-    [
-      "another kiosk's keys",
-      (siteFolder) => cp(keysFile(siteFolder, 1), keysFile(siteFolder, 2)),
-      /are not those that the site file pins for kiosk 2/,
-    ],
+  it.each<[string, () => Promise<unknown>, RegExp]>([
+    ['missing keys', () => rm(keysFile(folder, 2)), /keys of kiosk 2 .* are missing; copy site\.json and keys\/kiosk-2/],
+    ['damaged keys', () => writeFile(keysFile(folder, 2), 'x'), /keys of kiosk 2 .* are damaged/],
+    ["another kiosk's keys", () => cp(keysFile(folder, 1), keysFile(folder, 2)), /are not those that the site file pins for kiosk 2/],
     [
       "another kiosk's certificate",
-      async (siteFolder) => {
-        const [other, own] = await Promise.all([1, 2].map(async (id) => JSON.parse(await readFile(keysFile(siteFolder, id), 'utf8'))));
-        await writeFile(keysFile(siteFolder, 2), JSON.stringify({ ...own, certificate: other.certificate }));
+      async () => {
+        const [other, own] = await Promise.all([1, 2].map(async (id) => JSON.parse(await readFile(keysFile(folder, id), 'utf8'))));
+        await writeFile(keysFile(folder, 2), JSON.stringify({ ...own, certificate: other.certificate }));
       },
       /keys of kiosk 2 .* are damaged/,
     ],
     [
       'a damaged keyring',
-      (siteFolder) => writeFile(path.join(keysFolder(siteFolder, 2), 'keyring.json'), '{'),
+      () => writeFile(path.join(keysFolder(folder, 2), 'keyring.json'), '{'),
       /keyring\.json are damaged; copy keyring\.json from another kiosk/,
     ],
-    ['another uid', (siteFolder) => editSite(siteFolder, (site) => ({ ...site, uid: 'another0' })), /were not signed for this site/],
-    ['a broken site file', (siteFolder) => writeFile(siteFileIn(siteFolder), '{"site": '), /site\.json is invalid: not valid JSON/],
+    ['another uid', () => editSite((site) => ({ ...site, uid: 'another0' })), /were not signed for this site/],
+    ['a broken site file', () => writeFile(siteFileIn(folder), '{"site": '), /site\.json is invalid: not valid JSON/],
     [
       'a wrong value',
-      (siteFolder) => editSite(siteFolder, (site) => ({ ...site, events: [{ ...site.events[0], capacity: 0 }] })),
+      () => editSite((site) => ({ ...site, events: [{ ...site.events[0], capacity: 0 }] })),
       /site\.json is invalid: events\[0\]\.capacity: /,
     ],
   ])('finds %s', async (_what, corrupt, expectedError) => {
-    await copyTemplate();
-    await corrupt(folder);
+    await corrupt();
     expect(await run('check', folder)).toMatchObject({ status: 1, stdout: '', stderr: expect.stringMatching(expectedError) });
   });
 
   it('finds an open key', async (context) => {
     skipOnWindows(context, 'Windows has no permission bits');
-    await copyTemplate();
     await chmod(keysFile(folder, 2), 0o644);
-    expect(await run('check', folder)).toMatchObject({
-      status: 1,
-      stdout: '',
-      stderr: expect.stringMatching(/keys\.json can be read by others: chmod 600 it/),
-    });
+    expect(await run('check', folder)).toMatchObject({ ...failure('keys.json can be read by others: chmod 600 it'), stdout: '' });
   });
 
   it("an installed kiosk's folder only needs its own keys", async () => {
-    await mkdir(folder, { recursive: true });
-    await cp(siteFileIn(templateFolder), siteFileIn(folder));
-    expect(await run('check', folder)).toMatchObject(failure("there are no kiosk's keys"));
-    await cp(keysFolder(templateFolder, 2), keysFolder(folder, 2), { recursive: true });
+    for (const kiosk of [1, 3]) await rm(keysFolder(folder, kiosk), { recursive: true });
     expect(await run('check', folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('the keys of 1 kiosk)') });
+    await rm(path.join(folder, 'keys'), { recursive: true });
+    expect(await run('check', folder)).toMatchObject(failure("there are no kiosk's keys"));
   });
 });
 
 describe('loading at the start of a kiosk', () => {
+  beforeEach(createSite);
+
   it('reads the site file, the keys and the keyring', async () => {
-    const { self, keyring } = unwrap(await readSiteFiles(siteFileIn(templateFolder), 2));
+    const { self, keyring } = unwrap(await readSiteFiles(siteFileIn(folder), 2));
     expect(self).toMatchObject({ id: 2, port: 7402 });
     expect([1, 2, 3, 4].map((kiosk) => keyring.trust(kiosk))).toEqual(['pinned', 'pinned', 'pinned', 'unknown']);
   });
 
   it('reads a site file of version 0.1.0, but starts no kiosk with it', async () => {
-    await copyTemplate();
-    await editSite(folder, (site) => ({ ...site, kiosks: site.kiosks.map(({ keys: _, ...kiosk }) => kiosk), revoked: ['4AF0'] }));
+    await editSite((site) => ({ ...site, kiosks: site.kiosks.map(({ keys: _, ...kiosk }) => kiosk), revoked: ['4AF0'] }));
     expect(await loadSite(siteFileIn(folder))).toMatchObject({ ok: true });
     expect(await readSiteFiles(siteFileIn(folder), 1)).toMatchObject({
       message: expect.stringMatching(/made by version 0\.1\.0; restore its data as a new site \(npm run restore -- --help\)/),
@@ -326,18 +307,17 @@ describe('loading at the start of a kiosk', () => {
   });
 
   it('ignores a byte order mark', async () => {
-    await copyTemplate();
-    await writeFile(siteFileIn(folder), `\uFEFF${await readFile(siteFileIn(templateFolder), 'utf8')}`);
+    await writeFile(siteFileIn(folder), `\uFEFF${await readFile(siteFileIn(folder), 'utf8')}`);
     expect(await loadSite(siteFileIn(folder))).toMatchObject({ ok: true });
   });
 
   it('names the file and says what to do on errors', async () => {
     const messageOf = async (loadResult: Promise<{ ok: boolean; message?: string }>) => (await loadResult).message ?? 'none';
-    expect(await messageOf(loadSite(path.join(root, 'none.json')))).toMatch(
+    expect(await messageOf(loadSite(tempPath('none.json')))).toMatch(
       /there is no site file .*none\.json; make one with `npm run site -- create/,
     );
-    expect(await messageOf(loadSite(templateFolder))).toMatch(/is a folder; name the file in it/);
-    expect(findKiosk(await readSite(templateFolder), 'f.json', 9)).toMatchObject({
+    expect(await messageOf(loadSite(folder))).toMatch(/is a folder; name the file in it/);
+    expect(findKiosk(await readSite(folder), 'f.json', 9)).toMatchObject({
       ok: false,
       message: 'kiosk 9 is not in the site file f.json; it names kiosks 1, 2, 3',
     });
@@ -346,7 +326,7 @@ describe('loading at the start of a kiosk', () => {
 
 describe('the season of examples/', () => {
   it('has valid events', async () => {
-    const { kiosks, members, events } = await readSite(path.resolve('examples/ucsb-soccer'));
+    const { kiosks, members, events } = await readSite(EXAMPLE_FOLDER);
     expect([kiosks.length, members]).toEqual([5, [1, 2, 3]]);
     expect(events.length).toBeGreaterThanOrEqual(8);
     const starts = events.map((event) => Date.parse(event.starts ?? ''));
@@ -357,7 +337,7 @@ describe('the season of examples/', () => {
     await writeFile(
       folder,
       JSON.stringify({
-        ...(await readSite(templateFolder)),
+        ...(await readSite(EXAMPLE_FOLDER)),
         events: Array.from({ length: 200 }, (_, event) => ({
           id: `event-${event}`,
           name: '\u5238'.repeat(120),

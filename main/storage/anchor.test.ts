@@ -21,16 +21,14 @@ vi.mock('node:fs/promises', async (importOriginal) => {
   };
 });
 
-const pathTo = (...names: string[]) => tempPath(...names);
-
 async function startAndStop(machine: string): Promise<string> {
-  const store = await Store.open({ folder: pathTo(machine, 'data'), marksFolder: pathTo(machine, 'state'), kiosk: 1, uid: 'uid00000' });
+  const store = await Store.open({ folder: tempPath(machine, 'data'), marksFolder: tempPath(machine, 'state'), kiosk: 1, uid: 'uid00000' });
   await store.append([{ t: 'chosen', slot: 1 }]);
   await store.close();
   return store.incarnation;
 }
 
-const copy = (part: string) => cp(pathTo('a', part), pathTo('b', part), { recursive: true, preserveTimestamps: true });
+const copy = (part: string) => cp(tempPath('a', part), tempPath('b', part), { recursive: true, preserveTimestamps: true });
 
 describe.each<[string, StatOverride]>([
   ['copies keep the birth time, as on macOS and Windows', () => ({ birthtimeNs: 1n })],
@@ -46,8 +44,8 @@ describe.each<[string, StatOverride]>([
   it('a restart and a renamed folder keep the incarnation, even without the witness', async () => {
     const incarnation = await startAndStop('a');
     expect(await startAndStop('a')).toBe(incarnation);
-    await rename(pathTo('a'), pathTo('b'));
-    await rm(pathTo('b', 'state'), { recursive: true });
+    await rename(tempPath('a'), tempPath('b'));
+    await rm(tempPath('b', 'state'), { recursive: true });
     expect(await startAndStop('b')).toBe(incarnation);
   });
 
@@ -65,10 +63,10 @@ describe.each<[string, StatOverride]>([
 it('accepts an old folder without an anchor or a birth time only on the machine that has its witness', async () => {
   fileSystem.reports = () => ({ birthtimeNs: 0n });
   const incarnation = await startAndStop('a');
-  const markerFile = pathTo('a', 'data', 'journal.exists');
+  const markerFile = tempPath('a', 'data', 'journal.exists');
   const { anchor: _, ...oldMarker } = JSON.parse(await readFile(markerFile, 'utf8'));
   await writeFile(markerFile, JSON.stringify(oldMarker));
-  await writeFile(pathTo('a', 'state', incarnation), `2\n${oldMarker.made}\n`);
+  await writeFile(tempPath('a', 'state', incarnation), `2\n${oldMarker.made}\n`);
   await copy('data');
   expect(await startAndStop('b')).not.toBe(incarnation);
   expect(await startAndStop('a')).toBe(incarnation);

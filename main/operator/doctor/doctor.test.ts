@@ -1,4 +1,5 @@
-import { chmod, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { once } from 'node:events';
+import { chmod, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import https from 'node:https';
 import net from 'node:net';
 import os from 'node:os';
@@ -10,7 +11,9 @@ import { findFreePorts } from '../../../scripts/ports.mjs';
 import type { PrinterState, PrinterView } from '../../../shared/api/printing';
 import type { Response } from '../../../shared/api/responses';
 import type { KioskService } from '../../../shared/api/service';
+import type { Check } from '../../../shared/domain/findings';
 import type { SiteFile } from '../../../shared/domain/site';
+import { tempPath } from '../../../shared/testing/folder';
 import { skipOnWindows } from '../../../shared/testing/platform';
 import { skipBecause } from '../../../shared/testing/skip';
 import { unwrap } from '../../cli/command';
@@ -19,34 +22,30 @@ import { startEndpoint } from '../../client/endpoint';
 import { tlsOptions } from '../../mesh/tls';
 import { keysFile, loadKeys, readKeys, writeKeyring } from '../../site/keyFiles';
 import { EMPTY_KEYRING } from '../../site/keyring';
-import { loadSite, siteFileIn } from '../../site/load';
+import { siteFileIn } from '../../site/load';
 import { checkRuntime } from './checks';
 import { runChecks } from './doctor';
 import { checkFonts, hasGlyph } from './fonts';
 import { checkAddress, checkPeer, checkPrinters } from './network';
 
-let root: string;
 let folder: string;
 let data: string;
 let site: SiteFile;
 const closers: (() => unknown)[] = [];
 
 beforeEach(async () => {
-  root = await mkdtemp(path.join(os.tmpdir(), 'qk-doctor-'));
-  folder = path.join(root, 'site');
-  data = path.join(root, 'data');
+  folder = tempPath('site');
+  data = tempPath('data');
   expect(await cli('site', 'create', folder, '--site', 'test', '--kiosks', '3')).toMatchObject({ status: 0 });
   const ports = await findFreePorts(3);
   site = JSON.parse(await readFile(siteFileIn(folder), 'utf8')) as SiteFile;
   site = { ...site, kiosks: site.kiosks.map((kiosk, index) => ({ ...kiosk, port: ports[index]! })) };
   await writeFile(siteFileIn(folder), JSON.stringify(site));
   // Don't ask the real printers of this machine.
-  vi.stubEnv('CUPS_SERVER', path.join(root, 'no-cups'));
+  vi.stubEnv('CUPS_SERVER', tempPath('no-cups'));
 });
 afterEach(async () => {
-  vi.unstubAllEnvs();
   for (const close of closers.splice(0)) await close();
-  await rm(root, { recursive: true, force: true });
 });
 
 /** Starts a server that looks like a kiosk to the doctor. It uses the keys of kiosk `keysOf`, and reports `date` as its time. */
@@ -55,7 +54,7 @@ async function startPeer(kiosk: number, keysOf = kiosk, date: string | null = nu
     if (date !== null) response.setHeader('date', date);
     response.writeHead(404).end();
   });
-  await new Promise<void>((resolve) => server.listen(site.kiosks[kiosk - 1]!.port, '127.0.0.1', resolve));
+  await once(server.listen(site.kiosks[kiosk - 1]!.port, '127.0.0.1'), 'listening');
   closers.push(() => {
     server.closeAllConnections();
     server.close();
@@ -63,10 +62,14 @@ async function startPeer(kiosk: number, keysOf = kiosk, date: string | null = nu
   return server;
 }
 
-async function findCheck(name: string) {
-  const checks = (await runChecks(1, siteFileIn(folder), data)).filter((check) => check.name === name);
-  expect(checks.length, name).toBeGreaterThan(0);
-  return checks[0]!;
+/** Runs the doctor for kiosk 1, and returns its checks by name. */
+async function examine() {
+  return Object.fromEntries((await runChecks(1, siteFileIn(folder), data)).map((result) => [result.name, result]));
+}
+
+/** Matches a check in this state, whose description and remedy contain these texts. */
+function check(state: Check['state'], what: string, remedy?: string) {
+  return { state, what: expect.stringContaining(what), ...(remedy === undefined ? {} : { remedy: expect.stringContaining(remedy) }) };
 }
 
 describe('the doctor', () => {
@@ -75,20 +78,8 @@ describe('the doctor', () => {
     await Promise.all([startPeer(2), startPeer(3)]);
     const checks = await runChecks(1, siteFileIn(folder), data);
     expect(checks.filter(({ state }) => state === 'bad')).toEqual([]);
-    for (const name of [
-      'runtime',
-      'site file',
-      'keys',
-      'data folder',
-      'disk space',
-      'disk speed',
-      'kiosk',
-      'port',
-      'kiosk 2',
-      'clock of kiosk 3',
-      'printer',
-    ])
-      expect(checks.map((check) => check.name)).toContain(name);
+    const names = ['runtime', 'site file', 'keys', 'data folder', 'disk space', 'disk speed', 'kiosk', 'port', 'kiosk 2', 'printer'];
+    expect(checks.map(({ name }) => name)).toEqual(expect.arrayContaining([...names, 'clock of kiosk 3']));
     expect(checks.find(({ name }) => name === 'clock of kiosk 2')).toMatchObject({ state: 'good', what: 'Agrees with the others' });
     expect(await readdir(data)).toEqual([]);
     for (const { state, remedy } of checks) expect(remedy === null).toBe(state === 'good');
@@ -96,63 +87,46 @@ describe('the doctor', () => {
 
   it('finds a wrong clock, the wrong kiosk at an address, and one that is away', async () => {
     await Promise.all([startPeer(2, 2, new Date(Date.now() - 3_600_000).toUTCString()), startPeer(3, 2)]);
-    expect(await findCheck('clock of kiosk 2')).toMatchObject({
-      state: 'bad',
-      what: expect.stringMatching(/^(59|60) min behind/),
-      remedy: expect.stringContaining('automatic date and time'),
+    expect(await examine()).toMatchObject({
+      'clock of kiosk 2': { ...check('bad', '', 'automatic date and time'), what: expect.stringMatching(/^(59|60) min behind/) },
+      'kiosk 3': check('bad', 'kiosk 2 answers', 'change address 3'),
     });
-    expect(await findCheck('kiosk 3')).toMatchObject({
-      state: 'bad',
-      what: expect.stringContaining('kiosk 2 answers'),
-      remedy: expect.stringContaining('change address 3'),
-    });
-    await closers.splice(0).reduce((previous, close) => previous.then(() => void close()), Promise.resolve());
-    expect(await findCheck('kiosk 2')).toMatchObject({
-      state: 'warning',
-      what: expect.stringContaining('nothing listens'),
-      remedy: expect.stringContaining('start kiosk 2'),
-    });
+    for (const close of closers.splice(0)) close();
+    expect(await examine()).toMatchObject({ 'kiosk 2': check('warning', 'nothing listens', 'start kiosk 2') });
   });
 
   it('sends nothing to a machine of another site, or to a stolen kiosk', async () => {
-    const otherFolder = path.join(root, 'other');
+    const otherFolder = tempPath('other');
     await cli('site', 'create', otherFolder, '--site', 'test', '--kiosks', '3');
     await writeKeyring(folder, 1, { ...EMPTY_KEYRING, stolen: [3] });
     const onRequest = vi.fn();
     for (const server of [await startPeer(2, 2, null, otherFolder), await startPeer(3)]) server.on('request', onRequest);
-    expect(await findCheck('kiosk 2')).toMatchObject({ state: 'bad', what: expect.stringContaining('its key is not known here') });
-    expect(await findCheck('kiosk 3')).toMatchObject({ state: 'bad', what: expect.stringContaining('stolen') });
+    expect(await examine()).toMatchObject({ 'kiosk 2': check('bad', 'its key is not known here'), 'kiosk 3': check('bad', 'stolen') });
     expect(onRequest).not.toHaveBeenCalled();
   });
 
   it('finds faults of keys and data folder', async (context) => {
     skipOnWindows(context, 'Windows has no permission bits');
     const file = keysFile(folder, 1);
-    await chmod(file, 0o644);
-    expect(await findCheck('keys')).toMatchObject({ state: 'bad', remedy: expect.stringContaining('chmod 600') });
-    await writeKeyring(folder, 1, { ...EMPTY_KEYRING, stolen: [1] });
-    expect(await findCheck('keys')).toMatchObject({ state: 'bad', what: expect.stringContaining('marked as stolen') });
-    await writeFile(file, await readFile(keysFile(folder, 2)));
-    expect(await findCheck('keys')).toMatchObject({ state: 'bad', what: expect.stringContaining('not those that the site file pins') });
-    await rm(file);
-    expect(await findCheck('keys')).toMatchObject({ state: 'bad', what: expect.stringContaining('are missing') });
     await mkdir(data);
-    await chmod(data, 0o755);
-    expect(await findCheck('data folder')).toMatchObject({ state: 'warning', remedy: expect.stringContaining('chmod 700') });
+    await Promise.all([chmod(file, 0o644), chmod(data, 0o755)]);
+    expect(await examine()).toMatchObject({ keys: check('bad', '', 'chmod 600'), 'data folder': check('warning', '', 'chmod 700') });
+    await writeKeyring(folder, 1, { ...EMPTY_KEYRING, stolen: [1] });
     await chmod(data, 0o700);
     await writeFile(path.join(data, 'journal.exists'), JSON.stringify({ kiosk: 2, uid: site.uid }));
-    expect(await findCheck('data folder')).toMatchObject({ state: 'bad', what: expect.stringContaining('belongs to kiosk 2') });
+    expect(await examine()).toMatchObject({ keys: check('bad', 'marked as stolen'), 'data folder': check('bad', 'belongs to kiosk 2') });
+    await writeFile(file, await readFile(keysFile(folder, 2)));
+    expect(await examine()).toMatchObject({ keys: check('bad', 'not those that the site file pins') });
+    await rm(file);
+    expect(await examine()).toMatchObject({ keys: check('bad', 'are missing') });
   });
 
   it('finds a port used by another program, and asks the kiosk if it is running', async () => {
     const server = net.createServer();
-    await new Promise<void>((resolve) => server.listen(site.kiosks[0]!.port, '127.0.0.1', resolve));
+    await once(server.listen(site.kiosks[0]!.port, '127.0.0.1'), 'listening');
     closers.push(() => server.close());
-    expect(await findCheck('port')).toMatchObject({ state: 'bad', what: expect.stringContaining('in use by another program') });
-    expect(await findCheck('kiosk')).toMatchObject({
-      state: 'warning',
-      remedy: expect.stringContaining('start it: npm run kiosk -- 1'),
-    });
+    const portInUse = check('bad', 'in use by another program');
+    expect(await examine()).toMatchObject({ port: portInUse, kiosk: check('warning', '', 'start it: npm run kiosk -- 1') });
     await mkdir(data, { mode: 0o700 });
     const status = {
       ok: true,
@@ -168,14 +142,12 @@ describe('the doctor', () => {
     const endpoint = await startEndpoint(data, { handle: () => Promise.resolve(status as unknown as Response) } as unknown as KioskService);
     closers.push(() => endpoint.close());
     // The kiosk is now running, but another program still holds its port.
-    expect(await findCheck('port')).toMatchObject({ state: 'bad', what: expect.stringContaining('in use by another program') });
+    expect(await examine()).toMatchObject({ port: portInUse });
     server.close();
     await startPeer(1);
-    expect(await findCheck('port')).toMatchObject({ state: 'good', what: expect.stringContaining("is this kiosk's") });
-    expect(await findCheck('kiosk')).toMatchObject({
-      state: 'bad',
-      what: expect.stringContaining('linked with nobody of the members 1, 2, 3'),
-      remedy: expect.stringContaining('start each with --rejoin'),
+    expect(await examine()).toMatchObject({
+      port: check('good', "is this kiosk's"),
+      kiosk: check('bad', 'linked with nobody of the members 1, 2, 3', 'start each with --rejoin'),
     });
   });
 
@@ -185,7 +157,7 @@ describe('the doctor', () => {
     };
     // Check only the address, because a full examination would connect to addresses outside this machine.
     const checkOwnAddress = () => checkAddress(site, site.kiosks[0]!);
-    expect(await findCheck('address')).toMatchObject({ state: 'good' });
+    expect(await checkOwnAddress()).toMatchObject({ state: 'good' });
     const localAddress = Object.values(os.networkInterfaces())
       .flat()
       .find((address) => address?.internal === false && address.family === 'IPv4')?.address;
@@ -193,8 +165,10 @@ describe('the doctor', () => {
     const remedy = expect.stringContaining(localAddress);
     setHosts(localAddress, 'localhost', 'localhost');
     await writeFile(siteFileIn(folder), JSON.stringify(site));
-    expect(await findCheck('address')).toMatchObject({ state: 'good', what: `${localAddress} leads to this machine` });
-    expect(await findCheck('kiosk 2')).toMatchObject({ state: 'bad', what: 'localhost leads to this machine itself' });
+    expect(await examine()).toMatchObject({
+      address: { state: 'good', what: `${localAddress} leads to this machine` },
+      'kiosk 2': { state: 'bad', what: 'localhost leads to this machine itself' },
+    });
     setHosts('127.0.0.1', '203.0.113.8', '203.0.113.7');
     expect(await checkOwnAddress()).toMatchObject({ state: 'bad', what: "others can't reach this kiosk at 127.0.0.1", remedy });
     setHosts('203.0.113.6', '203.0.113.8', '203.0.113.7');
@@ -214,33 +188,18 @@ describe('the doctor', () => {
     await mkdir(data);
     await mounts.run('mount -t tmpfs -o ro,mode=0700 none $1', data);
     data = mounts.toHostPath(data);
-    expect(await findCheck('data folder')).toMatchObject({
-      state: 'bad',
-      what: expect.stringContaining('read-only disk'),
-      remedy: expect.stringContaining('check the disk'),
-    });
+    expect(await examine()).toMatchObject({ 'data folder': check('bad', 'read-only disk', 'check the disk') });
   });
 
   it('lists characters of the site file that no font on this machine has', async () => {
-    const baseSite = unwrap(await loadSite(siteFileIn(folder)));
-    const [event, ...events] = baseSite.events;
-    const multilingualSite = {
-      ...baseSite,
-      place: 'Malmö',
-      events: [{ ...event!, name: '漢字 Ночь かな', categories: event!.categories }, ...events],
-    };
+    const multilingualSite = { ...site, place: 'Malmö', events: [{ ...site.events[0]!, name: '漢字 Ночь かな' }] };
     const queriedLetters: string[] = [];
     const fontsWithout = (missing: string) => async (letter: string) => {
       queriedLetters.push(letter);
       return !missing.includes(letter);
     };
     expect(await checkFonts(multilingualSite, fontsWithout('漢かな'), 'linux')).toEqual([
-      {
-        name: 'fonts',
-        state: 'warning',
-        what: expect.stringContaining('has 漢 か な: they are boxes'),
-        remedy: expect.stringContaining('fonts-noto-cjk'),
-      },
+      { name: 'fonts', ...check('warning', 'has 漢 か な: they are boxes', 'fonts-noto-cjk') },
     ]);
     expect(queriedLetters).toEqual(['漢', '字', 'か', 'な']);
     expect(await checkFonts(multilingualSite, fontsWithout(''), 'linux')).toMatchObject([{ name: 'fonts', state: 'good' }]);
@@ -268,12 +227,10 @@ describe('the doctor', () => {
       { state: 'warning', what: 'The box: Out of paper', remedy: expect.stringContaining('Add paper') },
       { state: 'good' },
     ]);
-    expect(await checkWith(printer('box', 'unreachable'))).toMatchObject([
-      { state: 'bad', remedy: expect.stringContaining('on and connected') },
-    ]);
+    expect(await checkWith(printer('box', 'unreachable'))).toMatchObject([check('bad', '', 'on and connected')]);
     expect(await checkWith()).toMatchObject([{ state: 'warning', what: expect.stringContaining('no printer is set up') }]);
     expect(await checkPrinters({ printers: async () => null })).toMatchObject([
-      { state: 'warning', what: expect.stringContaining('no printing system'), remedy: expect.stringContaining('systemctl start cups') },
+      check('warning', 'no printing system', 'systemctl start cups'),
     ]);
   });
 
@@ -286,7 +243,7 @@ describe('the doctor', () => {
     });
     expect(JSON.parse((await run(...args, '--json')).stdout)[0]).toMatchObject({ name: 'runtime' });
     expect(await run('7', '--site', siteFileIn(folder))).toMatchObject({ status: 1, stdout: expect.stringContaining('[BAD ] site file') });
-    expect(await run('1', '--site', path.join(root, 'none.json'))).toMatchObject({ status: 1 });
+    expect(await run('1', '--site', tempPath('none.json'))).toMatchObject({ status: 1 });
     expect(await run()).toMatchObject({ status: 2 });
     expect(checkRuntime('18.1.0')).toMatchObject({ state: 'bad' });
     expect(checkRuntime('20.18.0')).toMatchObject({ state: 'good' });
@@ -294,12 +251,15 @@ describe('the doctor', () => {
 });
 
 it('gives up on a peer that trickles its response', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const server = createTlsServer(tlsOptions(unwrap(readKeys(folder, 2))), (socket) => {
     socket.on('error', () => undefined).write('HTTP/1.1 200 OK\r\nSlow: ');
     const trickle = setInterval(() => socket.write('x'), 100);
     socket.on('close', () => clearInterval(trickle));
+    // Once the request has arrived, let the doctor's time limit pass.
+    socket.once('data', () => vi.advanceTimersByTime(3_000));
   });
-  await new Promise<void>((resolve) => server.listen(site.kiosks[1]!.port, '127.0.0.1', resolve));
+  await once(server.listen(site.kiosks[1]!.port, '127.0.0.1'), 'listening');
   closers.push(() => server.close());
   expect(await checkPeer(site, site.kiosks[1]!, unwrap(loadKeys(folder, site, 1)))).toMatchObject([
     { what: expect.stringContaining('(no answer)') },

@@ -1,3 +1,4 @@
+import { vi } from 'vitest';
 import type { Command } from '../../../shared/commands';
 import { COMMANDS_VERSION, RESERVES_VERSION } from '../../../shared/constants';
 import type { ReserveSale } from '../../../shared/domain/reserves';
@@ -6,6 +7,7 @@ import { unwrap } from '../../cli/command';
 import { cli } from '../../cli/testing/run';
 import type { AppliedEntry } from '../../log/appliedEntry';
 import type { Bootstrap, Value } from '../../log/values';
+import * as backupCode from '../../site/backupCode';
 import { makeSiteKeys, writeSite } from '../../site/create';
 import { highWaterMarkFolder } from '../../site/folders';
 import { loadSite, siteFileIn } from '../../site/load';
@@ -87,20 +89,36 @@ export function applyCommands(commands: readonly Record<string, unknown>[]): Ret
   );
 }
 
+/** Opens a data folder as kiosk 1 of the test site. */
+export function openStore(folder: string, rejoin = false): Promise<Store> {
+  return Store.open({ folder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID, rejoin });
+}
+
 export async function writeDataFolder(folder: string, entries: readonly AppliedEntry[], tickets: Tickets | null = null): Promise<void> {
-  const store = await Store.open({ folder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
+  const store = await openStore(folder);
   await store.archive.append(entries);
   if (tickets !== null) await store.saveSnapshot(tickets.snapshot());
   await store.close();
 }
 
-/** Creates the site `one` with two kiosks, and a data folder of kiosk 1 with some sales. Returns the site file. */
-export async function createSoldSite(folder: string, data: string): Promise<string> {
+/** Creates the site `one` with two kiosks and the uid `UID`, and returns its site file. */
+export async function createTestSite(folder: string): Promise<string> {
   const file = siteFileIn(folder);
   await cli('site', 'create', folder, '--site', 'one', '--kiosks', '2');
   await writeSite(file, await makeSiteKeys(folder, { ...unwrap(await loadSite(file)), uid: UID }));
-  await writeDataFolder(data, makeHistory(20).entries);
   return file;
+}
+
+/** Like `createTestSite`, but also writes a data folder of kiosk 1 with some sales. */
+export async function createSoldSite(folder: string, data: string): Promise<string> {
+  await writeDataFolder(data, makeHistory(20).entries);
+  return createTestSite(folder);
+}
+
+/** Makes scrypt 4,096 times cheaper until the test ends. Files that were encrypted at the real cost can't be opened meanwhile. */
+export function useCheapKeyDerivation(): void {
+  const { deriveKey } = backupCode;
+  vi.spyOn(backupCode, 'deriveKey').mockImplementation((code, salt, cost) => deriveKey(code, salt, cost - 12));
 }
 
 /**
@@ -131,7 +149,7 @@ export async function writeOfflineFolder(folder: string, count: number, reported
       slot === 2 ? { op: 'lend', certificate: 'A', after: null } : { op: 'settle', reserve: '2.1', sales: [sales[slot - 3]], last: false };
     return { kind: 'batch', at: START_TIME, commands: [createCommand(slot, { ...fields, incarnation })] };
   });
-  const store = await Store.open({ folder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
+  const store = await openStore(folder);
   await store.archive.append(entries);
   await store.record([
     { t: 'begun', uid: UID },
