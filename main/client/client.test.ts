@@ -2,14 +2,16 @@ import { once } from 'node:events';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type ProgramRun, programCommand, TestProcess } from '../../e2e/harness/process';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { programCommand, TestProcess } from '../../e2e/harness/process';
 import { HELP_TEXT } from '../../shared/api/commandLine';
 import { type Request, requestSchema } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
+import type { ShowRequest } from '../../shared/commands/show';
 import { tempPath } from '../../shared/testing/folder';
+import { type CliRun, cli } from '../cli/testing/run';
 import { endpointAddress } from './address';
-import { type Endpoint, startEndpoint } from './endpoint';
+import { startEndpoint } from './endpoint';
 import { type EndpointRequest, LineReader } from './protocol';
 import { createHealthyService, FakeService, showResponse, soldResponse } from './testing/service';
 
@@ -27,27 +29,23 @@ afterEach(async () => {
 });
 
 async function serve<S extends FakeService>(service: S): Promise<S> {
-  const endpoint: Endpoint = await startEndpoint(data, service);
-  closers.push(endpoint.close);
+  closers.push((await startEndpoint(data, service)).close);
   return service;
 }
 
-function start(args: readonly string[], environment: Readonly<Record<string, string>> = {}): TestProcess {
-  const env = { ...process.env, INIT_CWD: process.cwd(), ...environment };
-  const client = new TestProcess([...programCommand('client'), ...args], { env, input: null });
+/** Starts the client as a process of its own. Without a command, it reads commands from its input. */
+function startClient(...args: string[]): TestProcess {
+  const client = new TestProcess([...programCommand('client'), '1', '--data', data, ...args], { input: null });
   clients.push(client);
   return client;
 }
 
-function startPrompt(...args: string[]): TestProcess {
-  return start(['1', '--data', data, ...args]);
+/** Runs a single command in this process, which is much faster. */
+function run(...args: string[]): Promise<CliRun> {
+  return cli('client', '1', '--data', data, ...args);
 }
 
-function run(...args: string[]): Promise<ProgramRun> {
-  return startPrompt(...args).finish();
-}
-
-function parseResponses({ stdout }: ProgramRun): (Response & { readonly line: number })[] {
+function parseResponses({ stdout }: Pick<CliRun, 'stdout'>): (Response & { readonly line: number })[] {
   return stdout.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line)]));
 }
 
@@ -74,7 +72,7 @@ async function startRawServer(onRequest: (message: EndpointRequest, socket: net.
 describe('a single command', () => {
   it('prints `show` in the documented format', async () => {
     await serve(createHealthyService(2));
-    expect(await run('show')).toEqual({
+    expect(await startClient('show').finish()).toEqual({
       status: 0,
       stderr: '',
       stdout: [
@@ -199,19 +197,19 @@ describe('wrong arguments', () => {
     [['1', '--slow', 'status'], /unknown option '--slow'/],
     [['1', ' '], /the command is empty/],
   ])('%j: status 2, and nothing on standard output', async (args, pattern) => {
-    const { status, stdout, stderr } = await start(args).finish();
+    const { status, stdout, stderr } = await cli('client', ...args);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toMatch(pattern);
   });
 
   it('--help explains the usage', async () => {
-    expect(await start(['--help']).finish()).toMatchObject({ status: 0, stdout: '', stderr: expect.stringContaining(HELP_TEXT) });
+    expect(await cli('client', '--help')).toMatchObject({ status: 0, stdout: '', stderr: expect.stringContaining(HELP_TEXT) });
   });
 });
 
 describe('no kiosk', () => {
   it('is unreachable: the client says how to start it, and ends with status 3', async () => {
-    const result = await run('--json', 'buy', '1', '--id', 'mine');
+    const result = await startClient('--json', 'buy', '1', '--id', 'mine').finish();
     expect(result.status).toBe(3);
     expect(parseResponses(result)).toEqual([
       {
@@ -233,13 +231,12 @@ describe('no kiosk', () => {
   });
 
   it("is found by the site file and the site's data folder", async () => {
-    const site = JSON.parse(await readFile(path.resolve(import.meta.dirname, '../../examples/ucsb-soccer/site.json'), 'utf8')) as {
-      site: string;
-    };
+    const site = JSON.parse(await readFile(path.resolve('examples/ucsb-soccer/site.json'), 'utf8'));
     const file = tempPath('site.json');
     await writeFile(file, JSON.stringify(site));
     const home = tempPath('home');
-    const runInHome = (...args: string[]) => start(['--json', ...args], { QUORUM_HOME: home, INIT_CWD: tempPath() }).finish();
+    vi.stubEnv('QUORUM_HOME', home).stubEnv('INIT_CWD', tempPath());
+    const runInHome = (...args: string[]) => cli('client', '--json', ...args);
     const readErrorMessage = async (...args: string[]) => {
       const result = await runInHome(...args);
       expect(result.status).toBe(3);
@@ -271,7 +268,7 @@ describe('a prompt', () => {
         request.op === 'buy' ? new Promise((resolve) => resolvers.set(request.id!, resolve)) : { ok: true, op: 'stop' },
       ),
     );
-    const client = startPrompt('--json');
+    const client = startClient('--json');
     for (const line of ['buy 1 --id a', '', '  ', 'buy 1 --id b', 'stop', 'buy 0']) client.type(line);
     await expect.poll(() => client.lines).toHaveLength(2);
     const earlyLines = client.lines;
@@ -298,7 +295,7 @@ describe('a prompt', () => {
           : soldResponse(request),
       ),
     );
-    const client = startPrompt();
+    const client = startClient();
     for (const n of [1, 2, 1]) client.type(`buy ${n}`);
     const result = await client.finish();
     expect(result.status).toBe(4);
@@ -311,7 +308,7 @@ describe('a prompt', () => {
   it('takes thousands of lines', async () => {
     const count = 3_000;
     const service = await serve(createHealthyService());
-    const client = startPrompt('--json');
+    const client = startClient('--json');
     for (let n = 1; n <= count; n += 1) client.type(`buy 1 --id r${n}`);
     const result = await client.finish();
     expect(result.status).toBe(0);
@@ -328,13 +325,13 @@ describe('show as text', () => {
   function createGrowingLogService(applied: number, growthPerRequest = 0): FakeService {
     let currentApplied = applied;
     return new FakeService((request) => {
-      const response = showResponse(request as Extract<Request, { op: 'show' }>, currentApplied);
+      const response = showResponse(request as ShowRequest, currentApplied);
       currentApplied += growthPerRequest;
       return response;
     });
   }
 
-  const parseSlots = ({ stdout }: ProgramRun) =>
+  const parseSlots = ({ stdout }: Pick<CliRun, 'stdout'>) =>
     stdout
       .trim()
       .split('\n')
@@ -365,7 +362,7 @@ describe('show as text', () => {
     // Every tenth slot is about the gala. This fake kiosk pages by entries, so it returns some beyond the requested slots.
     await serve(
       new FakeService((request) => {
-        const { from = 1, last = 1_000 } = request as Extract<Request, { op: 'show' }>;
+        const { from = 1, last = 1_000 } = request as ShowRequest;
         const fullResponse = showResponse({ op: 'show' }, 2_500);
         const log = fullResponse.log.filter(({ slot }) => slot % 10 === 0 && slot >= from);
         const next = log[last];
@@ -391,7 +388,7 @@ describe('show as text', () => {
     expect(response.log.map(({ slot }) => slot)).toEqual(expected);
     expect(response.nextSlot).toBe(nextSlot);
     // Only the first page is confirmed by a majority.
-    const [first, ...others] = service.requests as Extract<Request, { op: 'show' }>[];
+    const [first, ...others] = service.requests as ShowRequest[];
     expect(first).not.toHaveProperty('confirm');
     for (const other of others) expect(other).toMatchObject({ confirm: false, last: expect.toSatisfy((last: number) => last <= 250) });
   });
@@ -400,7 +397,7 @@ describe('show as text', () => {
     const service = await serve(
       new FakeService((request) => (request.op === 'show' ? showResponse(request, 5_000) : soldResponse(request))),
     );
-    const client = startPrompt();
+    const client = startClient();
     client.type('show');
     for (let n = 0; n < 20; n += 1) client.type('buy 1');
     const { stdout } = await client.finish();
@@ -414,7 +411,7 @@ describe('show as text', () => {
   it('reports if the kiosk ends in the middle', async () => {
     await startRawServer(({ seq, request }, socket) => {
       if (request.op === 'show' && (request.from ?? 1) > 1) socket.destroy();
-      else socket.write(`${JSON.stringify({ seq, answer: showResponse(request as Extract<Request, { op: 'show' }>, 2_500) })}\n`);
+      else socket.write(`${JSON.stringify({ seq, answer: showResponse(request as ShowRequest, 2_500) })}\n`);
     });
     const result = await run('show');
     expect(result.status).toBe(3);
@@ -430,7 +427,7 @@ describe('a kiosk that dies', () => {
       receivedRequests.push(request);
       if (request.op === 'exit') socket.destroy();
     });
-    const client = startPrompt('--json');
+    const client = startClient('--json');
     for (const line of ['buy 1', 'change remove 2 --id c', 'status', 'show', 'exit']) client.type(line);
     const result = await client.finish();
     expect(receivedRequests).toHaveLength(5);
@@ -460,7 +457,7 @@ describe('a kiosk that dies', () => {
 
   it('is found again by the same prompt when it has restarted', async () => {
     const stopServer = await startRawServer((_, socket) => socket.destroy());
-    const client = startPrompt('--json');
+    const client = startClient('--json');
     client.type('buy 1 --id a');
     await expect.poll(() => client.lines).toHaveLength(1);
     await stopServer();

@@ -17,12 +17,14 @@ export function cli(...args: readonly string[]): Promise<CliRun> {
 /** Runs a program that returns its exit status, and collects what it writes to standard output and standard error. */
 export async function capture(program: () => Promise<number>): Promise<CliRun> {
   const spies = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write').mockReturnValue(true));
+  // Keep the client's handler for a closed pipe from piling up on the real stream.
+  const listenSpy = vi.spyOn(process.stdout, 'on').mockReturnThis();
   try {
     const status = await program();
     const [stdout = '', stderr = ''] = spies.map((spy) => spy.mock.calls.map(([text]) => text).join(''));
     return { status, stdout, stderr };
   } finally {
-    for (const spy of spies) spy.mockRestore();
+    for (const spy of [...spies, listenSpy]) spy.mockRestore();
     process.exitCode = 0;
   }
 }

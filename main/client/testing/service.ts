@@ -3,7 +3,7 @@ import type { LogEntryView } from '../../../shared/api/log';
 import type { Request } from '../../../shared/api/requests';
 import type { ProgressResponse, Response, ShowResponse } from '../../../shared/api/responses';
 import type { Actor, KioskService } from '../../../shared/api/service';
-import { SHOW_ENTRIES_MAX } from '../../../shared/commands/show';
+import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/show';
 import type { StatusResponse } from '../../../shared/commands/status';
 import { LOCALITY } from '../../../shared/testing/locality';
 import { makeBuyResult } from '../../../shared/testing/sale';
@@ -47,7 +47,7 @@ export function soldResponse(request: Request, ticket = 1): Response {
 }
 
 /** Returns the response to `show` of a kiosk whose log has `applied` entries: the bootstrap, and then one sale per slot. */
-export function showResponse(request: Extract<Request, { op: 'show' }>, applied: number): ShowResponse {
+export function showResponse(request: ShowRequest, applied: number): ShowResponse {
   const limit = request.last ?? SHOW_ENTRIES_MAX;
   const from = Math.max(1, request.from ?? applied - limit + 1);
   const log: LogEntryView[] = [];
