@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import net from 'node:net';
 import { Transform } from 'node:stream';
-import { expect } from 'vitest';
+import { afterAll, afterEach, expect } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import type { Hello, Message } from '../log/messages';
@@ -121,9 +121,15 @@ export class TestMesh {
   }
 }
 
-/** Starts the meshes and proxies of a test, and closes them all afterwards. */
+/** Starts the meshes and proxies of a test, and closes them all afterwards. Create one at the top of a test file. */
 export class TestNetwork {
-  private readonly closers: (() => Promise<unknown> | unknown)[] = [];
+  private readonly closers: (() => unknown)[] = [];
+
+  constructor() {
+    // A concurrent test must not close the meshes of the others, so they stay open until the end of the file.
+    afterEach(({ task }) => (task.concurrent ? undefined : this.closeAll()));
+    afterAll(() => this.closeAll());
+  }
 
   async startMesh(
     kiosk: number,
@@ -175,11 +181,11 @@ export class TestNetwork {
     return proxy;
   }
 
-  onCleanup(close: () => Promise<unknown> | unknown): void {
+  onCleanup(close: () => unknown): void {
     this.closers.push(close);
   }
 
-  async closeAll(): Promise<void> {
+  private async closeAll(): Promise<void> {
     for (const close of this.closers.splice(0).reverse()) await close();
   }
 }

@@ -1,20 +1,15 @@
 import net from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import { afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { localized } from '../../shared/i18n/messages';
 import type { Message } from '../log/messages';
 import { ballot } from '../paxos/fixtures';
 import { batch, buy } from '../tickets/fixtures';
-import { at, listen, makeMessage, makeSiteKeys, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
+import { at, listen, makeMessage, makeSiteKeys, type TestMesh, TestNetwork } from './fixtures';
 import { HIGHER_ID_DELAY_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
 
-let keys: readonly [TestKeys, TestKeys, TestKeys];
+const keys = await makeSiteKeys();
 const network = new TestNetwork();
-
-beforeAll(async () => {
-  keys = await makeSiteKeys();
-});
-afterEach(() => network.closeAll());
 
 async function linkDirectly() {
   const two = await network.startMesh(2, keys[1]);
@@ -115,15 +110,6 @@ describe('links', () => {
     ]);
   });
 
-  it('last on a network where an answer takes two seconds', { timeout: 60_000 }, async () => {
-    const { one, two } = await linkThroughProxy(1_000);
-    await setTimeout(2 * PING_INTERVAL_MS + PING_TIMEOUT_MS);
-    one.mesh.send(2, makeMessage(1));
-    two.mesh.send(1, makeMessage(2));
-    await Promise.all([one.waitForMessages(1), two.waitForMessages(1)]);
-    expect([one.links, two.links]).toEqual([['+2'], ['+1']]);
-  });
-
   it('are restored at once after a closed socket', async () => {
     const { one, two, proxy } = await linkThroughProxy();
     const cutAt = performance.now();
@@ -135,26 +121,6 @@ describe('links', () => {
     two.mesh.send(1, makeMessage(7));
     await one.waitForMessages(1);
     expect(one.messages).toEqual([makeMessage(7)]);
-  });
-
-  it('are closed by the heartbeat when a peer goes silent; messages sent meanwhile never arrive', async () => {
-    const { one, two, proxy } = await linkThroughProxy();
-    const heldAt = performance.now();
-    proxy.hold();
-    for (let slot = 1; slot <= 5; slot += 1) {
-      one.mesh.send(2, makeMessage(slot));
-      two.mesh.send(1, makeMessage(slot));
-    }
-    await Promise.all([one.waitForLinks('-2'), two.waitForLinks('-1')]);
-    expect(performance.now() - heldAt).toBeLessThan(2 * (PING_INTERVAL_MS + PING_TIMEOUT_MS));
-    for (let slot = 6; slot <= 9; slot += 1)
-      expect([one.mesh.send(2, makeMessage(slot)), two.mesh.send(1, makeMessage(slot))]).toEqual([false, false]);
-    proxy.release();
-    await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
-    one.mesh.send(2, makeMessage(99));
-    two.mesh.send(1, makeMessage(99));
-    await Promise.all([one.waitForMessages(1), two.waitForMessages(1)]);
-    expect([one.messages, two.messages]).toEqual([[makeMessage(99)], [makeMessage(99)]]);
   });
 
   it('give a restarted peer no messages for its earlier run', async () => {
@@ -256,9 +222,11 @@ describe('start and end', () => {
     await three.waitForLinks('+2');
   });
 
-  it('fails with a remedy if it can never listen', async () => {
-    const starting = network.startMesh(1, keys[0], { host: '203.0.113.7', port: 7401 });
+  it('fails with a remedy if it can never listen, and dials nobody', async () => {
+    const two = await network.startMesh(2, keys[1]);
+    const starting = network.startMesh(1, keys[0], { host: '203.0.113.7', port: 7401, peers: [at(2, two)] });
     await expect(starting).rejects.toThrow("can't listen on port 7401 (EADDRNOTAVAIL); correct this kiosk's port in the site file");
+    expect(two.links).toEqual([]);
   });
 
   it('calls nothing back after close, closes the sockets of its peers, and can be closed twice', async () => {
@@ -281,10 +249,36 @@ describe('start and end', () => {
     // Finishing this early proves that `close` waited neither for the heartbeat's timeout nor for the WebSocket's own 30 s limit.
     expect(performance.now() - startedAt).toBeLessThan(PING_TIMEOUT_MS);
   });
+});
 
-  it('leaves nothing open after a failed start', async () => {
-    const two = await network.startMesh(2, keys[1]);
-    await expect(network.startMesh(1, keys[0], { host: '203.0.113.7', peers: [at(2, two)] })).rejects.toThrow("can't listen");
-    expect(two.links).toEqual([]);
+// These tests spend their time waiting for heartbeats, so they run side by side.
+describe.concurrent('over several heartbeats, links', () => {
+  it('last on a network where an answer takes two seconds', { timeout: 60_000 }, async () => {
+    const { one, two } = await linkThroughProxy(1_000);
+    await setTimeout(2 * PING_INTERVAL_MS + PING_TIMEOUT_MS);
+    one.mesh.send(2, makeMessage(1));
+    two.mesh.send(1, makeMessage(2));
+    await Promise.all([one.waitForMessages(1), two.waitForMessages(1)]);
+    expect([one.links, two.links]).toEqual([['+2'], ['+1']]);
+  });
+
+  it('are closed by the heartbeat when a peer goes silent; messages sent meanwhile never arrive', async () => {
+    const { one, two, proxy } = await linkThroughProxy();
+    const heldAt = performance.now();
+    proxy.hold();
+    for (let slot = 1; slot <= 5; slot += 1) {
+      one.mesh.send(2, makeMessage(slot));
+      two.mesh.send(1, makeMessage(slot));
+    }
+    await Promise.all([one.waitForLinks('-2'), two.waitForLinks('-1')]);
+    expect(performance.now() - heldAt).toBeLessThan(2 * (PING_INTERVAL_MS + PING_TIMEOUT_MS));
+    for (let slot = 6; slot <= 9; slot += 1)
+      expect([one.mesh.send(2, makeMessage(slot)), two.mesh.send(1, makeMessage(slot))]).toEqual([false, false]);
+    proxy.release();
+    await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
+    one.mesh.send(2, makeMessage(99));
+    two.mesh.send(1, makeMessage(99));
+    await Promise.all([one.waitForMessages(1), two.waitForMessages(1)]);
+    expect([one.messages, two.messages]).toEqual([[makeMessage(99)], [makeMessage(99)]]);
   });
 });

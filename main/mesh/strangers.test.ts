@@ -3,7 +3,7 @@ import net from 'node:net';
 import tls from 'node:tls';
 import { Server, type Socket as ServerSocket } from 'socket.io';
 import { io, type Socket } from 'socket.io-client';
-import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { admit } from './admission';
 import { at, listen, makeHello, makeMessage, makeSiteKeys, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
@@ -11,37 +11,27 @@ import { RefusalLog } from './refusals';
 import { CHOSEN_EVENT, HELLO_EVENT, MESSAGE_EVENT, REFUSAL_LOG_INTERVAL_MS, REFUSALS_MAX } from './settings';
 import { tlsOptions } from './tls';
 
-let keys: readonly [TestKeys, TestKeys, TestKeys];
-let foreignKeys: readonly [TestKeys, TestKeys, TestKeys];
+const keys = await makeSiteKeys();
+const foreignKeys = await makeSiteKeys('uid11111');
 const network = new TestNetwork();
-
-beforeAll(async () => {
-  [keys, foreignKeys] = await Promise.all([makeSiteKeys(), makeSiteKeys('uid11111')]);
-});
-afterEach(() => network.closeAll());
 
 /** Connects a raw socket.io client with a kiosk's keys, so that a test can send arbitrary messages. */
 function rogueClient(node: TestMesh, files: TestKeys, hello: object): Socket {
-  const settings = {
-    transports: ['websocket'],
-    forceNew: true,
-    reconnection: false,
-    auth: { ...hello },
-  };
-  const socket = io(`https://127.0.0.1:${node.mesh.port}`, { ...settings, ...tlsOptions(files) });
+  const settings = { ...tlsOptions(files), transports: ['websocket'], forceNew: true, reconnection: false, auth: hello };
+  const socket = io(`https://127.0.0.1:${node.mesh.port}`, settings);
   network.onCleanup(() => socket.disconnect());
   // Choose this connection as the link, as the kiosk with the lower id does.
   socket.emit(CHOSEN_EVENT);
   return socket;
 }
 
-/** Starts a raw socket.io server with a kiosk's keys, and returns its port. `onConnection` handles each connection. */
-async function rogueServer(files: TestKeys, onConnection: (socket: ServerSocket) => void): Promise<number> {
-  const httpsServer = https.createServer(tlsOptions(files));
+/** Starts a raw socket.io server with the keys of kiosk 2, lets `setUp` give it its behaviour, and returns a kiosk 1 that dials it. */
+async function dialRogueServer(setUp: (server: Server) => void): Promise<TestMesh> {
+  const httpsServer = https.createServer(tlsOptions(keys[1]));
   const server = new Server(httpsServer, { transports: ['websocket'], serveClient: false });
-  server.on('connection', onConnection);
+  setUp(server);
   network.onCleanup(() => server.close());
-  return listen(httpsServer);
+  return network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port: await listen(httpsServer) }] });
 }
 
 function waitForRefusal(socket: Socket): Promise<string> {
@@ -188,32 +178,29 @@ describe('rogue peers (S34)', () => {
   });
 
   it('the messages that a server sends before its hello are ignored, and so are further hellos', async () => {
-    const port = await rogueServer(keys[1], (socket) => {
+    const onConnection = (socket: ServerSocket) => {
       socket.emit(MESSAGE_EVENT, makeMessage(1));
       socket.emit(HELLO_EVENT, makeHello(2));
       socket.emit(HELLO_EVENT, makeHello(2));
       socket.emit(HELLO_EVENT, null);
       socket.emit(MESSAGE_EVENT, makeMessage(2));
-    });
-    const one = await network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
+    };
+    const one = await dialRogueServer((server) => server.on('connection', onConnection));
     await one.waitForMessages(1);
     expect([one.links, one.messages]).toEqual([['+2'], [makeMessage(2)]]);
   });
 
   it('a hello of another site never becomes a link', async () => {
-    const port = await rogueServer(keys[1], (socket) => socket.emit(HELLO_EVENT, makeHello(2, { uid: 'uid99999' })));
-    const one = await network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
+    const one = await dialRogueServer((server) =>
+      server.on('connection', (socket) => socket.emit(HELLO_EVENT, makeHello(2, { uid: 'uid99999' }))),
+    );
     await one.waitForRefusal(/refused a link: kiosk 2 belongs to site one \(uid uid99999\)/);
     expect(one.links).toEqual([]);
   });
 
   it('text of a peer is logged short and without control characters', async () => {
-    const server = https.createServer(tlsOptions(keys[1]));
-    const rogue = new Server(server, { transports: ['websocket'], serveClient: false });
-    rogue.use((_socket, next) => next(new Error(`\u001b[31mno\n${'x'.repeat(5_000)}`)));
-    const port = await listen(server);
-    network.onCleanup(() => rogue.close());
-    const one = await network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
+    const error = new Error(`\u001b[31mno\n${'x'.repeat(5_000)}`);
+    const one = await dialRogueServer((server) => server.use((_socket, next) => next(error)));
     await one.waitForRefusal(/it refused: \[31mno x{100}/);
     expect(one.refusals[0]!.length).toBeLessThan(300);
   });

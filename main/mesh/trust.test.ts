@@ -4,7 +4,7 @@ import https from 'node:https';
 import net from 'node:net';
 import tls from 'node:tls';
 import { io, Manager } from 'socket.io-client';
-import { afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';
 import { createCertificate } from '../site/certificate';
@@ -24,14 +24,8 @@ import {
 } from './settings';
 import { connectTls, PAIRING_PROTOCOL, tlsOptions } from './tls';
 
+const [keys1, keys2] = await makeSiteKeys();
 const network = new TestNetwork();
-let keys1: TestKeys;
-let keys2: TestKeys;
-
-beforeAll(async () => {
-  [keys1, keys2] = await makeSiteKeys();
-});
-afterEach(() => network.closeAll());
 
 /** Returns a keyring that pins kiosks 1 to 3. */
 function makeKeyring({ stolen = [], lost = [] }: { stolen?: number[]; lost?: number[] } = {}): Keyring {
@@ -186,27 +180,6 @@ it('a machine that wants to pair is handed over unread, and counts as a stranger
   expect([authenticated.destroyed, peers[0]!.link]).toEqual([false, derivePublicKeys(keys).link]);
 });
 
-describe('a kiosk that is removed while it is linked', () => {
-  it.each(['the listening', 'the dialling'])('loses its link and learns why: %s side removes', async (side) => {
-    const refusal: { now: LinkRefusal | null } = { now: null };
-    const linkRefusal = () => refusal.now;
-    const listener = await network.startMesh(2, keys2, side === 'the listening' ? { linkRefusal } : {});
-    const dialer = await network.startMesh(1, keys1, { peers: [at(2, listener)], ...(side === 'the dialling' ? { linkRefusal } : {}) });
-    await Promise.all([listener.waitForLinks('+1'), dialer.waitForLinks('+2')]);
-    const [remover, removedNode] = side === 'the listening' ? [listener, dialer] : [dialer, listener];
-    refusal.now = { message: 'it was removed from the site at slot 9', removedFrom: 9 };
-    const startedAt = performance.now();
-    const timer = setInterval(() => remover.mesh.closeDisallowedLinks(), 50);
-    await removedNode.until(() => removedNode.removed.includes(9));
-    clearInterval(timer);
-    expect(performance.now() - startedAt).toBeGreaterThan(REMOVED_GRACE_MS - 100);
-    expect(remover.refusals.some((message) => message.includes('it was removed from the site at slot 9'))).toBe(true);
-    expect(remover.links.at(-1)).toMatch(/^-/);
-    refusal.now = null;
-    await Promise.all([listener.waitForLinks('+1'), dialer.waitForLinks('+2')]);
-  });
-});
-
 describe('another log of the site', () => {
   const newerLogRefusal: LinkRefusal = {
     message: 'kiosk 2 is of generation 2 of the site',
@@ -264,7 +237,48 @@ describe('a stranger', () => {
     expect([listener.links, dialer.links]).toEqual([['+1'], ['+2']]);
   });
 
-  it('cannot keep an unfinished request or hello open, even with a key of the site', async () => {
+  it('gets nothing by HTTP; a header that is too long ends the connection', async () => {
+    const listener = await network.startMesh(2, keys2);
+    const httpGet = (path: string, headers: Record<string, string> = {}) =>
+      new Promise<number | string>((resolve) => {
+        const request = https.get(
+          { host: '127.0.0.1', port: listener.mesh.port, path, headers, ...tlsOptions(keys1), agent: false },
+          (response) => {
+            response.resume();
+            resolve(response.statusCode ?? 0);
+          },
+        );
+        request.on('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? error.message));
+      });
+    expect(await httpGet('/')).toBe(404);
+    expect(await httpGet('/socket.io/socket.io.js')).toBe(400);
+    // The connection may be reset before the status has been sent.
+    expect([431, 'ECONNRESET']).toContain(await httpGet('/', { 'x-long': 'x'.repeat(8_000) }));
+  });
+});
+
+// These tests spend their time waiting, so they run side by side.
+describe.concurrent('after a time limit', () => {
+  it.each(['the listening', 'the dialling'])('a kiosk that %s side has removed loses its link, and learns why', async (side) => {
+    const refusal: { now: LinkRefusal | null } = { now: null };
+    const linkRefusal = () => refusal.now;
+    const listener = await network.startMesh(2, keys2, side === 'the listening' ? { linkRefusal } : {});
+    const dialer = await network.startMesh(1, keys1, { peers: [at(2, listener)], ...(side === 'the dialling' ? { linkRefusal } : {}) });
+    await Promise.all([listener.waitForLinks('+1'), dialer.waitForLinks('+2')]);
+    const [remover, removedNode] = side === 'the listening' ? [listener, dialer] : [dialer, listener];
+    refusal.now = { message: 'it was removed from the site at slot 9', removedFrom: 9 };
+    const startedAt = performance.now();
+    const timer = setInterval(() => remover.mesh.closeDisallowedLinks(), 50);
+    await removedNode.until(() => removedNode.removed.includes(9));
+    clearInterval(timer);
+    expect(performance.now() - startedAt).toBeGreaterThan(REMOVED_GRACE_MS - 100);
+    expect(remover.refusals.some((message) => message.includes('it was removed from the site at slot 9'))).toBe(true);
+    expect(remover.links.at(-1)).toMatch(/^-/);
+    refusal.now = null;
+    await Promise.all([listener.waitForLinks('+1'), dialer.waitForLinks('+2')]);
+  });
+
+  it('an unfinished request or hello is closed, even if the peer has a key of the site', async () => {
     const listener = await network.startMesh(2, keys2);
     const { port } = listener.mesh;
     const startedAt = performance.now();
@@ -285,24 +299,5 @@ describe('a stranger', () => {
     await Promise.all([once(request, 'close'), closed]);
     expect(performance.now() - startedAt).toBeGreaterThan(CONNECT_TIMEOUT_MS - 500);
     expect(listener.links).toEqual([]);
-  });
-
-  it('gets nothing by HTTP; a header that is too long ends the connection', async () => {
-    const listener = await network.startMesh(2, keys2);
-    const httpGet = (path: string, headers: Record<string, string> = {}) =>
-      new Promise<number | string>((resolve) => {
-        const request = https.get(
-          { host: '127.0.0.1', port: listener.mesh.port, path, headers, ...tlsOptions(keys1), agent: false },
-          (response) => {
-            response.resume();
-            resolve(response.statusCode ?? 0);
-          },
-        );
-        request.on('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? error.message));
-      });
-    expect(await httpGet('/')).toBe(404);
-    expect(await httpGet('/socket.io/socket.io.js')).toBe(400);
-    // The connection may be reset before the status has been sent.
-    expect([431, 'ECONNRESET']).toContain(await httpGet('/', { 'x-long': 'x'.repeat(8_000) }));
   });
 });
