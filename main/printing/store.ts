@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { z } from 'zod';
-import { NO_SALE, type PrintChoice, type PrintJob } from '../../shared/api/printing';
+import { NO_SALE, PRINT_REASONS, PRINT_STATES, type PrintChoice, type PrintJob } from '../../shared/api/printing';
 import {
   PRINTER_LABEL_MAX,
   PROOFS,
@@ -36,24 +36,9 @@ const jobSchema = z.object({
   copy: z.int().min(0).nullable().default(null),
   printer: z.string().nullable(),
   paper: paperSchema,
-  state: z.enum(['queued', 'rendering', 'submitted', 'printing', 'done', 'failed', 'unknown']),
+  state: z.enum(PRINT_STATES),
   isProven: z.literal(true).optional(),
-  reason: z
-    .enum([
-      'refused',
-      'no_majority',
-      'not_rendered',
-      'not_written',
-      'not_taken',
-      'not_sent',
-      'no_proof',
-      'cancelled',
-      'aborted',
-      'restarted',
-      'vanished',
-      'not_told',
-    ])
-    .nullable(),
+  reason: z.enum(PRINT_REASONS).nullable(),
   detail: z.union([z.string(), localizedMessageSchema]).nullable(),
   file: z.string().nullable(),
   at: z.number(),

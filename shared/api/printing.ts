@@ -10,31 +10,34 @@ import type { ReceiptPrinterSettings } from './receiptPrinter';
  * - done: nothing is left to do. Only `isProven` says that it is on paper.
  * - unknown: the spooler has no record of it or the printer's proof is lost, so only a clerk can tell whether it was printed.
  */
-export type PrintState = 'queued' | 'rendering' | 'submitted' | 'printing' | 'done' | 'failed' | 'unknown';
+export const PRINT_STATES = ['queued', 'rendering', 'submitted', 'printing', 'done', 'failed', 'unknown'] as const;
+export type PrintState = (typeof PRINT_STATES)[number];
 
 /** Why a job has failed, is waiting, or has an unknown outcome. */
-export type PrintReason =
+export const PRINT_REASONS = [
   /** The job's print claim was refused when it was applied from the log. The job's `detail` says why. */
-  | 'refused'
+  'refused',
   /** The job's print claim can't be committed until a majority of the kiosks is reachable. */
-  | 'no_majority'
-  | 'not_rendered'
-  | 'not_written'
+  'no_majority',
+  'not_rendered',
+  'not_written',
   /** The spooler or the printer rejected the job. */
-  | 'not_taken'
+  'not_taken',
   /** It was taken back from a receipt printer before its first byte was sent. */
-  | 'not_sent'
+  'not_sent',
   /** A receipt printer got all or part of it, and its proof did not arrive. */
-  | 'no_proof'
+  'no_proof',
   /** Cancelled at the spooler or by a clerk. */
-  | 'cancelled'
-  | 'aborted'
+  'cancelled',
+  'aborted',
   /** The kiosk stopped before the page was sent. */
-  | 'restarted'
+  'restarted',
   /** The spooler has no record of a job with this name. */
-  | 'vanished'
+  'vanished',
   /** This system's spooler does not report what becomes of a job. */
-  | 'not_told';
+  'not_told',
+] as const;
+export type PrintReason = (typeof PRINT_REASONS)[number];
 
 /**
  * The states of a printer. `untold` means that it reports no state, `faulty` that it has an error such as a jammed cutter, `no_access` that
