@@ -1,19 +1,15 @@
 import { randomBytes } from 'node:crypto';
 import type { PrintJob } from '../../shared/api/printing';
 import type { Reason } from '../../shared/api/responses';
+import type { PrintRequest } from '../../shared/commands/print';
 import { needsNetwork, type QueueDeps } from './deps';
-import type { Jobs } from './jobs';
-import { isSameTicket, type TicketRef } from './jobs';
+import { isSameTicket, type Jobs, toTicketRef } from './jobs';
 
-/** A claim that has been sent and has no response yet. It is retried with the same id and tickets. */
+/** A claim that has been sent and has no response yet. It is retried with the same request. */
 interface Claim {
-  readonly requestId: string;
-  readonly sale: string;
-  readonly clerk: string;
-  readonly tickets: readonly TicketRef[];
-  readonly receipt: true | undefined;
-  /** The ids of the print jobs that the claim covers. */
-  readonly jobs: readonly string[];
+  readonly request: PrintRequest;
+  /** The jobs that the claim covers. */
+  readonly jobs: readonly PrintJob[];
 }
 
 /** If a claim is refused for one of these reasons, the queue drops the refunded tickets and claims the remaining ones again. */
@@ -34,21 +30,22 @@ export class Claims {
   }
 
   private get nextClaim(): Claim | undefined {
-    return [...this.pendingClaims].find(({ sale }) => !needsNetwork(this.deps, sale));
+    return [...this.pendingClaims].find(({ request }) => !needsNetwork(this.deps, request.sale));
   }
 
   /** Claims jobs that have the same sale, kind and clerk, and returns those that may now be printed. */
   async claim(group: readonly PrintJob[]): Promise<readonly PrintJob[]> {
     const { id, sale, kind, clerk } = group[0]!;
     for (const job of group) await this.jobs.update(job, { state: 'rendering', reason: null, detail: null });
-    // A clerk may have removed some of these jobs while their new state was being saved.
-    const remainingJobs = this.jobs.inState('rendering').filter((job) => group.some((other) => other.id === job.id));
-    if (remainingJobs.length === 0) return [];
-    const tickets = remainingJobs.flatMap((job) => job.tickets).map(({ event, number }) => ({ event, number }));
+    const jobs = this.findRemaining(group);
+    if (jobs.length === 0) return [];
     // Each claim gets a new request id, because after a `no_majority` refusal the next claim may cover a different set of jobs.
     const requestId = `${id}-${randomBytes(4).toString('hex')}`;
-    const receipt = kind === 'receipt' ? true : undefined;
-    const claim: Claim = { requestId, sale, clerk, tickets, receipt, jobs: remainingJobs.map((job) => job.id) };
+    const tickets = jobs.flatMap((job) => job.tickets).map(toTicketRef);
+    const claim: Claim = {
+      request: { op: 'print', sale, clerk, tickets, ...(kind === 'receipt' && { receipt: true }), id: requestId },
+      jobs,
+    };
     this.pendingClaims.add(claim);
     return this.send(claim);
   }
@@ -59,18 +56,17 @@ export class Claims {
     return claim === undefined ? [] : this.send(claim);
   }
 
+  /** Returns the latest versions of jobs that are being claimed. It leaves out those that a clerk has removed meanwhile. */
+  private findRemaining(jobs: readonly PrintJob[]): readonly PrintJob[] {
+    return this.jobs.inState('rendering').filter(({ id }) => jobs.some((job) => job.id === id));
+  }
+
   private async send(claim: Claim): Promise<readonly PrintJob[]> {
-    const response = await this.deps.execute({
-      op: 'print',
-      sale: claim.sale,
-      clerk: claim.clerk,
-      tickets: [...claim.tickets],
-      ...(claim.receipt === undefined ? {} : { receipt: claim.receipt }),
-      id: claim.requestId,
-    });
-    const remainingJobs = () => this.jobs.inState('rendering').filter(({ id }) => claim.jobs.includes(id));
+    const { request } = claim;
+    const response = await this.deps.execute(request);
+    const jobs = this.findRemaining(claim.jobs);
     if (!response.ok && response.reason === 'timeout') {
-      for (const job of remainingJobs()) await this.jobs.update(job, { reason: 'no_majority' });
+      for (const job of jobs) await this.jobs.update(job, { reason: 'no_majority' });
       return [];
     }
     this.pendingClaims.delete(claim);
@@ -81,17 +77,17 @@ export class Claims {
           : REFUND_REASONS.has(response.reason)
             ? { state: 'queued' }
             : { state: 'failed', reason: 'refused', detail: response.said ?? response.message };
-      for (const job of remainingJobs()) await this.jobs.update(job, change);
+      for (const job of jobs) await this.jobs.update(job, change);
       return [];
     }
     const copies = response.op === 'print' ? response.copies : [];
     const claimedJobs: PrintJob[] = [];
-    for (const job of remainingJobs()) {
+    for (const job of jobs) {
       const tickets = job.tickets.map((ticket) => ({
         ...ticket,
-        copy: copies[claim.tickets.findIndex((other) => isSameTicket(other, ticket))] ?? null,
+        copy: copies[request.tickets.findIndex((other) => isSameTicket(other, ticket))] ?? null,
       }));
-      const copy = claim.receipt === true ? (copies[0] ?? null) : null;
+      const copy = request.receipt === true ? (copies[0] ?? null) : null;
       claimedJobs.push(await this.jobs.update(job, { tickets, copy, reason: null }));
     }
     return claimedJobs;

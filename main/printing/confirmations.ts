@@ -1,9 +1,8 @@
-import type { PrintJob, PrintReason } from '../../shared/api/printing';
+import { isClaimed, type PrintJob, type PrintReason } from '../../shared/api/printing';
 import type { Refusal } from '../../shared/api/responses';
 import { SerialQueue } from '../serialQueue';
 import { needsNetwork, type QueueDeps } from './deps';
-import type { Jobs } from './jobs';
-import { findTicketStatus, hasOldCode } from './jobs';
+import { findTicketStatus, hasOldCode, type Jobs, toTicketRef } from './jobs';
 
 /** How long a printed ticket waits for the rest of its sale to print, so that they can all be confirmed in one request. */
 const CONFIRM_BATCH_MS = 2_000;
@@ -54,7 +53,7 @@ export class Confirmations {
         id: `${job.id}-missing`,
         sale: job.sale,
         clerk: job.clerk,
-        tickets: tickets.map(({ event, number }) => ({ event, number })),
+        tickets: tickets.map(toTicketRef),
         ...(job.kind === 'receipt' ? { receipt: true } : {}),
         missing: unprintedCopies,
       });
@@ -99,7 +98,7 @@ export class Confirmations {
       op: 'confirm',
       sale: saleId,
       clerk: jobs[0]!.clerk,
-      tickets: tickets.map(({ event, number }) => ({ event, number })),
+      tickets: tickets.map(toTicketRef),
     });
     if (response.ok) return true;
     if (isRetryable(response)) return false;
@@ -109,7 +108,7 @@ export class Confirmations {
 }
 
 function hasUnusedClaim(job: PrintJob): boolean {
-  return job.state === 'failed' && UNPRINTED_REASONS.has(job.reason) && [job, ...job.tickets].some(({ copy }) => copy !== null);
+  return job.state === 'failed' && UNPRINTED_REASONS.has(job.reason) && isClaimed(job);
 }
 
 function isRetryable({ reason }: Refusal): boolean {

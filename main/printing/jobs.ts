@@ -109,20 +109,16 @@ export class Jobs {
       if (current === undefined) return { ...job, ...change };
       const updated = { ...current, ...change };
       await this.store.save(updated);
-      this.index(
-        job.sale,
-        this.forSale(job.sale).map((other) => (other.id === job.id ? updated : other)),
-      );
+      const saleJobs = this.forSale(job.sale).map((other) => (other.id === job.id ? updated : other));
+      this.index(job.sale, saleJobs);
       this.onChange();
       return updated;
     });
   }
 
   async remove(job: PrintJob): Promise<void> {
-    this.index(
-      job.sale,
-      this.forSale(job.sale).filter(({ id }) => id !== job.id),
-    );
+    const otherJobs = this.forSale(job.sale).filter(({ id }) => id !== job.id);
+    this.index(job.sale, otherJobs);
     await this.removeFromDisk(job).finally(this.onChange);
   }
 
@@ -149,6 +145,11 @@ function failIfUnsent(job: PrintJob): PrintJob {
 }
 
 export type TicketRef = { readonly event: string; readonly number: number };
+
+/** Drops all other fields of a ticket, because the schemas of requests reject them. */
+export function toTicketRef({ event, number }: TicketRef): TicketRef {
+  return { event, number };
+}
 
 export function isSameTicket(a: TicketRef, b: TicketRef): boolean {
   return a.event === b.event && a.number === b.number;

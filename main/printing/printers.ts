@@ -48,8 +48,9 @@ export class Printers {
     }
   }
 
-  find(printer: string | null): PrinterView | undefined {
-    return this.all.find(({ name }) => name === printer);
+  /** Reports whether this is the name of a receipt printer that a manager has removed. */
+  isRemoved(printer: string | null): boolean {
+    return isReceiptPrinter(printer) && this.find(printer) === undefined;
   }
 
   /** Returns how many more pages a printer can take now. The PDF folder (`printer` is null) has no limit. */
@@ -84,6 +85,10 @@ export class Printers {
     }
     printers.push({ name: null, label: '', isDefault: this.defaultChoice().printer === null, state: 'ready', detail: null });
     return printers;
+  }
+
+  private find(printer: string | null): PrinterView | undefined {
+    return this.all.find(({ name }) => name === printer);
   }
 
   private get all(): readonly PrinterView[] {

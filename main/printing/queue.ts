@@ -22,7 +22,7 @@ import { hasOldCode, includesTicket, isObsolete, isVoid, Jobs, type TicketRef } 
 import { Lane } from './lane';
 import { Printers } from './printers';
 import type { Slip } from './slip';
-import type { Printout, Spooler } from './spooler';
+import type { Printout, SpooledState, Spooler } from './spooler';
 
 const BUSY_POLL_MS = 250;
 const IDLE_POLL_MS = 5_000;
@@ -45,7 +45,7 @@ export class PrintQueue {
   private readonly printers: Printers;
   private readonly lanes: readonly Lane[];
   private readonly confirmations: Confirmations;
-  private choice: PrintChoice | null;
+  private savedChoice: PrintChoice | null;
   private version = 0;
   private publishedView: Omit<PrintQueueView, 'version'> | null = null;
   private recentSales: readonly string[] = [];
@@ -59,7 +59,7 @@ export class PrintQueue {
     this.jobs = new Jobs(store, jobs, () => this.publish());
     this.printers = new Printers(deps, this.jobs);
     this.confirmations = new Confirmations(this.jobs, deps);
-    this.choice = choice;
+    this.savedChoice = choice;
     void this.printers.refresh(deps.receiptSpooler);
     const createLane = (name: string, spooler: Spooler, serves: Lane['serves']) =>
       new Lane(name, spooler, new Claims(this.jobs, deps), serves, (lane) => this.runRound(lane), deps.firstPollMs ?? 0);
@@ -72,6 +72,12 @@ export class PrintQueue {
 
   view(): PrintQueueView {
     return { version: this.version, ...this.buildView() };
+  }
+
+  /** The printer and paper that the clerk has selected. Without a selection, or if its receipt printer was removed, it is the default. */
+  get choice(): PrintChoice {
+    const saved = this.savedChoice;
+    return saved === null || this.printers.isRemoved(saved.printer) ? this.printers.defaultChoice() : this.printers.withLoadedPaper(saved);
   }
 
   /** Finds any job, even one that the view omits. It scans all jobs, so use it only for a clerk's decisions. */
@@ -105,7 +111,7 @@ export class PrintQueue {
    */
   async add({ sale, clerk, tickets, receipt = false, skipQueued = false, ...target }: PrintOrder): Promise<readonly string[]> {
     const { printer, paper } = this.printers.withLoadedPaper(target);
-    if (isReceiptPrinter(printer) && this.printers.find(printer) === undefined) throw appError('printer_removed');
+    if (this.printers.isRemoved(printer)) throw appError('printer_removed');
     await this.confirmations.releaseUnprintedClaims();
     const requestedTickets = receipt
       ? []
@@ -118,12 +124,8 @@ export class PrintQueue {
     );
     if (uniqueTickets.length === 0 && !receipt) return [];
     if (receipt && unfinishedJobs.some(({ kind }) => kind === 'receipt')) throw appError('receipt_under_way', sale.sale);
-    if (
-      unfinishedJobs.some(({ tickets: queued }) =>
-        queued.some((ticket) => includesTicket(uniqueTickets, ticket) && !hasOldCode(sale, ticket)),
-      )
-    )
-      throw appError('print_under_way', sale.sale);
+    const unfinishedTickets = unfinishedJobs.flatMap((job) => job.tickets).filter((ticket) => !hasOldCode(sale, ticket));
+    if (unfinishedTickets.some((ticket) => includesTicket(uniqueTickets, ticket))) throw appError('print_under_way', sale.sale);
     const ticketsPerJob = printer === null ? Math.max(1, uniqueTickets.length) : TICKETS_PER_JOB[paper];
     const batches: (readonly TicketRef[])[] = [];
     for (let start = 0; start < uniqueTickets.length; start += ticketsPerJob)
@@ -156,7 +158,7 @@ export class PrintQueue {
     const isSameShift = (job: PrintJob) => job.report?.shift === report.shift;
     if (this.jobs.unfinishedForSale(NO_SALE).some((job) => isSameShift(job) && job.report?.z === report.z))
       throw appError('report_under_way');
-    const job: PrintJob = { ...this.createJob(NO_SALE, clerk, this.buildView().choice), kind: 'report', report };
+    const job: PrintJob = { ...this.createJob(NO_SALE, clerk, this.choice), kind: 'report', report };
     this.reports.set(job.id, slip);
     await this.jobs.add([job]);
     for (const failedJob of this.forSale(NO_SALE).filter(isSameShift).filter(needsClerk)) await this.remove(failedJob);
@@ -176,7 +178,7 @@ export class PrintQueue {
   /** Saves the printer and paper that the clerk has selected. */
   async setChoice(choice: PrintChoice): Promise<void> {
     await this.deps.saved.store.saveChoice(choice);
-    this.choice = choice;
+    this.savedChoice = choice;
     this.publish();
   }
 
@@ -216,8 +218,7 @@ export class PrintQueue {
         return this.printAgain(job);
       case 'printed':
         if (!needsClerk(job) || job.tickets.some(({ copy }) => copy === null)) throw appError('print_never_given');
-        await this.jobs.update(job, { state: 'done', isProven: true, reason: null, detail: null });
-        await this.confirmations.add(job);
+        await this.finish(job, { isProven: true });
         return this.wake();
       case 'drop':
         return this.drop(job);
@@ -245,37 +246,35 @@ export class PrintQueue {
 
   /** Asks the spooler for the state of the jobs that were submitted to it. If it does not respond, it is not asked again in this round. */
   private async pollSpooler(spooledJobs: readonly PrintJob[]): Promise<void> {
-    for (const job of spooledJobs) if (job.printer === null) await this.checkFile(job);
     for (const printer of new Set(spooledJobs.map((job) => job.printer))) {
-      if (printer === null || !this.printers.isSpoolerResponding(printer)) continue;
-      const spooler = this.printers.findSpooler(printer);
       const printerJobs = spooledJobs.filter((job) => job.printer === printer);
-      const spoolerStates = await spooler.find(
-        printer,
-        printerJobs.map(({ id }) => id),
-      );
-      if (spoolerStates === null) continue;
+      const spooledStates = await this.findSpooledStates(printer, printerJobs);
+      if (spooledStates === null) continue;
       for (const job of printerJobs) {
-        const spoolerJob = spoolerStates.get(job.id);
-        if (spoolerJob === undefined) {
-          const reason = spooler.tracksJobs ? 'vanished' : 'not_told';
+        const spooled = spooledStates.get(job.id);
+        if (spooled === undefined) {
+          const reason = printer === null || this.printers.findSpooler(printer).tracksJobs ? 'vanished' : 'not_told';
           if (job.state !== 'unknown') await this.jobs.update(job, { state: 'unknown', reason, detail: null });
-        } else if (spoolerJob.state === 'failed') await this.jobs.update(job, spoolerJob);
-        else if (spoolerJob.state !== job.state) {
-          await this.jobs.update(job, { ...spoolerJob, reason: spoolerJob.state === 'unknown' ? 'no_proof' : null, detail: null });
-          if (spoolerJob.state === 'done') await this.confirmations.add(job);
-        }
+        } else if (spooled.state === 'done') await this.finish(job, spooled);
+        else if (spooled.state === 'failed') await this.jobs.update(job, spooled);
+        else if (spooled.state !== job.state)
+          await this.jobs.update(job, { ...spooled, reason: spooled.state === 'unknown' ? 'no_proof' : null, detail: null });
       }
     }
   }
 
-  /** Finds out whether a PDF job that was interrupted by a crash had finished, by checking whether its file exists. */
-  private async checkFile(job: PrintJob): Promise<void> {
-    if (!(await pdfExists(this.deps.ticketFolder, job))) {
-      if (job.state !== 'unknown') await this.jobs.update(job, { state: 'unknown', reason: 'vanished', detail: null });
-      return;
-    }
-    await this.jobs.update(job, { state: 'done', reason: null });
+  /** Like `Spooler.find`, but also for the PDF folder. A PDF job that was interrupted by a crash is done if its file exists. */
+  private async findSpooledStates(printer: string | null, jobs: readonly PrintJob[]): Promise<ReadonlyMap<string, SpooledState> | null> {
+    const ids = jobs.map(({ id }) => id);
+    if (printer !== null) return this.printers.isSpoolerResponding(printer) ? this.printers.findSpooler(printer).find(printer, ids) : null;
+    const states = new Map<string, SpooledState>();
+    for (const job of jobs) if (await pdfExists(this.deps.ticketFolder, job)) states.set(job.id, { state: 'done' });
+    return states;
+  }
+
+  /** Marks a job as done, and schedules its confirmation in the log. */
+  private async finish(job: PrintJob, change: Partial<PrintJob>): Promise<void> {
+    await this.jobs.update(job, { ...change, state: 'done', reason: null, detail: null });
     await this.confirmations.add(job);
   }
 
@@ -289,7 +288,7 @@ export class PrintQueue {
     for (const job of [...sales].flatMap((sale) => this.forSale(sale).filter(isWaiting))) {
       if (!lane.serves(job.printer)) continue;
       // The tickets that were waiting for a removed receipt printer are offered for printing again.
-      if (job.state === 'queued' && isReceiptPrinter(job.printer) && this.printers.find(job.printer) === undefined) {
+      if (job.state === 'queued' && this.printers.isRemoved(job.printer)) {
         await this.remove(job);
         continue;
       }
@@ -388,27 +387,22 @@ export class PrintQueue {
       await this.jobs.update(job, { state: 'failed', reason: 'not_rendered', detail: describeError(error) });
       return;
     }
-    const submittedJob = await this.jobs.update(job, { state: 'submitted' });
-    if (submittedJob.printer === null) {
-      const result = await writePdf(this.deps.ticketFolder, submittedJob, printout.document);
-      if (!result.ok) await this.jobs.update(submittedJob, { state: 'failed', reason: 'not_written', detail: result.detail });
-      else {
-        await this.jobs.update(submittedJob, { state: 'done', file: result.file });
-        await this.confirmations.add(job);
-      }
-      return;
+    await this.jobs.update(job, { state: 'submitted' });
+    const { id: name, printer } = job;
+    if (printer === null) {
+      const result = await writePdf(this.deps.ticketFolder, job, printout.document);
+      if (result.ok) await this.finish(job, { file: result.file });
+      else await this.jobs.update(job, { state: 'failed', reason: 'not_written', detail: result.detail });
+    } else {
+      const result = await this.printers.findSpooler(printer).submit({ name, printer, ...printout });
+      if (result.kind === 'refused') await this.jobs.update(job, { state: 'failed', reason: 'not_taken', detail: result.detail });
     }
-    const { id: name, printer } = submittedJob;
-    const response = await this.printers.findSpooler(printer!).submit({ name, printer: printer!, ...printout });
-    if (response.kind === 'refused')
-      await this.jobs.update(submittedJob, { state: 'failed', reason: 'not_taken', detail: response.detail });
   }
 
   private async printAgain(job: PrintJob): Promise<void> {
     const sale = this.deps.sale(job.sale);
     if (!needsClerk(job) || sale === null) throw appError('print_not_failed');
-    const { printer, paper } = this.buildView().choice;
-    await this.add({ sale, clerk: job.clerk, tickets: job.tickets, receipt: job.kind === 'receipt', printer, paper });
+    await this.add({ sale, clerk: job.clerk, tickets: job.tickets, receipt: job.kind === 'receipt', ...this.choice });
     if (job.kind === 'receipt') await this.remove(job);
   }
 
@@ -438,8 +432,6 @@ export class PrintQueue {
   }
 
   private buildView(): Omit<PrintQueueView, 'version'> {
-    const isRemoved = isReceiptPrinter(this.choice?.printer ?? null) && this.printers.find(this.choice!.printer) === undefined;
-    const choice = this.choice === null || isRemoved ? this.printers.defaultChoice() : this.printers.withLoadedPaper(this.choice);
     const { needingClerk, inProgress } = this.jobs;
     const listedJobs = [...needingClerk.list(JOBS_LISTED_MAX), ...inProgress.list(JOBS_LISTED_MAX), ...this.jobs.inState('done')];
     const sales = new Set([...listedJobs.map(({ sale }) => sale), ...this.recentSales]);
@@ -448,8 +440,8 @@ export class PrintQueue {
       needsClerkCount: needingClerk.size,
       inProgressCount: inProgress.size,
       blockedSaleCount: this.jobs.group('blocked', ({ reason }) => reason === 'no_majority').sales.size,
-      printers: this.printers.list(choice),
-      choice,
+      printers: this.printers.list(this.choice),
+      choice: this.choice,
     };
   }
 

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { z } from 'zod';
-import { NO_SALE, PRINT_REASONS, PRINT_STATES, type PrintChoice, type PrintJob } from '../../shared/api/printing';
+import { isClaimed, NO_SALE, PRINT_REASONS, PRINT_STATES, type PrintChoice, type PrintJob } from '../../shared/api/printing';
 import {
   PRINTER_LABEL_MAX,
   PROOFS,
@@ -127,7 +127,7 @@ export class PrintQueueStore {
  * original.
  */
 function isUnsafeIfStale(job: PrintJob): boolean {
-  return (job.state === 'rendering' || job.state === 'failed') && [job, ...job.tickets].some(({ copy }) => copy !== null);
+  return (job.state === 'rendering' || job.state === 'failed') && isClaimed(job);
 }
 
 export function printFolder(dataFolder: string): string {

@@ -181,11 +181,11 @@ function serve(
   const printingDeps = { kiosk, ticketFolder: path.join(kiosk.dataFolder, 'tickets'), savedQueue, drivers, language, log };
   const queue = setupPrinting(printingDeps);
   kiosk.beforeStop((limitMs) => queue.drainAndStop(limitMs).finally(() => receiptSpooler.stop()));
-  const openDrawer = () => receiptSpooler.openDrawer(queue.view().choice.printer);
+  const openDrawer = () => receiptSpooler.openDrawer(queue.choice.printer);
   kiosk.setCashHandler(openDrawer);
   kiosk.setReprintHandler((order) => {
     const clerk = kiosk.service.view().session.clerk?.id ?? OPERATOR;
-    return queue.add({ ...order, clerk, ...queue.view().choice });
+    return queue.add({ ...order, clerk, ...queue.choice });
   });
   queue.subscribe((view) => kiosk.setPrinter(toChosenPrinter(view)));
   publishQueue(queue);

@@ -158,6 +158,11 @@ export function isInProgress({ state }: Pick<PrintJob, 'state'>): boolean {
   return state === 'queued' || state === 'rendering' || state === 'submitted' || state === 'printing';
 }
 
+/** Reports whether a job's receipt or any of its tickets has been claimed in the log. */
+export function isClaimed(job: PrintJob): boolean {
+  return [job, ...job.tickets].some(({ copy }) => copy !== null);
+}
+
 /** Reports whether a job is waiting for a clerk's decision. */
 export function needsClerk({ state }: Pick<PrintJob, 'state'>): boolean {
   return state === 'failed' || state === 'unknown';
