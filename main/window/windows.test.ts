@@ -79,7 +79,7 @@ it('every window has the common web preferences and the preload script; a hidden
   await openWindow(WINDOW_SPEC);
   electronState.handlers.clear();
   await openAssistant();
-  await new HiddenPage().use(async () => undefined, 1_000);
+  await new HiddenPage().run(async () => undefined, 1_000);
   expect(electronState.windows.map(({ options }) => options.webPreferences)).toEqual([
     { ...PAGE_PREFERENCES, preload: path.normalize('/app/out/preload/index.cjs') },
     { ...PAGE_PREFERENCES, preload: path.normalize('/app/out/preload/index.cjs') },

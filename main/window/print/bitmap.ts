@@ -1,10 +1,9 @@
+import type { WebContents } from 'electron';
 import { DOTS_PER_MM } from '../../../shared/domain/paper';
 import type { DocumentRenderer } from '../../printing';
 import { attachDevTools, type HiddenPage } from './hiddenPage';
 
 const TIMEOUT_MS = 5_000;
-/** The second attempt gets this many times as long, in case the machine is merely slow. */
-const RETRY_FACTOR = 4;
 
 /**
  * Runs in the hidden page. It draws an SVG on a canvas, whose pixels do not depend on the display's scale factor, and returns one bit per
@@ -33,8 +32,8 @@ interface Evaluation {
 }
 
 /**
- * Returns a function that draws pages for a receipt printer, one below the other, with one bit per dot. If the hidden page crashes or
- * hangs, the function retries once in a new one.
+ * Returns a function that draws pages for a receipt printer, one below the other, with one bit per dot. It rejects if two attempts at a
+ * page fail or time out.
  */
 export function createBitmapRenderer(page: HiddenPage): DocumentRenderer {
   return async (svgs, { widthMm, heightMm }) => {
@@ -43,15 +42,14 @@ export function createBitmapRenderer(page: HiddenPage): DocumentRenderer {
       const args = JSON.stringify([svg, widthMm * DOTS_PER_MM, Math.round(heightMm * DOTS_PER_MM)]);
       // Cache the function in the page, so that V8 does not have to optimise it again for each ticket.
       const expression = `(globalThis.rasterize ??= ${RASTERIZE})(...${args})`;
-      const draw = (timeoutMs: number) =>
-        page.use(async (contents) => {
-          // The page's own scripts are disabled, but DevTools can still evaluate an expression in it.
-          const devTools = await attachDevTools(contents);
-          const { result }: Evaluation = await devTools.sendCommand('Runtime.evaluate', { expression, awaitPromise: true });
-          if (result.value === undefined) throw new Error(result.description);
-          return Buffer.from(result.value, 'base64');
-        }, timeoutMs);
-      bitmaps.push(await draw(TIMEOUT_MS).catch(() => draw(RETRY_FACTOR * TIMEOUT_MS)));
+      const draw = async (contents: WebContents) => {
+        // The page's own scripts are disabled, but DevTools can still evaluate an expression in it.
+        const devTools = await attachDevTools(contents);
+        const { result }: Evaluation = await devTools.sendCommand('Runtime.evaluate', { expression, awaitPromise: true });
+        if (result.value === undefined) throw new Error(result.description);
+        return Buffer.from(result.value, 'base64');
+      };
+      bitmaps.push(await page.runWithRetry(draw, TIMEOUT_MS));
     }
     // Return a plain array, because `slice` of a Buffer does not copy.
     return new Uint8Array(Buffer.concat(bitmaps));

@@ -1,16 +1,19 @@
 import type { WebContents } from 'electron';
 import { appError } from '../../../shared/i18n/messages';
+import { SerialQueue } from '../../serialQueue';
 import { withTimeout } from '../../timeout';
 import { BrowserWindow } from '../electron';
 import { killPage } from '../pageWatchdog';
 import { PAGE_PREFERENCES } from '../security';
 
 const WARM_UP_TIMEOUT_MS = 5_000;
+/** A second attempt gets this many times the timeout of the first, in case the machine is merely slow. */
+const RETRY_FACTOR = 4;
 
 /** A hidden page without scripts, for printing. It is reused because starting one is slower than a print. Tasks run serially. */
 export class HiddenPage {
   private window: BrowserWindow | null = null;
-  private lastTask: Promise<unknown> = Promise.resolve();
+  private readonly tasks = new SerialQueue();
 
   /**
    * @param offscreen whether to render offscreen. Set it only for a page that never prints to a system printer. It saves CPU time, because
@@ -25,18 +28,21 @@ export class HiddenPage {
    * @param timeoutMs the timeout, which starts when `work` does
    * @throws Error if the work fails or times out, or if the page crashes meanwhile
    */
-  use<T>(work: (contents: WebContents) => Promise<T>, timeoutMs: number): Promise<T> {
-    const result = this.lastTask.then(() => this.run(work, timeoutMs));
-    this.lastTask = result.catch(() => undefined);
-    return result;
+  run<T>(work: (contents: WebContents) => Promise<T>, timeoutMs: number): Promise<T> {
+    return this.tasks.run(() => this.execute(work, timeoutMs));
+  }
+
+  /** Like `run`, but retries once in a new page. `work` must be safe to repeat, so it must not send anything to a printer. */
+  runWithRetry<T>(work: (contents: WebContents) => Promise<T>, timeoutMs: number): Promise<T> {
+    return this.run(work, timeoutMs).catch(() => this.run(work, RETRY_FACTOR * timeoutMs));
   }
 
   /** Starts the page's process in advance, to speed up the next task. If that fails, the task starts the process itself. */
   warmUp(): void {
-    this.use(loadBlank, WARM_UP_TIMEOUT_MS).catch(() => undefined);
+    this.run(loadBlank, WARM_UP_TIMEOUT_MS).catch(() => undefined);
   }
 
-  private async run<T>(work: (contents: WebContents) => Promise<T>, timeoutMs: number): Promise<T> {
+  private async execute<T>(work: (contents: WebContents) => Promise<T>, timeoutMs: number): Promise<T> {
     if (this.window?.isDestroyed() || this.window?.webContents.isCrashed()) this.discard();
     const webPreferences = { ...PAGE_PREFERENCES, javascript: false, offscreen: this.offscreen };
     this.window ??= new BrowserWindow({ show: false, ...(this.offscreen && { width: 1, height: 1 }), webPreferences });

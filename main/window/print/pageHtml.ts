@@ -9,7 +9,3 @@ export function buildPagesHtml(pages: readonly string[], { widthMm, heightMm }: 
 export function buildDocumentHtml(content: string, title = ''): string {
   return `<!doctype html><meta charset="utf-8"><title>${title}</title>${content}`;
 }
-
-export function documentUrl(content: string, title = ''): string {
-  return `data:text/html;base64,${Buffer.from(buildDocumentHtml(content, title)).toString('base64')}`;
-}

@@ -59,7 +59,7 @@ it.each(['crashes', 'does not load'] as const)('prints in a new page at once if 
 it('gives up after two pages that hang, and prints the job that waited behind them', async () => {
   vi.useFakeTimers();
   faults.push('hangs', 'hangs');
-  const print = createPdfRenderer();
+  const print = createPdfRenderer(new HiddenPage());
   const first = print(['<svg></svg>'], TICKET_SIZE).catch((error: unknown) => error);
   await vi.advanceTimersByTimeAsync(10_000);
   const second = print(['<svg></svg>'], TICKET_SIZE);

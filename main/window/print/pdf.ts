@@ -4,23 +4,17 @@ import { appError } from '../../../shared/i18n/messages';
 import { log } from '../../kiosk/failStop';
 import type { DocumentRenderer } from '../../printing';
 import { withTimeout } from '../../timeout';
-import { attachDevTools, HiddenPage } from './hiddenPage';
+import { attachDevTools, type HiddenPage } from './hiddenPage';
 import { buildDocumentHtml, buildPagesHtml } from './pageHtml';
 
 const MM_PER_INCH = 25.4;
 const BASE_TIMEOUT_MS = 5_000;
 const TIMEOUT_PER_PAGE_MS = 200;
-/** The second attempt to print gets this many times the timeout of the first, in case the machine is merely slow. */
-const RETRY_FACTOR = 4;
 const WINDOW_PDF_TIMEOUT_MS = 15_000;
 const SHEET_NAMES = { a4: 'A4', letter: 'Letter' } as const;
 
-/**
- * Returns a function that prints to PDF in a hidden page, one job at a time. If the page crashes or hangs, the function retries once in a
- * new page, and throws an AppError if that fails too. A retry can't print a ticket twice, because only the returned PDF goes to a printer.
- * @param page the page to print in. Pass one in order to call its `warmUp` method when a print is likely.
- */
-export function createPdfRenderer(page: HiddenPage = new HiddenPage()): DocumentRenderer {
+/** Returns a function that renders pages as a PDF in a hidden page. It rejects with an AppError if two attempts fail or time out. */
+export function createPdfRenderer(page: HiddenPage): DocumentRenderer {
   return (pages, size) => {
     const render = async (contents: WebContents) => {
       await setDocument(contents, buildDocumentHtml(buildPagesHtml(pages, size)));
@@ -30,11 +24,7 @@ export function createPdfRenderer(page: HiddenPage = new HiddenPage()): Document
         printBackground: true,
       });
     };
-    const timeoutMs = BASE_TIMEOUT_MS + TIMEOUT_PER_PAGE_MS * pages.length;
-    return page
-      .use(render, timeoutMs)
-      .catch(() => page.use(render, RETRY_FACTOR * timeoutMs))
-      .catch(throwPdfFailed);
+    return page.runWithRetry(render, BASE_TIMEOUT_MS + TIMEOUT_PER_PAGE_MS * pages.length).catch(throwPdfFailed);
   };
 }
 

@@ -36,7 +36,7 @@ class FakePage implements PrintingPage {
     },
   };
 
-  use<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, timeoutMs: number): Promise<T> {
+  run<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, timeoutMs: number): Promise<T> {
     const crashed = new Promise<never>((_resolve, reject) => {
       this.crash = () => reject(new Error('the print page crashed'));
     });
@@ -45,20 +45,13 @@ class FakePage implements PrintingPage {
 }
 
 let page: FakePage;
-let now: number;
 let defaultPrinter: string;
 let spooler: SystemSpooler;
 beforeEach(() => {
   vi.useFakeTimers();
   page = new FakePage();
-  now = 0;
   defaultPrinter = 'Office';
-  spooler = new SystemSpooler(
-    page,
-    page,
-    () => now,
-    async () => defaultPrinter,
-  );
+  spooler = new SystemSpooler(page, page, async () => defaultPrinter);
 });
 afterEach(() => {
   expect(vi.getTimerCount()).toBe(0);
@@ -139,9 +132,9 @@ describe('printers of a system without CUPS', () => {
     const defaultPrinterName = async () => (await spooler.printers())!.find((printer) => printer.isDefault)?.name;
     expect(await defaultPrinterName()).toBe('Office');
     defaultPrinter = 'Thermal_80';
-    now = 59_999;
+    vi.advanceTimersByTime(59_999);
     expect(await defaultPrinterName()).toBe('Office');
-    now += 5_000;
+    vi.advanceTimersByTime(5_000);
     expect(await defaultPrinterName()).toBe('Thermal_80');
   });
 
@@ -155,13 +148,13 @@ describe('printers of a system without CUPS', () => {
       { name: 'Office', label: 'Office', isDefault: true, state: 'untold', detail: null },
     ];
     expect(await Promise.all([spooler.printers(), spooler.printers()])).toEqual([expectedPrinters, expectedPrinters]);
-    now = 4_999;
+    vi.advanceTimersByTime(4_999);
     expect(await spooler.printers()).toEqual(expectedPrinters);
     expect(page.listCalls).toBe(1);
-    now = 5_000;
+    vi.advanceTimersByTime(1);
     page.printers = [];
     expect(await spooler.printers()).toEqual([]);
-    now = 10_000;
+    vi.advanceTimersByTime(5_000);
     page.printers = new Error('the print service is stopped');
     expect(await spooler.printers()).toBeNull();
     page.printers = 'hangs';

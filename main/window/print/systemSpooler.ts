@@ -5,10 +5,10 @@ import { AppError, localized } from '../../../shared/i18n/messages';
 import { runCommand } from '../../childProcess';
 import type { SpooledState, Spooler, Submission, SubmitResult } from '../../printing';
 import { TimeoutError } from '../../timeout';
-import { documentUrl } from './pageHtml';
+import { buildDocumentHtml } from './pageHtml';
 
 export interface PrintingPage {
-  use<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, timeoutMs: number): Promise<T>;
+  run<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, timeoutMs: number): Promise<T>;
 }
 
 /** How long the list of printers is cached. Listing them is slow, because the system queries every printer on the network. */
@@ -36,16 +36,15 @@ export class SystemSpooler implements Spooler {
   private defaultPrinter: string | null = null;
   private defaultFetchedAt = Number.NEGATIVE_INFINITY;
 
-  /** `now` returns the time of a monotonic clock in milliseconds. */
+  /** Listing and printing have a hidden page each, so that a print that hangs does not delay the list of printers. */
   constructor(
     private readonly listPage: PrintingPage,
     private readonly printPage: PrintingPage,
-    private readonly now: () => number = () => performance.now(),
     private readonly fetchDefault: () => Promise<string | null> = findWindowsDefaultPrinter,
   ) {}
 
   async printers(): Promise<readonly PrinterView[] | null> {
-    if (this.cache !== null && this.now() - this.cache.at < PRINTERS_TTL_MS) return this.cache.printers;
+    if (this.cache !== null && performance.now() - this.cache.at < PRINTERS_TTL_MS) return this.cache.printers;
     this.pendingList ??= this.list().finally(() => {
       this.pendingList = null;
     });
@@ -54,8 +53,9 @@ export class SystemSpooler implements Spooler {
 
   async submit({ name, printer, size, document }: Submission): Promise<SubmitResult> {
     let wasSent = false;
-    const result = this.printPage.use(async (contents) => {
-      await contents.loadURL(documentUrl(new TextDecoder().decode(document), name));
+    const result = this.printPage.run(async (contents) => {
+      const html = buildDocumentHtml(new TextDecoder().decode(document), name);
+      await contents.loadURL(`data:text/html;base64,${Buffer.from(html).toString('base64')}`);
       return new Promise<SubmitResult>((resolve) => {
         contents.print(buildPrintOptions(printer, size), (success, failureReason) => {
           if (success) resolve({ kind: 'accepted' });
@@ -86,13 +86,13 @@ export class SystemSpooler implements Spooler {
 
   private async list(): Promise<readonly PrinterView[] | null> {
     try {
-      const printerInfos = await this.listPage.use((contents) => contents.getPrintersAsync(), LIST_TIMEOUT_MS);
-      if (this.now() - this.defaultFetchedAt >= DEFAULT_PRINTER_TTL_MS) {
-        this.defaultFetchedAt = this.now();
+      const printerInfos = await this.listPage.run((contents) => contents.getPrintersAsync(), LIST_TIMEOUT_MS);
+      if (performance.now() - this.defaultFetchedAt >= DEFAULT_PRINTER_TTL_MS) {
+        this.defaultFetchedAt = performance.now();
         this.defaultPrinter = await this.fetchDefault();
       }
       const printers = printerInfos.map((printer) => toPrinterView(printer, this.defaultPrinter));
-      this.cache = { at: this.now(), printers };
+      this.cache = { at: performance.now(), printers };
       return printers;
     } catch {
       return null;
