@@ -1,4 +1,5 @@
 import path from 'node:path';
+import type { BrowserWindowConstructorOptions } from 'electron';
 import { log } from '../kiosk/failStop';
 import { readSwitch } from './commandLine';
 import { app, BrowserWindow, getWorkArea, Menu } from './electron';
@@ -65,7 +66,7 @@ export async function openWindow({ folder, title, kioskMode }: WindowSpec): Prom
   Menu.setApplicationMenu(null);
   await app.whenReady();
   setupSession();
-  const window = createBrowserWindow({ folder, title, kioskMode }, () => kioskWindow.mayClose);
+  const window = createKioskWindow({ folder, title, kioskMode }, () => kioskWindow.mayClose);
   const kioskWindow: KioskWindow = { window, folder, ipc: new IpcServer(window), mayClose: false, stop: () => exitApp(0), failure: null };
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => kioskWindow.stop());
   // If the user launches the same kiosk a second time, bring this window to the front.
@@ -82,21 +83,17 @@ export async function openWindow({ folder, title, kioskMode }: WindowSpec): Prom
  * Creates the window and loads the page. Unless `mayClose` returns true, closing the window kills the process at once, so that someone
  * trying the demo can simulate a power cut. A window in kiosk mode refuses to close instead.
  */
-function createBrowserWindow({ folder, title, kioskMode }: WindowSpec, mayClose: () => boolean): BrowserWindow {
+function createKioskWindow({ folder, title, kioskMode }: WindowSpec, mayClose: () => boolean): BrowserWindow {
   const tile = readNumberSwitch('window-tile');
   const screen = getWorkArea();
-  const window = new BrowserWindow({
+  const options = {
     width: readNumberSwitch('window-width') ?? Math.min(DEFAULT_SIZE.width, screen.width),
     height: readNumberSwitch('window-height') ?? Math.min(DEFAULT_SIZE.height, screen.height),
     ...(tile === undefined ? SMALLEST_SIZE : SMALLEST_TILE),
     title,
-    show: false,
-    autoHideMenuBar: true,
-    backgroundColor: '#10231b',
-    webPreferences: { ...PAGE_PREFERENCES, preload: resolveBuildPath('preload', 'index.cjs') },
-  });
+  };
+  const window = createAppWindow(options, tile === undefined ? computeZoomFactor : computeTileZoomFactor);
   if (tile !== undefined) keepTiled(window, tile, screen, path.dirname(folder));
-  showZoomed(window, tile === undefined ? computeZoomFactor : computeTileZoomFactor);
   window.on('page-title-updated', (event) => event.preventDefault());
   window.on('close', (event) => {
     if (mayClose()) return;
@@ -107,8 +104,15 @@ function createBrowserWindow({ folder, title, kioskMode }: WindowSpec, mayClose:
   return window;
 }
 
-/** Shows a window once its page is painted, and keeps the page zoomed to fit. */
-export function showZoomed(window: BrowserWindow, computeZoom = computeZoomFactor): void {
+/** Creates a window for one of the app's pages. It appears once its page is painted, and keeps the page zoomed to fit. */
+export function createAppWindow(options: BrowserWindowConstructorOptions, computeZoom = computeZoomFactor): BrowserWindow {
+  const window = new BrowserWindow({
+    ...options,
+    show: false,
+    autoHideMenuBar: true,
+    backgroundColor: '#10231b',
+    webPreferences: { ...PAGE_PREFERENCES, preload: resolveBuildPath('preload', 'index.cjs') },
+  });
   const updateZoom = () => {
     // A minimised window has no size on Windows.
     if (!window.isDestroyed() && !window.isMinimized()) window.webContents.setZoomFactor(computeZoom(window.getContentBounds()));
@@ -120,6 +124,7 @@ export function showZoomed(window: BrowserWindow, computeZoom = computeZoomFacto
     // On Linux, the content still has its old size while this event is handled.
     window.on('resize', () => setImmediate(updateZoom));
   });
+  return window;
 }
 
 function readNumberSwitch(name: string): number | undefined {

@@ -3,7 +3,7 @@ import { ReceiptSpooler } from '../../printing';
 import { createRouter } from '../../requests/routes';
 import { homeFolder } from '../../site/folders';
 import type { Installation } from '../../site/installation';
-import { app, BrowserWindow, dialog } from '../electron';
+import { app, dialog } from '../electron';
 import { IpcServer } from '../ipc/server';
 import { ASSISTANT_URL } from '../pages';
 import { keepPageLoaded } from '../pageWatchdog';
@@ -13,9 +13,8 @@ import { createPdfRenderer } from '../print/pdf';
 import { createSystemDriver } from '../print/printing';
 import { SystemSpooler } from '../print/systemSpooler';
 import { claimProfile } from '../profile';
-import { resolveBuildPath, setupSession } from '../protocol';
-import { PAGE_PREFERENCES } from '../security';
-import { showZoomed } from '../window';
+import { setupSession } from '../protocol';
+import { createAppWindow } from '../window';
 import { createAssistantRoutes } from './assistantRoutes';
 
 const WINDOW_SIZE = { width: 1024, height: 720 };
@@ -27,16 +26,8 @@ export async function runAssistant(log: (line: string) => void): Promise<Install
   setupSession();
   // Don't quit between closing this window and opening the kiosk's.
   app.on('window-all-closed', () => undefined);
-  const window = new BrowserWindow({
-    ...WINDOW_SIZE,
-    title: 'Quorum Kiosk',
-    show: false,
-    autoHideMenuBar: true,
-    backgroundColor: '#10231b',
-    webPreferences: { ...PAGE_PREFERENCES, preload: resolveBuildPath('preload', 'index.cjs') },
-  });
+  const window = createAppWindow({ ...WINDOW_SIZE, title: 'Quorum Kiosk' });
   window.setMenu(null);
-  showZoomed(window);
   const printPage = new HiddenPage();
   const renderPdf = createPdfRenderer(printPage);
   // The printers are saved together with the site, which does not exist yet.
