@@ -7,6 +7,7 @@ import {
   isPrinterUsable,
   needsClerk,
   type PrintChoice,
+  type PrintDecision,
   type PrinterView,
   type PrintJob,
   type PrintQueueView,
@@ -27,6 +28,7 @@ import {
   mayHavePrinted,
   type PrintStage,
 } from '../features/printStage';
+import { ticketKey } from '../features/TicketChoice';
 import { OpenButton } from '../features/Toast';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -43,10 +45,6 @@ interface PrintDialogProps {
   readonly sale: string;
   readonly queue: PrintQueueView;
   readonly onClose: () => void;
-}
-
-function ticketKey({ event, number }: { readonly event: string; readonly number: number }): string {
-  return `${event}/${number}`;
 }
 
 /** Previews a sale's tickets, lets the clerk choose tickets and a printer, and shows the progress. */
@@ -118,14 +116,10 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const isStalled = stage === 'in_progress' && jobs.some((job) => findBlockingPrinter(job, queue.printers) !== undefined);
   const confirmAllPrinted = () => {
     setPrintError(null);
-    const responses = unconfirmedJobs.map(({ id }) => call('printDecision', { id, decision: 'printed' }));
-    Promise.all(responses).catch(showError);
+    decideAll(unconfirmedJobs, 'printed').catch(showError);
   };
   const isWaitingForMajority = jobs.some(({ reason }) => reason === 'no_majority');
-  const cancelJobs = () => {
-    const responses = jobs.filter(isInProgress).map(({ id }) => call('printDecision', { id, decision: 'drop' }));
-    Promise.all(responses).then(onClose, showError);
-  };
+  const cancelJobs = () => void decideAll(jobs.filter(isInProgress), 'drop').then(onClose, showError);
 
   return (
     <Dialog className="print-dialog" title={messages.print.title} finished={isDismissible && !isStalled} onClose={onClose}>
@@ -202,6 +196,10 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
       </div>
     </Dialog>
   );
+}
+
+function decideAll(jobs: readonly PrintJob[], decision: PrintDecision): Promise<unknown> {
+  return Promise.all(jobs.map(({ id }) => call('printDecision', { id, decision })));
 }
 
 function toPrinterOption(printer: PrinterView) {
@@ -384,7 +382,7 @@ function JobLine({ jobs, stage, queue, selectedPrinter, error, onError, children
           {waitingCount > 0 && <strong className="job-count">{messages.print.waitingCount(waitingCount, countTickets(jobs))}</strong>}
           <ErrorText error={waitReason} />
         </span>
-      )}{' '}
+      )}
     </StatusLine>
   );
 }

@@ -61,7 +61,7 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
           </Section>
         )}
         {finishedJobs.length > 0 && <Section title={messages.print.finished}>{renderRows(finishedJobs, finishedJobs.length)}</Section>}
-      </div>{' '}
+      </div>
     </div>
   );
 }
