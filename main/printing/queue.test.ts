@@ -1,26 +1,24 @@
 import { execFile } from 'node:child_process';
-import { cp, readdir, rm, stat, writeFile } from 'node:fs/promises';
+import { cp, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { PrinterState, PrintJob } from '../../shared/api/printing';
 import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { CupsSpooler } from './cups';
 import type { QueueDeps } from './deps';
-import { encodeBand } from './escpos/band';
-import { ReceiptSpooler } from './escpos/spooler';
-import { PrintQueue } from './queue';
+import type { PrintQueue } from './queue';
 import type { Spooler, SubmitResult } from './spooler';
 import { PrintQueueStore } from './store';
 import { cupsSkipReason, type PrinterMode, TestCupsServer } from './testing/cups';
 import { FakeLog } from './testing/fakeLog';
-import { makeJob as queuedJob } from './testing/job';
+import { makeJob } from './testing/job';
+import { EMPTY_SPOOLER, makeSavedQueue, startQueue } from './testing/queue';
 
 const execFileAsync = promisify(execFile);
-const WAIT = { timeout: 30_000, interval: 30 };
-const NO_PRINTERS = new ReceiptSpooler({ printers: [], jobs: [], save: async () => {}, encodeBand });
+const WAIT = { timeout: 30_000, interval: 20 };
 const skipReason = cupsSkipReason();
 const loadQueue = (dataFolder: string) => new PrintQueueStore(path.join(dataFolder, 'printing'), () => undefined).load();
 
@@ -38,88 +36,22 @@ function makePdf(text: string): Uint8Array {
   );
 }
 
-it('a long queue looks up a few sales in each round, and all of them in turn', async () => {
-  const jobs = Array.from({ length: 500 }, (_, index) => ({ ...queuedJob(1), id: `job-${index}`, sale: `${index + 1}.1` }));
-  const rounds: string[][] = [];
-  const printers = async () => {
-    rounds.push([]);
-    queue.wake();
-    return [];
-  };
-  log = new FakeLog(1);
-  await openQueue({
-    saved: { store: {} as PrintQueueStore, jobs, choice: null, receiptPrinters: [] },
-    spooler: { tracksJobs: false, printers: () => Promise.resolve().then(printers), submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
-    sale: (id) => {
-      rounds.at(-1)!.push(id);
-      return null;
-    },
-    render: vi.fn(),
-    log: expect.unreachable,
-  });
-  await vi.waitFor(() => expect(new Set(rounds.flat()).size).toBe(500), WAIT).finally(() => queue.stop());
-  expect(Math.max(...rounds.map(({ length }) => length))).toBe(50);
-});
-
-it.each([false, true])('an order costs the same work, however many jobs are waiting (offline: %s)', async (offline) => {
-  const measure = async (backlogSize: number) => {
-    let reads = 0;
-    const countReads = <T extends object>(job: T) => new Proxy(job, { get: (...args) => ++reads && Reflect.get(...args) });
-    const jobs = Array.from({ length: backlogSize }, (_, index) => ({ ...queuedJob(1), sale: `${index}.2`, state: 'unknown' as const }));
-    const printers = vi.fn(async () => []);
-    const { sale } = new FakeLog(1);
-    const queue = new PrintQueue({
-      saved: { store: { add: async () => {}, save: async () => {} }, jobs: jobs.map(countReads), choice: null },
-      spooler: { printers, find: async () => null },
-      receiptSpooler: NO_PRINTERS,
-      sale: () => ++reads && sale,
-      isOffline: () => offline,
-      owns: () => false,
-      log: expect.unreachable,
-    } as never);
-    const add = (id: string) => queue.add({ sale: { ...sale, sale: id }, clerk: 'ann', printer: 'front', paper: 'roll80' });
-    await Promise.all(jobs.map((_, index) => add(`${index}.3`)));
-    await vi.waitFor(() => expect(printers.mock.calls.length).toBeGreaterThan(2), WAIT);
-    await queue.stop();
-    reads = 0;
-    await add('1.1');
-    // The queue has been stopped, so no round runs except the one that is started here.
-    // biome-ignore lint/complexity/useLiteralKeys: the method is private
-    await queue['runRound'](queue['lanes'][0]!);
-    const { jobs: listedJobs, ...counts } = queue.view();
-    expect(counts).toMatchObject({
-      needsClerkCount: backlogSize,
-      inProgressCount: backlogSize + 1,
-      blockedSaleCount: offline ? backlogSize + 1 : 0,
-    });
-    expect(listedJobs.at(-1)!.sale).toBe('1.1');
-    return { reads, listed: listedJobs.length };
-  };
-  expect(await measure(900)).toEqual(await measure(300));
-});
-
 let log: FakeLog;
 let queue: PrintQueue;
-afterEach(async () => {
-  await queue?.stop();
-});
+afterEach(() => queue?.stop());
 
 const toPrintout = (document: Uint8Array) => ({ document, size: { widthMm: 72, heightMm: 90 } });
 
-async function openQueue(deps: Pick<QueueDeps, 'spooler' | 'render'> & Partial<QueueDeps>): Promise<void> {
-  queue = new PrintQueue({
-    kiosk: 1,
-    receiptSpooler: NO_PRINTERS,
-    saved: await loadQueue(tempPath()),
-    ticketFolder: tempPath('tickets'),
-    sale: (id) => (id === log.sale.sale ? log.sale : null),
-    isOffline: () => false,
-    owns: () => false,
-    isBeingCancelled: () => false,
-    execute: log.execute,
-    log: () => undefined,
-    ...deps,
-  });
+/** Starts the queue from the test's folder. */
+async function openQueue(deps: Partial<QueueDeps>): Promise<void> {
+  queue = startQueue(log, { saved: await loadQueue(tempPath()), ticketFolder: tempPath('tickets'), log: () => undefined, ...deps });
+}
+
+/** Makes the queue's timers run many times as fast. It is not for tests with CUPS, whose responses would time out. */
+function speedUpClock(): void {
+  const timer = setInterval(() => vi.isFakeTimers() && vi.advanceTimersByTime(50), 2);
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  onTestFinished(() => clearInterval(timer));
 }
 
 function add(printer: string | null = 'front', numbers?: readonly number[]) {
@@ -130,7 +62,59 @@ function add(printer: string | null = 'front', numbers?: readonly number[]) {
 const jobs = () => queue.view().jobs;
 const states = () => jobs().map(({ state }) => state);
 const waitForStates = (...expectedStates: PrintJob['state'][]) => vi.waitFor(() => expect(states()).toEqual(expectedStates), WAIT);
+const waitForPrinter = (printer: string, state: PrinterState, fields = {}) =>
+  vi.waitFor(() => expect(queue.view().printers.find(({ name }) => name === printer)).toMatchObject({ state, ...fields }), WAIT);
 const describeTickets = ({ tickets }: PrintJob) => tickets.map(({ number, copy }) => `ticket ${number} copy ${copy}`).join(' ');
+
+describe('a long print queue', () => {
+  it('looks up a few sales in each round, and all of them in turn', async () => {
+    const jobs = Array.from({ length: 500 }, (_, index) => ({ ...makeJob(1), id: `job-${index}`, sale: `${index + 1}.1` }));
+    const rounds: string[][] = [];
+    const printers = async () => {
+      rounds.push([]);
+      queue.wake();
+      return [];
+    };
+    const sale = (id: string) => {
+      rounds.at(-1)!.push(id);
+      return null;
+    };
+    queue = startQueue(new FakeLog(1), { saved: makeSavedQueue(jobs), spooler: { ...EMPTY_SPOOLER, printers }, sale });
+    await vi.waitFor(() => expect(new Set(rounds.flat()).size).toBe(500), WAIT);
+    expect(Math.max(...rounds.map(({ length }) => length))).toBe(50);
+  });
+
+  it.each([false, true])('does the same work for an order, however many jobs are waiting (offline: %s)', async (offline) => {
+    const measure = async (backlogSize: number) => {
+      let reads = 0;
+      const countReads = <T extends object>(job: T) => new Proxy(job, { get: (...args) => ++reads && Reflect.get(...args) });
+      const jobs = Array.from({ length: backlogSize }, (_, index) => ({ ...makeJob(1), sale: `${index}.2`, state: 'unknown' as const }));
+      const printers = vi.fn(async () => []);
+      log = new FakeLog(1);
+      queue = startQueue(log, {
+        saved: makeSavedQueue(jobs.map(countReads)),
+        spooler: { ...EMPTY_SPOOLER, printers },
+        sale: () => (++reads ? log.sale : null),
+        isOffline: () => offline,
+      });
+      const add = (id: string) => queue.add({ sale: { ...log.sale, sale: id }, clerk: 'ann', printer: 'front', paper: 'roll80' });
+      await Promise.all(jobs.map((_, index) => add(`${index}.3`)));
+      await vi.waitFor(() => expect(printers.mock.calls.length).toBeGreaterThan(2), WAIT);
+      await queue.stop();
+      reads = 0;
+      await add('1.1');
+      // The queue has been stopped, so no round runs except the one that is started here.
+      // biome-ignore lint/complexity/useLiteralKeys: the method is private
+      await queue['runRound'](queue['lanes'][0]!);
+      const { jobs: listedJobs, ...counts } = queue.view();
+      const blockedSaleCount = offline ? backlogSize + 1 : 0;
+      expect(counts).toMatchObject({ needsClerkCount: backlogSize, inProgressCount: backlogSize + 1, blockedSaleCount });
+      expect(listedJobs.at(-1)!.sale).toBe('1.1');
+      return { reads, listed: listedJobs.length };
+    };
+    expect(await measure(900)).toEqual(await measure(300));
+  });
+});
 
 describe('the print queue of a kiosk that is cut off', () => {
   let ledger: FakeLog;
@@ -142,11 +126,11 @@ describe('the print queue of a kiosk that is cut off', () => {
   const waitUntilPrinted = (fakeLog: FakeLog) =>
     vi.waitFor(() => expect(fakeLog.item).toMatchObject({ printed: [1], confirmed: [true] }), WAIT);
   beforeEach(async () => {
+    speedUpClock();
     [log, ledger, offline, disconnectOnOp, canRender] = [new FakeLog(1), new FakeLog(1), false, null, true];
     ledger.sale = { ...ledger.sale, sale: '5.1001', unreported: true };
     const logFor = (sale: string) => (sale === ledger.sale.sale ? ledger : log);
     await openQueue({
-      spooler: { tracksJobs: false, printers: async () => [], submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
       sale: (id) => logFor(id).sale,
       isOffline: () => offline,
       owns: (sale) => logFor(sale) === ledger,
@@ -239,6 +223,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
   };
   const open = () => openQueue({ spooler, render: async (job) => toPrintout(new TextEncoder().encode(describeTickets(job))) });
   beforeEach(async () => {
+    speedUpClock();
     log = new FakeLog(2);
     sentDocuments.length = 0;
     submitResult = { kind: 'accepted' };
@@ -294,7 +279,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
 
   it("keeps the order of a sale's pages after a restart", async () => {
     hangs = true;
-    log = new FakeLog(12);
+    log.sale = new FakeLog(12).sale;
     await add();
     await queue.stop();
     await open();
@@ -405,6 +390,53 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     expect(jobs()[0]!.tickets).toEqual([{ event: 'match', number: 2, copy: 0 }]);
   });
 
+  it('without a majority nothing is printed, and a claim without an answer is repeated with the same id', async () => {
+    log.refusals.push('no_majority', 'timeout', 'timeout');
+    await add('front', [1]);
+    await waitForStates('unknown');
+    expect(sentDocuments).toEqual(['ticket 1 copy 0']);
+    const [first, second, third, fourth] = log.requests.map(({ id }) => id);
+    expect(second).not.toBe(first);
+    expect([third, fourth]).toEqual([second, second]);
+    expect(log.item.printed).toEqual([1, 0]);
+  });
+
+  it('a voided sale is not printed, and the clerk is no longer asked about it', async () => {
+    log.refund(1, 2);
+    await add('front', [1]);
+    await waitForStates();
+    expect(sentDocuments).toEqual([]);
+  });
+
+  it('jobs for a missing printer wait, and can go to the folder', async () => {
+    await add('nowhere', [1]);
+    await waitForPrinter('nowhere', 'none');
+    expect(log.item.printed).toEqual([0, 0]);
+    await queue.decide(jobs()[0]!.id, 'drop');
+    await add(null);
+    await waitForStates('done');
+    expect(await readdir(tempPath('tickets'))).toEqual([expect.stringMatching(/^match-sale-7\.1-qk-1-\w+\.pdf$/)]);
+    // Only the owner may read the PDFs and the queue's files. Retry, because a file may disappear between `readdir` and `stat`.
+    await vi.waitFor(async () => {
+      for (const entry of await readdir(tempPath(), { recursive: true, withFileTypes: true }))
+        if (entry.isFile()) expectMode(await stat(path.join(entry.parentPath, entry.name)), 0o600);
+    }, WAIT);
+    expect(jobs()[0]!.tickets).toHaveLength(2);
+  });
+
+  it('a folder that can’t be written to is reported', async () => {
+    await writeFile(tempPath('tickets'), 'a file');
+    await add(null);
+    await waitForStates('failed');
+    expect(jobs()[0]).toMatchObject({ reason: 'not_written', detail: expect.stringMatching(/^E[A-Z]+$/) });
+    // Nothing was written, so the next print is still the original.
+    await rm(tempPath('tickets'));
+    await queue.setChoice({ printer: null, paper: 'roll80' });
+    await queue.decide(jobs()[0]!.id, 'copy');
+    await vi.waitFor(() => expect(jobs().every(({ state }) => state === 'done')).toBe(true), WAIT);
+    expect(jobs().flatMap(({ tickets }) => tickets.map(({ copy }) => copy))).not.toContain(1);
+  });
+
   it('asks the clerk if the page may have been taken, and reports a failure if it certainly was not', async () => {
     submitResult = { kind: 'unknown' };
     await add('front', [1]);
@@ -441,8 +473,6 @@ describe('the print queue with a real CUPS', () => {
     await open();
     await add(printer, [1]);
   };
-  const waitForPrinter = (printer: string, state: PrinterState, fields = {}) =>
-    vi.waitFor(() => expect(queue.view().printers.find(({ name }) => name === printer)).toMatchObject({ state, ...fields }), WAIT);
   const printedTexts = async () => {
     const pages: string[] = [];
     for (const page of await cups.printedPages()) pages.push((await execFileAsync('pdftotext', [page, '-'])).stdout.trim());
@@ -585,11 +615,11 @@ describe('the print queue with a real CUPS', () => {
     });
     // Copy the queue's files as a power cut at this moment would leave them.
     const diskCopy = tempPath('left');
-    await execFileAsync('cp', ['-r', tempPath('printing'), diskCopy]);
+    await cp(tempPath('printing'), diskCopy, { recursive: true });
     failRender(new Error('the renderer is gone'));
     await queue.stop();
     await rm(tempPath('printing'), { recursive: true });
-    await execFileAsync('mv', [diskCopy, tempPath('printing')]);
+    await rename(diskCopy, tempPath('printing'));
     await open();
     await waitForStates('failed');
     expect(jobs()[0]).toMatchObject({ reason: 'restarted' });
@@ -597,18 +627,6 @@ describe('the print queue with a real CUPS', () => {
     await queue.decide(jobs()[0]!.id, 'copy');
     await waitForStates('done');
     expect(await printedTexts()).toEqual(['ticket 1 copy 0']);
-  });
-
-  it('without a majority nothing is printed, and a claim without an answer is repeated with the same id', async () => {
-    log.refusals.push('no_majority', 'timeout', 'timeout');
-    await open();
-    await add('front', [1]);
-    await waitForStates('done');
-    expect(await printedTexts()).toEqual(['ticket 1 copy 0']);
-    const [first, second, third, fourth] = log.requests.map(({ id }) => id);
-    expect(second).not.toBe(first);
-    expect([third, fourth]).toEqual([second, second]);
-    expect(log.item.printed).toEqual([1, 0, 0]);
   });
 
   it('a receipt is claimed too: the first is the original and later ones are copies, at every kiosk', async () => {
@@ -634,14 +652,6 @@ describe('the print queue with a real CUPS', () => {
     expect(await printedTexts()).toContain('receipt copy 3');
   });
 
-  it('a voided sale is not printed, and the clerk is no longer asked about it', async () => {
-    log.refund(1, 2, 3);
-    await open();
-    await add('front', [1]);
-    await waitForStates();
-    expect(await printedTexts()).toEqual([]);
-  });
-
   it('the clerk is no longer asked about tickets that another kiosk has printed', async () => {
     await orderFirstTicket('fail', 'back');
     await waitForStates('failed');
@@ -649,36 +659,6 @@ describe('the print queue with a real CUPS', () => {
     log.change({ confirmed: [true, false, false] });
     queue.wake();
     await waitForStates();
-  });
-
-  it('jobs for a missing printer wait, and can go to the folder', async () => {
-    await open();
-    await add('nowhere', [1]);
-    await waitForPrinter('nowhere', 'none');
-    expect(log.item.printed).toEqual([0, 0, 0]);
-    await queue.decide(jobs()[0]!.id, 'drop');
-    await add(null);
-    await waitForStates('done');
-    expect(await readdir(tempPath('tickets'))).toEqual([expect.stringMatching(/^match-sale-7\.1-qk-1-\w+\.pdf$/)]);
-    // Only the owner may read the PDFs and the queue's files. Retry, because a file may disappear between `readdir` and `stat`.
-    await vi.waitFor(async () => {
-      for (const entry of await readdir(tempPath(), { recursive: true, withFileTypes: true }))
-        if (entry.isFile()) expectMode(await stat(path.join(entry.parentPath, entry.name)), 0o600);
-    }, WAIT);
-    expect(jobs()[0]!.tickets).toHaveLength(3);
-  });
-
-  it('a folder that can’t be written to is reported', async () => {
-    await writeFile(tempPath('tickets'), 'a file');
-    await open();
-    await add(null);
-    await waitForStates('failed');
-    expect(jobs()[0]).toMatchObject({ reason: 'not_written', detail: expect.stringMatching(/^E[A-Z]+$/) });
-    // Nothing was written, so the next print is still the original.
-    await rm(tempPath('tickets'));
-    await queue.decide(jobs()[0]!.id, 'copy');
-    await vi.waitFor(() => expect(jobs().every(({ state }) => state === 'done')).toBe(true), WAIT);
-    expect(jobs().flatMap(({ tickets }) => tickets.map(({ copy }) => copy))).not.toContain(1);
   });
 
   it('waits for pages on their way when the kiosk is stopped', async () => {

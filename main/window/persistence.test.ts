@@ -14,6 +14,15 @@ async function withStore<T>(use: (store: Store) => Promise<T>): Promise<T> {
   return use(store).finally(() => store.close());
 }
 const openRecords = () => new PrintQueueStore(tempPath(), expect.unreachable);
+const RECEIPT_PRINTER = {
+  name: 'escpos#1',
+  label: 'written',
+  address: 'till',
+  paper: 'roll58',
+  hasDrawer: true,
+  proof: 'id',
+  reportsStatus: true,
+} as const;
 const openSettings = () => SettingsFile.open(tempPath(), expect.unreachable);
 
 /** For each kind of stored data, a function that saves the word "written", and one that reads it back as a restarted kiosk would. */
@@ -33,6 +42,10 @@ const DATA_KINDS: Record<string, { write(): Promise<void>; read(): Promise<unkno
   'choice of printer': {
     write: () => openRecords().saveChoice({ printer: 'written', paper: 'sheet' }),
     read: async () => (await openRecords().load()).choice,
+  },
+  'receipt printers': {
+    write: () => openRecords().saveReceiptPrinters([RECEIPT_PRINTER]),
+    read: async () => (await openRecords().load()).receiptPrinters,
   },
   settings: {
     write: async () => (await openSettings()).set({ ...DEFAULT_SETTINGS, gate: 'written' }),

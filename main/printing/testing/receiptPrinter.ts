@@ -272,7 +272,9 @@ export class ReceiptPrinter {
       const byte = yield* this.parameter('', 1);
       if (PREFIXES[byte]) yield* this.execute(`${PREFIXES[byte]} ${(yield* this.take(1)).toString('latin1')}`);
       else if (byte === 0x0a) this.feed(this.settings.lineRows);
-      else if (byte !== 0 && byte !== 0x0d) this.errors.push(`The byte ${byte} is not part of a command`);
+      // Skip a run of padding in one step, because thousands of single steps would take much of a test's time.
+      else if (byte === 0) yield* this.take(countLeadingZeros(this.buffer));
+      else if (byte !== 0x0d) this.errors.push(`The byte ${byte} is not part of a command`);
       // It is not the sender's fault if a lost connection splits a command.
       if (this.seams.some((seam) => start < seam && seam < this.bytesTaken)) this.errors.length = errorCount;
       yield 'step';
@@ -367,6 +369,7 @@ export class ReceiptPrinter {
 }
 
 const defaultSettings = () => ({ lineRows: DEFAULT_LINE_ROWS, alignment: 0, automaticStatus: false });
+const countLeadingZeros = (bytes: Buffer) => (bytes.some(Boolean) ? bytes.findIndex(Boolean) : bytes.length);
 const bits = (condition: boolean, mask: number) => (condition ? mask : 0);
 
 /** Finds the real-time commands that end in `bytes`, each with the bytes after it. `before` is what preceded `bytes`, in hex. */
