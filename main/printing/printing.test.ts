@@ -9,7 +9,7 @@ import { layOutRecoverySheet, layOutTestPage, type PageDeps, renderSlips, render
 import { type DocumentRenderer, type PageFormat, renderJob } from './pages';
 import { layOutReceipt } from './receipt';
 import { drawSlip, type Slip } from './slip';
-import { makeItem, makeSale, makeJob as queuedJob } from './testing/job';
+import { makeItem, makeJob, makeSale } from './testing/job';
 import { extractText, findFaults, readSlip } from './testing/slip';
 import { layOutTicket, type TicketContent } from './ticket';
 
@@ -175,7 +175,7 @@ describe('a ticket', () => {
 
 describe('a page', () => {
   const job: PrintJob = {
-    ...queuedJob(1),
+    ...makeJob(1),
     sale: '7.1',
     tickets: [4, 5, 6].map((number) => ({ event: 'ucla', number, copy: number - 4 })),
     state: 'rendering',

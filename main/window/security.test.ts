@@ -1,30 +1,18 @@
 import type { Session } from 'electron';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { PAGE_PREFERENCES, setupLockdown } from './security';
+import { electron, electronState, resetElectronState, sessionHandlers } from './testing/electron';
 
-const { created: creationListeners } = vi.hoisted(() => ({ created: [] as ((event: unknown, contents: unknown) => void)[] }));
-vi.mock('./electron', () => ({
-  app: { on: (_name: 'web-contents-created', listener: (event: unknown, contents: unknown) => void) => creationListeners.push(listener) },
-}));
-
-/** Locks down a fake session, and returns the handlers that were installed, keyed by the name of their setter method. */
-function lockedSession() {
-  const handlers: Record<string, (...args: unknown[]) => unknown> = {};
-  const session = new Proxy(
-    {},
-    { get: (_target, name: string) => (handler: () => unknown) => Object.assign(handlers, { [name]: handler }) },
-  );
-  setupLockdown(session as Session);
-  return handlers;
-}
+vi.mock('./electron', async () => (await import('./testing/electron')).electron);
 
 beforeEach(() => {
-  creationListeners.length = 0;
+  resetElectronState();
+  setupLockdown(electron.session.defaultSession as unknown as Session);
 });
 
 describe('the lockdown', () => {
   it('grants no permission and no device', () => {
-    const handlers = lockedSession();
+    const handlers = sessionHandlers as Record<string, (...args: unknown[]) => unknown>;
     const responses: unknown[] = [];
     handlers.setPermissionRequestHandler!(null, 'media', (response: unknown) => responses.push(response));
     responses.push(handlers.setPermissionCheckHandler!(null, 'media'), handlers.setDevicePermissionHandler!({ deviceType: 'usb' }));
@@ -32,7 +20,6 @@ describe('the lockdown', () => {
   });
 
   it('stops all navigation, in every page', () => {
-    lockedSession();
     const preventedEvents: string[] = [];
     const openResults: unknown[] = [];
     const contents = {
@@ -42,8 +29,7 @@ describe('the lockdown', () => {
         listener({ preventDefault: () => preventedEvents.push(name) });
       },
     };
-    expect(creationListeners).toHaveLength(1);
-    creationListeners[0]!({}, contents);
+    electronState.app.emit('web-contents-created', {}, contents);
     expect(openResults).toEqual([{ action: 'deny' }]);
     expect(preventedEvents.sort()).toEqual(['will-attach-webview', 'will-navigate', 'will-redirect']);
   });

@@ -1,8 +1,9 @@
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { pickLocality } from '../../../shared/domain/site';
+import { tempPath } from '../../../shared/testing/folder';
 import { createBootstrapCompleter } from '../../engine/consensus';
 import { bootstrapSchema } from '../../log/values';
 import { isLoopback } from '../../mesh/addresses';
@@ -20,15 +21,10 @@ const OUT_OF_ORDER = { said: { code: 'setup_out_of_order' } };
 
 let home: string;
 let routes: ReturnType<typeof createAssistantRoutes>;
-beforeEach(async () => {
-  home = await mkdtemp(path.join(os.tmpdir(), 'qk-assistant-'));
+beforeEach(() => {
+  home = tempPath();
   vi.stubEnv('QUORUM_HOME', home);
   routes = createAssistantRoutes({ drivers: { receipt: { spooler: { settings: [] } } }, log: () => undefined } as unknown as AssistantDeps);
-});
-afterEach(async () => {
-  vi.unstubAllEnvs();
-  vi.restoreAllMocks();
-  await rm(home, { recursive: true, force: true });
 });
 
 it('a new site has its manager from the first entry of its log, and the PIN is in no file', async () => {

@@ -1,8 +1,8 @@
-import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { rm, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { localized } from '../../../shared/i18n/messages';
+import { tempPath } from '../../../shared/testing/folder';
 import { cli } from '../../cli/testing/run';
 import { readInstallation, writeInstallation } from '../../site/installation';
 import { readSiteFiles } from '../../site/siteFiles';
@@ -10,15 +10,11 @@ import { createFailureRouter } from './failureRoutes';
 
 let home: string;
 beforeEach(async () => {
-  home = await mkdtemp(path.join(os.tmpdir(), 'qk-failure-'));
+  home = tempPath();
   vi.stubEnv('QUORUM_HOME', home);
   await cli('site', 'create', path.join(home, 'one'), '--site', 'one', '--kiosks', '1');
   const choices = { kioskMode: false, startAtLogin: false, language: 'de', printsAtOnce: false } as const;
   await writeInstallation({ version: 2, site: 'one', kiosk: 1, ...choices, metrics: null });
-});
-afterEach(async () => {
-  vi.unstubAllEnvs();
-  await rm(home, { recursive: true, force: true });
 });
 
 // Windows needs a privilege to create symbolic links.
