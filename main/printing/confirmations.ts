@@ -6,6 +6,7 @@ import { findTicketStatus, hasOldCode, type Jobs, toTicketRef } from './jobs';
 
 /** How long a printed ticket waits for the rest of its sale to print, so that they can all be confirmed in one request. */
 const CONFIRM_BATCH_MS = 2_000;
+/** The delay before a confirmation that has failed is sent again. */
 export const RETRY_MS = 2_000;
 
 /** The failures after which the page has certainly not reached a printer or a file. */
@@ -13,6 +14,7 @@ const UNPRINTED_REASONS: ReadonlySet<PrintReason | null> = new Set(['not_rendere
 
 /** Reports printed tickets to the log, so that no other kiosk offers to print them. */
 export class Confirmations {
+  /** The jobs that have not been confirmed yet: for each id, the `performance.now` time at which the job was done. */
   private readonly printedAt = new Map<string, number>();
   private retryAt = 0;
   private readonly reports = new SerialQueue();
@@ -32,6 +34,7 @@ export class Confirmations {
     return this.printedAt.has(job.id);
   }
 
+  /** Schedules the confirmation of a job that is done. Receipts and reports need none, so they are removed from disk at once. */
   async add(job: PrintJob): Promise<void> {
     if (job.kind === 'tickets') this.printedAt.set(job.id, performance.now());
     else await this.jobs.removeFromDisk(job);

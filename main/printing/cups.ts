@@ -46,7 +46,7 @@ export class CupsSpooler implements Spooler {
     );
     if (defaultResponse === null) return null;
     const defaultName = toGroups(defaultResponse['printer-attributes-tag'])[0]?.['printer-name'];
-    return toGroups(response['printer-attributes-tag']).flatMap((group) => parsePrinter(group, defaultName));
+    return toGroups(response['printer-attributes-tag']).flatMap((group) => parsePrinter(group, defaultName) ?? []);
   }
 
   async submit({ name, printer, size, document }: Submission): Promise<SubmitResult> {
@@ -119,18 +119,16 @@ function parseJobState(group: Group): SpooledState {
   return { state: 'failed', reason: state, detail: parseText(group['job-printer-state-message']) };
 }
 
-function parsePrinter(group: Group, defaultName: unknown): readonly PrinterView[] {
+function parsePrinter(group: Group, defaultName: unknown): PrinterView | null {
   const name = group['printer-name'];
-  if (typeof name !== 'string') return [];
-  return [
-    {
-      name,
-      label: parseText(group['printer-info']) ?? name.replaceAll('_', ' '),
-      isDefault: name === defaultName,
-      state: parsePrinterState(group),
-      detail: parseText(group['printer-state-message']),
-    },
-  ];
+  if (typeof name !== 'string') return null;
+  return {
+    name,
+    label: parseText(group['printer-info']) ?? name.replaceAll('_', ' '),
+    isDefault: name === defaultName,
+    state: parsePrinterState(group),
+    detail: parseText(group['printer-state-message']),
+  };
 }
 
 /** Derives a printer's state. IPP's state reasons end in a severity, as in media-empty-error (RFC 8011, 5.4.12), which is ignored. */

@@ -14,9 +14,10 @@ export interface QueueDeps {
   readonly saved: SavedQueue;
   /** The output folder of the "PDF to a folder" printer. */
   readonly ticketFolder: string;
-  /** The system's spooler. */
+  /** The operating system's spooler. It serves all printers except receipt printers. */
   readonly spooler: Spooler;
   readonly receiptSpooler: Spooler;
+  /** Looks up a sale. Returns null if this kiosk does not know it yet. */
   readonly sale: (id: string) => SaleView | null;
   /** Whether this kiosk is cancelling the request that made a sale. If so, the queue does not claim the sale's tickets. */
   readonly isBeingCancelled: (requestId: string) => boolean;
@@ -39,13 +40,14 @@ export function needsNetwork(deps: Pick<QueueDeps, 'owns' | 'isOffline'>, sale: 
   return sale !== NO_SALE && deps.isOffline() && !deps.owns(sale);
 }
 
+/** A request to print a sale's tickets or its receipt. */
 export interface PrintOrder {
   readonly sale: SaleView;
   readonly clerk: string;
-  /** Default: all tickets of the sale. */
+  /** The tickets to print. By default, all tickets of the sale are printed. */
   readonly tickets?: readonly TicketRef[] | undefined;
   readonly receipt?: boolean | undefined;
-  /** Leaves out the tickets that are queued and not claimed yet. Without this, such a ticket makes the whole order fail. */
+  /** Whether to skip tickets that are already queued but not yet claimed. Otherwise such a ticket makes the whole order fail. */
   readonly skipQueued?: boolean;
   readonly printer: string | null;
   readonly paper: Paper;

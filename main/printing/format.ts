@@ -20,7 +20,7 @@ export function findClerkName(id: string, { clerks }: PrintContext): string {
   return clerks.find((clerk) => clerk.id === id)?.name ?? id;
 }
 
-/** Names a kiosk and its clerk. The operator is left out, because it is not a real person. */
+/** Formats a kiosk and its clerk, as in "Kiosk 2 · Ann". The command-line operator is left out, because it is not a person. */
 export function formatSeller({ kiosk, clerk }: { readonly kiosk: number; readonly clerk: string }, context: PrintContext): string {
   const kioskName = `${CATALOGUES[context.language].paper.kiosk} ${kiosk}`;
   return clerk === OPERATOR ? kioskName : `${kioskName} · ${findClerkName(clerk, context)}`;

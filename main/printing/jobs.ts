@@ -166,6 +166,7 @@ interface TicketStatus {
   readonly void: boolean;
 }
 
+/** Returns what the log says about a ticket, or null if the ticket is not in the sale. */
 export function findTicketStatus(sale: SaleView, { event, number }: TicketRef): TicketStatus | null {
   for (const item of sale.items) {
     const ticketIndex = item.event === event ? item.tickets.indexOf(number) : -1;
@@ -180,6 +181,7 @@ export function isVoid(sale: SaleView, ticket: PrintJob['tickets'][number]): boo
   return findTicketStatus(sale, ticket)?.void !== false || hasOldCode(sale, ticket);
 }
 
+/** Reports whether a job's ticket was claimed before the ticket was replaced, so that its code is no longer valid. */
 export function hasOldCode(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
   return ticket.copy !== null && findReplacements(sale, ticket).some(({ copy }) => ticket.copy! < copy);
 }

@@ -2,8 +2,8 @@ import type { Claims } from './claims';
 import type { Spooler } from './spooler';
 
 /**
- * Runs the queue's rounds for some of its printers, one round at a time. Lanes are independent, so if CUPS hangs, the receipt printers keep
- * printing.
+ * The polling loop for a subset of the printers. Each iteration is called a round, and a lane runs one round at a time. Lanes are
+ * independent, so if CUPS hangs, the receipt printers keep printing.
  */
 export class Lane {
   private timer: NodeJS.Timeout;

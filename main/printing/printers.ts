@@ -63,7 +63,7 @@ export class Printers {
     return Math.max(0, limit - this.jobs.inState('submitted', 'printing').filter((job) => job.printer === printer).length);
   }
 
-  /** Replaces the paper of a choice with the one that its printer holds, if that is known. */
+  /** Returns the choice with the paper that is loaded in its printer. This is known only for a receipt printer. */
   withLoadedPaper({ printer, paper }: PrintChoice): PrintChoice {
     return { printer, paper: this.find(printer)?.receipt?.paper ?? paper };
   }

@@ -26,10 +26,10 @@ import type { Printout, SpooledState, Spooler } from './spooler';
 
 const BUSY_POLL_MS = 250;
 const IDLE_POLL_MS = 5_000;
-/** The number of tickets per job: each job is one ticket or one sheet. A job for the PDF folder holds the whole order instead. */
+/** The number of tickets per job, so that each job is one page. A job for the PDF folder holds the whole order instead. */
 const TICKETS_PER_JOB: Readonly<Record<Paper, number>> = { roll80: 1, roll58: 1, sheet: 4 };
 const DONE_JOBS_LISTED = 20;
-/** The view lists all jobs of the most recent orders, because a clerk may be watching them. This is the number of such orders. */
+/** How many of the most recent orders have all their jobs in the view, because a clerk may be watching them. */
 const RECENT_ORDERS_LISTED = 10;
 /** The number of sales whose waiting jobs are checked in one round. If there are more, later rounds continue with the rest. */
 const SALES_PER_ROUND = 50;
@@ -80,7 +80,7 @@ export class PrintQueue {
     return saved === null || this.printers.isRemoved(saved.printer) ? this.printers.defaultChoice() : this.printers.withLoadedPaper(saved);
   }
 
-  /** Finds any job, even one that the view omits. It scans all jobs, so use it only for a clerk's decisions. */
+  /** Finds a job by its id, even if the view omits it. It scans all jobs, so do not call it in a loop. */
   find(id: string): PrintJob | undefined {
     return this.jobs.all.list().find((job) => job.id === id);
   }
@@ -287,7 +287,7 @@ export class PrintQueue {
     const sales = new Set([...waitingJobs, ...nextJobs].map(({ sale }) => sale));
     for (const job of [...sales].flatMap((sale) => this.forSale(sale).filter(isWaiting))) {
       if (!lane.serves(job.printer)) continue;
-      // The tickets that were waiting for a removed receipt printer are offered for printing again.
+      // Drop a job whose receipt printer was removed. Its tickets are then listed as unprinted again.
       if (job.state === 'queued' && this.printers.isRemoved(job.printer)) {
         await this.remove(job);
         continue;
@@ -303,7 +303,7 @@ export class PrintQueue {
       else if (job.state === 'queued' && tickets.length < job.tickets.length) await this.jobs.update(job, { tickets });
     }
     const confirmedJobs = this.jobs.inState('done').filter((job) => !this.confirmations.isPending(job));
-    // The newest order is kept whole, because the clerk is watching its count.
+    // Keep all jobs of the newest order, because the print dialog shows how many of them are done.
     for (const job of confirmedJobs.slice(0, -DONE_JOBS_LISTED)) if (job.sale !== this.recentSales.at(-1)) await this.remove(job);
   }
 
@@ -319,6 +319,7 @@ export class PrintQueue {
     }
   }
 
+  /** Returns the queued jobs that are not known to be waiting for a majority. */
   private unblockedJobs(): readonly PrintJob[] {
     return this.jobs.group('unblocked', ({ state, reason }) => state === 'queued' && reason === null).list();
   }

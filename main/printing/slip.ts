@@ -19,7 +19,7 @@ export interface Block {
 }
 
 export const WIDTH = 576;
-/** Three dots become two on a 58 mm roll. Heights and lines are multiples of this, so that they cover whole dots on both rolls. */
+/** Heights and line widths are multiples of this. Three dots become two on a 58 mm roll, so they cover whole dots on both rolls. */
 const GRID = 3;
 /** A length that is a whole number of millimetres on both rolls. */
 const LENGTH_STEP = 24;
@@ -39,7 +39,7 @@ interface ParagraphStyle extends TextStyle {
   readonly width?: number;
 }
 
-/** Returns a text that is broken into as many lines as it needs. */
+/** Returns a block of text, wrapped into as many lines as it needs. */
 export function paragraph(content: string, style: ParagraphStyle = {}): Block {
   const { size = SMALL, maxHeight = Number.POSITIVE_INFINITY, left = MARGIN, width = CONTENT_WIDTH, anchor } = style;
   const wrapped = wrapText(content, width, maxHeight, size, SMALL);
@@ -96,7 +96,7 @@ export function stamp(word: string): Block {
   return frame([paragraph(word.toUpperCase(), { ...FRAMED, ...BOLD, size: 66, maxHeight: 72 })], MARGIN);
 }
 
-/** Puts blocks below each other. A stack is never divided between the pieces of a slip. */
+/** Puts blocks below each other. `divideSlip` never splits a stack. */
 export function stack(blocks: readonly Block[]): Block {
   return {
     height: blocks.reduce((sum, { height }) => sum + height, 0),

@@ -3,7 +3,7 @@ import type { PageSize } from '../../shared/domain/paper';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 
 export type SpooledState =
-  /** `unknown` means that the printer's proof is lost. */
+  /** `unknown` means that a receipt printer was sent the page, but did not confirm it. */
   | { readonly state: 'submitted' | 'printing' | 'unknown' }
   /** `isProven` is set only if the printer itself has confirmed the page. */
   | { readonly state: 'done'; readonly isProven?: true }
@@ -30,7 +30,7 @@ export interface Submission extends Printout {
   readonly printer: string;
 }
 
-/** Sends pages to printers: CUPS, the system's own printing where there is no CUPS, or the kiosk's own driver for receipt printers. */
+/** Sends pages to printers. There are three implementations: for CUPS, for Windows, and for ESC/POS receipt printers. */
 export interface Spooler {
   /** Whether the spooler can report the state of a job. If not, the clerk has to say whether each page was printed. */
   readonly tracksJobs: boolean;

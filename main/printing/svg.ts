@@ -14,6 +14,7 @@ const GLYPH_WIDTHS = [
 ];
 const FIRST_CODE_POINT = ' '.codePointAt(0)!;
 const FALLBACK_WIDTH = 1.05;
+/** The height of a line, as a multiple of the font size. */
 export const LEADING = 1.08;
 /** The size of a QR code's module: exactly 6 dots on an 80 mm roll and 4 on a 58 mm roll, so that all modules are sharp and equal. */
 const QR_MODULE = 6;
@@ -67,15 +68,15 @@ function measureLetter(letter: string): number {
   return hundredths === undefined ? FALLBACK_WIDTH : hundredths / 100;
 }
 
-/** Breaks a name into lines that fit a field. A long name gets a smaller font, and a very long one is cut. */
+/** Breaks a text into lines that fit `width` by `height` dots. The font shrinks down to `minSize` if necessary, and the rest is cut off. */
 export function wrapText(
-  name: string,
+  content: string,
   width: number,
   height: number,
   size: number,
   minSize: number,
 ): { readonly size: number; readonly lines: readonly string[] } {
-  const words = name.split(/[ \t\n]+/).filter((word) => word !== '');
+  const words = content.split(/[ \t\n]+/).filter((word) => word !== '');
   for (let fontSize = size; fontSize > minSize; fontSize -= 2) {
     const lines = breakLines(words, width / fontSize);
     if (words.every((word) => measureText(word) * fontSize <= width) && lines.length * fontSize * LEADING <= height)

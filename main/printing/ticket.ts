@@ -12,7 +12,7 @@ export interface TicketContent {
   readonly item: SaleView['items'][number];
   readonly number: number;
   readonly code: string;
-  /** 0 for the original, n for COPY n. */
+  /** The copy number: 0 is the original, and n is marked "COPY n". */
   readonly copy: number;
 }
 
@@ -31,7 +31,7 @@ export function layOutTicket({ sale, item, number, code, copy }: TicketContent, 
   const details = { ...BOLD, size: 33, maxHeight: 72 };
   const qrCode = drawQrCode(code);
   const width = WIDTH - MARGIN - qrCode.side;
-  // The gate types these numbers if the code is torn.
+  // The clerk at the gate types these numbers if the QR code can't be scanned.
   const field = (label: string, value: string, size: number) => [
     paragraph(label.toUpperCase(), { width }),
     paragraph(value, { ...BOLD, width, size }),

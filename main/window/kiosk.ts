@@ -56,7 +56,7 @@ export async function findKiosk(argv: readonly string[]): Promise<KioskSetup | n
 }
 
 /**
- * Opens a kiosk's window in case `peekWindowSpec` could not identify the kiosk earlier. On failure it ends the process and returns null.
+ * Opens a kiosk's window if `peekWindowSpec` could not identify the kiosk earlier. On failure it ends the process and returns null.
  */
 export async function openWindowFor({ args, installation }: KioskSetup): Promise<KioskWindow | null> {
   const { loadWindowSpec } = await import('./setup/machineSetup');

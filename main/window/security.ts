@@ -20,7 +20,7 @@ export const PAGE_PREFERENCES: WebPreferences = {
 };
 
 /**
- * Takes the network away from Chromium, for all pages, frames and workers. Call it before the app is ready. The kiosk's own links use
+ * Disables Chromium's network access, for all pages, frames and workers. Call it before the app is ready. The kiosk's own links use
  * Node's sockets, and are not affected.
  *
  * The content security policy does not cover WebRTC, DNS prefetching or preconnecting. But Chromium passes the host of every connection

@@ -11,7 +11,7 @@ const PLACEMENT_TOLERANCE_PX = 48;
 type TiledWindow = Pick<BrowserWindow, 'getBounds' | 'setBounds' | 'isDestroyed'>;
 
 /**
- * Gives a demo window its tile of the screen, and halves it when the window below it opens. It stays halved if that window closes, so that
+ * Places a demo window in its tile of the screen, and halves it when the window below opens. It stays halved if that window closes, so that
  * a crashed kiosk can return to its place. A window that the user has moved, resized or maximised is left alone. The windows are separate
  * processes whose links may be unplugged, so each announces itself with a file in `folder`, which they all share.
  */

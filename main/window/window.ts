@@ -25,7 +25,7 @@ export interface KioskWindow {
   readonly window: BrowserWindow;
   /** The kiosk's data folder. */
   readonly folder: string;
-  /** Holds the page's requests until the kiosk can respond to them. */
+  /** Passes the page's calls to the kiosk, and holds them back until the kiosk can respond. */
   readonly ipc: IpcServer;
   /** Whether the window may close normally, because the kiosk has failed to start or is shutting down. */
   mayClose: boolean;

@@ -9,7 +9,10 @@ import {
 } from '../../shared/api/printing';
 import { messages } from '../messages';
 
-/** The stage of a print request. `unconfirmed` means that the printer does not report results, so the clerk has to check the pages. */
+/**
+ * The stage of a print request. `unconfirmed` means that the printer does not report results, so the clerk has to check the pages.
+ * `finished` does not imply that they are on paper: see `findOutcome`.
+ */
 export type PrintStage = 'ready' | 'in_progress' | 'unconfirmed' | 'finished' | 'needs_clerk';
 
 /**
@@ -20,7 +23,7 @@ export type PrintStage = 'ready' | 'in_progress' | 'unconfirmed' | 'finished' | 
 export function findPrintStage(jobs: readonly PrintJob[], jobCount: number): PrintStage {
   if (jobCount === 0) return 'ready';
   const blockedJobs = jobs.filter(needsClerk);
-  // A ticket whose proof is lost does not stop the others, so the clerk is asked about it when they are out.
+  // A ticket that the printer has not confirmed does not stop the others, so the clerk is asked about it only after they have printed.
   if (blockedJobs.some(({ reason }) => reason !== 'not_told' && reason !== 'no_proof')) return 'needs_clerk';
   if (jobs.some(isInProgress)) return 'in_progress';
   if (blockedJobs.some(({ reason }) => reason === 'no_proof')) return 'needs_clerk';
@@ -83,6 +86,7 @@ export function findBlockingPrinter(job: PrintJob, printers: readonly PrinterVie
   return isInProgress(job) ? printers.find(({ name, state }) => name === job.printer && !isPrinterUsable(state)) : undefined;
 }
 
+/** Whether a printer confirms each page that it has printed. */
 export function givesProof(printer: PrinterView | undefined): boolean {
   return (printer?.receipt?.proof ?? 'none') !== 'none';
 }

@@ -20,14 +20,15 @@ export const PRINT_REASONS = [
   /** The job's print claim can't be committed until a majority of the kiosks is reachable. */
   'no_majority',
   'not_rendered',
+  /** The PDF file could not be written. */
   'not_written',
   /** The spooler or the printer rejected the job. */
   'not_taken',
-  /** It was taken back from a receipt printer before its first byte was sent. */
+  /** The job was cancelled before any of it had been sent to a receipt printer. */
   'not_sent',
-  /** A receipt printer got all or part of it, and its proof did not arrive. */
+  /** A receipt printer received all or part of the job, but did not confirm it. */
   'no_proof',
-  /** Cancelled at the spooler or by a clerk. */
+  /** The job was cancelled at the spooler or by a clerk. */
   'cancelled',
   'aborted',
   /** The kiosk stopped before the page was sent. */
@@ -86,6 +87,7 @@ export interface PrintedTicket {
   readonly copy: number | null;
 }
 
+/** The value of `PrintJob.sale` for a report. */
 export const NO_SALE = '';
 
 /** A job in the print queue. Its id is also used as the job's name in the spooler. */

@@ -18,15 +18,16 @@ export type Proof = (typeof PROOFS)[number];
 /** What a manager enters about a receipt printer. */
 export interface ReceiptPrinterForm {
   readonly label: string;
-  /** See `parsePrinterAddress`. */
+  /** A USB device or a network address, as accepted by `parsePrinterAddress`. */
   readonly address: string;
   readonly paper: Roll;
   readonly hasDrawer: boolean;
 }
 
 export interface ReceiptPrinterSettings extends ReceiptPrinterForm {
+  /** The printer's id. It begins with `RECEIPT_PRINTER_PREFIX`. */
   readonly name: string;
-  /** What the test page has found out, or null if the printer has not been tested at this address. */
+  /** The proof that the printer gave for the test page, or null if the printer has not been tested at this address. */
   readonly proof: Proof | null;
   /** Whether the printer answers requests for its status. If it does, silence means that it can't be reached. */
   readonly reportsStatus: boolean;

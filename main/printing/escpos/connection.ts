@@ -8,13 +8,16 @@ import * as escpos from './protocol';
 
 /** The polling interval. Timeouts count these ticks instead of real time, so that a stall of the kiosk is not taken for a printer fault. */
 const TICK_MS = 250;
-/** After this much silence the printer is shown as unreachable. */
+/** The printer is shown as unreachable after this many ticks without a response. */
 const SILENT_TICKS = 6;
-/** After this much silence the connection is closed. If the cable is plugged back in sooner, the page continues. */
+/** The connection is closed after this many ticks without a response. If the cable is plugged back in sooner, the page continues. */
 const DISCONNECT_TICKS = 24;
-/** The time that a working printer gets for its proof, in addition to two ticks per band. */
+/** How many ticks a working printer gets to confirm a page, in addition to two ticks per band. */
 const PROOF_TICKS = 12;
-/** Responses to GS r have no id, so ones meant for an earlier connection are discarded until none has arrived for this long. */
+/**
+ * A response to GS r has no id, so a new connection can't tell its own from those that an earlier connection has requested. It discards
+ * them all, and sends no page until none has arrived for this many ticks.
+ */
 const SETTLE_TICKS = 2;
 /** How long to wait for the first response to GS r after connecting. After that, pages are sent anyway. */
 const FIRST_SETTLE_TICKS = 40;
@@ -25,27 +28,28 @@ const BYTES_PER_TICK_MAX = 4_096;
 /** The first band of a page is short, so that it is encoded quickly and the printer starts at once. */
 const FIRST_BAND_ROWS = 40;
 
-/** `sent` means that the printer has taken the page and gives no proof. `lost` means that the proof has not come. */
+/** `sent` means that the page was delivered to a printer that never confirms pages. `lost` means that an expected proof did not arrive. */
 export type PageOutcome = 'printed' | 'sent' | 'lost';
 
 export interface Page {
-  /** One bit per dot, as `encodeBand` takes them. */
+  /** The bitmap, with one bit per dot. See `encodeBand` for its layout. */
   readonly dots: Uint8Array;
+  /** The number of dots in a row. */
   readonly width: number;
-  /** Set for the test page, which asks for both proofs. */
+  /** Set for the test page, which requests both kinds of proof in order to find out which the printer supports. */
   readonly isTest?: true;
-  /** Called once. `proof` is the best one that the printer has given. */
+  /** Called once, when the outcome is known. `proof` is the strongest proof that the printer has given for this page. */
   readonly onEnd: (outcome: PageOutcome, proof: Proof) => void;
 }
 
-/** The state of a printer that is kept across connections. */
+/** What the driver knows about a printer. It outlives each connection. */
 export interface DriverState {
   settings: ReceiptPrinterSettings;
   /** The pages that have not been started, oldest first. */
   pendingPages: Page[];
   /** Whether a page may have been interrupted, leaving the printer in the middle of an image with half a ticket uncut. */
   isInterrupted: boolean;
-  /** Whether the printer is known to answer requests for its state. */
+  /** Whether the printer is known to respond to requests for its state. */
   respondsToPolls: boolean;
   /** The deadline for a pending request to open the drawer, as a `performance.now` time. */
   pulseDeadline: number;
@@ -56,8 +60,9 @@ export type BandEncoder = (dots: Uint8Array, width: number) => Uint8Array | Prom
 interface PageInFlight {
   readonly page: Page;
   readonly id: string;
-  /** The proof that ends the page. */
+  /** The page is finished when this proof arrives. */
   readonly expectedProof: Proof;
+  /** The strongest proof that has arrived so far. */
   proof: Proof;
   isWritten: boolean;
   /** How many more ticks the page may take. Ticks during which the printer can't print do not count. */
@@ -71,17 +76,18 @@ export class Connection {
   private inFlight: PageInFlight | null = null;
   /** Undefined until the printer has reported its state. */
   private fault: escpos.Fault | null | undefined;
+  /** Whether the printer reports changes of its state without being polled (GS a). */
   private reportsChanges = false;
-  /** Whether the printer may have unread data. A printer with a fault stops reading, so a poll behind that data gets no answer. */
+  /** Whether the printer may have unread data. A printer with a fault stops reading, so a poll behind that data gets no response. */
   private hasBacklog = true;
   private silentTicks = 0;
   private settleTicks: number;
   private staleResponses = 0;
-  /** Whether the printer has sent a response to GS r that nobody asked for. Such responses then prove nothing. */
+  /** Whether the printer has sent a GS r response that was not requested. If so, its GS r responses can't serve as proof. */
   private sendsUnsolicitedStatus = false;
   private bytesThisTick = 0;
 
-  /** Takes over a link that is open. `onChange` is called whenever `state` may have changed. */
+  /** Takes ownership of an open link. `onChange` is called whenever `state` may have changed. */
   constructor(
     private readonly link: Duplex,
     private readonly printer: DriverState,
@@ -160,7 +166,7 @@ export class Connection {
   }
 
   private onTimeout({ page, expectedProof, proof }: PageInFlight): void {
-    // A proof that comes later must not count for the next page, so start afresh.
+    // Close the connection, so that a late proof can't be mistaken for that of the next page.
     if (expectedProof !== 'none' && !page.isTest) this.close();
     else this.end(proof === 'none' ? 'sent' : 'printed');
   }
@@ -224,7 +230,7 @@ export class Connection {
       this.write(await this.encodeBand(dots.slice(start, end), width), ...(this.printer.respondsToPolls ? [escpos.QUERY_STATE] : []));
     }
     if (this.inFlight !== inFlight) return;
-    // Most narrow printers have no cutter.
+    // Most 58 mm printers have no cutter, so feed the page far enough to be torn off.
     if (width <= ROLL_WIDTHS_MM.roll58 * DOTS_PER_MM) this.write(escpos.FEED_TO_EDGE);
     this.write(escpos.CUT, ...{ id: [escpos.queryId(inFlight.id)], status: [escpos.QUERY_PAPER], none: [] }[expectedProof]);
     inFlight.isWritten = true;

@@ -4,29 +4,29 @@
 export const BAND_ROWS = 200;
 const WIDEST_ROW_BYTES = 72;
 
-const command = (...bytes: number[]) => Uint8Array.from(bytes);
+const toBytes = (...bytes: number[]) => Uint8Array.from(bytes);
 
 /** Completes an image that an earlier connection has left unfinished. Outside an image, a printer ignores these bytes. */
 export const PADDING = new Uint8Array(BAND_ROWS * WIDEST_ROW_BYTES);
 /** ESC @ resets the settings. After GS a, the printer reports each change of its state, even while it is not reading. */
-export const INITIALIZE = command(0x1b, 0x40, 0x1d, 0x61, 0x0e);
-export const LINE_FEED = command(0x0a);
+export const INITIALIZE = toBytes(0x1b, 0x40, 0x1d, 0x61, 0x0e);
+export const LINE_FEED = toBytes(0x0a);
 /** ESC d moves the end of a page past the tear-off edge of a printer without a cutter. */
-export const FEED_TO_EDGE = command(0x1b, 0x64, 3);
+export const FEED_TO_EDGE = toBytes(0x1b, 0x64, 3);
 /** GS V feeds the paper to the cutter and about 2 mm further, so that the last line has a margin, and cuts it. */
-export const CUT = command(0x1d, 0x56, 66, 20);
+export const CUT = toBytes(0x1d, 0x56, 66, 20);
 /** DLE EOT 2 is answered on arrival, so it proves nothing about the data before it. */
-export const QUERY_STATE = command(0x10, 0x04, 2);
+export const QUERY_STATE = toBytes(0x10, 0x04, 2);
 /** GS r 1 is answered once the data before it has been printed. */
-export const QUERY_PAPER = command(0x1d, 0x72, 1);
+export const QUERY_PAPER = toBytes(0x1d, 0x72, 1);
 /** ESC p opens the drawer once the data before it has been printed. */
-export const PULSE = command(0x1b, 0x70, 0, 25, 250);
+export const PULSE = toBytes(0x1b, 0x70, 0, 25, 250);
 /** DLE DC4 1 opens the drawer on arrival, even without paper. Some printers don't know it, and many ignore it after an error. */
-export const REAL_TIME_PULSE = command(0x10, 0x14, 1, 0, 1);
+export const REAL_TIME_PULSE = toBytes(0x10, 0x14, 1, 0, 1);
 
 /** Returns GS ( H, which is answered with `id` once the data before it has been printed. The id is four printable ASCII characters. */
 export function queryId(id: string): Uint8Array {
-  return command(0x1d, 0x28, 0x48, 6, 0, 48, 48, ...Buffer.from(id, 'ascii'));
+  return toBytes(0x1d, 0x28, 0x48, 6, 0, 48, 48, ...Buffer.from(id, 'ascii'));
 }
 
 export type Fault = 'cover_open' | 'out_of_paper' | 'faulty';

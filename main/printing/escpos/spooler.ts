@@ -17,18 +17,18 @@ import type { Printout, SpooledState, Spooler, Submission, SubmitResult } from '
 import { type BandEncoder, Connection, type DriverState, type Page } from './connection';
 import { openLink } from './link';
 
-/** The minimum time between two attempts to connect. If a printer closes an older, idle connection, it is reopened at once. */
+/** The minimum time between two attempts to connect. A connection that has lasted longer than this is reopened at once. */
 const RECONNECT_MS = 1_000;
 /** The drawer opens within this time or not at all, because the clerk may have walked away. */
 const PULSE_DEADLINE_MS = 3_000;
-/** How long a test waits for a printer's first answer. */
+/** How long `test` waits for a printer's first response. */
 const FIRST_RESPONSE_TIMEOUT_MS = 1_500;
 /** How many page outcomes are kept. The queue fetches each one as soon as it is known. */
 const OUTCOMES_MAX = 100;
 
 export interface ReceiptSpoolerDeps {
-  /** The saved printers, and the saved jobs, which show on which printers a page may have been interrupted. */
   readonly printers: readonly ReceiptPrinterSettings[];
+  /** The saved jobs. They show which printers may have been left in the middle of a page. */
   readonly jobs: readonly Pick<PrintJob, 'printer' | 'state'>[];
   readonly save: (printers: readonly ReceiptPrinterSettings[]) => Promise<void>;
   readonly encodeBand: BandEncoder;
@@ -41,12 +41,12 @@ interface Printer extends DriverState {
   /** The state while there is no connection. */
   failure: 'unreachable' | 'no_access';
   lastState: PrinterState;
-  timer?: NodeJS.Timeout;
+  reconnectTimer?: NodeJS.Timeout;
 }
 
 /**
- * Prints on ESC/POS receipt printers, without a driver. It stays connected to each of them, so that it always knows their state. Its
- * documents are bitmaps with one bit per dot. No method of `Spooler` waits for a printer.
+ * Prints on ESC/POS receipt printers directly, without a system driver. It stays connected to each of them, so that it always knows their
+ * state. Its documents are bitmaps with one bit per dot. Its `Spooler` methods return at once, even if a printer hangs.
  */
 export class ReceiptSpooler implements Spooler {
   readonly tracksJobs = true;
@@ -57,11 +57,8 @@ export class ReceiptSpooler implements Spooler {
 
   constructor(private readonly deps: ReceiptSpoolerDeps) {
     const sentJobs = deps.jobs.filter(({ state }) => state === 'submitted' || state === 'printing' || state === 'unknown');
-    for (const settings of deps.printers)
-      this.start(
-        settings,
-        sentJobs.some(({ printer }) => printer === settings.name),
-      );
+    const interruptedPrinters = new Set(sentJobs.map(({ printer }) => printer));
+    for (const settings of deps.printers) this.start(settings, interruptedPrinters.has(settings.name));
   }
 
   get settings(): readonly ReceiptPrinterSettings[] {
@@ -116,7 +113,7 @@ export class ReceiptSpooler implements Spooler {
   }
 
   /**
-   * Adds a printer, or changes the one with the given name. At a new address it counts as untested. Resolves with its name.
+   * Adds a printer, or changes the one with the given name, and resolves with its name. A printer with a new address must be tested again.
    * @throws AppError if another printer has the address, or if the change can't be saved
    */
   save(name: string | null, form: ReceiptPrinterForm): Promise<string> {
@@ -135,6 +132,7 @@ export class ReceiptSpooler implements Spooler {
     });
   }
 
+  /** @throws AppError if there is no such printer, or if the change can't be saved */
   remove(name: string): Promise<void> {
     return this.changes.run(async () => {
       const printer = this.require(name);
@@ -146,7 +144,7 @@ export class ReceiptSpooler implements Spooler {
   }
 
   /**
-   * Prints a test page, finds out which proof the printer gives, and saves that.
+   * Prints a test page, detects which proof the printer supports, and saves that in its settings.
    * @throws AppError if the printer is not ready, or stops before the page is out
    */
   async test(name: string, render: (paper: Roll) => Promise<Printout>): Promise<Proof> {
@@ -199,7 +197,7 @@ export class ReceiptSpooler implements Spooler {
     this.events.emit('change');
   }
 
-  /** Withdraws the pages that have not been started. */
+  /** Cancels pages that have not been started, and reports them as not sent. */
   private withdraw(printer: Printer, pages: readonly Page[]): void {
     printer.pendingPages = printer.pendingPages.filter((page) => !pages.includes(page));
     for (const [name, { page }] of this.pages)
@@ -244,15 +242,15 @@ export class ReceiptSpooler implements Spooler {
     });
     link.once('close', () => {
       if (printer.link !== link) return;
-      const timer = setTimeout(() => this.connect(printer), Math.max(0, retryAt - performance.now()));
-      Object.assign(printer, { link: null, connection: null, failure, timer });
+      const reconnectTimer = setTimeout(() => this.connect(printer), Math.max(0, retryAt - performance.now()));
+      Object.assign(printer, { link: null, connection: null, failure, reconnectTimer });
       onChange();
     });
   }
 
   private disconnect(printer: Printer): void {
     const { link, connection } = printer;
-    clearTimeout(printer.timer);
+    clearTimeout(printer.reconnectTimer);
     Object.assign(printer, { link: null, connection: null });
     this.withdraw(printer, printer.pendingPages);
     connection?.close();

@@ -28,7 +28,7 @@ export interface AssistantDeps {
   readonly documentsFolder: () => string;
   /** Asks the user for a folder. Resolves with undefined if none is chosen. */
   readonly chooseFolder: () => Promise<string | undefined>;
-  /** Called when the first screen has done its work, and the kiosk is to start. */
+  /** Called when the setup is complete and the kiosk should start. */
   readonly onFinish: (installation: Installation) => void;
   readonly log: (line: string) => void;
 }
@@ -96,7 +96,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
     createSite: route('anyone', z.strictObject({ site: newSiteSchema, choices }), async ({ site, choices }) => {
       finished = await setUp(choices, () => draftNewSite(site));
     }),
-    /** Joins a site, and starts the kiosk. It does not show the sheet, because whoever types the code need not be a manager. */
+    /** Joins a site, and starts the kiosk. It does not show the recovery sheet, because the user need not be a manager. */
     joinSite: route(
       'anyone',
       z.strictObject({ code: typedTextSchema, name: typedTextSchema, address: typedTextSchema.nullable(), choices }),
@@ -106,7 +106,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       },
     ),
 
-    /** Lists the backups and old data folders, except what an interrupted restore has left. */
+    /** Lists the backups and old data folders, except the partial folder of an interrupted restore. */
     findBackups: route('anyone', noArgument, async () => (await findBackups()).filter((backup) => backup.path !== restoredDataFolder())),
     /** Asks for a folder, and returns the backups in it, or null if none was chosen. */
     browseBackups: route('anyone', noArgument, async () => {

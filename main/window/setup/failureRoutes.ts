@@ -35,7 +35,7 @@ export function createFailureRouter(reason: LocalizedMessage, relaunch: () => vo
     typeof name === 'string' && Object.hasOwn(routes, name) ? router(name, argument) : { ok: false, error: reason };
 }
 
-/** Reports whether the files that make this machine a kiosk are missing or damaged. Any other fault, even a read error, may pass. */
+/** Reports whether the files of this installation are missing or damaged. Any other fault, even a read error, may be temporary. */
 async function isBeyondRepair(): Promise<boolean> {
   const installation = await readInstallation();
   if (!installation.ok) return !installation.isUnreadable;

@@ -9,7 +9,7 @@ import { EMPTY_KEYRING } from '../../site/keyring';
 import { enrolRoot, generateKeys } from '../../site/keys';
 
 const FIRST_KIOSK = 1;
-/** The host of a machine that has no network yet. Others find a kiosk by mDNS, or by the address that its invitation shows. */
+/** The placeholder host of a machine without a network. Other kiosks later find it by mDNS, or at the address in its invitation. */
 const UNKNOWN_HOST = 'quorum-kiosk.local';
 
 /** Returns the address of a site's first kiosk. It is never a loopback address, which would hide the kiosk from other machines. */
@@ -18,7 +18,7 @@ export async function findOwnAddress(): Promise<Pick<KioskSpec, 'host' | 'port'>
   return { host: listOwnHosts()[0] ?? UNKNOWN_HOST, port: port! };
 }
 
-/** Makes the keys and the site file of a site of one kiosk. The manager goes into the first entry of its log. Nothing is written. */
+/** Generates the keys and the site file for a new site with one kiosk and one manager. It writes nothing to disk. */
 export async function draftNewSite({ manager, ...fields }: NewSite): Promise<KioskFiles> {
   const keys = { ...generateKeys(), backupCode: generateBackupCode() };
   const site = siteSchema.parse({
