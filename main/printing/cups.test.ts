@@ -5,9 +5,7 @@ import type { SpooledState } from './spooler';
 import { cupsSkipReason, TestCupsServer } from './testing/cups';
 
 const skipReason = cupsSkipReason();
-const PDF = new TextEncoder().encode(
-  '%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj\n2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 200 300]>>endobj\ntrailer<</Root 1 0 R>>\n',
-);
+const PAGE = { size: { widthMm: 72, heightMm: 90 }, document: Buffer.from('%PDF') };
 
 describe('a real CUPS', () => {
   skipAllBecause(skipReason);
@@ -36,9 +34,7 @@ describe('a real CUPS', () => {
   async function submit(): Promise<string> {
     jobCount += 1;
     const name = `test-${jobCount}`;
-    expect(await spooler.submit({ name, printer: 'front', size: { widthMm: 72, heightMm: 90 }, document: PDF })).toEqual({
-      kind: 'accepted',
-    });
+    expect(await spooler.submit({ name, printer: 'front', ...PAGE })).toEqual({ kind: 'accepted' });
     return name;
   }
 
@@ -54,7 +50,7 @@ describe('a real CUPS', () => {
   });
 
   it('refuses a job for an unknown printer, with a reason', async () => {
-    expect(await spooler.submit({ name: 'x', printer: 'gone', size: { widthMm: 210, heightMm: 297 }, document: PDF })).toEqual({
+    expect(await spooler.submit({ name: 'x', printer: 'gone', size: { widthMm: 210, heightMm: 297 }, document: PAGE.document })).toEqual({
       kind: 'refused',
       // Expect a message from CUPS, which contains spaces, rather than the bare status code that is used as a fallback.
       detail: expect.stringContaining(' '),
@@ -73,9 +69,7 @@ describe('a real CUPS', () => {
     await cups.kill();
     expect(await spooler.printers()).toBeNull();
     expect(await spooler.find('front', ['test-1'])).toBeNull();
-    expect(await spooler.submit({ name: 'late', printer: 'front', size: { widthMm: 72, heightMm: 90 }, document: PDF })).toMatchObject({
-      kind: 'refused',
-    });
+    expect(await spooler.submit({ name: 'late', printer: 'front', ...PAGE })).toMatchObject({ kind: 'refused' });
     await cups.run();
     await vi.waitFor(async () => expect(await findPrinter('front')).toBeDefined(), WAIT);
     expect(await spooler.find('front', ['late'])).toEqual(new Map());

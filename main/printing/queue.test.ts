@@ -1,7 +1,5 @@
-import { execFile } from 'node:child_process';
-import { cp, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { cp, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { promisify } from 'node:util';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { PrinterState, PrintJob } from '../../shared/api/printing';
 import { tempPath } from '../../shared/testing/folder';
@@ -17,30 +15,16 @@ import { FakeLog } from './testing/fakeLog';
 import { makeJob } from './testing/job';
 import { EMPTY_SPOOLER, makeSavedQueue, startQueue } from './testing/queue';
 
-const execFileAsync = promisify(execFile);
 const WAIT = { timeout: 30_000, interval: 20 };
 const skipReason = cupsSkipReason();
 const loadQueue = (dataFolder: string) => new PrintQueueStore(path.join(dataFolder, 'printing'), () => undefined).load();
-
-function makePdf(text: string): Uint8Array {
-  const content = `BT /F1 12 Tf 10 100 Td (${text}) Tj ET`;
-  const objects = [
-    '<</Type/Catalog/Pages 2 0 R>>',
-    '<</Type/Pages/Kids[3 0 R]/Count 1>>',
-    '<</Type/Page/Parent 2 0 R/MediaBox[0 0 226 360]/Contents 4 0 R/Resources<</Font<</F1 5 0 R>>>>>>',
-    `<</Length ${content.length}>>stream\n${content}\nendstream`,
-    '<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>',
-  ];
-  return new TextEncoder().encode(
-    `%PDF-1.4\n${objects.map((object, index) => `${index + 1} 0 obj${object}endobj\n`).join('')}trailer<</Root 1 0 R>>\n`,
-  );
-}
 
 let log: FakeLog;
 let queue: PrintQueue;
 afterEach(() => queue?.stop());
 
-const toPrintout = (document: Uint8Array) => ({ document, size: { widthMm: 72, heightMm: 90 } });
+/** Makes a page of plain text. The tests' CUPS passes it on unchanged, although it is declared as a PDF. */
+const toPrintout = (text: string) => ({ document: Buffer.from(text), size: { widthMm: 72, heightMm: 90 } });
 
 /** Starts the queue from the test's folder. */
 async function openQueue(deps: Partial<QueueDeps>): Promise<void> {
@@ -65,6 +49,7 @@ const waitForStates = (...expectedStates: PrintJob['state'][]) => vi.waitFor(() 
 const waitForPrinter = (printer: string, state: PrinterState, fields = {}) =>
   vi.waitFor(() => expect(queue.view().printers.find(({ name }) => name === printer)).toMatchObject({ state, ...fields }), WAIT);
 const describeTickets = ({ tickets }: PrintJob) => tickets.map(({ number, copy }) => `ticket ${number} copy ${copy}`).join(' ');
+const renderTickets = async (job: PrintJob) => toPrintout(describeTickets(job));
 
 describe('a long print queue', () => {
   it('looks up a few sales in each round, and all of them in turn', async () => {
@@ -139,7 +124,7 @@ describe('the print queue of a kiosk that is cut off', () => {
         if (offline && logFor(request.sale) === log) log.refusals.push(request.op === 'print' ? 'timeout' : 'no_majority');
         return logFor(request.sale).execute(request);
       },
-      render: async (_, sale) => (canRender || 'unreported' in sale ? toPrintout(makePdf('ticket')) : Promise.reject(new Error('no page'))),
+      render: async (_, sale) => (canRender || 'unreported' in sale ? toPrintout('ticket') : Promise.reject(new Error('no page'))),
     });
   });
 
@@ -221,7 +206,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     },
     cancel: async () => undefined,
   };
-  const open = () => openQueue({ spooler, render: async (job) => toPrintout(new TextEncoder().encode(describeTickets(job))) });
+  const open = () => openQueue({ spooler, render: renderTickets });
   beforeEach(async () => {
     speedUpClock();
     log = new FakeLog(2);
@@ -465,19 +450,14 @@ describe('the print queue with a real CUPS', () => {
     for (const page of await cups.printedPages()) await rm(page);
   });
 
-  const open = (render = async (job: PrintJob) => toPrintout(makePdf(describeTickets(job)))) =>
-    openQueue({ spooler: new CupsSpooler(), render });
+  const open = (render = renderTickets) => openQueue({ spooler: new CupsSpooler(), render });
   /** Opens the queue while the printers are in this mode, and orders the first ticket. */
   const orderFirstTicket = async (mode: PrinterMode, printer = 'front') => {
     await cups.setMode(mode);
     await open();
     await add(printer, [1]);
   };
-  const printedTexts = async () => {
-    const pages: string[] = [];
-    for (const page of await cups.printedPages()) pages.push((await execFileAsync('pdftotext', [page, '-'])).stdout.trim());
-    return pages.sort();
-  };
+  const printedTexts = async () => (await Promise.all((await cups.printedPages()).map((page) => readFile(page, 'utf8')))).sort();
   /** Reads the saved jobs from a copy of the queue's folder, because loading rewrites the file. */
   const loadSavedJobs = async () => {
     await cp(tempPath('printing'), tempPath('copy/printing'), { recursive: true });
@@ -630,7 +610,7 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('a receipt is claimed too: the first is the original and later ones are copies, at every kiosk', async () => {
-    await open(async (job) => toPrintout(makePdf(`${job.kind} copy ${job.copy}`)));
+    await open(async (job) => toPrintout(`${job.kind} copy ${job.copy}`));
     const printReceipt = () => queue.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'front', paper: 'roll80' });
     await printReceipt();
     await expect(printReceipt()).rejects.toThrow(/receipt of sale 7.1 is already being printed/);
