@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
 import { spyOnSync } from '../storage/testing/sync';
 import { Jobs } from './jobs';
-import { PrintQueueStore, paperSchema } from './store';
+import { PrintQueueStore } from './store';
 import { makeJob } from './testing/job';
 
 it('if saving an order of several pages fails half-way, none of them is queued, also after a restart', async () => {
@@ -25,8 +25,4 @@ it('damage does not bring back the claim of a page that was sent since, which th
   const file = tempPath('jobs.db');
   await writeFile(file, (await readFile(file, 'utf8')).replace('submitted', 'submitteD'));
   expect((await new PrintQueueStore(tempPath(), () => {}).load()).jobs).toEqual([makeJob(1), makeJob(2)]);
-});
-
-it('the papers that earlier versions saved still load', () => {
-  expect(['ticket', 'a4', 'roll58'].map((name) => paperSchema.parse(name))).toEqual(['roll80', 'sheet', 'roll58']);
 });

@@ -24,7 +24,7 @@ const localizedMessageSchema = z.object({
 const compareIds = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true });
 
 /** Parses a paper type. It also accepts the names that earlier versions saved. */
-export const paperSchema = z.preprocess((name) => (name === 'ticket' ? 'roll80' : name === 'a4' ? 'sheet' : name), z.enum(PAPERS));
+const paperSchema = z.preprocess((name) => (name === 'ticket' ? 'roll80' : name === 'a4' ? 'sheet' : name), z.enum(PAPERS));
 
 const jobSchema = z.object({
   id: z.string().regex(/^[a-z0-9-]{1,60}$/),

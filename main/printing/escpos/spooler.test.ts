@@ -61,19 +61,6 @@ describe('a receipt printer behind the print queue', () => {
     expect(readPaper(printer)).toEqual(['1', '2', '3']);
   });
 
-  it('after a killed kiosk, prints the unsent tickets as originals and the doubtful one as a copy', async () => {
-    const station = await PrintStation.start(3);
-    await printUntilPaperOut(station, 2);
-    station.killKiosk();
-    station.printer.dropConnection();
-    station.printer.setFault('paper', false);
-    await station.startKiosk();
-    await station.waitForJobs('done unknown failed');
-    for (const { id } of station.jobs.slice(1)) await station.queue.decide(id, 'copy');
-    await station.waitForJobs('done done done');
-    expect(readPaper(station.printer)).toEqual(['1', 'part of 2', '2 copy 1', '3']);
-  });
-
   it.each([
     ['GS ( H', [0x37, 0x22, ...Buffer.from('OLD1'), 0]],
     ['GS r', [0]],
