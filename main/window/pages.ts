@@ -29,15 +29,14 @@ const MEDIA_TYPES: Readonly<Record<string, string>> = {
 
 /** Returns the file and the media type for an app:// address, or null unless it names a file of a known type inside the folder. */
 export function resolvePageFile(address: string, folder: string): { readonly file: string; readonly type: string } | null {
-  let url: URL;
+  if (!isAppUrl(address)) return null;
   let name: string;
   try {
-    url = new URL(address);
-    name = decodeURIComponent(url.pathname);
+    name = decodeURIComponent(new URL(address).pathname);
   } catch {
     return null;
   }
-  if (url.protocol !== `${SCHEME}:` || url.host !== HOST || name.includes('\0') || name.includes('\\')) return null;
+  if (name.includes('\0') || name.includes('\\')) return null;
   const file = path.resolve(folder, `.${name}`);
   const type = MEDIA_TYPES[path.extname(file)];
   if (type === undefined || !file.startsWith(path.resolve(folder) + path.sep)) return null;
@@ -46,10 +45,7 @@ export function resolvePageFile(address: string, folder: string): { readonly fil
 
 /** Reports whether a URL belongs to the app's own pages. Comparing `origin` would not work, because Node reports "null" for app:// URLs. */
 export function isAppUrl(address: string): boolean {
-  try {
-    const { protocol, host } = new URL(address);
-    return protocol === `${SCHEME}:` && host === HOST;
-  } catch {
-    return false;
-  }
+  if (!URL.canParse(address)) return false;
+  const { protocol, host } = new URL(address);
+  return protocol === `${SCHEME}:` && host === HOST;
 }

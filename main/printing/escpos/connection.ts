@@ -212,18 +212,12 @@ export class Connection {
     const expectedProof = isTest ? 'status' : (this.printer.settings.proof ?? 'none');
     // Without a proof, wait for about as long as printing takes, so that pages don't pile up in front of a printer that has stopped.
     const ticksLeft = expectedProof === 'none' ? bandCount : PROOF_TICKS + 2 * bandCount;
-    const inFlight: PageInFlight = {
-      page,
-      id: randomBytes(3).toString('base64'),
-      expectedProof,
-      proof: 'none',
-      isWritten: false,
-      ticksLeft,
-    };
+    const id = randomBytes(3).toString('base64');
+    const inFlight: PageInFlight = { page, id, expectedProof, proof: 'none', isWritten: false, ticksLeft };
     this.inFlight = inFlight;
     this.hasBacklog = true;
     // A printer that does not know GS ( H prints it as text. That text belongs on the test page, and not on the next ticket.
-    if (isTest) this.write(escpos.LINE_FEED, escpos.queryId(inFlight.id), escpos.LINE_FEED);
+    if (isTest) this.write(escpos.LINE_FEED, escpos.queryId(id), escpos.LINE_FEED);
     const firstBandBytes = (FIRST_BAND_ROWS * width) / 8;
     for (let start = 0, end = firstBandBytes; start < dots.length && this.inFlight === inFlight; start = end, end += bandBytes) {
       // A poll after each band shows that the printer is alive while it works through a long page.
@@ -232,7 +226,7 @@ export class Connection {
     if (this.inFlight !== inFlight) return;
     // Most 58 mm printers have no cutter, so feed the page far enough to be torn off.
     if (width <= ROLL_WIDTHS_MM.roll58 * DOTS_PER_MM) this.write(escpos.FEED_TO_EDGE);
-    this.write(escpos.CUT, ...{ id: [escpos.queryId(inFlight.id)], status: [escpos.QUERY_PAPER], none: [] }[expectedProof]);
+    this.write(escpos.CUT, ...{ id: [escpos.queryId(id)], status: [escpos.QUERY_PAPER], none: [] }[expectedProof]);
     inFlight.isWritten = true;
   }
 

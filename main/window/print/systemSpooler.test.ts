@@ -2,12 +2,12 @@ import type { WebContents, WebContentsPrintOptions } from 'electron';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { withTimeout } from '../../timeout';
 import { buildPagesHtml } from './pageHtml';
-import { type PrintingPage, SystemSpooler } from './systemSpooler';
+import { SystemSpooler } from './systemSpooler';
 
 /** How the fake `print` behaves: it calls back with these arguments, throws this error, or never calls back. */
 type PrintBehaviour = readonly [boolean, string] | Error | 'hangs';
 
-class FakePage implements PrintingPage {
+class FakePage {
   readonly loadedDocuments: string[] = [];
   readonly printCalls: WebContentsPrintOptions[] = [];
   printResult: PrintBehaviour = [true, ''];
@@ -36,7 +36,7 @@ class FakePage implements PrintingPage {
     },
   };
 
-  run<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, timeoutMs: number): Promise<T> {
+  run<T>(work: (contents: WebContents) => Promise<T>, timeoutMs: number): Promise<T> {
     const crashed = new Promise<never>((_resolve, reject) => {
       this.crash = () => reject(new Error('the print page crashed'));
     });

@@ -1,15 +1,12 @@
-import type { PrinterInfo, WebContents, WebContentsPrintOptions } from 'electron';
+import type { PrinterInfo, WebContentsPrintOptions } from 'electron';
 import type { PrinterView } from '../../../shared/api/printing';
 import type { PageSize } from '../../../shared/domain/paper';
 import { AppError, localized } from '../../../shared/i18n/messages';
 import { runCommand } from '../../childProcess';
 import type { SpooledState, Spooler, Submission, SubmitResult } from '../../printing';
 import { TimeoutError } from '../../timeout';
+import type { HiddenPage } from './hiddenPage';
 import { buildDocumentHtml } from './pageHtml';
-
-export interface PrintingPage {
-  run<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, timeoutMs: number): Promise<T>;
-}
 
 /** How long the list of printers is cached. Listing them is slow, because the system queries every printer on the network. */
 const PRINTERS_TTL_MS = 5_000;
@@ -38,8 +35,8 @@ export class SystemSpooler implements Spooler {
 
   /** Listing and printing have a hidden page each, so that a print that hangs does not delay the list of printers. */
   constructor(
-    private readonly listPage: PrintingPage,
-    private readonly printPage: PrintingPage,
+    private readonly listPage: Pick<HiddenPage, 'run'>,
+    private readonly printPage: Pick<HiddenPage, 'run'>,
     private readonly fetchDefault: () => Promise<string | null> = findWindowsDefaultPrinter,
   ) {}
 
