@@ -1,9 +1,9 @@
 import path from 'node:path';
 import type { Command } from 'commander';
-import { loadAnchor, NO_ANCHOR } from '../operator/anchor';
 import { audit, formatReport, isVerified } from '../operator/audit';
-import { readCodeFile } from '../operator/sealedFile';
+import { readCodeFile } from '../operator/encryptedFile';
 import { type HistorySource, openSourceOfSite } from '../operator/source';
+import { loadTrustAnchor, NO_TRUST_ANCHOR } from '../operator/trustAnchor';
 import { loadSite } from '../site/load';
 import { FAILURE_STATUS, print, USAGE_STATUS, unwrap } from './command';
 import { fingerprintOption, parsePath, siteOption } from './options';
@@ -35,7 +35,9 @@ export function define(command: Command, installedSite?: string): void {
 
 async function auditHistories(histories: readonly string[], { site: siteFile, fingerprint, codeFile, json }: Options): Promise<void> {
   const site =
-    siteFile === undefined ? NO_ANCHOR : await loadAnchor(path.dirname(siteFile), unwrap(await loadSite(siteFile), USAGE_STATUS));
+    siteFile === undefined
+      ? NO_TRUST_ANCHOR
+      : await loadTrustAnchor(path.dirname(siteFile), unwrap(await loadSite(siteFile), USAGE_STATUS));
   const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false), USAGE_STATUS);
   const sources: HistorySource[] = [];
   for (const history of histories) sources.push(unwrap(await openSourceOfSite(parsePath(history), code, site.backupCode), USAGE_STATUS));

@@ -3,7 +3,7 @@ import { type Command, Option } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { writeBackup } from '../operator/backup';
 import { BACKUP_JOBS, type BackupJobs } from '../operator/backupJobs';
-import { readCodeFile, writeCodeFile } from '../operator/sealedFile';
+import { readCodeFile, writeCodeFile } from '../operator/encryptedFile';
 import { locateKiosk } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { CommandError, print, printError, UsageError, unwrap } from './command';

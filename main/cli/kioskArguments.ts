@@ -20,7 +20,7 @@ export interface KioskArguments {
 }
 
 /** The arguments of a command line without a kiosk id. Such a command runs this machine's own kiosk, or joins a site as a new kiosk. */
-export interface UnnamedArguments {
+export interface ArgumentsWithoutId {
   readonly base: Omit<KioskArguments, 'kiosk' | 'sitePath'>;
   readonly join: JoinArguments | null;
 }
@@ -57,7 +57,7 @@ function parseMetrics(text: string): MetricsAddress | 'off' {
 }
 
 /** Checks the values of the options that `addKioskOptions` defines, and fills in their defaults. @throws UsageError */
-export function resolveKioskOptions(kiosk: KioskId | undefined, options: KioskOptions): KioskArguments | UnnamedArguments {
+export function resolveKioskOptions(kiosk: KioskId | undefined, options: KioskOptions): KioskArguments | ArgumentsWithoutId {
   const { site, data = null, rejoin, metrics = 'off', join, codeFile, name = null } = options;
   const base = { dataPath: data, rejoin: rejoin === true, metrics: metrics === 'off' ? null : metrics };
   if (join !== undefined || codeFile !== undefined || name !== null) {
@@ -74,7 +74,7 @@ export function resolveKioskOptions(kiosk: KioskId | undefined, options: KioskOp
  * Returns the kiosk to run in a source checkout when the command line has no kiosk id. With `--join`, it joins the site first. Otherwise it
  * returns the kiosk that joined earlier, or null if there is none.
  */
-export async function findJoinedKiosk({ base, join }: UnnamedArguments): Promise<Result<KioskArguments> | null> {
+export async function findJoinedKiosk({ base, join }: ArgumentsWithoutId): Promise<Result<KioskArguments> | null> {
   const result = join === null ? null : await (await import('../pairing/unattended')).joinCheckout(join);
   if (result?.ok === false) return result;
   const kiosk = readJoinedKiosk()?.kiosk;
@@ -84,7 +84,7 @@ export async function findJoinedKiosk({ base, join }: UnnamedArguments): Promise
 /** Reads the app's command line. It ignores unknown switches, because they may be for Chromium or for the window. */
 export function parseKioskArguments(
   args: readonly string[],
-): { readonly ok: true; readonly value: KioskArguments | UnnamedArguments } | { readonly ok: false; readonly message: string } {
+): { readonly ok: true; readonly value: KioskArguments | ArgumentsWithoutId } | { readonly ok: false; readonly message: string } {
   const command = addKioskOptions(createProgram(toolCommand('kiosk')));
   const isRecognized = (word: string) => !word.startsWith('-') || command.options.some(({ long }) => long === word.split('=')[0]);
   try {

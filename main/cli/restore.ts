@@ -3,12 +3,12 @@ import path from 'node:path';
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
-import { loadAnchor, NO_ANCHOR, UNANCHORED } from '../operator/anchor';
 import { formatReport } from '../operator/audit';
+import { readCodeFile } from '../operator/encryptedFile';
 import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
-import { checkEmpty, checkSoldUpTo, type Generation, type RestoreOptions, restore } from '../operator/restore';
-import { readCodeFile } from '../operator/sealedFile';
+import { checkEmpty, checkSoldUpTo, type RestoreOptions, type RestoreResult, restore } from '../operator/restore';
 import { isUnfinished } from '../operator/source';
+import { loadTrustAnchor, NO_TRUST_ANCHOR, NO_TRUST_ANCHOR_MESSAGES } from '../operator/trustAnchor';
 import { BASE_PORT, writeKioskFiles } from '../site/create';
 import { dataFolder } from '../site/folders';
 import { formatFingerprint } from '../site/keys';
@@ -67,12 +67,12 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options): P
   const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false));
   const request = { backup, code, soldUpTo, nothingSince };
   if (siteFile !== undefined && !(await exists(siteFile)))
-    return restoreWithNewKeys(siteFile, null, kiosk, options, { ...request, anchor: { ...NO_ANCHOR, fingerprint } });
+    return restoreWithNewKeys(siteFile, null, kiosk, options, { ...request, anchor: { ...NO_TRUST_ANCHOR, fingerprint } });
   const location = unwrap(await locateKiosk(kiosk, options));
-  const anchor = { ...(await loadAnchor(path.dirname(location.siteFile), location.site)), fingerprint };
+  const anchor = { ...(await loadTrustAnchor(path.dirname(location.siteFile), location.site)), fingerprint };
   if (listPinnedEnrolments(location.site).length === 0)
     return restoreWithNewKeys(location.siteFile, location.site, kiosk, options, { ...request, anchor });
-  printGeneration(location.data, unwrap(await restore(location, { ...request, anchor })));
+  printRestoreResult(location.data, unwrap(await restore(location, { ...request, anchor })));
   const otherKiosks = location.site.kiosks.map(({ id }) => id).filter((id) => id !== kiosk);
   const otherSteps = `; then each of kiosks ${otherKiosks.join(', ')} with an empty data folder (or --rejoin), and add_kiosk for each`;
   print(`next: start kiosk ${kiosk}${otherKiosks.length === 0 ? '' : otherSteps}`);
@@ -90,21 +90,22 @@ async function restoreWithNewKeys(
   if (siteFile !== siteFileIn(folder)) throw new UsageError(`a new site's file must be named ${siteFileIn(folder)}`);
   const inspected = unwrap(await inspectBackup(backup, code, anchor, oldSite === null ? undefined : folder));
   const { audit, summary } = inspected;
-  if (audit.problems.includes(UNANCHORED.new)) throw new CommandError(`${formatReport(audit)}\nnothing was restored`);
+  if (audit.problems.includes(NO_TRUST_ANCHOR_MESSAGES.new)) throw new CommandError(`${formatReport(audit)}\nnothing was restored`);
   const data = options.data ?? dataFolder(summary.site, kiosk);
   const problem = checkSoldUpTo(audit, soldUpTo, nothingSince) ?? ((await isUnfinished(data)) ? null : await checkEmpty(data));
   if (problem !== null) throw new CommandError(problem);
   const self = oldSite?.kiosks.find(({ id }) => id === kiosk) ?? { id: kiosk, host: os.hostname(), port: BASE_PORT };
   const restored = unwrap(await restoreAsNewSite(inspected, { self, soldUpTo, data }));
   await writeKioskFiles(folder, restored);
-  printGeneration(data, restored);
-  if (audit.problems.includes(UNANCHORED.old)) print('note: the backup is of version 0.1.0, and its signature was not checked');
+  printRestoreResult(data, restored);
+  if (audit.problems.includes(NO_TRUST_ANCHOR_MESSAGES.old))
+    print('note: the backup is of version 0.1.0, and its signature was not checked');
   const fingerprint = formatFingerprint(summary.uid, listPinnedEnrolments(restored.site)[0]!);
   print(`write these down, for the backups from now on: fingerprint ${fingerprint}, backup code ${restored.keys.backupCode}`);
   print(`next: start kiosk ${kiosk} with --site ${siteFile}; then let the other machines join it`);
 }
 
-function printGeneration(data: string, { slot, generation, offline, notes, heldBack }: Generation): void {
+function printRestoreResult(data: string, { slot, generation, offline, notes, heldBack }: RestoreResult): void {
   print(`restored ${data}: everything that was sold up to slot ${slot - 1}. Generation ${generation} of the site begins with slot ${slot}`);
   if (offline > 0) print(`${offline} offline sales were entered into the log`);
   for (const note of notes) print(`note: ${note}`);

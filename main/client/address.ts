@@ -23,7 +23,7 @@ function fitsSocketPath(file: string): boolean {
  * Returns the path for the local clients' socket. If that path is outside the data folder, it is recorded in `<data>/endpoint`.
  * @throws Error with a message for the operator if there is no private folder with a short path
  */
-export async function endpointAddress(dataFolder: string): Promise<string> {
+export async function prepareEndpoint(dataFolder: string): Promise<string> {
   if (process.platform === 'win32') return pipeName(dataFolder);
   const socketPath = path.join(dataFolder, SOCKET_FILE);
   if (fitsSocketPath(socketPath)) return socketPath;

@@ -10,7 +10,7 @@ import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { ShowRequest } from '../../shared/commands/show';
 import { tempPath } from '../../shared/testing/folder';
 import { type CliRun, cli } from '../cli/testing/run';
-import { endpointAddress } from './address';
+import { prepareEndpoint } from './address';
 import { startEndpoint } from './endpoint';
 import { type EndpointRequest, LineReader } from './protocol';
 import { createHealthyService, FakeService, showResponse, soldResponse } from './testing/service';
@@ -57,7 +57,7 @@ async function startRawServer(onRequest: (message: EndpointRequest, socket: net.
     socket.on('data', (chunk: Buffer) => lines.add(chunk));
     socket.on('error', () => {});
   });
-  server.listen(await endpointAddress(data));
+  server.listen(await prepareEndpoint(data));
   await once(server, 'listening');
   const close = async () => {
     for (const socket of sockets) socket.destroy();

@@ -12,7 +12,7 @@ import { SerialQueue } from '../serialQueue';
 import { type Result, refused } from '../site/load';
 import { findEndpoint } from './address';
 import { Connection, clientRefusal } from './connection';
-import { entryLine, formatResponse, progressText } from './format';
+import { formatLogEntry, formatProgress, formatResponse } from './format';
 import { collectShowResponse, startShow } from './show';
 
 const CLIENT_ID_BYTES = 6;
@@ -158,7 +158,7 @@ export class Client {
       await this.write(formatResponse({ ...show.first, log: [] }, connection.currency));
       for await (const page of show.pages) {
         if (!page.ok) return page;
-        if (page.log.length > 0) await this.write(page.log.map((entry) => entryLine(entry, connection.currency)).join('\n'));
+        if (page.log.length > 0) await this.write(page.log.map((entry) => formatLogEntry(entry, connection.currency)).join('\n'));
       }
       return null;
     });
@@ -167,7 +167,7 @@ export class Client {
 
   private printProgress(line: number, progress: ProgressResponse): void {
     if (this.options.json) void this.print(formatJson(line, progress));
-    else this.options.printProgress(progressText(progress));
+    else this.options.printProgress(formatProgress(progress));
   }
 
   private printResponse(line: number, response: Response, currency = NO_CURRENCY): Promise<void> {

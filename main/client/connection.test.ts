@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
-import { endpointAddress } from './address';
+import { prepareEndpoint } from './address';
 import { Connection } from './connection';
 
 let server: net.Server;
@@ -16,7 +16,7 @@ beforeEach(async () => {
     socket.on('error', () => {});
     socket.resume();
   });
-  const address = await endpointAddress(tempPath());
+  const address = await prepareEndpoint(tempPath());
   server.listen(address);
   await once(server, 'listening');
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });

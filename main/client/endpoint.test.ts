@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Response } from '../../shared/api/responses';
 import { tempPath } from '../../shared/testing/folder';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
-import { endpointAddress, findEndpoint } from './address';
+import { findEndpoint, prepareEndpoint } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
 import { type EndpointReply, LineReader, REQUEST_LINE_MAX_BYTES } from './protocol';
 import { createHealthyService, FakeService, soldResponse } from './testing/service';
@@ -240,7 +240,7 @@ describe.skipIf(process.platform === 'win32')('a data folder with a long path', 
     const client = await RawClient.open(endpoint.address);
     client.sendRequest(1, { op: 'status' });
     expect(await client.nextResponse()).toMatchObject({ ok: true });
-    expect(await endpointAddress(path.join(data, 'z'.repeat(60), 'y'.repeat(60))).catch((error: Error) => error.message)).toContain(
+    expect(await prepareEndpoint(path.join(data, 'z'.repeat(60), 'y'.repeat(60))).catch((error: Error) => error.message)).toContain(
       'ENOENT',
     );
   });

@@ -6,7 +6,7 @@ import type { KioskService } from '../../shared/api/service';
 import { requestIdSchema } from '../../shared/domain/ids';
 import { describeIssue } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
-import { endpointAddress } from './address';
+import { prepareEndpoint } from './address';
 import { type EndpointReply, type EndpointRequest, endpointRequestSchema, LineReader, REQUEST_LINE_MAX_BYTES } from './protocol';
 
 /** The socket's file mode, which lets only the owner use it. Until the mode is set, the socket is protected by its private folder. */
@@ -28,7 +28,7 @@ export interface Endpoint {
  * @throws Error with a message for the operator if the socket can't be opened
  */
 export async function startEndpoint(dataFolder: string, service: KioskService): Promise<Endpoint> {
-  const address = await endpointAddress(dataFolder);
+  const address = await prepareEndpoint(dataFolder);
   const clients = new Set<ClientConnection>();
   const server = net.createServer((socket) => {
     const client = new ClientConnection(socket, service);

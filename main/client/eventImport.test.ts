@@ -11,7 +11,7 @@ import { buildCalendar, buildGame, IMPOSSIBLE_RULE } from '../../shared/testing/
 import { tempPath } from '../../shared/testing/folder';
 import type { Tickets } from '../tickets';
 import { applyOne, bootstrapSite, buy, event } from '../tickets/fixtures';
-import { formatImport, importEvents, readInTime } from './eventImport';
+import { formatImport, importEvents, readCalendarWithTimeout } from './eventImport';
 import { STATUS, showResponse } from './testing/service';
 
 const EXAMPLE = path.resolve(import.meta.dirname, '../../examples/ucsb-soccer/season.ics');
@@ -116,7 +116,9 @@ describe('a first import', () => {
     expect(await importGames('', series)).toMatchObject({ said: { code: 'calendar_no_room' } });
     expect(await importEvents(import.meta.dirname, execute)).toMatchObject({ said: { code: 'calendar_not_read' } });
     expect(await importEvents(import.meta.filename, execute)).toMatchObject({ said: { code: 'not_a_calendar' } });
-    expect(() => readInTime(buildCalendar(buildGame('a', 'A', ':20270109T190000', IMPOSSIBLE_RULE)), 'UTC', 100)).toThrow('too long');
+    expect(() => readCalendarWithTimeout(buildCalendar(buildGame('a', 'A', ':20270109T190000', IMPOSSIBLE_RULE)), 'UTC', 100)).toThrow(
+      'too long',
+    );
     expect(listIds()).toEqual([]);
   });
 });

@@ -80,7 +80,7 @@ async function runImport({ file, options }: ReturnType<typeof parseArguments>, e
   if (!shown.ok || shown.op !== 'show') return { ...(shown as Refusal), op: 'event' };
   const { events } = shown.state;
   const template = parseTemplate(options, site.currency);
-  const { entries, unreadable } = readInTime(await readCalendarFile(resolveUserPath(file)), site.timeZone);
+  const { entries, unreadable } = readCalendarWithTimeout(await readCalendarFile(resolveUserPath(file)), site.timeZone);
   const plan = planImport(entries, events, site, Date.now());
   const filter = { text: options.get('match') ?? '', place: options.get('place') ?? '' };
   const games = plan.games.filter((game) => matchesFilter(game, filter));
@@ -130,7 +130,7 @@ function parseTemplate(options: ReadonlyMap<string, string>, currency: string) {
 }
 
 /** Like `readCalendar`, but gives up after `timeoutMs`. `node:vm` serves only to interrupt the call. @throws AppError */
-export function readInTime(bytes: Uint8Array, timeZone: string, timeoutMs = CALENDAR_TIMEOUT_MS): Calendar {
+export function readCalendarWithTimeout(bytes: Uint8Array, timeZone: string, timeoutMs = CALENDAR_TIMEOUT_MS): Calendar {
   try {
     return runInNewContext('read()', { read: () => readCalendar(bytes, timeZone, Date.now()) }, { timeout: timeoutMs });
   } catch (error) {

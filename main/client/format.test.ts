@@ -5,7 +5,7 @@ import type { Response, ShowResponse } from '../../shared/api/responses';
 import { show } from '../../shared/commands/show';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { makeBuyResult } from '../../shared/testing/sale';
-import { entryLine, formatResponse } from './format';
+import { formatLogEntry, formatResponse } from './format';
 import { STATUS } from './testing/service';
 
 const eventFields = { id: 'match', name: 'Match', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }], open: true };
@@ -138,7 +138,7 @@ describe('show', () => {
       }),
     ],
   ])('%s', (line, entry) => {
-    expect(entryLine(entry, 'USD')).toBe(line);
+    expect(formatLogEntry(entry, 'USD')).toBe(line);
   });
 });
 

@@ -9,7 +9,7 @@ const ORIGIN_WIDTH = 8;
 
 /** Formats a response as text without a final newline. `currency` is the site's currency. */
 export function formatResponse(response: Response, currency: string): string {
-  if (response.ok && response.op === 'show') return [...showLines(response, currency)].join('\n');
+  if (response.ok && response.op === 'show') return [...formatShow(response, currency)].join('\n');
   if (!response.ok)
     return `${response.op}: ${response.reason}: ${response.message}${response.requestId === undefined ? '' : ` (${response.requestId})`}`;
   return findDefinition(response.op).formatResponse(response as never, currency);
@@ -17,23 +17,23 @@ export function formatResponse(response: Response, currency: string): string {
 
 const PROGRESS_LABELS = { contacting: 'contacting', catching_up: 'catching up', voting: 'voting' } as const;
 
-export function progressText(progress: ProgressResponse): string {
+export function formatProgress(progress: ProgressResponse): string {
   return `kiosk ${progress.kiosk}: ${PROGRESS_LABELS[progress.progress]} ${progress.percent} %`;
 }
 
 /** Yields the lines of `show`: the state, then one line per hold, reserve, alarm and log entry. */
-function* showLines(response: ShowResponse, currency: string): Generator<string> {
+function* formatShow(response: ShowResponse, currency: string): Generator<string> {
   yield show.formatResponse(response);
   for (const { id: event, holds = [] } of response.state.events)
     for (const { id, n, until, for: person } of holds) yield `held  ${id}  ${n} of ${event} until ${until} for ${person}`;
   for (const reserve of response.state.reserves ?? []) yield formatReserve(reserve);
   for (const alarm of response.state.alarms ?? []) yield `alarm: ${alarm}`;
-  for (const entry of response.log) yield entryLine(entry, currency);
+  for (const entry of response.log) yield formatLogEntry(entry, currency);
 }
 
-export function entryLine(entry: LogEntryView, currency: string): string {
+export function formatLogEntry(entry: LogEntryView, currency: string): string {
   const prefix = `${entry.slot}  ${entry.ballot}`;
-  const commands = entry.commands.map((command, index) => commandText(command, currency, index === 0 ? ORIGIN_WIDTH : 0)).join('; ');
+  const commands = entry.commands.map((command, index) => formatCommand(command, currency, index === 0 ? ORIGIN_WIDTH : 0)).join('; ');
   const members = (entry.members ?? []).join(' ');
   switch (entry.kind) {
     case 'founding': {
@@ -55,7 +55,7 @@ export function entryLine(entry: LogEntryView, currency: string): string {
   }
 }
 
-function commandText(command: LoggedCommand, currency: string, width: number): string {
+function formatCommand(command: LoggedCommand, currency: string, width: number): string {
   const origin = `kiosk ${command.kiosk}`.padEnd(width);
   const { requestId, result } = command;
   const { view } = findLoggedDefinition(command.op);

@@ -14,7 +14,7 @@ import { Driver, type DriverListener } from './driver';
 const MEMBER = { kiosk: 1, incarnation: '00000000000000a1', name: 'North', host: '127.0.0.1', port: 7401, priority: 0 };
 
 const noop = async () => {};
-const STORE = { append: noop, checkpoint: noop, record: noop, saveSnapshot: noop };
+const STORE = { append: noop, checkpoint: noop, appendToLedger: noop, saveSnapshot: noop };
 const HISTORY = { flush: noop };
 const TIMEOUT_MS = 5_000;
 

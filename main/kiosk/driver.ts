@@ -51,7 +51,7 @@ export class Driver {
 
   constructor(
     readonly engine: Engine,
-    private readonly store: Pick<Store, 'append' | 'checkpoint' | 'record' | 'saveSnapshot'>,
+    private readonly store: Pick<Store, 'append' | 'checkpoint' | 'appendToLedger' | 'saveSnapshot'>,
     private readonly history: Pick<History, 'flush'>,
     private readonly listener: DriverListener,
   ) {
@@ -193,7 +193,7 @@ export class Driver {
         void this.write(() => (effect.checkpoint ? store.checkpoint(effect.records) : store.append(effect.records)), 'appended');
         return;
       case 'record':
-        void this.write(() => store.record(effect.records), 'recorded');
+        void this.write(() => store.appendToLedger(effect.records), 'recorded');
         return;
       case 'save':
         // Flush the history to the archive first, because the journal entries that a snapshot covers will be deleted.

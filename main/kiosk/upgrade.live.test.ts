@@ -9,9 +9,9 @@ import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { COMMANDS_VERSION } from '../../shared/constants';
 import { unwrap } from '../cli/command';
-import { NO_ANCHOR } from '../operator/anchor';
 import { audit } from '../operator/audit';
 import { openSource } from '../operator/source';
+import { NO_TRUST_ANCHOR } from '../operator/trustAnchor';
 import { APP_VERSION } from '../version';
 import { bundleCli } from './testing/bundle';
 import { createSiteFromRelease, RELEASES, type RecordedResponses, unpackReleaseProgram } from './testing/keptRelease';
@@ -184,7 +184,7 @@ describe('the kept release', () => {
 
     // Replaying each entry must give the result that the log records, whichever version was the leader at the time.
     const history = unwrap(await openSource(site.dataFolder(1)));
-    expect(await audit([history], NO_ANCHOR)).toMatchObject([{ finding: null, problems: [] }]);
+    expect(await audit([history], NO_TRUST_ANCHOR)).toMatchObject([{ finding: null, problems: [] }]);
 
     // The kiosk that still runs the old program asks to be updated, and does not disturb the others.
     await expect.poll(() => site.status(5)).toMatchObject({ role: 'faulty', problem: expect.stringMatching(UPDATE_MESSAGE) });

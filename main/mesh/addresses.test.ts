@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import type { SiteFile } from '../../shared/domain/site';
 import { helloSchema } from '../log/messages';
-import { AddressBook, listenHost } from './addresses';
+import { AddressBook, chooseListenHost } from './addresses';
 
 const spec = (id: number, host: string) => ({ id, name: `Gate ${id}`, host, port: 7_400 + id, priority: 0 });
 const site = (...hosts: readonly string[]) => ({ kiosks: hosts.map((host, index) => spec(index + 1, host)) }) as unknown as SiteFile;
@@ -49,6 +49,6 @@ it("a peer can't make a kiosk dial unknown kiosks, or a port that would make the
 
 it('a kiosk listens on all addresses, unless the whole site is on one machine', () => {
   const self = spec(1, '127.0.0.1');
-  expect(listenHost(site('127.0.0.1', '::1', 'localhost'), self)).toBe('127.0.0.1');
-  expect(listenHost(site('127.0.0.1', 'gate-2'), self)).toBe(undefined);
+  expect(chooseListenHost(site('127.0.0.1', '::1', 'localhost'), self)).toBe('127.0.0.1');
+  expect(chooseListenHost(site('127.0.0.1', 'gate-2'), self)).toBe(undefined);
 });

@@ -123,7 +123,7 @@ export function isLoopback(host: string): boolean {
  * Returns the address to listen on: loopback if the whole site is on one machine, and otherwise undefined, meaning all interfaces. The host
  * in the site file is unsuitable, because this machine may resolve its own name to 127.0.1.1, or get its address only later.
  */
-export function listenHost({ kiosks }: SiteFile, self: KioskSpec): string | undefined {
+export function chooseListenHost({ kiosks }: SiteFile, self: KioskSpec): string | undefined {
   return kiosks.every(({ host }) => isLoopback(host)) ? self.host : undefined;
 }
 

@@ -4,7 +4,7 @@ import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { PeerKey } from '../site/peerKey';
 import { formatAddress } from './addresses';
 import { admit, checkKey, findKeyRefusal } from './admission';
-import type { HostResolver } from './names';
+import type { HostResolver } from './hostResolver';
 import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress } from './options';
 import { describeOversizedMessage, isTooLarge, sanitizeForLog } from './refusals';
 import {
@@ -169,7 +169,7 @@ export class Dialer {
       autoConnect: false,
       reconnection: false,
       agent: createAgent(tlsSocket) as never,
-      auth: (done) => done({ ...options.hello, ...options.dynamicHello(kiosk) }),
+      auth: (done) => done({ ...options.hello, ...options.buildDynamicHello(kiosk) }),
       maxPayload: MESSAGE_BYTES_MAX,
     };
     const socket = io(`https://${formatAddress({ host: address, port: peer.port })}`, settings);
@@ -195,7 +195,7 @@ export class Dialer {
     if (this.activeSocket !== socket) return;
     const { options, callbacks } = this;
     const admission = admit(options, value, checkKey(options, key));
-    const refusal = admission.ok ? options.linkRefusal(admission.hello) : admission;
+    const refusal = admission.ok ? options.findLinkRefusal(admission.hello) : admission;
     if (!admission.ok || refusal !== null) {
       socket.emit(LINK_REFUSED_EVENT, refusal);
       callbacks.onRefused(`refused a link: ${refusal?.message}`);

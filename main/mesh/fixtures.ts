@@ -139,7 +139,7 @@ export class TestNetwork {
       hello?: Partial<Hello>;
       port?: number;
       host?: string;
-      linkRefusal?: (hello: Hello) => LinkRefusal | null;
+      findLinkRefusal?: (hello: Hello) => LinkRefusal | null;
       keyring?: Keyring;
       acceptsVouched?: () => boolean;
       onPairing?: PairingHandler;
@@ -148,8 +148,8 @@ export class TestNetwork {
     const node = new TestMesh();
     node.mesh = await Mesh.start({
       hello: makeHello(kiosk, options.hello),
-      dynamicHello: () => makeHello(kiosk, options.hello),
-      linkRefusal: options.linkRefusal ?? (() => null),
+      buildDynamicHello: () => makeHello(kiosk, options.hello),
+      findLinkRefusal: options.findLinkRefusal ?? (() => null),
       acceptsVouched: options.acceptsVouched ?? (() => true),
       onUnlisted: (hello) => node.record(node.refusals, `unlisted at port ${hello.port}`),
       onLostKey: (other) => node.record(node.lostKeys, other),

@@ -14,7 +14,7 @@ import type { SiteFiles } from '../site/siteFiles';
 import { KioskReports } from '../status/kioskReports';
 import { FOLLOW_UP_VIEW_MS, type ViewFeed } from '../status/viewFeed';
 import { APP_VERSION } from '../version';
-import { AddressBook, listenHost } from './addresses';
+import { AddressBook, chooseListenHost } from './addresses';
 import type { Discovery } from './discovery';
 import { Mesh } from './mesh';
 import type { LinkRefusal, MeshOptions, PairingHandler, PeerAddress } from './options';
@@ -111,11 +111,11 @@ export class Links {
     const { self, files, engine, driver, feed, log } = this.deps;
     this.mesh = await Mesh.start({
       hello: this.buildHello(),
-      dynamicHello: (to) => ({ ...engine.guard.logStatus(driver.now()), remembers: [...engine.observedVotes(to)] }),
-      linkRefusal: (hello) => {
+      buildDynamicHello: (to) => ({ ...engine.guard.logStatus(driver.now()), remembers: [...engine.observedVotes(to)] }),
+      findLinkRefusal: (hello) => {
         const removedFrom = this.joiningKiosks.has(hello.kiosk) ? null : engine.fencedFrom(hello);
         this.reportLog(hello, hello);
-        return linkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.refuseDuplicate(hello);
+        return findLinkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.refuseDuplicate(hello);
       },
       acceptsVouched: (kiosk) => this.acceptsVouched(kiosk),
       onUnlisted: (hello) => this.addresses.learn([hello]),
@@ -131,7 +131,7 @@ export class Links {
         feed.changed();
       },
       onOtherLog: (kiosk, status) => this.reportLog({ kiosk, incarnation: '' }, status),
-      listen: { port: self.port, host: listenHost(files.site, self) },
+      listen: { port: self.port, host: chooseListenHost(files.site, self) },
       keys: files.keys,
       keyring: files.keyring,
       peers: this.addresses.peers(),
@@ -321,7 +321,7 @@ export class Links {
  * @param ownStatus the status of this kiosk's log
  * @param removedFrom the slot at which the peer was removed, or null
  */
-function linkRefusal(hello: Hello, self: KioskId, ownStatus: LogStatus, removedFrom: Slot | null): LinkRefusal | null {
+function findLinkRefusal(hello: Hello, self: KioskId, ownStatus: LogStatus, removedFrom: Slot | null): LinkRefusal | null {
   if (haveLogsDiverged(hello, ownStatus)) {
     return {
       message: `since a recovery kiosk ${hello.kiosk} (generation ${hello.generation}) and kiosk ${self} (generation ${ownStatus.generation}) have two logs of the site, and only one may be sold from: the kiosk that holds back says what to do`,

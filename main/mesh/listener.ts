@@ -172,7 +172,7 @@ export class Listener {
     // Check the key again, because the keyring may have changed since the handshake.
     const check = checkKey(this.options, readPeerKey(socket.request.socket as TLSSocket));
     const admission = admit(this.options, socket.handshake.auth, check);
-    const refusal = admission.ok ? this.options.linkRefusal(admission.hello) : admission;
+    const refusal = admission.ok ? this.options.findLinkRefusal(admission.hello) : admission;
     if (admission.ok) socket.data = admission.hello;
     if (refusal === null) next();
     else {
@@ -183,7 +183,7 @@ export class Listener {
 
   private onSocket(socket: Socket): void {
     const hello = socket.data as Hello;
-    const { hello: ownHello, dynamicHello } = this.options;
+    const { hello: ownHello, buildDynamicHello } = this.options;
     const isDecider = ownHello.kiosk < hello.kiosk;
     if (isDecider && !this.callbacks.shouldAccept(hello)) {
       socket.disconnect(true);
@@ -205,7 +205,7 @@ export class Listener {
       LINK_REFUSED_EVENT,
       ifStillTrusted((refusal) => this.callbacks.onRefusedBy(hello.kiosk, refusal)),
     );
-    socket.emit(HELLO_EVENT, { ...ownHello, ...dynamicHello(hello.kiosk) });
+    socket.emit(HELLO_EVENT, { ...ownHello, ...buildDynamicHello(hello.kiosk) });
     const link = () => {
       this.limiter.markAuthenticated(tlsSocket);
       this.callbacks.onLink(socket, hello, peerAddress(tlsSocket), key);

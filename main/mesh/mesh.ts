@@ -6,8 +6,8 @@ import { type Hello, logStatusSchema, type Message, messageSchema } from '../log
 import type { PeerKey } from '../site/peerKey';
 import { checkKey, findKeyRefusal } from './admission';
 import { Dialer } from './dialer';
+import { HostResolver } from './hostResolver';
 import { Listener } from './listener';
-import { HostResolver } from './names';
 import type { LinkCallbacks, LinkRefusal, LinkSocket, MeshOptions, PeerAddress } from './options';
 import { RefusalLog, sanitizeForLog } from './refusals';
 import { LINK_REFUSED_EVENT, MESSAGE_EVENT, REMOVED_GRACE_MS } from './settings';
@@ -144,7 +144,7 @@ export class Mesh {
     const now = performance.now();
     for (const [kiosk, { socket, hello, key }] of [...this.links]) {
       const keyRefusal = findKeyRefusal(checkKey(this.options, key));
-      const refusal = keyRefusal ?? this.options.linkRefusal(hello);
+      const refusal = keyRefusal ?? this.options.findLinkRefusal(hello);
       const since = this.disallowedSince.get(socket) ?? now;
       if (refusal === null) this.disallowedSince.delete(socket);
       else if (keyRefusal === null && now - since < REMOVED_GRACE_MS) this.disallowedSince.set(socket, since);

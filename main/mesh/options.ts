@@ -41,9 +41,9 @@ export interface MeshOptions {
   /** The constant part of this kiosk's hello. */
   readonly hello: Omit<Hello, keyof LogStatus | 'remembers'>;
   /** Returns the part of the hello that depends on the time and on the peer. */
-  dynamicHello(to: KioskId): LogStatus & Pick<Hello, 'remembers'>;
+  buildDynamicHello(to: KioskId): LogStatus & Pick<Hello, 'remembers'>;
   /** Returns the reason to refuse a link with this peer, or null to accept it. */
-  linkRefusal(hello: Hello): LinkRefusal | null;
+  findLinkRefusal(hello: Hello): LinkRefusal | null;
   /** Reports whether a kiosk whose key is only `vouched` (see `Trust`) may link now. */
   acceptsVouched(kiosk: KioskId): boolean;
   /** Called when `acceptsVouched` has refused a kiosk, so that the operator can see that kiosk and add it. */

@@ -86,7 +86,7 @@ describe('a vouched kiosk', () => {
   });
 
   it('is not believed unless it is accepted', async () => {
-    const four = await network.startMesh(4, await enrol(4, keys1), { linkRefusal: () => ({ message: 'go away', removedFrom: 9 }) });
+    const four = await network.startMesh(4, await enrol(4, keys1), { findLinkRefusal: () => ({ message: 'go away', removedFrom: 9 }) });
     const two = await network.startMesh(2, keys2, { acceptsVouched: () => false, peers: [at(4, four)] });
     await two.waitForRefusal(/it refused: go away/);
     expect(two.removed).toEqual([]);
@@ -187,17 +187,17 @@ describe('another log of the site', () => {
   };
 
   it('is named to the refused kiosk, whichever side dials', async () => {
-    const listener = await network.startMesh(2, keys2, { linkRefusal: () => newerLogRefusal });
+    const listener = await network.startMesh(2, keys2, { findLinkRefusal: () => newerLogRefusal });
     const dialer = await network.startMesh(1, keys1, { peers: [at(2, listener)] });
     await dialer.until(() => dialer.otherLogs.includes('2 of 2'));
-    const caller = await network.startMesh(1, keys1, { linkRefusal: () => newerLogRefusal });
+    const caller = await network.startMesh(1, keys1, { findLinkRefusal: () => newerLogRefusal });
     const callee = await network.startMesh(2, keys2);
     caller.mesh.setPeers([at(2, callee)]);
     await callee.until(() => callee.otherLogs.includes('1 of 2'));
   });
 
   it('is ignored if the kiosk is stolen', async () => {
-    const stolenNode = await network.startMesh(2, keys2, { linkRefusal: () => ({ ...newerLogRefusal, removedFrom: 9 }) });
+    const stolenNode = await network.startMesh(2, keys2, { findLinkRefusal: () => ({ ...newerLogRefusal, removedFrom: 9 }) });
     const caller = await network.startMesh(1, keys1, {
       peers: [at(2, stolenNode)],
       keyring: makeKeyring({ stolen: [2] }),
@@ -261,9 +261,9 @@ describe('a stranger', () => {
 describe.concurrent('after a time limit', () => {
   it.each(['the listening', 'the dialling'])('a kiosk that %s side has removed loses its link, and learns why', async (side) => {
     const refusal: { now: LinkRefusal | null } = { now: null };
-    const linkRefusal = () => refusal.now;
-    const listener = await network.startMesh(2, keys2, side === 'the listening' ? { linkRefusal } : {});
-    const dialer = await network.startMesh(1, keys1, { peers: [at(2, listener)], ...(side === 'the dialling' ? { linkRefusal } : {}) });
+    const findLinkRefusal = () => refusal.now;
+    const listener = await network.startMesh(2, keys2, side === 'the listening' ? { findLinkRefusal } : {});
+    const dialer = await network.startMesh(1, keys1, { peers: [at(2, listener)], ...(side === 'the dialling' ? { findLinkRefusal } : {}) });
     await Promise.all([listener.waitForLinks('+1'), dialer.waitForLinks('+2')]);
     const [remover, removedNode] = side === 'the listening' ? [listener, dialer] : [dialer, listener];
     refusal.now = { message: 'it was removed from the site at slot 9', removedFrom: 9 };

@@ -13,27 +13,27 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { EMPTY_KEYRING } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
 import { chainHash, FIRST_HASH, type Tickets } from '../tickets';
-import { type Anchor, NO_ANCHOR } from './anchor';
 import { audit, formatReport } from './audit';
 import { writeBackupFile } from './backupFile';
 import { openSource } from './source';
 import { makeHistory, UID, writeDataFolder } from './testing/sold';
+import { NO_TRUST_ANCHOR, type TrustAnchor } from './trustAnchor';
 
 const KEYS = generateKeys();
 const ROOT = enrolRoot(UID, 1, KEYS);
 const pinning = (...enrolments: Enrolment[]) => ({ ...EMPTY_KEYRING, enrolments });
-const SITE: Anchor = { ...NO_ANCHOR, uid: UID, keyring: pinning(ROOT) };
+const SITE: TrustAnchor = { ...NO_TRUST_ANCHOR, uid: UID, keyring: pinning(ROOT) };
 const LAST_SLOT = 60;
-const HEAD: Parameters<typeof writeBackupFile>[1] = { site: 'one', uid: UID, kiosk: 1, version: '0.2.0', at: 1, keyring: pinning(ROOT) };
+const HEADER: Parameters<typeof writeBackupFile>[1] = { site: 'one', uid: UID, kiosk: 1, version: '0.2.0', at: 1, keyring: pinning(ROOT) };
 
 const { entries, tickets } = makeHistory(LAST_SLOT);
 
-async function auditAll(sourcePaths: readonly string[], anchor = NO_ANCHOR) {
+async function auditAll(sourcePaths: readonly string[], anchor = NO_TRUST_ANCHOR) {
   const sources = await Promise.all(sourcePaths.map(async (sourcePath) => unwrap(await openSource(sourcePath))));
   return audit(sources, anchor);
 }
 
-async function auditOne(sourcePath: string, anchor = NO_ANCHOR) {
+async function auditOne(sourcePath: string, anchor = NO_TRUST_ANCHOR) {
   return (await auditAll([sourcePath], anchor))[0]!;
 }
 
@@ -66,9 +66,9 @@ async function auditFolder(history: readonly AppliedEntry[], snapshot: Tickets |
   return auditOne(await writeFolder(randomUUID(), history, snapshot));
 }
 
-async function writeBackup(file: string, key: KeyObject | null = KEYS.signing, head = HEAD): Promise<string> {
+async function writeBackup(file: string, key: KeyObject | null = KEYS.signing, header = HEADER): Promise<string> {
   const target = tempPath(file);
-  await writeBackupFile(target, head, Readable.from(entries), key);
+  await writeBackupFile(target, header, Readable.from(entries), key);
   return target;
 }
 
@@ -248,9 +248,9 @@ describe('a backup file', () => {
   });
 
   it('is not verified if it is unsigned, signed with another key, of another site, or unchecked', async () => {
-    const findProblems = async (file: string, anchor: Anchor) => (await auditOne(file, anchor)).problems;
+    const findProblems = async (file: string, anchor: TrustAnchor) => (await auditOne(file, anchor)).problems;
     const file = await writeBackup('season.export');
-    expect(await findProblems(file, NO_ANCHOR)).toEqual([
+    expect(await findProblems(file, NO_TRUST_ANCHOR)).toEqual([
       expect.stringMatching(/^nothing shows that its signer.*--site FILE, or --fingerprint/),
     ]);
     expect(await findProblems(await writeBackup('plain.export', null), SITE)).toEqual([expect.stringContaining('it is not signed')]);
@@ -286,11 +286,11 @@ describe('the signer of a backup', () => {
     signEnrolment(UID, { kiosk: 3, ...derivePublicKeys(third), by: 2 }, second.signing),
   ];
   const fingerprint = formatFingerprint(UID, ROOT);
-  const writeAsThird = (chain = enrolments) => writeBackup('third', third.signing, { ...HEAD, kiosk: 3, keyring: pinning(...chain) });
+  const writeAsThird = (chain = enrolments) => writeBackup('third', third.signing, { ...HEADER, kiosk: 3, keyring: pinning(...chain) });
 
   it('is followed through its chain to a pin or to the fingerprint, and is named', async () => {
     const file = await writeAsThird();
-    for (const anchor of [SITE, { ...NO_ANCHOR, fingerprint: fingerprint.toLowerCase().replaceAll('-', ' ') }]) {
+    for (const anchor of [SITE, { ...NO_TRUST_ANCHOR, fingerprint: fingerprint.toLowerCase().replaceAll('-', ' ') }]) {
       const result = await auditOne(file, anchor);
       expect(result).toMatchObject({ problems: [], signature: 'checked' });
       expect(formatReport(result)).toContain(`signer: kiosk 3, enrolled by kiosk 2, enrolled by kiosk 1; fingerprint ${fingerprint}`);
@@ -301,7 +301,7 @@ describe('the signer of a backup', () => {
 
   it('is refused if it only claims to be enrolled', async () => {
     const file = await writeAsThird([ROOT, signEnrolment(UID, { kiosk: 3, ...derivePublicKeys(third), by: 1 }, third.signing)]);
-    for (const anchor of [SITE, { ...NO_ANCHOR, fingerprint }]) expect((await auditOne(file, anchor)).problems).toHaveLength(1);
+    for (const anchor of [SITE, { ...NO_TRUST_ANCHOR, fingerprint }]) expect((await auditOne(file, anchor)).problems).toHaveLength(1);
   });
 
   it('is refused if it was stolen, or if only a stolen kiosk vouches for it', async () => {
@@ -314,9 +314,9 @@ describe('the signer of a backup', () => {
   });
 
   it('is the shared key in version 0.1.0, for which no fingerprint vouches', async () => {
-    const file = await writeBackup('old', second.signing, { ...HEAD, keyring: undefined });
+    const file = await writeBackup('old', second.signing, { ...HEADER, keyring: undefined });
     expect(await auditOne(file, { ...SITE, oldKeys: [enrolments[1]!.signing] })).toMatchObject({ problems: [], signature: 'checked_old' });
-    for (const anchor of [SITE, { ...SITE, oldKeys: [ROOT.signing] }, { ...NO_ANCHOR, fingerprint }])
+    for (const anchor of [SITE, { ...SITE, oldKeys: [ROOT.signing] }, { ...NO_TRUST_ANCHOR, fingerprint }])
       expect((await auditOne(file, anchor)).problems).toHaveLength(1);
   });
 });
@@ -329,8 +329,8 @@ describe('the last line of a backup', () => {
       const digest = hashText(`${lines.slice(0, -1).join('\n')}\n`);
       const { uid, slots, hash } = { uid: UID, slots: LAST_SLOT, hash: tickets.hash, ...change };
       const signature = sign(null, Buffer.from(`quorum-kiosk export 1\0${uid}\0${slots}\0${hash}\0${digest}`), KEYS.signing);
-      const tail = JSON.stringify({ slots, hash, digest, signature: signature.toString('base64') });
-      await writeFile(file, gzipSync([...lines.slice(0, -1), tail].join('\n')));
+      const trailer = JSON.stringify({ slots, hash, digest, signature: signature.toString('base64') });
+      await writeFile(file, gzipSync([...lines.slice(0, -1), trailer].join('\n')));
       return (await auditOne(file, SITE)).problems;
     };
     expect(await findProblems({})).toEqual([]);
@@ -343,7 +343,7 @@ describe('the last line of a backup', () => {
     const before = await readFile(await writeBackup('season.export'));
     const forgedEntries = Readable.from(forge(lowerTotal, 33, true));
     const file = tempPath('season.export');
-    await expect(writeBackupFile(file, HEAD, forgedEntries, KEYS.signing)).rejects.toThrow(/^slot 33: /);
+    await expect(writeBackupFile(file, HEADER, forgedEntries, KEYS.signing)).rejects.toThrow(/^slot 33: /);
     expect(await readFile(file)).toEqual(before);
     expect(await readdir(tempPath())).toEqual(['season.export']);
   });

@@ -1,10 +1,10 @@
 import { formatPlainAmount } from '../../shared/domain/money';
 import { toEnglish } from '../../shared/i18n/messages';
 import { describeNote } from '../../shared/i18n/reserveText';
-import { type Anchor, checkSignature, type SignatureCheck, type Signer } from './anchor';
-import type { SourceEnd } from './backupFile';
+import type { HistoryEnd } from './backupFile';
 import { formatEntry, HistoryVerifier, type InvalidEntry, type LogFacts, type Totals } from './historyVerifier';
 import type { HistorySource } from './source';
+import { checkSignature, type SignatureCheck, type Signer, type TrustAnchor } from './trustAnchor';
 
 export interface AuditResult {
   readonly source: string;
@@ -31,12 +31,12 @@ export function isVerified({ finding, problems }: Pick<AuditResult, 'finding' | 
 }
 
 /** Verifies histories, compares them slot by slot, and returns a result for each. */
-export function audit(sources: readonly HistorySource[], anchor: Anchor): Promise<readonly AuditResult[]> {
+export function audit(sources: readonly HistorySource[], anchor: TrustAnchor): Promise<readonly AuditResult[]> {
   return compare(sources.map((source) => new HistoryReader(source, anchor)));
 }
 
 /** Verifies one history, and also returns the facts about the site that it contains. */
-export async function auditOne(source: HistorySource, anchor: Anchor): Promise<{ result: AuditResult; facts: LogFacts | null }> {
+export async function auditOne(source: HistorySource, anchor: TrustAnchor): Promise<{ result: AuditResult; facts: LogFacts | null }> {
   const reader = new HistoryReader(source, anchor);
   const [result] = await compare([reader]);
   return { result: result!, facts: reader.verifier.facts };
@@ -69,9 +69,9 @@ class HistoryReader {
 
   constructor(
     private readonly source: HistorySource,
-    private readonly anchor: Anchor,
+    private readonly anchor: TrustAnchor,
   ) {
-    this.signature = source.head === null ? 'none' : 'not_checked';
+    this.signature = source.header === null ? 'none' : 'not_checked';
     if (anchor.uid !== null && source.uid !== anchor.uid)
       this.problems.push(`it belongs to another site (uid ${source.uid}), not to this one (uid ${anchor.uid})`);
   }
@@ -104,7 +104,7 @@ class HistoryReader {
     if (finding !== null) {
       this.finding ??= finding;
       this.reading = false;
-      await this.source.entries.return({ kind: 'whole', tail: null, offline: [] });
+      await this.source.entries.return({ kind: 'whole', trailer: null, offline: [] });
       return;
     }
     const entry = next.value as { readonly hash: unknown };
@@ -124,7 +124,7 @@ class HistoryReader {
     this.finding = { slot, what, entry: entry! };
   }
 
-  private end(end: SourceEnd): void {
+  private end(end: HistoryEnd): void {
     if (end.kind === 'broken') {
       this.problems.push(end.what);
       return;
@@ -143,13 +143,13 @@ class HistoryReader {
       this.problems.push(
         `it ends at slot ${totals.slots}, but there is a snapshot of slot ${snapshot.slot}: the entries between are missing. A running kiosk fetches missing entries from the others; else somebody removed them`,
       );
-    const { tail } = end;
-    if (tail === null) return;
-    if (tail.slots !== totals.slots || tail.hash !== totals.hash)
+    const { trailer } = end;
+    if (trailer === null) return;
+    if (trailer.slots !== totals.slots || trailer.hash !== totals.hash)
       this.problems.push(
-        `it says that it ends at slot ${tail.slots} with hash ${tail.hash}, but it ends at slot ${totals.slots} with ${totals.hash}`,
+        `it says that it ends at slot ${trailer.slots} with hash ${trailer.hash}, but it ends at slot ${totals.slots} with ${totals.hash}`,
       );
-    const { signature, signer, problem } = checkSignature(this.source.head!, tail, this.anchor);
+    const { signature, signer, problem } = checkSignature(this.source.header!, trailer, this.anchor);
     this.signature = signature;
     this.signer = signer;
     if (problem !== null) this.problems.push(problem);

@@ -8,9 +8,9 @@ import { AutomaticBackups, createJobRunner, type JobRunner, START_DELAY_MS } fro
 import * as backupModule from './backup';
 import { BACKUPS_FOLDER } from './backupFile';
 import { BACKUP_JOBS } from './backupJobs';
-import { selectSurplus } from './backupRecord';
+import { selectObsolete } from './backupRecord';
 import { isEmptyMountPoint, listDrives } from './drives';
-import { isSealed } from './sealedFile';
+import { isEncryptedFile } from './encryptedFile';
 import { createSoldSite, useCheapKeyDerivation } from './testing/sold';
 
 const MINUTE_MS = 60_000;
@@ -88,7 +88,7 @@ describe('an automatic backup', () => {
     const backups = await startOnStick();
     const [first] = await listStick();
     const file = tempPath('stick', BACKUPS_FOLDER, first!);
-    expect(await isSealed(file)).toBe(true);
+    expect(await isEncryptedFile(file)).toBe(true);
     expect(await cli('audit', file, '--site', siteFile)).toMatchObject({ status: 0 });
     const foreignFiles = [
       'notes',
@@ -181,8 +181,8 @@ describe('thinning', () => {
     let kept: readonly { file: string; at: number }[] = [];
     for (const at of times) {
       const all = [...kept, { file: `${at}`, at }];
-      const surplus = selectSurplus(all);
-      kept = all.filter((backup) => !surplus.includes(backup));
+      const obsolete = selectObsolete(all);
+      kept = all.filter((backup) => !obsolete.includes(backup));
       expect(kept.at(-1)!.at).toBe(at);
     }
     return kept.map(({ at }) => at);

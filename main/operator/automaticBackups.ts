@@ -9,7 +9,7 @@ import type { Result } from '../site/load';
 import { writeDurably } from '../storage/files';
 import { TimeoutError } from '../timeout';
 import type { BackupJobs } from './backupJobs';
-import { type BackupRecord, readRecord, recordFile } from './backupRecord';
+import { type BackupRecord, backupRecordFile, readBackupRecord } from './backupRecord';
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
@@ -72,8 +72,8 @@ export class AutomaticBackups {
   private readonly saveQueue = new SerialQueue();
 
   constructor(private readonly deps: AutomaticBackupsDeps) {
-    this.file = recordFile(deps.siteFile, deps.kiosk);
-    this.record = readRecord(this.file);
+    this.file = backupRecordFile(deps.siteFile, deps.kiosk);
+    this.record = readBackupRecord(this.file);
   }
 
   get state(): BackupState {

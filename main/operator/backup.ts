@@ -49,8 +49,15 @@ export async function writeBackup(
   const keyring = buildKeyring(site, saved.ok ? saved.value : EMPTY_KEYRING).export();
   try {
     if (!(await mayReplace(file))) return refused(`${file} exists and is not a backup: choose another name`);
-    const head = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keyring, oldTicketKeys, oldTicketsBefore };
-    const result = await writeBackupFile(file, head, readFullHistory(data), keys.ok ? keys.value.signing : null, code, offlineSales.value);
+    const header = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keyring, oldTicketKeys, oldTicketsBefore };
+    const result = await writeBackupFile(
+      file,
+      header,
+      readFullHistory(data),
+      keys.ok ? keys.value.signing : null,
+      code,
+      offlineSales.value,
+    );
     return { ok: true, value: { ...result, unsigned: keys.ok ? null : keys.message } };
   } catch (error) {
     if (error instanceof HistoryError) return notWritten(error.message);

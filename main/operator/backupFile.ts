@@ -15,8 +15,8 @@ import { isSignedBy } from '../site/keys';
 import type { Result } from '../site/load';
 import { fileSize, writeDurably } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
+import { DecryptionError, decryptFile, encrypt, isEncryptedFile } from './encryptedFile';
 import { HistoryVerifier } from './historyVerifier';
-import { decryptFile, encrypt, isSealed, SealError } from './sealedFile';
 
 /**
  * A backup: the history of a site in one file, as gzipped lines of JSON, encrypted or not. The first line names the site and has its
@@ -30,7 +30,7 @@ export const BACKUPS_FOLDER = 'quorum-kiosk-backups';
 /** The kiosk's key also signs tickets. This prefix keeps a backup signature from being valid for a ticket, and vice versa. */
 const SIGNATURE_CONTEXT = 'quorum-kiosk export 1';
 
-const headSchema = z.object({
+const headerSchema = z.object({
   export: z.literal('quorum-kiosk'),
   format: z.int(),
   site: z.string(),
@@ -46,11 +46,11 @@ const headSchema = z.object({
   oldTicketKeys: z.array(publicKeySchema).optional(),
   oldTicketsBefore: z.int().min(1).optional(),
 });
-export type BackupHeader = z.infer<typeof headSchema>;
+export type BackupHeader = z.infer<typeof headerSchema>;
 
 const offlineSchema = z.strictObject({ offline: reserveSaleSchema });
 
-const tailSchema = z.strictObject({
+const trailerSchema = z.strictObject({
   slots: z.int().min(1),
   /** Chained hash of the last slot. */
   hash: z.string().length(64),
@@ -59,19 +59,19 @@ const tailSchema = z.strictObject({
   /** Ed25519 signature in base64, over the site and the fields above; null if the kiosk had no key. */
   signature: z.string().nullable(),
 });
-export type BackupTrailer = z.infer<typeof tailSchema>;
+export type BackupTrailer = z.infer<typeof trailerSchema>;
 
 /** How the reading of a history has ended. */
-export type SourceEnd =
+export type HistoryEnd =
   /** The history was read completely. `offline` has the kiosk's offline sales, some of which may also be in the entries. */
-  | { readonly kind: 'whole'; readonly tail: BackupTrailer | null; readonly offline: readonly ReserveSale[] }
+  | { readonly kind: 'whole'; readonly trailer: BackupTrailer | null; readonly offline: readonly ReserveSale[] }
   /** Entries or offline sales are missing. */
   | { readonly kind: 'broken'; readonly what: string };
 
 /** Thrown if a history is invalid or incomplete. No backup is written then. */
 export class HistoryError extends Error {}
 
-function signedMessage(uid: string, { slots, hash, digest }: Omit<BackupTrailer, 'signature'>): Buffer {
+function buildSignedMessage(uid: string, { slots, hash, digest }: Omit<BackupTrailer, 'signature'>): Buffer {
   return Buffer.from(`${SIGNATURE_CONTEXT}\0${uid}\0${slots}\0${hash}\0${digest}`);
 }
 
@@ -84,7 +84,7 @@ function signedMessage(uid: string, { slots, hash, digest }: Omit<BackupTrailer,
  */
 export async function writeBackupFile(
   file: string,
-  head: Omit<BackupHeader, 'export' | 'format'>,
+  header: Omit<BackupHeader, 'export' | 'format'>,
   entries: AsyncIterable<AppliedEntry>,
   key: KeyObject | null,
   code: string | null = null,
@@ -98,7 +98,7 @@ export async function writeBackupFile(
     return text;
   };
   async function* generateLines(): AsyncGenerator<string> {
-    yield encodeLine({ export: 'quorum-kiosk', format: FORMAT, ...head });
+    yield encodeLine({ export: 'quorum-kiosk', format: FORMAT, ...header });
     for await (const entry of entries) {
       const finding = verifier.verify(entry);
       if (finding !== null) throw new HistoryError(`slot ${finding.slot}: ${finding.what}`);
@@ -107,9 +107,9 @@ export async function writeBackupFile(
     const { slots, hash } = verifier.totals;
     if (slots === 0) throw new HistoryError('the log has no entries yet');
     for (const sale of verifier.unreported(offline)) yield encodeLine({ offline: sale });
-    const unsignedTail = { slots, hash, digest: digest.digest('hex') };
-    const signature = key === null ? null : sign(null, signedMessage(head.uid, unsignedTail), key).toString('base64');
-    yield `${JSON.stringify({ ...unsignedTail, signature })}\n`;
+    const unsignedTrailer = { slots, hash, digest: digest.digest('hex') };
+    const signature = key === null ? null : sign(null, buildSignedMessage(header.uid, unsignedTrailer), key).toString('base64');
+    yield `${JSON.stringify({ ...unsignedTrailer, signature })}\n`;
   }
   await ignoreFileInGit(file);
   const gzip = createGzip();
@@ -122,45 +122,45 @@ export async function writeBackupFile(
 
 /** Reports whether a backup may overwrite the file, that is, whether the file is missing, empty, or itself a backup. */
 export async function mayReplace(file: string): Promise<boolean> {
-  if (!(await fileSize(file)) || (await isSealed(file))) return true;
+  if (!(await fileSize(file)) || (await isEncryptedFile(file))) return true;
   const lines = readLines(createReadStream(file));
   const firstLine = await lines.next().catch(() => null);
   await lines.return(undefined);
-  return firstLine?.done === false && headSchema.safeParse(tryParseJson(firstLine.value)).success;
+  return firstLine?.done === false && headerSchema.safeParse(tryParseJson(firstLine.value)).success;
 }
 
 export interface BackupReader {
-  readonly head: BackupHeader;
-  readonly entries: AsyncGenerator<unknown, SourceEnd>;
+  readonly header: BackupHeader;
+  readonly entries: AsyncGenerator<unknown, HistoryEnd>;
 }
 
 /** Returns the result for a backup that can't be opened. `message` is for the command line, and `said` is for the window. */
-export function cannotOpen(message: string, said: LocalizedMessage = localized('backup_unreadable')): Result<never> {
+export function refuseToOpen(message: string, said: LocalizedMessage = localized('backup_unreadable')): Result<never> {
   return { ok: false, message, said };
 }
 
 /** Opens a backup, and decrypts it with `code` if necessary. */
 export async function openBackupFile(file: string, code: string | null): Promise<Result<BackupReader>> {
   const notABackup = `${file} is not a backup of a site`;
-  const isEncrypted = await isSealed(file).catch((error: NodeJS.ErrnoException) => error);
-  if (isEncrypted instanceof Error) return cannotOpen(`${notABackup} (${isEncrypted.code ?? isEncrypted.message})`);
+  const isEncrypted = await isEncryptedFile(file).catch((error: NodeJS.ErrnoException) => error);
+  if (isEncrypted instanceof Error) return refuseToOpen(`${notABackup} (${isEncrypted.code ?? isEncrypted.message})`);
   if (isEncrypted && code === null)
-    return cannotOpen(`${file} is encrypted: add --code-file FILE with the code that it was made with`, localized('backup_code_wrong'));
+    return refuseToOpen(`${file} is encrypted: add --code-file FILE with the code that it was made with`, localized('backup_code_wrong'));
   const lines = readLines(isEncrypted && code !== null ? Readable.from(decryptFile(file, code)) : createReadStream(file));
   const digest = createHash('sha256');
   const firstLine = await lines.next().catch((error: NodeJS.ErrnoException) => error);
-  if (firstLine instanceof SealError) return cannotOpen(firstLine.message, localized('backup_code_wrong'));
-  if (firstLine instanceof Error) return cannotOpen(`${notABackup} (${firstLine.code ?? firstLine.message})`);
-  if (firstLine.done) return cannotOpen(notABackup);
-  const head = headSchema.safeParse(tryParseJson(firstLine.value));
-  if (!head.success) return cannotOpen(notABackup);
-  if (head.data.format > FORMAT)
-    return cannotOpen(
-      `${file} was written by a newer version (format ${head.data.format}): update this program`,
+  if (firstLine instanceof DecryptionError) return refuseToOpen(firstLine.message, localized('backup_code_wrong'));
+  if (firstLine instanceof Error) return refuseToOpen(`${notABackup} (${firstLine.code ?? firstLine.message})`);
+  if (firstLine.done) return refuseToOpen(notABackup);
+  const header = headerSchema.safeParse(tryParseJson(firstLine.value));
+  if (!header.success) return refuseToOpen(notABackup);
+  if (header.data.format > FORMAT)
+    return refuseToOpen(
+      `${file} was written by a newer version (format ${header.data.format}): update this program`,
       localized('backup_too_new'),
     );
   digest.update(`${firstLine.value}\n`);
-  async function* readEntries(): AsyncGenerator<unknown, SourceEnd> {
+  async function* readEntries(): AsyncGenerator<unknown, HistoryEnd> {
     const offline: ReserveSale[] = [];
     // The last line is the trailer, so a line is yielded only after the next one has been read.
     let previousLine: string | null = null;
@@ -180,17 +180,17 @@ export async function openBackupFile(file: string, code: string | null): Promise
       const { code, message } = error as NodeJS.ErrnoException;
       return { kind: 'broken', what: `the file is cut short or damaged (${code ?? message})` };
     }
-    const tail = tailSchema.safeParse(tryParseJson(previousLine ?? ''));
-    if (!tail.success) return { kind: 'broken', what: 'the file has no valid end: it is cut short, or was changed' };
-    if (tail.data.digest !== digest.digest('hex')) return { kind: 'broken', what: 'the file was changed after it was written' };
-    return { kind: 'whole', tail: tail.data, offline };
+    const trailer = trailerSchema.safeParse(tryParseJson(previousLine ?? ''));
+    if (!trailer.success) return { kind: 'broken', what: 'the file has no valid end: it is cut short, or was changed' };
+    if (trailer.data.digest !== digest.digest('hex')) return { kind: 'broken', what: 'the file was changed after it was written' };
+    return { kind: 'whole', trailer: trailer.data, offline };
   }
-  return { ok: true, value: { head: head.data, entries: readEntries() } };
+  return { ok: true, value: { header: header.data, entries: readEntries() } };
 }
 
 /** Reports whether a backup's last line is signed with the private half of the signing key `key`. */
-export function isBackupSignedBy(uid: string, { signature, ...unsignedTail }: BackupTrailer, key: string): boolean {
-  return signature !== null && isSignedBy(key, signedMessage(uid, unsignedTail), Buffer.from(signature, 'base64'));
+export function isBackupSignedBy(uid: string, { signature, ...unsignedTrailer }: BackupTrailer, key: string): boolean {
+  return signature !== null && isSignedBy(key, buildSignedMessage(uid, unsignedTrailer), Buffer.from(signature, 'base64'));
 }
 
 /** Yields the lines of a gzipped stream. I/O and zlib errors are thrown. */

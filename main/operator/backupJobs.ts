@@ -5,13 +5,13 @@ import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { readKeys } from '../site/keyFiles';
 import { type KioskLocation, locateKiosk, type Result, refused } from '../site/load';
 import { TEMP_SUFFIX, writeDurably } from '../storage/files';
-import { loadAnchor } from './anchor';
 import { auditOne, isVerified } from './audit';
 import { describeTargetError, writeBackup } from './backup';
 import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './backupFile';
-import { type GoodBackup, readRecord, recordFile, selectSurplus } from './backupRecord';
+import { backupRecordFile, readBackupRecord, selectObsolete, type VerifiedBackup } from './backupRecord';
 import { isEmptyMountPoint, listDrives } from './drives';
 import { openSource } from './source';
+import { loadTrustAnchor } from './trustAnchor';
 
 /** Matches the time in the name of an automatic backup, such as 2027-01-04T01-00-00-000Z. */
 const FILE_TIME_PATTERN = /\d{4}-\d\d-\d\dT[\d-]{12}Z/;
@@ -73,7 +73,7 @@ export interface BackupParams {
 
 export interface BackupOutcome {
   /** The new backup, or why there is none. */
-  readonly made: Result<GoodBackup>;
+  readonly made: Result<VerifiedBackup>;
   /** The paths of the earlier backups that were deleted. */
   readonly removed: readonly string[];
 }
@@ -90,7 +90,7 @@ async function backUp(params: BackupParams): Promise<Result<BackupOutcome>> {
   const [prefix, suffix] = [`${location.value.site.site}-`, `-kiosk-${kiosk}${BACKUP_EXTENSION}`];
   const file = path.join(folder, prefix + new Date(now).toISOString().replace(/[:.]/g, '-') + suffix);
   const removed: string[] = [];
-  const remove = (backup: GoodBackup) => rm(backup.file, { force: true }).then(() => removed.push(backup.file));
+  const remove = (backup: VerifiedBackup) => rm(backup.file, { force: true }).then(() => removed.push(backup.file));
   try {
     const names = await readdir(folder);
     // Delete what interrupted attempts have left. Compare the whole name, because the site `arena-north` may be writing beside `arena`.
@@ -99,7 +99,7 @@ async function backUp(params: BackupParams): Promise<Result<BackupOutcome>> {
     // Consider only the recorded backups that are in this folder. Otherwise one on another USB stick could be taken for the newest, and the
     // last backup on this stick could be deleted.
     const files = new Set(names.map((name) => path.join(folder, name)));
-    const earlier = readRecord(recordFile(params.site, kiosk)).good.filter((backup) => files.has(backup.file));
+    const earlier = readBackupRecord(backupRecordFile(params.site, kiosk)).good.filter((backup) => files.has(backup.file));
     let problem = await writeAndVerify(location.value, file);
     while (problem?.code === 'backup_target_full' && earlier.length > 1) {
       await remove(earlier.shift()!);
@@ -107,7 +107,7 @@ async function backUp(params: BackupParams): Promise<Result<BackupOutcome>> {
     }
     if (problem !== null) return { ok: true, value: { made: refused(problem), removed } };
     const backup = { file, at: now };
-    for (const surplus of selectSurplus([...earlier, backup])) await remove(surplus).catch(() => undefined);
+    for (const obsolete of selectObsolete([...earlier, backup])) await remove(obsolete).catch(() => undefined);
     return { ok: true, value: { made: { ok: true, value: backup }, removed } };
   } catch (error) {
     return { ok: true, value: { made: refused(describeTargetError(error)), removed } };
@@ -122,7 +122,7 @@ async function writeAndVerify(location: KioskLocation, file: string): Promise<Lo
   const written = await writeBackup(location, file, keys.value.backupCode);
   if (!written.ok) return written.said;
   const source = await openSource(file, keys.value.backupCode);
-  const audit = source.ok ? (await auditOne(source.value, await loadAnchor(siteFolder, location.site))).result : null;
+  const audit = source.ok ? (await auditOne(source.value, await loadTrustAnchor(siteFolder, location.site))).result : null;
   if (audit !== null && isVerified(audit) && audit.totals.hash === written.value.hash) return null;
   await rm(file, { force: true });
   return localized('backup_read_back_wrong');

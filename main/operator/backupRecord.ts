@@ -14,18 +14,18 @@ const DAY_MS = 24 * 60 * 60 * 1_000;
 const KEEP_ALL_DAYS = 3;
 const KEEP_DAILY_DAYS = 14;
 
-const goodBackupSchema = z.object({ file: z.string(), at: z.int() });
+const verifiedBackupSchema = z.object({ file: z.string(), at: z.int() });
 /** A backup that this kiosk has written and verified. `at` is in ms since 1970. */
-export type GoodBackup = z.infer<typeof goodBackupSchema>;
+export type VerifiedBackup = z.infer<typeof verifiedBackupSchema>;
 
 const recordSchema = z.object({
   target: z.string().nullable(),
   isOnOwnDisk: z.boolean().default(false),
   /**
    * The verified backups, in the order in which they were made. That differs from the order of `at` if the clock was set back. Only backups
-   * in this list are ever deleted as surplus.
+   * in this list are ever deleted as obsolete.
    */
-  good: z.array(goodBackupSchema),
+  good: z.array(verifiedBackupSchema),
   /**
    * The number of closed shifts in the last good backup. It is null if the target has no backup yet, or if the last one was made while the
    * kiosk was cut off, and so may lack the sales of the others.
@@ -36,12 +36,12 @@ const recordSchema = z.object({
 export type BackupRecord = z.infer<typeof recordSchema>;
 
 /** Returns the path of a kiosk's `BackupRecord`. The file is beside the keys, outside the data folder, so that it survives a rejoin. */
-export function recordFile(siteFile: string, kiosk: KioskId): string {
+export function backupRecordFile(siteFile: string, kiosk: KioskId): string {
   return path.join(keysFolder(path.dirname(siteFile), kiosk), 'backups.json');
 }
 
 /** Reads a record. If it is missing or damaged, the kiosk has no target, and the window asks for one. */
-export function readRecord(file: string): BackupRecord {
+export function readBackupRecord(file: string): BackupRecord {
   try {
     return recordSchema.parse(tryParseJson(readFileSync(file, 'utf8')));
   } catch {
@@ -50,10 +50,10 @@ export function readRecord(file: string): BackupRecord {
 }
 
 /** Returns the backups that are no longer worth keeping. `backups` must be in the order in which they were made. The last is always kept. */
-export function selectSurplus(backups: readonly GoodBackup[]): readonly GoodBackup[] {
-  const findDay = ({ at }: GoodBackup) => Math.floor(at / DAY_MS);
+export function selectObsolete(backups: readonly VerifiedBackup[]): readonly VerifiedBackup[] {
+  const findDay = ({ at }: VerifiedBackup) => Math.floor(at / DAY_MS);
   const latestDays = [...new Set(backups.map(findDay).reverse())];
-  const findPeriod = (backup: GoodBackup) => {
+  const findPeriod = (backup: VerifiedBackup) => {
     const day = findDay(backup);
     const rank = latestDays.indexOf(day);
     if (rank < KEEP_ALL_DAYS) return backup.file;

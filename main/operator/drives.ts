@@ -29,7 +29,7 @@ export async function listMountPoints(folders: readonly string[]): Promise<reado
 export async function listDrives(folders: readonly string[] = mediaFolders()): Promise<readonly Drive[]> {
   const mountPoints = await listMountPoints(folders);
   const areMounted = await Promise.all(mountPoints.map(isMounted));
-  return mountPoints.filter((_, index) => areMounted[index]).map((folder) => ({ path: folder, name: nameDrive(folder) }));
+  return mountPoints.filter((_, index) => areMounted[index]).map((folder) => ({ path: folder, name: formatDriveName(folder) }));
 }
 
 /** Reports whether a folder looks like the place where an unplugged drive was mounted. */
@@ -38,7 +38,7 @@ export async function isEmptyMountPoint(folder: string, folders: readonly string
 }
 
 /** Returns the name under which a drive is shown: the last part of its mount point, or all of it for a root such as `E:\`. */
-export function nameDrive(mountPoint: string): string {
+export function formatDriveName(mountPoint: string): string {
   return path.basename(mountPoint) || mountPoint;
 }
 

@@ -4,8 +4,8 @@ import type { FoundBackup } from '../../shared/api/backups';
 import { homeFolder } from '../site/folders';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './backupFile';
-import { listFolder, listMountPoints, mediaFolders, nameDrive, tryOnDrive } from './drives';
-import { isSealed } from './sealedFile';
+import { formatDriveName, listFolder, listMountPoints, mediaFolders, tryOnDrive } from './drives';
+import { isEncryptedFile } from './encryptedFile';
 import { findSiteFolder, isUnfinished, readOwner } from './source';
 
 /** The maximum number of backups that are listed per folder. */
@@ -18,7 +18,7 @@ const DATA_FOLDER_DEPTH = 3;
  * skipped.
  */
 export async function findBackups(home: string = homeFolder(), media: readonly string[] = mediaFolders()): Promise<readonly FoundBackup[]> {
-  const onDrives = (await listMountPoints(media)).map((mountPoint) => findBackupsIn(mountPoint, nameDrive(mountPoint)));
+  const onDrives = (await listMountPoints(media)).map((mountPoint) => findBackupsIn(mountPoint, formatDriveName(mountPoint)));
   const found = (await Promise.all([findDataFolders(home, DATA_FOLDER_DEPTH), ...onDrives])).flat();
   return found.sort((a, b) => b.at - a.at);
 }
@@ -26,7 +26,7 @@ export async function findBackups(home: string = homeFolder(), media: readonly s
 /**
  * Finds the backups in the folder `place` and in its `BACKUPS_FOLDER`, newest first. `place` may itself be a backup file or a data folder.
  */
-export async function findBackupsIn(place: string, drive: string = nameDrive(place)): Promise<readonly FoundBackup[]> {
+export async function findBackupsIn(place: string, drive: string = formatDriveName(place)): Promise<readonly FoundBackup[]> {
   const listBackups = async (folder: string) =>
     (await listFolder(folder))
       // On a USB stick, macOS keeps the attributes of each file in a second one, with `._` before its name.
@@ -42,7 +42,7 @@ export async function findBackupsIn(place: string, drive: string = nameDrive(pla
 async function describeFile(file: string, drive: string): Promise<readonly FoundBackup[]> {
   const stats = await stat(file);
   if (!stats.isFile() || stats.size === 0) return [];
-  return [{ path: file, name: path.basename(file), drive, at: Math.round(stats.mtimeMs), isEncrypted: await isSealed(file) }];
+  return [{ path: file, name: path.basename(file), drive, at: Math.round(stats.mtimeMs), isEncrypted: await isEncryptedFile(file) }];
 }
 
 /** Finds the data folders at most `depth` levels below a folder, and the data that their kiosks have set aside in order to rejoin. */

@@ -2,7 +2,7 @@ import { lstat } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import type { CalendarFile } from '../../shared/calendar/entry';
-import { listFolder, listMountPoints, mediaFolders, nameDrive, tryOnDrive } from './drives';
+import { formatDriveName, listFolder, listMountPoints, mediaFolders, tryOnDrive } from './drives';
 
 /** The maximum number of calendars that are listed. */
 const FILES_MAX = 50;
@@ -15,7 +15,7 @@ export async function findCalendars(media = mediaFolders(), downloads = path.joi
     const stats = await Promise.all(names.map((name) => tryOnDrive(lstat(path.join(folder, name)))));
     return names.flatMap((name, index) =>
       stats[index]?.isFile()
-        ? { path: path.join(folder, name), name, folder: nameDrive(folder), at: Math.round(stats[index].mtimeMs) }
+        ? { path: path.join(folder, name), name, folder: formatDriveName(folder), at: Math.round(stats[index].mtimeMs) }
         : [],
     );
   };

@@ -7,7 +7,7 @@ import type { Enrolment } from '../../shared/domain/enrolment';
 import { countHeld } from '../../shared/domain/holds';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import type { Note, ReserveSale } from '../../shared/domain/reserves';
-import { entryLine } from '../client/format';
+import { formatLogEntry } from '../client/format';
 import { canonicalJson } from '../hash';
 import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
@@ -184,7 +184,7 @@ export class HistoryVerifier {
 /** Formats an entry as one line, as `show` does, or as JSON if it is invalid. */
 export function formatEntry(entry: unknown, currency: string): string {
   try {
-    return entryLine(toLogEntryView(entry as AppliedEntry), currency);
+    return formatLogEntry(toLogEntryView(entry as AppliedEntry), currency);
   } catch {
     return JSON.stringify(entry)?.slice(0, 1_000) ?? String(entry);
   }

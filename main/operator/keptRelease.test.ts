@@ -15,9 +15,9 @@ import { encodeSigningKey } from '../site/keys';
 import { loadSite } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { Tickets } from '../tickets';
-import { NO_ANCHOR } from './anchor';
 import { audit } from './audit';
 import { openSource } from './source';
+import { NO_TRUST_ANCHOR } from './trustAnchor';
 
 /** These tests read data written by earlier releases. If one fails, existing sites can't be upgraded: change the code, not the test. */
 
@@ -39,7 +39,7 @@ describe.each(RELEASES)('release %s', (version) => {
     expect(
       await audit(
         sources.map((source) => unwrap(source)),
-        NO_ANCHOR,
+        NO_TRUST_ANCHOR,
       ),
     ).toMatchObject(KIOSKS.map(() => cleanAudit));
   });

@@ -12,11 +12,18 @@ import { Keyring } from '../site/keyring';
 import { enrolRoot, generateKeys } from '../site/keys';
 import { loadSite, type Result, refused, siteFileIn } from '../site/load';
 import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/files';
-import { type Anchor, loadAnchor, NO_ANCHOR, readOldTicketKeys, traceSigner, UNANCHORED } from './anchor';
 import { type AuditResult, auditOne } from './audit';
 import type { LogFacts } from './historyVerifier';
-import { type Generation, writeDataFolder } from './restore';
+import { type RestoreResult, writeDataFolder } from './restore';
 import { findSiteFolder, isUnfinished, openSource, UNFINISHED_FILE } from './source';
+import {
+  loadTrustAnchor,
+  NO_TRUST_ANCHOR,
+  NO_TRUST_ANCHOR_MESSAGES,
+  readOldTicketKeys,
+  type TrustAnchor,
+  traceSigner,
+} from './trustAnchor';
 
 /**
  * Restores a site on a machine that has none of the site's keys. The machine makes new keys, which become the root of the site's chain of
@@ -47,36 +54,39 @@ export interface InspectedBackup {
 export async function inspectBackup(
   backup: string,
   code: string | null,
-  anchor: Anchor = NO_ANCHOR,
+  anchor: TrustAnchor = NO_TRUST_ANCHOR,
   oldSiteFolder: string = findSiteFolder(backup),
 ): Promise<Result<InspectedBackup>> {
   const source = await openSource(backup, code);
   if (!source.ok) return source;
-  const { uid, kiosk, head } = source.value;
+  const { uid, kiosk, header } = source.value;
   const { result, facts } = await auditOne(source.value, anchor);
-  const problem = result.finding?.what ?? result.problems.find((text) => !Object.values(UNANCHORED).includes(text));
+  const problem = result.finding?.what ?? result.problems.find((text) => !Object.values(NO_TRUST_ANCHOR_MESSAGES).includes(text));
   if (problem !== undefined || facts === null) return refused(localized('backup_not_verified', problem ?? ''));
 
   const loaded = await loadSite(siteFileIn(oldSiteFolder));
   const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
-  const known = head?.keyring ?? (oldSite === null ? anchor : await loadAnchor(oldSiteFolder, oldSite)).keyring;
+  const known = header?.keyring ?? (oldSite === null ? anchor : await loadTrustAnchor(oldSiteFolder, oldSite)).keyring;
   const keyring = new Keyring(uid, facts.enrolments, known);
   keyring.markStolen([...facts.stolen, ...anchor.keyring.stolen]);
   // A backup of version 0.1.0 has no signer to trace, because all kiosks shared one key. Use an empty keyring for it.
-  const { chain, stolen, fingerprint } = traceSigner(head !== null && head.keyring === undefined ? new Keyring(uid, []) : keyring, kiosk);
+  const { chain, stolen, fingerprint } = traceSigner(
+    header !== null && header.keyring === undefined ? new Keyring(uid, []) : keyring,
+    kiosk,
+  );
   // If the ticket keys of version 0.1.0 are gone, the list is empty. Tickets of that version are then checked against the sale's secret in
   // the log, instead of by their signature.
   const foundKeys = oldSite === null ? [] : await readOldTicketKeys(oldSiteFolder);
-  const oldTicketKeys = head?.oldTicketKeys ?? oldSite?.oldTicketKeys ?? (fingerprint === null ? [...foundKeys] : undefined);
+  const oldTicketKeys = header?.oldTicketKeys ?? oldSite?.oldTicketKeys ?? (fingerprint === null ? [...foundKeys] : undefined);
   // A data folder is not signed, so anybody could have written the keys in it.
-  const isSigned = head !== null && fingerprint !== null;
-  const oldTicketsBefore = head?.oldTicketsBefore ?? oldSite?.oldTicketsBefore;
+  const isSigned = header !== null && fingerprint !== null;
+  const oldTicketsBefore = header?.oldTicketsBefore ?? oldSite?.oldTicketsBefore;
   const summary: BackupSummary = {
-    site: siteIdSchema.safeParse(head?.site ?? oldSite?.site ?? path.basename(findSiteFolder(backup))).data ?? FALLBACK_SITE,
+    site: siteIdSchema.safeParse(header?.site ?? oldSite?.site ?? path.basename(findSiteFolder(backup))).data ?? FALLBACK_SITE,
     place: facts.bootstrap.locality.place,
     uid,
     timeZone: facts.bootstrap.locality.timeZone,
-    at: head?.at ?? facts.at,
+    at: header?.at ?? facts.at,
     fingerprint: isSigned ? fingerprint : null,
     chain: (isSigned ? chain : []).map((id) => ({
       kiosk: id,
@@ -107,7 +117,7 @@ export interface NewSiteOptions {
 export async function restoreAsNewSite(
   { summary, path: backup, code, audit, facts, keyring, oldTicketKeys, oldTicketsBefore = Infinity }: InspectedBackup,
   { self, soldUpTo, home, data }: NewSiteOptions,
-): Promise<Result<KioskFiles & Generation>> {
+): Promise<Result<KioskFiles & RestoreResult>> {
   const { site: siteId, uid } = summary;
   const { enrolments, stolen } = keyring.export();
   const oldKiosks = enrolments.map(({ kiosk }) => kiosk).sort((a, b) => a - b);

@@ -9,11 +9,11 @@ import { type Result, refused } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
 import { Tickets } from '../tickets';
-import type { Anchor } from './anchor';
 import { type AuditResult, auditOne, formatReport, isVerified } from './audit';
-import type { SourceEnd } from './backupFile';
+import type { HistoryEnd } from './backupFile';
 import { planImports } from './offlineSales';
 import { type HistorySource, openSourceOfSite } from './source';
+import type { TrustAnchor } from './trustAnchor';
 
 /** A folder with only these entries counts as empty. A new disk or a failed start may leave them behind. */
 const IGNORED_FILES = ['lost+found', '.DS_Store', '.gitignore', 'logs', 'window'];
@@ -22,14 +22,14 @@ const BATCH_SIZE = 1_000;
 export interface RestoreOptions {
   readonly backup: string;
   readonly code: string | null;
-  readonly anchor: Anchor;
+  readonly anchor: TrustAnchor;
   /** For each event id, the last ticket number that anybody has seen since the backup. */
   readonly soldUpTo: ReadonlyMap<string, number>;
   /** Whether the operator knows that nothing was sold after the backup. */
   readonly nothingSince: boolean;
 }
 
-export interface Generation extends Pick<AuditResult, 'offline' | 'notes'> {
+export interface RestoreResult extends Pick<AuditResult, 'offline' | 'notes'> {
   readonly generation: number;
   /** The slot of the recovery entry that starts this generation. */
   readonly slot: number;
@@ -47,7 +47,7 @@ export interface Generation extends Pick<AuditResult, 'offline' | 'notes'> {
 export async function restore(
   { spec, data }: KioskLocation,
   { backup, code, anchor, soldUpTo, nothingSince }: RestoreOptions,
-): Promise<Result<Generation>> {
+): Promise<Result<RestoreResult>> {
   const folderProblem = await checkEmpty(data);
   if (folderProblem !== null) return refused(folderProblem);
   const source = await openSourceOfSite(backup, code, anchor.backupCode);
@@ -91,7 +91,7 @@ The backup ends at slot ${totals.slots}. Tickets left in it: ${missingEvents.map
 For example: ${missingEvents.map(({ id }) => `--sold-up-to ${id}=N`).join(' ')}; see ${toolCommand('restore')} --help`;
 }
 
-interface Restoration {
+interface WriteDataFolderOptions {
   readonly data: string;
   /** The history to restore, freshly opened. `audit` is the result of verifying it in an earlier pass. */
   readonly source: HistorySource;
@@ -104,9 +104,9 @@ interface Restoration {
  * Writes a data folder: the history, its state, and a recovery entry that makes this kiosk, as a new incarnation, the only member.
  * @throws StorageError
  */
-export async function writeDataFolder({ data, source, audit, self, soldUpTo }: Restoration): Promise<Generation> {
+export async function writeDataFolder({ data, source, audit, self, soldUpTo }: WriteDataFolderOptions): Promise<RestoreResult> {
   const { uid } = source;
-  const entries = source.entries as AsyncGenerator<AppliedEntry, SourceEnd>;
+  const entries = source.entries as AsyncGenerator<AppliedEntry, HistoryEnd>;
   // Open the store with `rejoin`, so that the folder can't be used to bootstrap a new site if the restore is interrupted.
   const store = await Store.open({ folder: data, marksFolder: highWaterMarkFolder(), kiosk: self.kiosk, uid, rejoin: true });
   try {

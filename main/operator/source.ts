@@ -6,7 +6,7 @@ import type { Result } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { exists } from '../storage/files';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
-import { type BackupHeader, cannotOpen, openBackupFile, type SourceEnd } from './backupFile';
+import { type BackupHeader, type HistoryEnd, openBackupFile, refuseToOpen } from './backupFile';
 import { readOfflineSales } from './offlineSales';
 
 /** A marker file that exists in a data folder while a restore is writing it. The history in such a folder may be incomplete. */
@@ -18,9 +18,9 @@ export interface HistorySource {
   /** The uid of the site that this history claims to belong to. */
   readonly uid: string;
   readonly kiosk: number;
-  readonly entries: AsyncGenerator<unknown, SourceEnd>;
+  readonly entries: AsyncGenerator<unknown, HistoryEnd>;
   /** The backup's header, or null for a data folder. */
-  readonly head: BackupHeader | null;
+  readonly header: BackupHeader | null;
   readonly snapshot: { readonly slot: number; readonly hash: string } | null;
 }
 
@@ -28,22 +28,24 @@ export interface HistorySource {
 export async function openSource(name: string, code: string | null = null): Promise<Result<HistorySource>> {
   const stats = await stat(name).catch((error: NodeJS.ErrnoException) => error);
   if (stats instanceof Error)
-    return cannotOpen(`can't read ${name} (${stats.code ?? String(stats)}): give a kiosk's data folder or a backup`);
+    return refuseToOpen(`can't read ${name} (${stats.code ?? String(stats)}): give a kiosk's data folder or a backup`);
   if (!stats.isDirectory()) {
     const backup = await openBackupFile(name, code);
     if (!backup.ok) return backup;
-    const { head, entries } = backup.value;
-    return { ok: true, value: { name, uid: head.uid, kiosk: head.kiosk, head, snapshot: null, entries } };
+    const { header, entries } = backup.value;
+    return { ok: true, value: { name, uid: header.uid, kiosk: header.kiosk, header, snapshot: null, entries } };
   }
   const owner = await readOwner(name);
   if (owner === null)
-    return cannotOpen(`${name} is not a kiosk's data folder: look for the site's name in the user's data folder, or where --data pointed`);
-  if (await isUnfinished(name)) return cannotOpen(`${name} is left from a restore that was interrupted: use the backup instead`);
+    return refuseToOpen(
+      `${name} is not a kiosk's data folder: look for the site's name in the user's data folder, or where --data pointed`,
+    );
+  if (await isUnfinished(name)) return refuseToOpen(`${name} is left from a restore that was interrupted: use the backup instead`);
   try {
     const snapshot = await new SnapshotFolder(name).readLatestManifest();
-    return { ok: true, value: { name, ...owner, head: null, snapshot, entries: readFolderEntries(name, owner.uid) } };
+    return { ok: true, value: { name, ...owner, header: null, snapshot, entries: readFolderEntries(name, owner.uid) } };
   } catch (error) {
-    return cannotOpen((error as Error).message);
+    return refuseToOpen((error as Error).message);
   }
 }
 
@@ -73,12 +75,12 @@ export function isUnfinished(data: string): Promise<boolean> {
   return exists(path.join(data, UNFINISHED_FILE));
 }
 
-async function* readFolderEntries(data: string, uid: string): AsyncGenerator<unknown, SourceEnd> {
+async function* readFolderEntries(data: string, uid: string): AsyncGenerator<unknown, HistoryEnd> {
   const end = yield* readArchive(data);
   switch (end.kind) {
     case 'end': {
       const offline = await readOfflineSales(data, uid);
-      return offline.ok ? { kind: 'whole', tail: null, offline: offline.value } : { kind: 'broken', what: offline.message };
+      return offline.ok ? { kind: 'whole', trailer: null, offline: offline.value } : { kind: 'broken', what: offline.message };
     }
     case 'gap':
       return {

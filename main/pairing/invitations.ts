@@ -4,12 +4,12 @@ import { KIOSK_NAME_LENGTH_MAX } from '../../shared/constants';
 import { OPERATOR } from '../../shared/domain/clerks';
 import type { KioskSpec } from '../../shared/domain/site';
 import { type MessageFields, messageFields, toEnglish } from '../../shared/i18n/messages';
-import { formatAddress, isLoopback, listenHost, listOwnHosts } from '../mesh/addresses';
+import { chooseListenHost, formatAddress, isLoopback, listOwnHosts } from '../mesh/addresses';
 import type { PeerAddress } from '../mesh/options';
 import { MEMBERS_MAX } from '../paxos';
 import { explainNotSent, type HandlerDeps } from '../requests/handlers/handler';
 import { enrolKiosk, type Newcomer } from '../requests/handlers/roster';
-import { type Enrol, Inviter, type Joiner } from './inviter';
+import { type EnrolHandler, Inviter, type Joiner } from './inviter';
 import type { Welcome } from './protocol';
 
 /** Creates the inviter of a running kiosk, and hands it the pairing connections that arrive at the kiosk's port. */
@@ -42,14 +42,14 @@ export async function handleInvite(
   if (!members.some(({ kiosk }) => kiosk === self.id)) return refuse('not_allowed', messageFields('members_only', self.id));
   if (members.length >= MEMBERS_MAX) return refuse('not_allowed', messageFields('site_full', MEMBERS_MAX));
   const inviting = { clerk: request.clerk ?? OPERATOR, ...(approver === undefined ? {} : { approver }) };
-  const enrol: Enrol = (joiner) =>
+  const enrol: EnrolHandler = (joiner) =>
     enrolJoiner({ ...joiner, name: request.name ?? chooseName(joiner.name, engine.tickets.members) }, inviting, deps);
   return { ok: true, op: 'invite', ...inviter.open(listAddresses(deps), enrol) };
 }
 
 /** Returns the addresses at which this kiosk listens, as host:port. The host in the site file is used only if there is no other. */
 export function listAddresses({ self, files, links }: Pick<HandlerDeps, 'self' | 'files' | 'links'>): readonly string[] {
-  const hosts = listenHost(files.site, self) === undefined ? listOwnHosts() : [];
+  const hosts = chooseListenHost(files.site, self) === undefined ? listOwnHosts() : [];
   return (hosts.length > 0 ? hosts : [self.host]).map((host) => formatAddress({ host, port: links.port }));
 }
 
@@ -67,7 +67,7 @@ function chooseName(wanted: string | null, members: readonly { readonly name: st
   return name;
 }
 
-async function enrolJoiner(joiner: Joiner, inviting: Pick<Newcomer, 'clerk' | 'approver'>, deps: HandlerDeps): ReturnType<Enrol> {
+async function enrolJoiner(joiner: Joiner, inviting: Pick<Newcomer, 'clerk' | 'approver'>, deps: HandlerDeps): ReturnType<EnrolHandler> {
   const { link, signing, name, address, ports } = joiner;
   const { self, engine, driver, links } = deps;
   // A code ends when the kiosk that shows it is retired.

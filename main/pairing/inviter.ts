@@ -26,7 +26,7 @@ type Reason = JoinRefusal['refusal'];
 export type Joiner = PublicKeys & Pick<JoinRequest, 'name' | 'ports'> & { readonly address: string };
 
 /** Enrols a joiner in the replicated log. Returns the welcome message to send to it, or the reason why it was not enrolled. */
-export type Enrol = (joiner: Joiner) => Promise<Welcome | Reason>;
+export type EnrolHandler = (joiner: Joiner) => Promise<Welcome | Reason>;
 
 export interface InviterDeps {
   /** The site's id. */
@@ -38,7 +38,7 @@ export interface InviterDeps {
 
 interface Invitation {
   readonly code: Uint8Array;
-  readonly enrol: Enrol;
+  readonly enrol: EnrolHandler;
   /** When the invitation expires, by the monotonic clock. That clock can't be set back, but it stops while the machine sleeps. */
   readonly deadline: number;
   view: InvitationView;
@@ -53,7 +53,7 @@ export class Inviter {
   constructor(private readonly deps: InviterDeps) {}
 
   /** Opens an invitation, which ends the previous one. `enrol` is called for the machine that proves that it has the code. */
-  open(addresses: readonly string[], enrol: Enrol): OpenInvitation {
+  open(addresses: readonly string[], enrol: EnrolHandler): OpenInvitation {
     const code = generateCode();
     const fields = { code: formatCode(code), addresses, expiresAt: Date.now() + INVITATION_MS };
     const deadline = performance.now() + INVITATION_MS;
@@ -120,7 +120,7 @@ export class Inviter {
   }
 
   /** Enrols a joiner that has the code. The code stays valid only if it is certain that nobody was enrolled. */
-  private async admit(invitation: Invitation, request: JoinRequest, link: string, address: string): ReturnType<Enrol> {
+  private async admit(invitation: Invitation, request: JoinRequest, link: string, address: string): ReturnType<EnrolHandler> {
     if (!this.isOpen(invitation) || invitation.isEnrolling) return 'used';
     if (request.site !== null && request.site !== this.deps.site) return 'other_site';
     if (request.protocol !== PROTOCOL_VERSION || request.supports < this.deps.commandsVersion()) return 'other_version';

@@ -185,7 +185,7 @@ function buildFiles({ kiosk, site, keyring, backupCode }: Welcome, keys: Private
   const enrolment = findPin(site, kiosk, keys);
   if (enrolment === undefined) throw appError('join_interrupted');
   const kiosks = site.kiosks.map((spec) => (spec.id === enrolment.by ? { ...spec, ...reachedAt } : spec));
-  // Keep the original site file in two cases: if `reachedAt` is a loopback address, because `listenHost` could then hide this kiosk from
+  // Keep the original site file in two cases: if `reachedAt` is a loopback address, because `chooseListenHost` could then hide this kiosk from
   // other machines, and if another kiosk has that address, which the schema rejects.
   const corrected = isLoopback(reachedAt.host) ? undefined : siteSchema.safeParse({ ...site, kiosks }).data;
   return { site: corrected ?? site, kiosk, keys: { ...keys, backupCode }, keyring };

@@ -16,7 +16,7 @@ import { readInstallation } from '../site/installation';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../site/keys';
 import { readPeerKey } from '../site/peerKey';
 import { readSiteFiles } from '../site/siteFiles';
-import { type Enrol, INVITATION_MS, Inviter, type Joiner } from './inviter';
+import { type EnrolHandler, INVITATION_MS, Inviter, type Joiner } from './inviter';
 import { findFreePorts, type JoinOptions, joinSite } from './joiner';
 import { Channel, joinRequestSchema, MESSAGE_BYTES_MAX, parseCode, proofSchema, type Welcome } from './protocol';
 import { Stranger } from './testing/stranger';
@@ -72,7 +72,7 @@ async function openInvitation(remoteAddress = '127.0.0.1') {
   const served: Promise<void>[] = [];
   const sockets: TLSSocket[] = [];
   const inviter = new Inviter({ site: SITE.site, commandsVersion: () => COMMANDS_VERSION, log: (line) => lines.push(line) });
-  const enrol = vi.fn<Enrol>(async (joiner) => welcome(joiner));
+  const enrol = vi.fn<EnrolHandler>(async (joiner) => welcome(joiner));
   const onProven = vi.fn();
   const port = await listenForPairing((socket) => {
     sockets.push(Object.defineProperty(socket, 'remoteAddress', { value: remoteAddress }));

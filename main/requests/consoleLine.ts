@@ -4,7 +4,7 @@ import type { Request } from '../../shared/api/requests';
 import type { ProgressListener, Refusal, Response, ShowResponse } from '../../shared/api/responses';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../shared/commands/show';
 import { messageFields } from '../../shared/i18n/messages';
-import { formatResponse, progressText } from '../client/format';
+import { formatProgress, formatResponse } from '../client/format';
 import { collectShowResponse } from '../client/show';
 
 type Execute = (request: Request, onProgress: ProgressListener) => Promise<Response>;
@@ -23,7 +23,7 @@ export async function runConsoleLine(execute: Execute, line: string, currency: s
     return formatRefusal({ ok: false, op: 'status', reason: 'bad_request', ...messageFields('watch_by_client') }, currency);
   const lines: string[] = [];
   const onProgress: ProgressListener = (progress) => {
-    const text = progressText(progress);
+    const text = formatProgress(progress);
     if (lines.at(-1) !== text) lines.push(text);
   };
   // The log comes in pages. Read all of them, as the client does.

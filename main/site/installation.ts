@@ -10,7 +10,7 @@ import { exists, FOLDER_MODE, makeFolder, retryWhileBusy, syncFolder, writeDurab
 import { type KioskFiles, writeKioskFiles } from './create';
 import { formerSitesFolder, homeFolder, installationFile, installedSiteFile } from './folders';
 import { deleteAllKeys, deleteKeys } from './keyFiles';
-import { type Result, refused, unreadable } from './load';
+import { type Result, refused, unreadableFileFailure } from './load';
 
 /** Records how this machine was set up for this user, including which kiosk to start if the command line names none. */
 const installationSchema = z.object({
@@ -125,7 +125,7 @@ export async function finishLeaving(home: string = homeFolder()): Promise<void> 
 }
 
 /** Returns the installed kiosk's number and the path of its site file. */
-export function locateKiosk({ site, kiosk }: Installation, home?: string): { readonly kiosk: KioskId; readonly sitePath: string } {
+export function locateInstalledKiosk({ site, kiosk }: Installation, home?: string): { readonly kiosk: KioskId; readonly sitePath: string } {
   return { kiosk, sitePath: installedSiteFile(site, home) };
 }
 
@@ -173,6 +173,6 @@ async function readInstallationFrom(file: string): Promise<Result<Installation |
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return { ok: true, value: null };
-    return unreadable(file, error);
+    return unreadableFileFailure(file, error);
   }
 }

@@ -10,7 +10,7 @@ import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files'
 import { ignoreInGit } from '../storage/gitignore';
 import { buildKeyring, EMPTY_KEYRING, type Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
 import { exportKeys, findPin, importKeys, type PrivateKeys } from './keys';
-import { damaged, type Failure, type Result, siteFileIn, unreadable } from './load';
+import { damagedFileFailure, type Failure, type Result, siteFileIn, unreadableFileFailure } from './load';
 import { replacementRemedy, toolCommand } from './remedies';
 
 const KEYS_FILE = 'keys.json';
@@ -110,13 +110,13 @@ export function loadKeys(
   if (listPinnedEnrolments(site).length === 0) {
     const remedy = replacementRemedy(folder, `restore its data as a new site (${toolCommand('restore')} --help), or make a new site`);
     const problem = `the site file in ${siteFolder} pins no keys, so it is a template or was made by version 0.1.0`;
-    return damaged(siteFileIn(siteFolder), `${problem}; ${remedy}`);
+    return damagedFileFailure(siteFileIn(siteFolder), `${problem}; ${remedy}`);
   }
   const remedy = replacementRemedy(folder, `copy site.json and keys/kiosk-${kiosk} from where the site was made`);
   const keys = readKeys(siteFolder, kiosk);
   if (!keys.ok) return withRemedy(keys, remedy);
   if (findPin(site, kiosk, keys.value) === undefined)
-    return damaged(
+    return damagedFileFailure(
       keysFile(siteFolder, kiosk),
       `the keys in ${folder} are not those that the site file pins for kiosk ${kiosk}; ${remedy}`,
     );
@@ -127,8 +127,8 @@ export function loadKeys(
 
 function describeReadError(what: string, file: string, error: unknown): Failure {
   const { code, syscall } = error as NodeJS.ErrnoException;
-  if (syscall === undefined) return damaged(file, `${what} in ${file} are damaged`);
-  return code === 'ENOENT' ? damaged(file, `${what} in ${file} are missing`) : unreadable(file, error);
+  if (syscall === undefined) return damagedFileFailure(file, `${what} in ${file} are damaged`);
+  return code === 'ENOENT' ? damagedFileFailure(file, `${what} in ${file} are missing`) : unreadableFileFailure(file, error);
 }
 
 /** Adds advice on how to replace a file, unless the file may be intact. */

@@ -60,12 +60,12 @@ export function isSignedBy(signing: string, message: Uint8Array, signature: Uint
 /** Returns the enrolment of a kiosk in the site `uid`. `key` is the signing key of kiosk `by`, or the kiosk's own if `by` is null. */
 export function signEnrolment(uid: string, fields: Omit<Enrolment, 'signature'>, key: KeyObject): Enrolment {
   const { kiosk, link, signing, by } = fields;
-  return { kiosk, link, signing, by, signature: sign(null, signedMessage(uid, fields), key).toString('base64url') };
+  return { kiosk, link, signing, by, signature: sign(null, buildSignedMessage(uid, fields), key).toString('base64url') };
 }
 
 /** Reports whether `signer` has signed an enrolment for the site `uid`. A root is its own signer. */
 export function verifyEnrolment(uid: string, enrolment: Enrolment, signer: PublicKeys): boolean {
-  return isSignedBy(signer.signing, signedMessage(uid, enrolment), Buffer.from(enrolment.signature, 'base64url'));
+  return isSignedBy(signer.signing, buildSignedMessage(uid, enrolment), Buffer.from(enrolment.signature, 'base64url'));
 }
 
 /** Makes the enrolment of a site's first kiosk, or of a kiosk that restores the site from a backup. */
@@ -75,7 +75,7 @@ export function enrolRoot(uid: string, kiosk: KioskId, keys: PrivateKeys): Enrol
 
 /** Returns the site's fingerprint as it is printed on the recovery sheet, for example `MZXW-6YTB-OI4D-K3TF-ON2A-7QRS`. */
 export function formatFingerprint(uid: string, root: Enrolment): string {
-  const hash = createHash('sha256').update(signedMessage(uid, root)).digest();
+  const hash = createHash('sha256').update(buildSignedMessage(uid, root)).digest();
   return groupCode(toBase32(hash.subarray(0, FINGERPRINT_BYTES)), 4);
 }
 
@@ -90,6 +90,6 @@ export function importKeys({ link, signing }: Record<keyof PrivateKeys, string>)
   return { link: createPrivateKey(link), signing: createPrivateKey(signing) };
 }
 
-function signedMessage(uid: string, { kiosk, link, signing, by }: Omit<Enrolment, 'signature'>): Buffer {
+function buildSignedMessage(uid: string, { kiosk, link, signing, by }: Omit<Enrolment, 'signature'>): Buffer {
   return Buffer.from(JSON.stringify([SIGNATURE_CONTEXT, uid, kiosk, link, signing, by]));
 }

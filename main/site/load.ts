@@ -27,12 +27,12 @@ export function refused(reason: string | LocalizedMessage): Failure {
  * Returns the failure for a file that a kiosk needs in order to start, and that is missing or damaged. A window only names the file.
  * @param message the details and the remedy, for the log file and the command line
  */
-export function damaged(file: string, message: string): Failure {
+export function damagedFileFailure(file: string, message: string): Failure {
   return { ok: false, message, said: localized('setup_damaged', file) };
 }
 
 /** Returns a failed result for a file that exists but can't be read. */
-export function unreadable(file: string, error: unknown): Failure {
+export function unreadableFileFailure(file: string, error: unknown): Failure {
   const code = (error as NodeJS.ErrnoException).code ?? String(error);
   return { ...refused(localized('file_failed', 'load', file, code)), isUnreadable: true };
 }
@@ -49,11 +49,11 @@ export async function loadSite(file: string): Promise<Result<SiteFile>> {
     text = readFileSync(file, 'utf8');
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'EISDIR') return damaged(file, `the site file ${file} is a folder; name the file in it`);
-    if (code !== 'ENOENT') return unreadable(file, error);
+    if (code === 'EISDIR') return damagedFileFailure(file, `the site file ${file} is a folder; name the file in it`);
+    if (code !== 'ENOENT') return unreadableFileFailure(file, error);
     const demoHint = isInstalled() ? '' : ', or run `npm start` for the demo site';
     const createHint = `make one with \`${toolCommand('site')} create <folder> --site ID\`${demoHint}`;
-    return damaged(file, `there is no site file ${file}; ${replacementRemedy(file, createHint)}`);
+    return damagedFileFailure(file, `there is no site file ${file}; ${replacementRemedy(file, createHint)}`);
   }
   return parseSiteText(file, text);
 }
@@ -64,7 +64,7 @@ export function parseSiteText(file: string, text: string): Result<SiteFile> {
   const parsed = parseSite(text.replace(/^\uFEFF/, ''));
   if (parsed.ok) return { ok: true, value: parsed.site };
   const remedy = replacementRemedy(file, '');
-  return damaged(file, `the site file ${file} is invalid: ${parsed.message}${remedy === '' ? '' : `; ${remedy}`}`);
+  return damagedFileFailure(file, `the site file ${file} is invalid: ${parsed.message}${remedy === '' ? '' : `; ${remedy}`}`);
 }
 
 /** Returns a kiosk's entry in a site file. `file` is only used in the error. */
@@ -72,7 +72,7 @@ export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Result<
   const spec = site.kiosks.find(({ id }) => id === kiosk);
   if (spec !== undefined) return { ok: true, value: spec };
   const knownIds = site.kiosks.map(({ id }) => id).join(', ');
-  return damaged(file, `kiosk ${kiosk} is not in the site file ${file}; it names kiosks ${knownIds}`);
+  return damagedFileFailure(file, `kiosk ${kiosk} is not in the site file ${file}; it names kiosks ${knownIds}`);
 }
 
 export interface KioskLocation {

@@ -41,7 +41,7 @@ describe.each<[string, StatOverride]>([
     fileSystem.reports = override;
   });
 
-  it('a restart and a renamed folder keep the incarnation, even without the witness', async () => {
+  it('a restart and a renamed folder keep the incarnation, even without the high-water mark', async () => {
     const incarnation = await startAndStop('a');
     expect(await startAndStop('a')).toBe(incarnation);
     await rename(tempPath('a'), tempPath('b'));
@@ -60,7 +60,7 @@ describe.each<[string, StatOverride]>([
   });
 });
 
-it('accepts an old folder without an anchor or a birth time only on the machine that has its witness', async () => {
+it('accepts an old folder without an anchor or a birth time only on the machine that has its high-water mark', async () => {
   fileSystem.reports = () => ({ birthtimeNs: 0n });
   const incarnation = await startAndStop('a');
   const markerFile = tempPath('a', 'data', 'journal.exists');

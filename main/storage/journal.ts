@@ -24,7 +24,7 @@ export const JOURNAL_VERSION = 1;
 export const SEGMENT_NAME = /^journal-(\d{6})\.db$/;
 
 /** First record of each segment: the owner of the journal, and a summary of earlier segments. */
-const headSchema = z.strictObject({
+const headerSchema = z.strictObject({
   version: z.int(),
   kiosk: kioskIdSchema,
   uid: z.string(),
@@ -42,7 +42,7 @@ const headSchema = z.strictObject({
   /** True if this kiosk's earlier data were lost or quarantined, in which case it must not bootstrap a site. */
   rejoins: z.boolean(),
 });
-export type SegmentHeader = z.infer<typeof headSchema>;
+export type SegmentHeader = z.infer<typeof headerSchema>;
 
 export interface JournalOwner {
   readonly folder: string;
@@ -50,7 +50,7 @@ export interface JournalOwner {
   readonly uid: string;
 }
 
-/** Summary of the records so far, for the head of the next segment. */
+/** Summary of the records so far, for the header of the next segment. */
 export class JournalSummary {
   promised = ZERO_BALLOT;
   /** The bootstrap entry that this kiosk has signed, or null. */
@@ -84,7 +84,7 @@ export class JournalReader {
   readonly records: JournalRecord[] = [];
   readonly summary = new JournalSummary();
   readonly segments: SegmentInfo[] = [];
-  head: SegmentHeader | null = null;
+  header: SegmentHeader | null = null;
   /** The highest ballot promised before the oldest remaining segment. */
   promisedBefore = ZERO_BALLOT;
   lastId = 0;
@@ -107,8 +107,8 @@ export class JournalReader {
     const hasFault = result.tail !== 'whole';
     if (hasFault && (result.tail === 'damaged' || !isLast)) throw this.damagedError(file, `is damaged at byte ${result.goodBytes}`);
     if (result.payloads.length === 0) {
-      // Only the last segment may lack a complete head, which means that a crash interrupted its creation.
-      if (!isLast || (this.head === null && hasMarker)) throw this.damagedError(file, 'is empty');
+      // Only the last segment may lack a complete header, which means that a crash interrupted its creation.
+      if (!isLast || (this.header === null && hasMarker)) throw this.damagedError(file, 'is empty');
       await this.dropUnused(file, bytes);
       return;
     }
@@ -137,34 +137,34 @@ export class JournalReader {
   private checkLine(file: string, payload: string, isFirst: boolean): void {
     const document = tryParseJson(payload) as { _id?: unknown; h?: unknown } | undefined;
     if (document === undefined) throw this.damagedError(file, 'holds a record that is not JSON');
-    if (isFirst) this.loadHead(file, document.h);
+    if (isFirst) this.loadHeader(file, document.h);
     if (document._id !== this.lastId + 1) throw this.damagedError(file, `holds record ${String(document._id)} after record ${this.lastId}`);
     this.lastId += 1;
   }
 
-  private loadHead(file: string, value: unknown): void {
+  private loadHeader(file: string, value: unknown): void {
     const version = (value as { version?: unknown } | undefined)?.version;
     if (version === undefined) throw this.damagedError(file, 'does not begin with its head');
-    const parsed = headSchema.safeParse(value);
+    const parsed = headerSchema.safeParse(value);
     if (Number(version) > JOURNAL_VERSION || !parsed.success) throw newerFormatError(file);
-    const head = parsed.data;
-    checkOwner(this.owner, head.kiosk, head.uid);
+    const header = parsed.data;
+    checkOwner(this.owner, header.kiosk, header.uid);
     const { summary } = this;
-    if (this.head === null) {
-      // The head of the oldest remaining segment summarizes the deleted ones.
-      this.lastId = head.last;
-      this.promisedBefore = head.promised;
-      summary.promised = head.promised;
-      summary.signed = head.signed;
-      summary.chosen = head.chosen;
+    if (this.header === null) {
+      // The header of the oldest remaining segment summarizes the deleted ones.
+      this.lastId = header.last;
+      this.promisedBefore = header.promised;
+      summary.promised = header.promised;
+      summary.signed = header.signed;
+      summary.chosen = header.chosen;
     }
     const isContinuation =
-      head.last === this.lastId &&
-      isSameBallot(head.promised, summary.promised) &&
-      head.chosen === summary.chosen &&
-      (this.head === null || this.head.incarnation === head.incarnation);
+      header.last === this.lastId &&
+      isSameBallot(header.promised, summary.promised) &&
+      header.chosen === summary.chosen &&
+      (this.header === null || this.header.incarnation === header.incarnation);
     if (!isContinuation) throw this.damagedError(file, 'does not continue the segment before it');
-    this.head = head;
+    this.header = header;
   }
 
   private loadRecord(file: string, value: unknown): void {

@@ -30,9 +30,9 @@ async function restart() {
 beforeEach(async () => {
   const store = await open();
   ({ incarnation } = store);
-  await store.record(RECORDS.slice(0, 1));
+  await store.appendToLedger(RECORDS.slice(0, 1));
   oneRecordBytes = await readFile(ledgerFile());
-  await store.record(RECORDS.slice(1));
+  await store.appendToLedger(RECORDS.slice(1));
   twoRecordBytes = await readFile(ledgerFile());
   await store.close();
 });
@@ -83,12 +83,12 @@ describe('the ledger', () => {
     copied: replaceWithCopy,
   };
   const KEEPS_ALL = /^intact folder, (current|old) counter, (?!ahead)/;
-  const KEEPS_VOTE = /^(intact|copied) folder, (?!ahead)\w+ counter, current witness/;
+  const KEEPS_VOTE = /^(intact|copied) folder, (?!ahead)\w+ counter, current high-water mark/;
 
   for (const [folderState, changeFolder] of Object.entries(folderChanges))
     for (const [counterState, changeCounter] of Object.entries(counterChanges))
       for (const [markState, changeMark] of Object.entries(markChanges)) {
-        const name = `${folderState} folder, ${counterState} counter, ${markState} witness`;
+        const name = `${folderState} folder, ${counterState} counter, ${markState} high-water mark`;
         const expectedLoss = KEEPS_ALL.test(name) ? 'nothing' : KEEPS_VOTE.test(name) ? 'reserve' : 'vote';
         it(`${name}: loses ${expectedLoss}`, async () => {
           await Promise.all([changeFolder(), changeCounter(), changeMark()]);
@@ -110,7 +110,7 @@ describe('the ledger', () => {
 
   it('may be moved to another disk once it has ended', async () => {
     const store = await open();
-    await store.record([{ t: 'ended' }]);
+    await store.appendToLedger([{ t: 'ended' }]);
     await store.close();
     await replaceWithCopy();
     expect(await restart()).toMatchObject({ isSame: true });
@@ -126,7 +126,7 @@ describe('the ledger', () => {
     skipOnWindows(context, 'Windows does not delete a folder with an open file');
     const store = await open();
     await rm(path.dirname(counterFile()), { recursive: true });
-    await expect(store.record(RECORDS.slice(1))).rejects.toThrow(/ledger-/);
+    await expect(store.appendToLedger(RECORDS.slice(1))).rejects.toThrow(/ledger-/);
     await expect(store.append([{ t: 'chosen', slot: 1 }])).rejects.toThrow();
     await store.close();
   });

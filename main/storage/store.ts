@@ -52,7 +52,7 @@ export interface StoreOptions extends JournalOwner {
   readonly marksFolder: string;
 }
 
-interface Files {
+interface StoreFiles {
   readonly lock: Lock;
   readonly snapshots: SnapshotFolder;
   readonly archive: Archive;
@@ -76,15 +76,15 @@ export class Store {
   /** @internal Use Store.open. */
   constructor(
     private readonly options: StoreOptions,
-    head: SegmentHeader,
+    header: SegmentHeader,
     private readonly journal: Journal,
-    private readonly files: Files,
+    private readonly files: StoreFiles,
     private persistedState: PersistedState | null,
     /** Messages that describe what was repaired when the folder was opened. */
     readonly notes: readonly string[],
   ) {
-    this.incarnation = head.incarnation;
-    this.rejoins = head.rejoins;
+    this.incarnation = header.incarnation;
+    this.rejoins = header.rejoins;
     this.archive = files.archive;
     this.snapshotSlot = persistedState?.snapshot?.slot ?? 0;
   }
@@ -124,7 +124,7 @@ export class Store {
    * Appends to the ledger, and resolves once the records and the ledger's counter are durable. Calls must not overlap.
    * @throws StorageError
    */
-  record(records: readonly LedgerRecord[]): Promise<void> {
+  appendToLedger(records: readonly LedgerRecord[]): Promise<void> {
     return this.write('write', () => this.files.ledger.append(records));
   }
 
@@ -193,7 +193,7 @@ export class Store {
   /** Starts a new segment. `firstNeeded` is the number of the oldest segment that is still needed. */
   private async rotate(firstNeeded = this.journal.segments[0]!.number, records: readonly JournalRecord[] = []): Promise<void> {
     const number = this.journal.segments.at(-1)!.number + 1;
-    const head: SegmentHeader = {
+    const header: SegmentHeader = {
       version: JOURNAL_VERSION,
       kiosk: this.options.kiosk,
       uid: this.options.uid,
@@ -204,10 +204,10 @@ export class Store {
       first: firstNeeded,
       rejoins: this.rejoins,
     };
-    const headId = this.journal.lastId + 1;
-    this.journal.lastId = headId;
+    const headerId = this.journal.lastId + 1;
+    this.journal.lastId = headerId;
     const previousSegment = this.journal.lastSegment;
-    this.journal.lastSegment = await createSegment(this.options, number, [{ _id: headId, h: head }, ...this.toDocuments(records)]);
+    this.journal.lastSegment = await createSegment(this.options, number, [{ _id: headerId, h: header }, ...this.toDocuments(records)]);
     this.journal.segments.push({ number, highest: 0 });
     this.track(records);
     await previousSegment.close();
@@ -257,7 +257,7 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   const retirementReason = await readRetirementReason(folder);
   if (retirementReason !== null) return rejoin(options, lock, retirementReason, mayBootstrap);
   try {
-    return await restore(options, lock);
+    return await loadStore(options, lock);
   } catch (error) {
     // The damaged data may have held a vote, so quarantine them and rejoin as a new incarnation.
     if (!(error instanceof StorageError) || error.fault !== 'damaged') throw error;
@@ -286,7 +286,7 @@ async function listSegments(folder: string): Promise<number[]> {
     .sort((a, b) => a - b);
 }
 
-async function restore(options: StoreOptions, lock: Lock): Promise<Store> {
+async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
   const { folder } = options;
   const notes: string[] = [];
   const segmentNumbers = await listSegments(folder);
@@ -301,37 +301,37 @@ async function restore(options: StoreOptions, lock: Lock): Promise<Store> {
   const reader = new JournalReader(options, notes);
   for (const number of segmentNumbers) await reader.read(number, number === segmentNumbers.at(-1), marker !== null);
   const snapshots = new SnapshotFolder(folder);
-  if (reader.head === null) {
+  if (reader.header === null) {
     const hasLostSales = await hadSales(options.marksFolder, folder, options.uid);
     if (hasLostSales)
       notes.push(`tickets of this site were sold on this machine before, and ${folder} lacks them: this kiosk can only join the others`);
     return beginIncarnation(options, lock, { notes, rejoins: options.rejoin === true || hasLostSales });
   }
-  const { head } = reader;
-  if (segmentNumbers[0]! > head.first)
+  const { header } = reader;
+  if (segmentNumbers[0]! > header.first)
     throw new StorageError('damaged', `the journal in ${folder} lacks its segment ${segmentNumbers[0]! - 1}`);
   for (const number of staleSegments) await rm(segmentFile(folder, number));
   const snapshot = await snapshots.load();
-  if ((snapshot?.slot ?? 0) < head.snapshot)
-    throw new StorageError('damaged', `the snapshot of slot ${head.snapshot}, on which the journal in ${folder} stands, is gone`);
+  if ((snapshot?.slot ?? 0) < header.snapshot)
+    throw new StorageError('damaged', `the snapshot of slot ${header.snapshot}, on which the journal in ${folder} stands, is gone`);
   const { records, summary, lastId, segments, promisedBefore } = reader;
   // Take the lock before reading the high-water mark, so that no other process can raise it afterwards.
-  await lock.add(head.incarnation);
-  const markReading = await HighWaterMark.read(options.marksFolder, folder, head.incarnation);
+  await lock.add(header.incarnation);
+  const markReading = await HighWaterMark.read(options.marksFolder, folder, header.incarnation);
   checkNotOutdated(options, marker, markReading, lastId);
-  const ledgerFile = new LedgerFile(options, head.incarnation);
+  const ledgerFile = new LedgerFile(options, header.incarnation);
   const ledger = await ledgerFile.load(
     { original: marker !== null && marker.origin !== 'copy', journalIsCurrent: markReading.original },
     notes,
   );
   const archive = await Archive.open(folder);
-  const learnRecords = await findArchivedBeyond(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
+  const learnRecords = await findEntriesOnlyInArchive(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
   // Write the marker after the journal is durable: a marker without a journal means that data were lost.
-  if (marker?.origin !== 'original' || !marker.hasAnchor) await writeMarker(options, head.incarnation);
-  const highWaterMark = await HighWaterMark.open(options.marksFolder, folder, head.incarnation, lastId);
+  if (marker?.origin !== 'original' || !marker.hasAnchor) await writeMarker(options, header.incarnation);
+  const highWaterMark = await HighWaterMark.open(options.marksFolder, folder, header.incarnation, lastId);
   const store = new Store(
     options,
-    head,
+    header,
     { summary, segments, lastId, lastSegment: reader.lastSegment! },
     { lock, snapshots, archive, highWaterMark, ledger: ledgerFile },
     { snapshot, promised: promisedBefore, records: [...records, ...learnRecords], ledger },
@@ -347,7 +347,7 @@ async function restore(options: StoreOptions, lock: Lock): Promise<Store> {
  * @param commitIndex the commit index according to the journal and the snapshot
  * @throws StorageError if the archive and the journal contradict each other
  */
-async function findArchivedBeyond(
+async function findEntriesOnlyInArchive(
   records: readonly JournalRecord[],
   archive: Archive,
   commitIndex: Slot,
@@ -377,7 +377,7 @@ async function beginIncarnation(
 ): Promise<Store> {
   const incarnation = randomBytes(INCARNATION_BYTES).toString('hex');
   await lock.add(incarnation);
-  const head: SegmentHeader = {
+  const header: SegmentHeader = {
     version: JOURNAL_VERSION,
     kiosk: options.kiosk,
     uid: options.uid,
@@ -391,12 +391,12 @@ async function beginIncarnation(
   const snapshots = new SnapshotFolder(options.folder);
   await snapshots.load();
   const archive = await Archive.open(options.folder);
-  const segment = await createSegment(options, 1, [{ _id: 1, h: head }]);
+  const segment = await createSegment(options, 1, [{ _id: 1, h: header }]);
   await writeMarker(options, incarnation);
   const highWaterMark = await HighWaterMark.open(options.marksFolder, options.folder, incarnation, 1);
   const journal = { summary: new JournalSummary(), segments: [{ number: 1, highest: 0 }], lastId: 1, lastSegment: segment };
   const files = { lock, snapshots, archive, highWaterMark, ledger: new LedgerFile(options, incarnation) };
-  return new Store(options, head, journal, files, { snapshot: null, promised: ZERO_BALLOT, records: [], ledger: [] }, startup.notes);
+  return new Store(options, header, journal, files, { snapshot: null, promised: ZERO_BALLOT, records: [], ledger: [] }, startup.notes);
 }
 
 /** Quarantines the data and begins a new incarnation. If the site is already open, the kiosk does not vote until it is readmitted. */

@@ -32,7 +32,7 @@ const DATA_KINDS: Record<string, { write(): Promise<void>; read(): Promise<unkno
     read: () => withStore(async (store) => store.takeState().records),
   },
   ledger: {
-    write: () => withStore((store) => store.record([{ t: 'begun', uid: 'written' }])),
+    write: () => withStore((store) => store.appendToLedger([{ t: 'begun', uid: 'written' }])),
     read: () => withStore(async (store) => store.takeState().ledger),
   },
   'print jobs': {
@@ -79,11 +79,11 @@ it("a tool that reads a running kiosk's ledger leaves the file alone", async () 
   await withStore(async (store) => {
     const file = tempPath('data/ledger.db');
     const readInodeAndBytes = async () => [(await stat(file)).ino, await readFile(file)];
-    await store.record([{ t: 'begun', uid: 'uid00000' }, { t: 'lost' }]);
+    await store.appendToLedger([{ t: 'begun', uid: 'uid00000' }, { t: 'lost' }]);
     const before = await readInodeAndBytes();
     expect((await readLedger(file)).records).toHaveLength(2);
     expect(await readInodeAndBytes()).toEqual(before);
-    await store.record([{ t: 'ended' }]);
+    await store.appendToLedger([{ t: 'ended' }]);
   });
 });
 

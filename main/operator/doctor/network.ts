@@ -10,7 +10,7 @@ import * as texts from '../../../shared/i18n/en';
 import { checkClock, checkPrinter } from '../../../shared/readiness/checks';
 import { findEndpoint } from '../../client/address';
 import { Connection } from '../../client/connection';
-import { isLoopback, listenHost, tryListen } from '../../mesh/addresses';
+import { chooseListenHost, isLoopback, tryListen } from '../../mesh/addresses';
 import { checkKey, findKeyRefusal } from '../../mesh/admission';
 import { connectTls, createAgent } from '../../mesh/tls';
 import { CupsSpooler, type Spooler } from '../../printing';
@@ -62,7 +62,7 @@ export function checkStatus(status: StatusResponse | null, kiosk: number, siteFi
 export async function checkPort(site: SiteFile, self: KioskSpec, keys: Keys | null, isRunning: boolean): Promise<Check> {
   const name = 'port';
   const { port } = self;
-  const host = listenHost(site, self);
+  const host = chooseListenHost(site, self);
   if (isRunning && keys !== null) {
     const result = await probe({ ...self, host: host ?? LOCAL_HOST }, keys);
     if (result.kind === 'response') return goodCheck(name, `${port} is this kiosk's`);
@@ -85,7 +85,7 @@ export async function checkPort(site: SiteFile, self: KioskSpec, keys: Keys | nu
 export async function checkAddress(site: SiteFile, self: KioskSpec): Promise<Check> {
   const name = 'address';
   const { host } = self;
-  if (listenHost(site, self) !== undefined) return goodCheck(name, `${host}, as all kiosks of this site are on one machine`);
+  if (chooseListenHost(site, self) !== undefined) return goodCheck(name, `${host}, as all kiosks of this site are on one machine`);
   const localAddresses = Object.values(os.networkInterfaces()).flatMap((addresses) =>
     (addresses ?? []).filter(({ internal, scopeid }) => !internal && !scopeid).map(({ address }) => address),
   );
@@ -121,7 +121,7 @@ export async function checkPeer(site: SiteFile, peer: KioskSpec, keys: Keys): Pr
   const name = `kiosk ${peer.id}`;
   const address = `${peer.host}:${peer.port}`;
   const resolvedAddresses = await resolveHost(peer.host);
-  if (listenHost(site, peer) === undefined && resolvedAddresses.length > 0 && resolvedAddresses.every(isLoopback))
+  if (chooseListenHost(site, peer) === undefined && resolvedAddresses.length > 0 && resolvedAddresses.every(isLoopback))
     return [
       badCheck(name, `${peer.host} leads to this machine itself`, 'correct its host in the site file, or the hosts file of this machine'),
     ];

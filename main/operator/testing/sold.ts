@@ -151,7 +151,7 @@ export async function writeOfflineFolder(folder: string, count: number, reported
   });
   const store = await openStore(folder);
   await store.archive.append(entries);
-  await store.record([
+  await store.appendToLedger([
     { t: 'begun', uid: UID },
     ...sales.map((sale) => ({ t: 'sale' as const, sale })),
     { t: 'page', requestId: 'print', sale: sales.at(-1)!.sale, marks: { claims: [2], confirmed: [true], receipts: 1 } },

@@ -4,7 +4,7 @@ import type { Settings } from '../../../shared/api/settings';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import { log } from '../../kiosk/failStop';
 import { createRouter, type Router, route } from '../../requests/routes';
-import { leaveSite, locateKiosk, readInstallation } from '../../site/installation';
+import { leaveSite, locateInstalledKiosk, readInstallation } from '../../site/installation';
 import { readSiteFiles } from '../../site/siteFiles';
 
 export type FailureRoutes = ReturnType<typeof createFailureRoutes>;
@@ -40,7 +40,7 @@ async function isBeyondRepair(): Promise<boolean> {
   const installation = await readInstallation();
   if (!installation.ok) return !installation.isUnreadable;
   if (installation.value === null) return false;
-  const { sitePath, kiosk } = locateKiosk(installation.value);
+  const { sitePath, kiosk } = locateInstalledKiosk(installation.value);
   const files = await readSiteFiles(sitePath, kiosk);
   return !files.ok && !files.isUnreadable;
 }

@@ -1,10 +1,10 @@
 import path from 'node:path';
 import { describeError } from '../../../shared/i18n/messages';
-import type { KioskArguments, UnnamedArguments } from '../../cli/kioskArguments';
+import type { ArgumentsWithoutId, KioskArguments } from '../../cli/kioskArguments';
 import { log } from '../../kiosk/failStop';
 import type { JoinArguments } from '../../pairing/unattended';
 import { dataFolder, homeFolder } from '../../site/folders';
-import { finishLeaving, type Installation, locateKiosk, readInstallation, writeInstallation } from '../../site/installation';
+import { finishLeaving, type Installation, locateInstalledKiosk, readInstallation, writeInstallation } from '../../site/installation';
 import { loadSite, type Result, refused } from '../../site/load';
 import { findExpectedSite } from '../../site/template';
 import { exitApp, exitWithError } from '../exit';
@@ -16,7 +16,7 @@ import { setStartAtLogin } from './startAtLogin';
 /** Returns the kiosk of this machine, and sets the machine up if it is new. If that fails, it returns null and ends the process. */
 export async function findInstalledKiosk(
   argv: readonly string[],
-  { base: baseArguments, join }: UnnamedArguments,
+  { base: baseArguments, join }: ArgumentsWithoutId,
 ): Promise<{ readonly args: KioskArguments; readonly installation: Installation } | null> {
   let installation = await (join === null ? setUpMachine() : joinFromArguments(join, argv));
   if (installation === null) return null;
@@ -27,7 +27,7 @@ export async function findInstalledKiosk(
   await setStartAtLogin(installation.startAtLogin).catch((error: Error) =>
     log(`the start at login could not be changed: ${error.message}`),
   );
-  return { args: { ...baseArguments, ...locateKiosk(installation), metrics: installation.metrics }, installation };
+  return { args: { ...baseArguments, ...locateInstalledKiosk(installation), metrics: installation.metrics }, installation };
 }
 
 /** Finds the installation, or makes it from unattended.json or on the first screen. If that fails, it returns null and ends the process. */

@@ -17,7 +17,7 @@ const PUBLIC_KEY_PATTERN = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY--
  * Trusted facts about a site, against which a backup's signature is checked. They must come from outside the backup, because anybody can
  * make keys and sign a backup with them.
  */
-export interface Anchor {
+export interface TrustAnchor {
   readonly uid: string | null;
   readonly keyring: SavedKeyring;
   /** The fingerprint on the recovery sheet. */
@@ -28,10 +28,10 @@ export interface Anchor {
   readonly backupCode: string | null;
 }
 
-export const NO_ANCHOR: Anchor = { uid: null, keyring: EMPTY_KEYRING, fingerprint: null, oldKeys: [], backupCode: null };
+export const NO_TRUST_ANCHOR: TrustAnchor = { uid: null, keyring: EMPTY_KEYRING, fingerprint: null, oldKeys: [], backupCode: null };
 
 /** Builds an anchor from a site file and from the kiosks' key folders beside it. Files that can't be read are skipped. */
-export async function loadAnchor(siteFolder: string, site: SiteFile): Promise<Anchor> {
+export async function loadTrustAnchor(siteFolder: string, site: SiteFile): Promise<TrustAnchor> {
   const kiosks = (await readdir(path.join(siteFolder, 'keys')).catch(() => [])).flatMap((name) => /^kiosk-(\d+)$/.exec(name)?.[1] ?? []);
   const keyrings = kiosks.map((kiosk) => readKeyring(siteFolder, Number(kiosk))).flatMap((saved) => (saved.ok ? [saved.value] : []));
   const keys = site.kiosks.map(({ id }) => readKeys(siteFolder, id)).find(({ ok }) => ok);
@@ -90,37 +90,37 @@ export interface SignatureCheck {
 
 const FORGED = 'it is not signed by this site: it was changed, or made elsewhere';
 /** The error messages for a backup that may be genuine, but whose signature can't be checked because there is no anchor. */
-export const UNANCHORED = {
+export const NO_TRUST_ANCHOR_MESSAGES = {
   new: "nothing shows that its signer belongs to your site: add --site FILE, or --fingerprint with the one on the site's recovery sheet",
   old: `it is of version 0.1.0, and its signature is not checked: add --site FILE, with ${OLD_KEYS_FILE} of that version next to that file`,
 };
 
 /** Checks a backup's signature against the keys that the anchor trusts. If that fails, `problem` in the result says why. */
-export function checkSignature(head: BackupHeader, tail: BackupTrailer, anchor: Anchor): SignatureCheck {
+export function checkSignature(header: BackupHeader, trailer: BackupTrailer, anchor: TrustAnchor): SignatureCheck {
   const fail = (problem: string, signer: Signer | null = null) => ({ signature: 'not_checked', signer, problem }) as const;
-  if (tail.signature === null) return fail('it is not signed: the kiosk that wrote it had no key of the site');
-  if (head.keyring === undefined) {
+  if (trailer.signature === null) return fail('it is not signed: the kiosk that wrote it had no key of the site');
+  if (header.keyring === undefined) {
     if (anchor.oldKeys.length === 0)
-      return fail(anchor.fingerprint === null ? UNANCHORED.old : 'it is of version 0.1.0, whose backups have no fingerprint');
-    const isSigned = anchor.oldKeys.some((key) => isBackupSignedBy(head.uid, tail, key));
+      return fail(anchor.fingerprint === null ? NO_TRUST_ANCHOR_MESSAGES.old : 'it is of version 0.1.0, whose backups have no fingerprint');
+    const isSigned = anchor.oldKeys.some((key) => isBackupSignedBy(header.uid, trailer, key));
     return isSigned ? { signature: 'checked_old', signer: null, problem: null } : fail(FORGED);
   }
   // If the anchor and the backup have different keys for a kiosk, the anchor's keys win.
-  const stolen = [...anchor.keyring.stolen, ...head.keyring.stolen];
-  const keyring = new Keyring(head.uid, head.keyring.enrolments, { ...anchor.keyring, stolen });
-  const enrolment = keyring.get(head.kiosk);
-  if (enrolment === undefined || !isBackupSignedBy(head.uid, tail, enrolment.signing)) return fail(FORGED);
-  const signer = traceSigner(keyring, head.kiosk);
+  const stolen = [...anchor.keyring.stolen, ...header.keyring.stolen];
+  const keyring = new Keyring(header.uid, header.keyring.enrolments, { ...anchor.keyring, stolen });
+  const enrolment = keyring.get(header.kiosk);
+  if (enrolment === undefined || !isBackupSignedBy(header.uid, trailer, enrolment.signing)) return fail(FORGED);
+  const signer = traceSigner(keyring, header.kiosk);
   const pins = anchor.keyring.enrolments.map(({ kiosk }) => kiosk);
   const pinIndex = signer.chain.findIndex((kiosk) => pins.includes(kiosk));
   // A thief can sign with a stolen key, and can enrol more kiosks with it. So reject the backup if the signer's chain has a stolen kiosk at
   // or before its first pinned kiosk. The rest of the chain does not matter: a pinned kiosk was enrolled before the theft was reported.
-  const thief = (pinIndex < 0 ? [head.kiosk] : signer.chain.slice(0, pinIndex + 1)).find((kiosk) => stolen.includes(kiosk));
+  const thief = (pinIndex < 0 ? [header.kiosk] : signer.chain.slice(0, pinIndex + 1)).find((kiosk) => stolen.includes(kiosk));
   if (thief !== undefined)
     return fail(`kiosk ${thief} was STOLEN, so the thief may have made this backup: use one of another kiosk`, signer);
   if (anchor.fingerprint !== null && normalize(anchor.fingerprint) !== normalize(signer.fingerprint ?? 'none'))
     return fail(`its fingerprint is not ${anchor.fingerprint}: it was made elsewhere, or the recovery sheet is another one`, signer);
-  if (anchor.fingerprint === null && pinIndex < 0) return fail(pins.length === 0 ? UNANCHORED.new : FORGED, signer);
+  if (anchor.fingerprint === null && pinIndex < 0) return fail(pins.length === 0 ? NO_TRUST_ANCHOR_MESSAGES.new : FORGED, signer);
   return { signature: 'checked', signer, problem: null };
 }
 

@@ -23,19 +23,19 @@ const SCRYPT_COST_MAX = 18;
  * and each piece's nonce encodes its position and whether it is the last. So changing, moving or removing a piece, or truncating the file,
  * is detected, and each piece is verified before it is used. Files of any length are read and written as a stream.
  */
-const headSchema = z.strictObject({
+const headerSchema = z.strictObject({
   sealed: z.literal('quorum-kiosk'),
   format: z.literal(1),
   cost: z.int().min(SCRYPT_COST).max(SCRYPT_COST_MAX),
   salt: z.string().regex(new RegExp(`^[0-9a-f]{${SALT_BYTES * 2}}$`)),
 });
-type Head = z.infer<typeof headSchema>;
+type Header = z.infer<typeof headerSchema>;
 
 const MAGIC_PREFIX = '{"sealed":';
-const HEAD_MAX_BYTES = 512;
-export const SEALED_CHUNK_BYTES = 64 * 1024;
+const HEADER_BYTES_MAX = 512;
+export const PIECE_BYTES = 64 * 1024;
 
-export class SealError extends Error {}
+export class DecryptionError extends Error {}
 
 /** Splits a stream into pieces of `size` bytes, each with its nonce. The last piece may be shorter, and is empty if the stream is. */
 async function* splitIntoPieces(chunks: AsyncIterable<Buffer>, size: number): AsyncGenerator<{ piece: Buffer; nonce: Buffer }> {
@@ -61,35 +61,35 @@ function deriveNonce(index: number, isLast: boolean): Buffer {
 
 /** Yields the bytes of an encrypted file that contains `chunks`. Each file has its own key, so no nonce is used twice with the same key. */
 export async function* encrypt(chunks: AsyncIterable<Buffer>, code: string): AsyncGenerator<Buffer> {
-  const head: Head = { sealed: 'quorum-kiosk', format: 1, cost: SCRYPT_COST, salt: randomBytes(SALT_BYTES).toString('hex') };
-  const headerLine = Buffer.from(`${JSON.stringify(head)}\n`);
-  const key = await deriveKey(code, head.salt, head.cost);
+  const header: Header = { sealed: 'quorum-kiosk', format: 1, cost: SCRYPT_COST, salt: randomBytes(SALT_BYTES).toString('hex') };
+  const headerLine = Buffer.from(`${JSON.stringify(header)}\n`);
+  const key = await deriveKey(code, header.salt, header.cost);
   yield headerLine;
-  for await (const { piece, nonce } of splitIntoPieces(chunks, SEALED_CHUNK_BYTES)) {
+  for await (const { piece, nonce } of splitIntoPieces(chunks, PIECE_BYTES)) {
     const cipher = createCipheriv(CIPHER, key, nonce).setAAD(headerLine);
     yield Buffer.concat([cipher.update(piece), cipher.final(), cipher.getAuthTag()]);
   }
 }
 
-/** Decrypts a file piece by piece. @throws SealError if the code is wrong or the file was modified, or the system's error */
+/** Decrypts a file piece by piece. @throws DecryptionError if the code is wrong or the file was modified, or the system's error */
 export async function* decryptFile(file: string, code: string): AsyncGenerator<Buffer> {
   const start = await readStart(file);
   const headerLine = start.subarray(0, start.indexOf('\n') + 1);
-  if (headerLine.length === 0 && start.length < HEAD_MAX_BYTES) throw new SealError(`${file} is cut short`);
-  const head = headSchema.safeParse(tryParseJson(String(headerLine))).data;
-  if (head === undefined) throw new SealError(`${file} is encrypted in a way that this version does not know: update this program`);
-  const key = await deriveKey(code, head.salt, head.cost);
+  if (headerLine.length === 0 && start.length < HEADER_BYTES_MAX) throw new DecryptionError(`${file} is cut short`);
+  const header = headerSchema.safeParse(tryParseJson(String(headerLine))).data;
+  if (header === undefined) throw new DecryptionError(`${file} is encrypted in a way that this version does not know: update this program`);
+  const key = await deriveKey(code, header.salt, header.cost);
   // Once the first piece has been decrypted, the code is known to be right.
   let failure = `the code does not open ${file}: use the code file that it was made with. If that is the right one, the file was changed`;
   const ciphertext = createReadStream(file, { start: headerLine.length });
-  for await (const { piece, nonce } of splitIntoPieces(ciphertext, SEALED_CHUNK_BYTES + TAG_BYTES)) {
-    if (piece.length < TAG_BYTES) throw new SealError(`${file} is cut short`);
+  for await (const { piece, nonce } of splitIntoPieces(ciphertext, PIECE_BYTES + TAG_BYTES)) {
+    if (piece.length < TAG_BYTES) throw new DecryptionError(`${file} is cut short`);
     const decipher = createDecipheriv(CIPHER, key, nonce, { authTagLength: TAG_BYTES });
     const plaintext = decipher.setAAD(headerLine).setAuthTag(piece.subarray(-TAG_BYTES)).update(piece.subarray(0, -TAG_BYTES));
     try {
       decipher.final();
     } catch {
-      throw new SealError(failure);
+      throw new DecryptionError(failure);
     }
     failure = `${file} is cut short or was changed`;
     yield plaintext;
@@ -97,13 +97,13 @@ export async function* decryptFile(file: string, code: string): AsyncGenerator<B
 }
 
 /** Reports whether a file starts like an encrypted one. @throws the system's error if it can't be read */
-export async function isSealed(file: string): Promise<boolean> {
+export async function isEncryptedFile(file: string): Promise<boolean> {
   return String(await readStart(file)).startsWith(MAGIC_PREFIX);
 }
 
-/** Reads the first `HEAD_MAX_BYTES` of a file, or all of it if it is shorter. */
+/** Reads the first `HEADER_BYTES_MAX` of a file, or all of it if it is shorter. */
 function readStart(file: string): Promise<Buffer> {
-  return buffer(createReadStream(file, { start: 0, end: HEAD_MAX_BYTES - 1 }));
+  return buffer(createReadStream(file, { start: 0, end: HEADER_BYTES_MAX - 1 }));
 }
 
 /** Reads the code from the first line of a file. With `forEncryption`, it rejects a code that is too short to be safe. */

@@ -7,17 +7,17 @@ import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { unwrap } from '../cli/command';
 import { generateBackupCode } from '../site/backupCode';
-import { NO_ANCHOR } from './anchor';
 import { audit } from './audit';
 import { writeBackupFile } from './backupFile';
-import { decryptFile, encrypt, readCodeFile, SEALED_CHUNK_BYTES, writeCodeFile } from './sealedFile';
+import { decryptFile, encrypt, PIECE_BYTES, readCodeFile, writeCodeFile } from './encryptedFile';
 import { openSource } from './source';
 import { makeHistory, UID, useCheapKeyDerivation } from './testing/sold';
+import { NO_TRUST_ANCHOR } from './trustAnchor';
 
 const CODE = generateBackupCode();
 const TAG_BYTES = 16;
 
-async function seal(bytes: Buffer, chunkSize: number): Promise<string> {
+async function writeEncrypted(bytes: Buffer, chunkSize: number): Promise<string> {
   const file = tempPath('sealed');
   const chunks = Array.from({ length: Math.ceil(bytes.length / chunkSize) }, (_, index) =>
     bytes.subarray(index * chunkSize, (index + 1) * chunkSize),
@@ -26,7 +26,7 @@ async function seal(bytes: Buffer, chunkSize: number): Promise<string> {
   return file;
 }
 
-async function unseal(file: string, code = CODE): Promise<Buffer> {
+async function decrypt(file: string, code = CODE): Promise<Buffer> {
   const pieces: Buffer[] = [];
   for await (const piece of decryptFile(file, code)) pieces.push(piece);
   return Buffer.concat(pieces);
@@ -36,24 +36,24 @@ describe('an encrypted file', () => {
   beforeEach(useCheapKeyDerivation);
 
   it('returns the original data, for lengths around a piece and any chunks', async () => {
-    for (const length of [0, 1, SEALED_CHUNK_BYTES - 1, SEALED_CHUNK_BYTES, SEALED_CHUNK_BYTES + 1, 3 * SEALED_CHUNK_BYTES, 200_001]) {
+    for (const length of [0, 1, PIECE_BYTES - 1, PIECE_BYTES, PIECE_BYTES + 1, 3 * PIECE_BYTES, 200_001]) {
       const bytes = randomBytes(length);
-      const file = await seal(bytes, 70_001);
-      expect((await unseal(file)).equals(bytes), `${length} bytes`).toBe(true);
+      const file = await writeEncrypted(bytes, 70_001);
+      expect((await decrypt(file)).equals(bytes), `${length} bytes`).toBe(true);
     }
   });
 
   it('opens with its code in any spelling, and with no other code', async () => {
-    const file = await seal(Buffer.from('what was sold'), 5);
-    expect(String(await unseal(file, CODE.toLowerCase().replaceAll('-', ' ')))).toBe('what was sold');
-    await expect(unseal(file, generateBackupCode())).rejects.toThrow('the code does not open');
+    const file = await writeEncrypted(Buffer.from('what was sold'), 5);
+    expect(String(await decrypt(file, CODE.toLowerCase().replaceAll('-', ' ')))).toBe('what was sold');
+    await expect(decrypt(file, generateBackupCode())).rejects.toThrow('the code does not open');
     expect((await readFile(file)).includes('what')).toBe(false);
   });
 
   it('is refused if it was changed, cut short or reordered', async () => {
-    const original = await readFile(await seal(randomBytes(3 * SEALED_CHUNK_BYTES + 10), 1_000_000));
+    const original = await readFile(await writeEncrypted(randomBytes(3 * PIECE_BYTES + 10), 1_000_000));
     const headerBytes = original.indexOf('\n') + 1;
-    const stride = SEALED_CHUNK_BYTES + TAG_BYTES;
+    const stride = PIECE_BYTES + TAG_BYTES;
     const pieces = [0, 1, 2].map((index) => original.subarray(headerBytes + index * stride, headerBytes + (index + 1) * stride));
     const lastPiece = original.subarray(headerBytes + 3 * stride);
     const withFlippedBit = Buffer.from(original);
@@ -65,7 +65,7 @@ describe('an encrypted file', () => {
     const file = tempPath('forged');
     for (const [description, bytes] of [
       ['a flipped bit', withFlippedBit],
-      ['another head', withChangedHeader],
+      ['another header', withChangedHeader],
       ['no end', original.subarray(0, original.length - 1)],
       ['no last piece', original.subarray(0, headerBytes + 3 * stride)],
       ['no pieces', original.subarray(0, headerBytes)],
@@ -74,12 +74,12 @@ describe('an encrypted file', () => {
       ['something behind the end', Buffer.concat([original, Buffer.from('x')])],
     ] as const) {
       await writeFile(file, bytes);
-      await expect(unseal(file), description).rejects.toThrow(/cut short or was changed|does not open|is cut short/);
+      await expect(decrypt(file), description).rejects.toThrow(/cut short or was changed|does not open|is cut short/);
     }
     await writeFile(file, '{"sealed":"quorum-kiosk","format":2}\n');
-    await expect(unseal(file)).rejects.toThrow('update this program');
+    await expect(decrypt(file)).rejects.toThrow('update this program');
     await writeFile(file, '{"sealed":');
-    await expect(unseal(file)).rejects.toThrow('is cut short');
+    await expect(decrypt(file)).rejects.toThrow('is cut short');
   });
 });
 
@@ -89,15 +89,15 @@ describe('an encrypted backup', () => {
     const { entries } = makeHistory(60);
     // An earlier attempt has left a file with other permissions.
     await writeFile(`${file}.new`, 'x', { mode: 0o666 });
-    const head = { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 };
-    await writeBackupFile(file, head, Readable.from(entries), null, CODE);
+    const header = { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 };
+    await writeBackupFile(file, header, Readable.from(entries), null, CODE);
     expectMode(await stat(file), 0o600);
     const bytes = await readFile(file);
     expect(() => gunzipSync(bytes)).toThrow();
     expect(await openSource(file)).toMatchObject({ message: expect.stringContaining('is encrypted: add --code-file FILE') });
     expect(await openSource(file, generateBackupCode())).toMatchObject({ message: expect.stringContaining('the code does not open') });
     const source = unwrap(await openSource(file, CODE));
-    const [result] = await audit([source], NO_ANCHOR);
+    const [result] = await audit([source], NO_TRUST_ANCHOR);
     expect(result).toMatchObject({ finding: null, totals: { slots: 60 } });
     await writeFile(file, bytes.subarray(0, bytes.length - 3));
     expect(await openSource(file, CODE)).toMatchObject({ message: expect.stringMatching(/does not open|cut short/) });
