@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 
-/** Returns JSON with sorted keys, so that equal values have equal texts. */
+/** Returns JSON with sorted keys, so that equal values are serialized identically. */
 export function canonicalJson(value: unknown): string {
   return JSON.stringify(sortKeys(value)) ?? 'null';
 }

@@ -7,10 +7,10 @@ import { toolCommand } from '../site/remedies';
 export const FAILURE_STATUS = 1;
 export const USAGE_STATUS = 2;
 
-/** Ends a command because its arguments are wrong. The message is printed with a pointer to `--help`. */
+/** Thrown if a command's arguments are wrong. The message is printed with a pointer to `--help`. */
 export class UsageError extends Error {}
 
-/** Ends a command that could not do its work. The message is printed as it is, and `status` becomes the exit status. */
+/** Thrown if a command could not do its work. The message is printed as it is, and `status` becomes the exit status. */
 export class CommandError extends Error {
   constructor(
     message: string,

@@ -20,7 +20,8 @@ function fitsSocketPath(file: string): boolean {
 }
 
 /**
- * Returns the path for the local clients' socket. If that path is outside the data folder, it is recorded in `<data>/endpoint`.
+ * Returns the path for the local clients' socket. If the data folder's path is too long for a socket, it creates a private folder
+ * elsewhere, and records the socket's path in `<data>/endpoint`.
  * @throws Error with a message for the operator if there is no private folder with a short path
  */
 export async function prepareEndpoint(dataFolder: string): Promise<string> {

@@ -40,6 +40,7 @@ export class Client {
 
   constructor(private readonly options: ClientOptions) {}
 
+  /** The highest exit status of all responses so far. */
   get exitStatus(): number {
     return this.status;
   }

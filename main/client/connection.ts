@@ -57,7 +57,9 @@ export class Connection {
     return this.isClosed;
   }
 
-  /** Sends a request. It never rejects: a timeout or a lost connection also yields a response, with the reason `timeout` or `unreachable`. */
+  /**
+   * Sends a request. It never rejects: a timeout or a lost connection also yields a response, with the reason `timeout` or `unreachable`.
+   */
   execute(request: Request, onProgress: (progress: ProgressResponse) => void = () => {}): Promise<Response> {
     if (!this.socket.writable)
       return Promise.resolve(clientRefusal(request, 'unreachable', 'the kiosk has ended; this request was not sent'));
@@ -104,7 +106,7 @@ function responseOnClose(request: Request): Response {
   return missingResponse(request, 'the kiosk ended before it answered');
 }
 
-/** Stands in for a response that never came. If the request changes the state, its outcome is unknown. */
+/** Returns a substitute for a response that never arrived. If the request changes the state, its outcome is unknown. */
 function missingResponse(request: Request, cause: string): Response {
   if (!isMutating(request)) return clientRefusal(request, 'unreachable', cause);
   const advice = `repeat it, here or at another kiosk, with --id ${request.id ?? 'ID'}`;

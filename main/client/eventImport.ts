@@ -29,7 +29,7 @@ const TEMPLATE_OPTIONS = ['capacity', 'price', 'quota', 'check-id', 'reentry', '
 const FLAGS = ['moves', 'all', 'dry-run'];
 const OPTIONS = ['match', 'place', ...TEMPLATE_OPTIONS, ...FLAGS, 'timeout', 'clerk'];
 
-/** An entry of the calendar, and what became of it. */
+/** A calendar entry and the outcome of its import. */
 interface GameReport extends CalendarEntry {
   readonly status: Game['status'];
   readonly venue: Venue;
@@ -62,7 +62,7 @@ export type ImportResponse = ({ readonly ok: true } & ImportReport) | (Refusal &
 
 type Execute = (request: Request) => Promise<Response>;
 
-/** Runs `event import`, given the text after these two words. It reads the file here, and sends one `event` request for each game. */
+/** Runs `event import` with the arguments in `text`. The client reads the file, and sends one `event` request for each game. */
 export async function importEvents(text: string, execute: Execute): Promise<ImportResponse> {
   try {
     return await runImport(parseArguments(text), execute);

@@ -31,6 +31,7 @@ function* formatShow(response: ShowResponse, currency: string): Generator<string
   for (const entry of response.log) yield formatLogEntry(entry, currency);
 }
 
+/** Formats a log entry as one line of `show`. */
 export function formatLogEntry(entry: LogEntryView, currency: string): string {
   const prefix = `${entry.slot}  ${entry.ballot}`;
   const commands = entry.commands.map((command, index) => formatCommand(command, currency, index === 0 ? ORIGIN_WIDTH : 0)).join('; ');

@@ -2,7 +2,7 @@ import type { LogEntryView } from '../../shared/api/log';
 import type { Refusal, Response, ShowResponse } from '../../shared/api/responses';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../shared/commands/show';
 
-/** Entries per page of `show`. Small pages keep the kiosk responsive to sales. */
+/** The number of entries per page of `show`. Small pages keep the kiosk responsive to sales. */
 const SHOW_PAGE_SIZE = 250;
 
 type Execute = (request: ShowRequest) => Promise<Response>;

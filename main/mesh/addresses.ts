@@ -54,7 +54,9 @@ export class AddressBook {
     this.learn(changed.map((spec) => ({ ...spec, kiosk: spec.id })));
   }
 
-  /** Learns the addresses that kiosks had when they were enrolled. A kiosk that already has an address is skipped, because that is newer. */
+  /**
+   * Learns the addresses that kiosks had when they were enrolled. A kiosk that already has an address is skipped, because that is newer.
+   */
   learnFromEnrolled(kiosks: readonly EnrolledKiosk[]): void {
     const addresses = kiosks.map(({ enrolment, ...address }) => ({ kiosk: enrolment.kiosk, ...address }));
     this.learn(addresses.filter(({ kiosk }) => !this.trustedAddresses.has(kiosk)));

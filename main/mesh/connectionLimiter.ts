@@ -115,7 +115,7 @@ export function peerAddress({ remoteAddress }: Socket): string {
   return normalizeAddress(remoteAddress ?? 'unknown');
 }
 
-/** Dual-stack sockets write IPv4 addresses as ::ffff:10.0.0.1. */
+/** Removes the prefix that dual-stack sockets add to an IPv4 address, as in ::ffff:10.0.0.1. */
 function normalizeAddress(address: string): string {
   return address.replace(/^::ffff:(?=\d+\.)/i, '');
 }

@@ -107,7 +107,9 @@ export async function searchKiosks(signal: AbortSignal, onFound: (address: Addre
   for (const { bonjour } of sockets) bonjour.destroy();
 }
 
-/** Opens an mDNS socket on the network or, if `isLocal`, on loopback. `onKiosk` gets the service name of each kiosk that announces itself. */
+/**
+ * Opens an mDNS socket on the network or, if `isLocal`, on loopback. `onKiosk` gets the service name of each kiosk that announces itself.
+ */
 function openMdns(isLocal: boolean, onKiosk: (name: string, address: Address) => void, onError: (error: Error) => void) {
   const bindOptions: object = isLocal ? LOOPBACK_OPTIONS : {};
   const bonjour = new Bonjour(bindOptions, onError);

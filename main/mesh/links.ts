@@ -54,7 +54,7 @@ export class Links {
   private readonly joiningKiosks = new Set<KioskId>();
   /** When each disconnected kiosk was last heard from, by the monotonic clock. */
   private readonly heardAt = new Map<KioskId, number>();
-  /** The linked kiosks: what each has said about itself, and the IP address of its end of the link. */
+  /** The hello and the IP address of each linked kiosk. */
   private readonly linkedPeers = new Map<KioskId, { readonly hello: Hello; readonly address: string }>();
   /** When each lost kiosk (one from before a restore) last completed a TLS handshake with this kiosk, by the monotonic clock. */
   private readonly lostSeenAt = new Map<KioskId, number>();
@@ -65,7 +65,7 @@ export class Links {
    */
   isUnplugged = false;
   private plugQueue: Promise<void> = Promise.resolve();
-  /** Takes the connections of machines that want to join. */
+  /** Handles the connections of machines that want to join. */
   onPairing: PairingHandler = (socket) => socket.destroy();
 
   constructor(private readonly deps: LinksDeps) {
@@ -103,6 +103,7 @@ export class Links {
     return this.plugQueue;
   }
 
+  /** Redials the peers that have fallen silent. Call it after each step of the engine. */
   onStep(): void {
     this.mesh?.checkSilence((kiosk) => this.deps.engine.isSilent(kiosk));
   }
@@ -193,6 +194,7 @@ export class Links {
     this.addresses.learnFromSite(site);
   }
 
+  /** Learns the membership and the addresses from a log entry that was just applied. */
   onApplied(value: Value): void {
     if (value.kind === 'founding' || value.kind === 'configuration') this.addresses.learn(value.members);
     if (value.kind === 'configuration') for (const { kiosk } of value.members) this.joiningKiosks.delete(kiosk);

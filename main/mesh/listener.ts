@@ -30,7 +30,7 @@ export class Listener {
   /** Accepts TCP connections, and hands those that pass the limiter to `tlsServer`. */
   private readonly tcpServer = net.createServer({ noDelay: true }, (socket) => this.onConnection(socket));
   private readonly limiter: ConnectionLimiter;
-  /** Does the handshakes, and hands the connections of the site's kiosks to `http`. */
+  /** Performs the TLS handshakes, and hands the connections of the site's kiosks to `http`. */
   private readonly tlsServer: tls.Server;
   private readonly http: http.Server;
   private readonly server: Server;

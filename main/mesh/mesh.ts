@@ -137,8 +137,8 @@ export class Mesh {
   }
 
   /**
-   * Closes the links that are no longer allowed: at once if the peer's key is refused, and after `REMOVED_GRACE_MS` if the peer was removed.
-   * Call it regularly, and whenever the keyring changes.
+   * Closes the links that are no longer allowed: at once if the peer's key is refused, and after `REMOVED_GRACE_MS` if the peer was
+   * removed. Call it regularly, and whenever the keyring changes.
    */
   closeDisallowedLinks(): void {
     const now = performance.now();

@@ -82,8 +82,9 @@ export interface LinkSocket {
   disconnect(close?: boolean): unknown;
 }
 
+/** The callbacks through which the listener and the dialers report to their mesh. */
 export interface LinkCallbacks {
-  /** Whether this connection should become the link. Only the kiosk with the lower id decides that. */
+  /** Reports whether this connection should become the link. Only the kiosk with the lower id decides that. */
   shouldAccept(hello: Hello): boolean;
   /** Called with each IP address that a peer's host name resolves to. */
   onFound(address: string): void;

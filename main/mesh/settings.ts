@@ -14,8 +14,8 @@ export const HIGHER_ID_DELAY_MS = 1_000;
 /** While a kiosk is dialled, its name is looked up this often. */
 export const LOOKUP_INTERVAL_MS = 1_000;
 /**
- * While a kiosk is being dialled, its port is probed every `PROBE_INTERVAL_MS`, and each probe times out after `PROBE_TIMEOUT_MS`. With TCP's own
- * retries it would take seconds to notice that the network is back.
+ * While a kiosk is being dialled, its port is probed every `PROBE_INTERVAL_MS`, and each probe times out after `PROBE_TIMEOUT_MS`. With
+ * TCP's own retries it would take seconds to notice that the network is back.
  */
 export const PROBE_INTERVAL_MS = 150;
 export const PROBE_TIMEOUT_MS = 4_000;

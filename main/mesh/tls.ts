@@ -19,13 +19,13 @@ export interface TlsTarget {
   readonly keys: LinkKeys;
   /** The ALPN protocol. Without one, the kiosk expects HTTP. */
   readonly protocol?: typeof PAIRING_PROTOCOL;
-  /** Aborting it destroys the socket, during the handshake or after it. */
+  /** Aborting this signal destroys the socket, during the handshake or after it. */
   readonly signal: AbortSignal;
 }
 
 export interface TlsConnection {
   readonly socket: TLSSocket;
-  /** Null if the peer's certificate can't be read. */
+  /** The peer's key, or null if its certificate can't be read. */
   readonly peer: PeerKey | null;
 }
 

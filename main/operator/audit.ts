@@ -11,7 +11,7 @@ export interface AuditResult {
   readonly totals: Totals;
   /** How many of the sales in the totals were made offline and are not in the log yet. */
   readonly offline: number;
-  /** What the operator should know about offline sales, one message each. These do not fail the audit. */
+  /** Messages for the operator about offline sales. They do not fail the audit. */
   readonly notes: readonly string[];
   readonly finding: InvalidEntry | null;
   /** Errors other than `finding`. Any of them fails the audit. */
@@ -163,6 +163,7 @@ const SIGNATURE_LABELS: Readonly<Record<AuditResult['signature'], string>> = {
   none: '',
 };
 
+/** Formats a result as the text that `audit` prints, without a final newline. */
 export function formatReport({ source, totals, offline, notes, finding, problems, behind, signature, signer }: AuditResult): string {
   const lines = [source];
   lines.push(

@@ -13,11 +13,13 @@ import { type BackupRecord, backupRecordFile, readBackupRecord } from './backupR
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
-/** After its start, a kiosk has this long to catch up with the others before it makes a backup that is due. */
+/** The delay between the start of a kiosk and its first backup, which lets it catch up with the others. */
 export const START_DELAY_MS = MINUTE_MS / 2;
 /** The time limit for writing and verifying a backup. */
 const BACKUP_LIMIT_MS = 30 * MINUTE_MS;
-/** The time limit for the test write before each backup. Without that write, a drive that hangs would be noticed only at the limit above. */
+/**
+ * The time limit for the test write before each backup. Without that write, a drive that hangs would be noticed only at the limit above.
+ */
 const PROBE_LIMIT_MS = MINUTE_MS;
 /** The time limit for the jobs that a manager is waiting for. */
 const INTERACTIVE_LIMIT_MS = 20_000;
@@ -27,7 +29,7 @@ const INTERACTIVE_LIMIT_MS = 20_000;
  */
 const RETRY_MS = 15 * MINUTE_MS;
 const RETRY_MS_BY_CODE: Partial<Record<MessageCode, number>> = { backup_target_missing: MINUTE_MS, backup_target_silent: 60 * MINUTE_MS };
-/** The maximum number of backups in the record. Older ones are forgotten: they are on USB sticks that have long been unplugged. */
+/** The maximum number of backups in the record. Older entries are dropped, because they refer to USB sticks that are long gone. */
 const RECORDED_MAX = 2_000;
 
 type JobValue<Name extends keyof BackupJobs> = Extract<Awaited<ReturnType<BackupJobs[Name]>>, { ok: true }>['value'];
@@ -81,12 +83,11 @@ export class AutomaticBackups {
     return { target, isOnOwnDisk, lastGoodAt: good.at(-1)?.at ?? null, error: this.error, isRunning: this.running !== null };
   }
 
-  /** Begins a backup if one is due. Call it regularly. */
+  /** Starts a backup if one is due. Call it regularly. */
   tick(): void {
     const closedShifts = this.deps.countClosedShifts();
     if (closedShifts === null || performance.now() < this.notBefore) return;
-    // If the last backup is dated in the future, the clock was set back and its age is unknown. A day's difference either way counts as
-    // old.
+    // A backup that is dated a day or more in the future also counts as old, because the clock was set back and its real age is unknown.
     const isOld = Math.abs(Date.now() - (this.state.lastGoodAt ?? 0)) >= DAY_MS;
     const lacksSales = this.record.closedShifts === null ? this.deps.isOnline() : closedShifts !== this.record.closedShifts;
     if (isOld || lacksSales || this.error !== null) void this.backUp();
@@ -127,7 +128,7 @@ export class AutomaticBackups {
     return this.running?.done ?? Promise.resolve();
   }
 
-  /** Begins a backup if one is due, and resolves once no backup is running. A kiosk calls this before it stops. */
+  /** Starts a backup if one is due, and resolves once no backup is running. A kiosk calls this before it stops. */
   async finish(): Promise<void> {
     this.tick();
     await this.running?.done;

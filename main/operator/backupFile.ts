@@ -52,7 +52,7 @@ const offlineSchema = z.strictObject({ offline: reserveSaleSchema });
 
 const trailerSchema = z.strictObject({
   slots: z.int().min(1),
-  /** Chained hash of the last slot. */
+  /** The chained hash of the last slot. */
   hash: z.string().length(64),
   /** SHA-256 of all earlier lines, in hexadecimal. */
   digest: z.string().length(64),
@@ -61,7 +61,7 @@ const trailerSchema = z.strictObject({
 });
 export type BackupTrailer = z.infer<typeof trailerSchema>;
 
-/** How the reading of a history has ended. */
+/** The outcome of reading a history to its end. */
 export type HistoryEnd =
   /** The history was read completely. `offline` has the kiosk's offline sales, some of which may also be in the entries. */
   | { readonly kind: 'whole'; readonly trailer: BackupTrailer | null; readonly offline: readonly ReserveSale[] }
@@ -188,7 +188,7 @@ export async function openBackupFile(file: string, code: string | null): Promise
   return { ok: true, value: { header: header.data, entries: readEntries() } };
 }
 
-/** Reports whether a backup's last line is signed with the private half of the signing key `key`. */
+/** Reports whether a backup's last line is signed with the private key that belongs to the public key `key`. */
 export function isBackupSignedBy(uid: string, { signature, ...unsignedTrailer }: BackupTrailer, key: string): boolean {
   return signature !== null && isSignedBy(key, buildSignedMessage(uid, unsignedTrailer), Buffer.from(signature, 'base64'));
 }

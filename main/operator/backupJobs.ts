@@ -93,7 +93,8 @@ async function backUp(params: BackupParams): Promise<Result<BackupOutcome>> {
   const remove = (backup: VerifiedBackup) => rm(backup.file, { force: true }).then(() => removed.push(backup.file));
   try {
     const names = await readdir(folder);
-    // Delete what interrupted attempts have left. Compare the whole name, because the site `arena-north` may be writing beside `arena`.
+    // Delete the leftovers of interrupted attempts. Compare the whole name, because the site `arena-north` may share this folder with
+    // `arena`.
     const isLeftover = (name: string) => name.replace(FILE_TIME_PATTERN, '') === prefix + suffix + TEMP_SUFFIX;
     for (const name of names.filter(isLeftover)) await rm(path.join(folder, name));
     // Consider only the recorded backups that are in this folder. Otherwise one on another USB stick could be taken for the newest, and the

@@ -23,7 +23,7 @@ const recordSchema = z.object({
   isOnOwnDisk: z.boolean().default(false),
   /**
    * The verified backups, in the order in which they were made. That differs from the order of `at` if the clock was set back. Only backups
-   * in this list are ever deleted as obsolete.
+   * in this list are ever deleted automatically.
    */
   good: z.array(verifiedBackupSchema),
   /**
@@ -32,7 +32,7 @@ const recordSchema = z.object({
    */
   closedShifts: z.int().nullable(),
 });
-/** What a kiosk remembers of its automatic backups. */
+/** The persistent state of a kiosk's automatic backups. */
 export type BackupRecord = z.infer<typeof recordSchema>;
 
 /** Returns the path of a kiosk's `BackupRecord`. The file is beside the keys, outside the data folder, so that it survives a rejoin. */
@@ -49,7 +49,9 @@ export function readBackupRecord(file: string): BackupRecord {
   }
 }
 
-/** Returns the backups that are no longer worth keeping. `backups` must be in the order in which they were made. The last is always kept. */
+/**
+ * Returns the backups that are no longer worth keeping. `backups` must be in the order in which they were made. The last is always kept.
+ */
 export function selectObsolete(backups: readonly VerifiedBackup[]): readonly VerifiedBackup[] {
   const findDay = ({ at }: VerifiedBackup) => Math.floor(at / DAY_MS);
   const latestDays = [...new Set(backups.map(findDay).reverse())];

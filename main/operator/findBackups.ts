@@ -10,12 +10,12 @@ import { findSiteFolder, isUnfinished, readOwner } from './source';
 
 /** The maximum number of backups that are listed per folder. */
 const FILES_MAX = 300;
-/** How deep below the home folder a data folder can be: `site/kiosk-1`, and one more for a site that was set aside. */
+/** The maximum depth of a data folder below the home folder: 2 for `site/kiosk-1`, and 3 for `_former/site-1/kiosk-1`. */
 const DATA_FOLDER_DEPTH = 3;
 
 /**
- * Finds what a site can be restored from, newest first: backups on any drive, and old data folders on this machine. Anything unreadable is
- * skipped.
+ * Lists the backups on all drives and the old data folders on this machine, newest first. A site can be restored from any of them.
+ * Unreadable files and folders are skipped.
  */
 export async function findBackups(home: string = homeFolder(), media: readonly string[] = mediaFolders()): Promise<readonly FoundBackup[]> {
   const onDrives = (await listMountPoints(media)).map((mountPoint) => findBackupsIn(mountPoint, formatDriveName(mountPoint)));
@@ -29,7 +29,7 @@ export async function findBackups(home: string = homeFolder(), media: readonly s
 export async function findBackupsIn(place: string, drive: string = formatDriveName(place)): Promise<readonly FoundBackup[]> {
   const listBackups = async (folder: string) =>
     (await listFolder(folder))
-      // On a USB stick, macOS keeps the attributes of each file in a second one, with `._` before its name.
+      // Skip the hidden `._` files, in which macOS stores file attributes on a USB stick.
       .filter((name) => name.endsWith(BACKUP_EXTENSION) && !name.startsWith('._'))
       .sort()
       .slice(-FILES_MAX)
@@ -45,7 +45,7 @@ async function describeFile(file: string, drive: string): Promise<readonly Found
   return [{ path: file, name: path.basename(file), drive, at: Math.round(stats.mtimeMs), isEncrypted: await isEncryptedFile(file) }];
 }
 
-/** Finds the data folders at most `depth` levels below a folder, and the data that their kiosks have set aside in order to rejoin. */
+/** Finds the data folders at most `depth` levels below a folder, including the data that a rejoin has quarantined in them. */
 async function findDataFolders(folder: string, depth: number): Promise<readonly FoundBackup[]> {
   const quarantine = path.join(folder, QUARANTINE_FOLDER);
   const candidates = [folder, ...(await listFolder(quarantine)).map((name) => path.join(quarantine, name))];

@@ -17,7 +17,7 @@ import { chainHash, FIRST_HASH, Tickets } from '../tickets';
 import { withoutMessage } from '../tickets/hashChain';
 import { filterUnreported, planImports } from './offlineSales';
 
-/** The first wrong entry of a history. */
+/** The first invalid entry of a history. */
 export interface InvalidEntry {
   readonly slot: Slot;
   /** A description of what is wrong with the entry. */
@@ -47,7 +47,7 @@ export interface LogFacts {
   readonly members: readonly Member[];
   readonly enrolments: readonly Enrolment[];
   readonly stolen: readonly KioskId[];
-  /** The log's time at its last entry, in ms since 1970. */
+  /** The log's clock after its last entry, in ms since 1970. */
   readonly at: number;
 }
 
@@ -100,7 +100,7 @@ export class HistoryVerifier {
     return null;
   }
 
-  /** Returns those of the offline sales that are not in the entries verified so far. */
+  /** Returns the offline sales that are missing from the entries verified so far. */
   unreported(sales: readonly ReserveSale[]): readonly ReserveSale[] {
     return filterUnreported(this.tickets, sales);
   }

@@ -26,8 +26,8 @@ import {
 } from './trustAnchor';
 
 /**
- * Restores a site on a machine that has none of the site's keys. The machine makes new keys, which become the root of the site's chain of
- * trust. All earlier kiosks are marked as lost: their tickets stay valid, but they can never link again.
+ * Restores a site on a machine that has none of the site's keys. The machine generates new keys, which become the root of the site's chain
+ * of trust. All earlier kiosks are marked as lost: their tickets stay valid, but they can never link again.
  */
 
 /** The site id to use if neither the backup, a site file, nor the name of the parent folder provides one. */
@@ -48,7 +48,7 @@ export interface InspectedBackup {
 /**
  * Verifies a backup or a data folder, and returns what a person needs to decide whether to restore it. Without an `anchor`, that person
  * must compare the fingerprint with the one on the recovery sheet.
- * @param code the backup code; null if none was asked for
+ * @param code the backup code, or null if the backup is not encrypted
  * @param oldSiteFolder the folder in which to look for the site's old site file and keys, including the ticket keys of version 0.1.0
  */
 export async function inspectBackup(
@@ -102,7 +102,7 @@ export async function inspectBackup(
 export interface NewSiteOptions {
   /** The new kiosk. `id` defaults to the next number that the site has never used, and `name` to a name made from that number. */
   readonly self: Pick<KioskSpec, 'host' | 'port'> & Partial<Pick<KioskSpec, 'id' | 'name'>>;
-  /** For each event id, the last ticket number that anybody has seen since the backup. Leave out the events that sold nothing since. */
+  /** For each event id, the last ticket number that anybody has seen since the backup. Events without later sales are omitted. */
   readonly soldUpTo: ReadonlyMap<string, number>;
   /** The folder with the user's sites, in which the data folder is made. */
   readonly home?: string | undefined;

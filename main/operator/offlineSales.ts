@@ -34,6 +34,7 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
   return { ok: true, value: [...sales.values()] };
 }
 
+/** Returns the offline sales that the log does not contain yet. */
 export function filterUnreported(tickets: Tickets, sales: readonly ReserveSale[]): readonly ReserveSale[] {
   return sales.filter((sale) => tickets.sales.findReported(sale) === null);
 }

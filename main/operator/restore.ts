@@ -41,7 +41,7 @@ export interface RestoreResult extends Pick<AuditResult, 'offline' | 'notes'> {
 }
 
 /**
- * Verifies a backup and makes a new data folder from it, for a kiosk that still has its keys. It writes nothing if the folder is in use
+ * Verifies a backup and creates a new data folder from it, for a kiosk that still has its keys. It writes nothing if the folder is in use
  * or the backup is not verified.
  */
 export async function restore(
@@ -93,7 +93,7 @@ For example: ${missingEvents.map(({ id }) => `--sold-up-to ${id}=N`).join(' ')};
 
 interface WriteDataFolderOptions {
   readonly data: string;
-  /** The history to restore, freshly opened. `audit` is the result of verifying it in an earlier pass. */
+  /** The history to restore, which must not have been read yet. `audit` is the result of verifying it in an earlier pass. */
   readonly source: HistorySource;
   readonly audit: AuditResult;
   readonly self: Omit<Member, 'incarnation'>;

@@ -15,7 +15,7 @@ const PUBLIC_KEY_PATTERN = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY--
 
 /**
  * Trusted facts about a site, against which a backup's signature is checked. They must come from outside the backup, because anybody can
- * make keys and sign a backup with them.
+ * generate keys and sign a backup with them.
  */
 export interface TrustAnchor {
   readonly uid: string | null;

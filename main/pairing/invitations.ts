@@ -54,8 +54,8 @@ export function listAddresses({ self, files, links }: Pick<HandlerDeps, 'self' |
 }
 
 /**
- * Returns the name that a joiner has asked for, with a number appended if a member has that name. Equal names are reserved for Replace: the
- * window takes the newer kiosk for the successor of the older one, and offers to retire that.
+ * Returns the name that a joiner has asked for, with a number appended if a member already has that name. A duplicate name is
+ * reserved for replacing a kiosk: the window treats the newer kiosk as the successor of the older one, and offers to retire the older one.
  */
 function chooseName(wanted: string | null, members: readonly { readonly name: string }[]): string | null {
   if (wanted === null) return null;
@@ -70,9 +70,9 @@ function chooseName(wanted: string | null, members: readonly { readonly name: st
 async function enrolJoiner(joiner: Joiner, inviting: Pick<Newcomer, 'clerk' | 'approver'>, deps: HandlerDeps): ReturnType<EnrolHandler> {
   const { link, signing, name, address, ports } = joiner;
   const { self, engine, driver, links } = deps;
-  // A code ends when the kiosk that shows it is retired.
+  // A code becomes invalid when the kiosk that issued it is removed from the site.
   if (deps.feed.view.role === 'removed') return 'used';
-  // Check for a majority first, because a failed enrolment uses the code up.
+  // Check for a majority first, because a failed enrolment invalidates the code.
   if (!(await driver.confirm())) return 'no_majority';
   // A joiner on this same machine gets this kiosk's host. Its port must differ from those of the machine's other kiosks, which look free to
   // the joiner if those kiosks are not running.
@@ -99,7 +99,7 @@ function buildWelcome(joiner: PeerAddress & Pick<KioskSpec, 'name'>, { self, fil
     const { kiosk: _, ...keys } = keyring.get(id)!;
     return { id, name, host, port, priority: site.kiosks.find((spec) => spec.id === id)?.priority ?? 0, keys };
   });
-  // A site file allows each address once. A new kiosk may have the address of one that it replaces, so the later one wins.
+  // A site file allows each address once. A new kiosk may have the address of one that it replaces, so keep the later entry.
   const kiosks = [...new Map(specs.map((spec) => [`${spec.host} ${spec.port}`, spec])).values()].sort((a, b) => a.id - b.id);
   return { kiosk, site: { ...site, kiosks, members: [self.id] }, keyring: keyring.export(), backupCode: files.keys.backupCode };
 }

@@ -52,7 +52,7 @@ export class Inviter {
 
   constructor(private readonly deps: InviterDeps) {}
 
-  /** Opens an invitation, which ends the previous one. `enrol` is called for the machine that proves that it has the code. */
+  /** Opens an invitation, which replaces any previous one. `enrol` is called for the machine that proves that it has the code. */
   open(addresses: readonly string[], enrol: EnrolHandler): OpenInvitation {
     const code = generateCode();
     const fields = { code: formatCode(code), addresses, expiresAt: Date.now() + INVITATION_MS };
@@ -61,7 +61,7 @@ export class Inviter {
     return fields;
   }
 
-  /** Ends the invitation. An enrolment that has already begun is completed. */
+  /** Cancels the invitation. An enrolment that has already begun is completed. */
   cancel(): void {
     this.invitation = null;
   }

@@ -52,7 +52,7 @@ interface ProvenInviter {
 
 /**
  * Generates new keys, and asks the kiosk that shows the code to enrol them. It writes nothing: the caller saves the result with
- * `writeKioskFiles`. The new kiosk becomes a member once it runs. Every failure is returned with a message for the user.
+ * `writeKioskFiles`. The new kiosk becomes a member once it runs. Failures are returned, with a message for the user.
  */
 export async function joinSite(options: JoinOptions): Promise<Result<KioskFiles>> {
   try {
@@ -185,13 +185,13 @@ function buildFiles({ kiosk, site, keyring, backupCode }: Welcome, keys: Private
   const enrolment = findPin(site, kiosk, keys);
   if (enrolment === undefined) throw appError('join_interrupted');
   const kiosks = site.kiosks.map((spec) => (spec.id === enrolment.by ? { ...spec, ...reachedAt } : spec));
-  // Keep the original site file in two cases: if `reachedAt` is a loopback address, because `chooseListenHost` could then hide this kiosk from
-  // other machines, and if another kiosk has that address, which the schema rejects.
+  // Keep the original site file in two cases: if `reachedAt` is a loopback address, because `chooseListenHost` could then hide this kiosk
+  // from other machines, and if another kiosk has that address, which the schema rejects.
   const corrected = isLoopback(reachedAt.host) ? undefined : siteSchema.safeParse({ ...site, kiosks }).data;
   return { site: corrected ?? site, kiosk, keys: { ...keys, backupCode }, keyring };
 }
 
-/** Returns the first `count` ports from `BASE_PORT` on that no process of this machine listens on. */
+/** Returns the first `count` ports that are free on this machine, starting at `BASE_PORT`. */
 export async function findFreePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
   for (let port = BASE_PORT; ports.length < count; port++) if ((await tryListen(port))?.code !== 'EADDRINUSE') ports.push(port);

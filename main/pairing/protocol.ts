@@ -48,7 +48,9 @@ export const joinRequestSchema = z.object({
 });
 export type JoinRequest = z.infer<typeof joinRequestSchema>;
 
-/** Step 4, on failure: the inviter's refusal. With `unconfirmed`, the enrolment may still have succeeded, so the code is used up. */
+/**
+ * Step 4, on failure: the inviter's refusal. With `unconfirmed`, the enrolment may still have succeeded, so the code can't be used again.
+ */
 export const refusalSchema = z.object({
   refusal: z.enum(['used', 'other_site', 'other_version', 'no_majority', 'full', 'unconfirmed']),
   site: siteIdSchema,
@@ -80,7 +82,7 @@ export function formatCode(code: Uint8Array): string {
   return groupCode(toBase32(code), 4);
 }
 
-/** Reads a typed code, ignoring case, spaces and dashes. Returns null if it can't be a code. */
+/** Parses a typed code, ignoring case, spaces and dashes. Returns null if it is malformed. */
 export function parseCode(text: string): Uint8Array | null {
   const code = fromBase32(text.replace(/[\s-]/g, ''));
   return code?.length === CODE_BYTES ? code : null;

@@ -14,7 +14,7 @@ import { toolCommand } from '../site/remedies';
 import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { type JoinOptions, joinSite } from './joiner';
 
-/** Joining without a screen: with `--join` on the command line, or with unattended.json. */
+/** This module joins a site without user interaction, using either `--join` on the command line or unattended.json. */
 
 const UNATTENDED_FILE =
   process.platform === 'win32'
@@ -46,7 +46,7 @@ export interface JoinArguments extends Pick<JoinOptions, 'address' | 'name'> {
   readonly codeFile: string;
 }
 
-/** Makes the installed app a kiosk of the inviter's site. A machine that is a kiosk already is refused. */
+/** Makes the installed app a kiosk of the inviter's site. It fails if this machine is already a kiosk. */
 export async function joinInstalled(
   args: JoinArguments,
   choices: InstallationChoices,
@@ -59,7 +59,7 @@ export async function joinInstalled(
   return joinAndSave(args, expectedSite, home, async (files) => ({ ok: true, value: await install(files, choices, { home }) }));
 }
 
-/** Sets a new machine up from unattended.json. The value is null if there is no such file. */
+/** Sets up a new machine from unattended.json. The value is null if there is no such file. */
 export async function joinFromUnattendedFile(
   expectedSite: string | null,
   file: string = UNATTENDED_FILE,
@@ -122,7 +122,7 @@ async function joinAndSave<T>(
   const text = await readText(codeFile);
   if (!text.ok) return text;
   try {
-    // Create the folder first, so that the code is not used up if this user can't write there.
+    // Create the folder first, so that the one-time code is not wasted if this user can't write there.
     await makeFolder(home, FOLDER_MODE);
     const files = await joinSite({ code: text.value.split('\n')[0]!, address, name, expectedSite });
     return files.ok ? await save(files.value) : files;

@@ -15,7 +15,7 @@ import { loadSite, type Result, refused, siteFileIn } from './load';
 const UID_BYTES = 12;
 const FILE_MODE = 0o644;
 
-/** Default port of the first kiosk. The others count up from it. */
+/** The default port of the first kiosk. The other kiosks get the following ports. */
 export const BASE_PORT = 7401;
 export const LOCAL_HOST = '127.0.0.1';
 
@@ -55,7 +55,9 @@ export async function createSite(options: CreateOptions): Promise<Result<SiteFil
   return { ok: true, value: site };
 }
 
-/** Makes and writes the keys of all kiosks. The first kiosk is the root, and enrols the others. Returns the site with the keys pinned. */
+/**
+ * Generates and writes the keys of all kiosks. The first kiosk is the root, and enrols the others. Returns the site with the keys pinned.
+ */
 export async function makeSiteKeys(folder: string, draft: SiteFile): Promise<SiteFile> {
   const [rootId, ...otherIds] = draft.kiosks.map(({ id }) => id) as [KioskId, ...KioskId[]];
   const root = { kiosk: rootId, keys: { ...generateKeys(), backupCode: generateBackupCode() }, keyring: EMPTY_KEYRING };
@@ -70,7 +72,7 @@ export function pinKeys(site: SiteFile, { kiosk, ...keys }: Enrolment): SiteFile
   return { ...site, kiosks: site.kiosks.map((spec) => (spec.id === kiosk ? { ...spec, keys } : spec)) };
 }
 
-/** Makes and writes the keys of a kiosk that `signer` enrols. Returns the site with these keys pinned. */
+/** Generates and writes the keys of a kiosk that `signer` enrols. Returns the site with these keys pinned. */
 async function makeKeys(folder: string, site: SiteFile, kiosk: KioskId, signer: Omit<KioskFiles, 'site'>): Promise<SiteFile> {
   const keys = { ...generateKeys(), backupCode: signer.keys.backupCode };
   const pinnedSite = pinKeys(site, signEnrolment(site.uid, { kiosk, ...derivePublicKeys(keys), by: signer.kiosk }, signer.keys.signing));
@@ -78,7 +80,7 @@ async function makeKeys(folder: string, site: SiteFile, kiosk: KioskId, signer: 
   return pinnedSite;
 }
 
-/** What a machine needs to be a kiosk of a site that it has created, joined or restored. */
+/** The files that make a machine a kiosk. They are the result of creating, joining or restoring a site. */
 export interface KioskFiles {
   /** The site file. It lists this kiosk and pins its keys. */
   readonly site: SiteFile;
@@ -105,8 +107,8 @@ export interface AddOptions {
 }
 
 /**
- * Adds a kiosk to the site file and makes its keys. The enrolment is signed by an existing kiosk that has its keys in the folder and is not
- * stolen.
+ * Adds a kiosk to the site file and generates its keys. The enrolment is signed by an existing kiosk that has its keys in the folder and is
+ * not stolen.
  */
 export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> {
   const { folder, kiosk } = options;

@@ -36,8 +36,8 @@ export type InstallationChoices = Pick<Installation, 'kioskMode' | 'startAtLogin
 const STAGING_FOLDER = '_unfinished';
 
 /**
- * A copy of installed.json, as it was first written, in the site's folder. It shows which folder holds this machine's keys if installed.json
- * is damaged or missing. The other folders in the home folder, such as the demo's, are not the installed app's to change.
+ * A copy of the original installed.json, stored in the site's folder. If installed.json is damaged or missing, this copy identifies the
+ * folder with this machine's keys. The installed app must not change any other folder in the home folder, such as the demo's.
  */
 const COPY_FILE = 'installation-copy.json';
 
@@ -152,7 +152,7 @@ async function moveToFormerSites(site: string, home: string): Promise<void> {
   await syncFolder(formerSites);
 }
 
-/** Returns the copy of installed.json that a site's folder has, or null. There is at most one, because `install` sets the previous one aside. */
+/** Searches the site folders for `COPY_FILE`, and returns its contents or null. `install` ensures that there is at most one. */
 async function findCopy(home: string): Promise<Installation | null> {
   if (!(await exists(home))) return null;
   for (const name of await readdir(home)) {

@@ -26,11 +26,13 @@ export type Trust = 'pinned' | 'vouched' | 'stolen' | 'lost' | 'unknown';
 /** The kiosk to which a peer's key belongs. */
 export interface Identity {
   readonly kiosk: KioskId;
-  /** The enrolments that connect the key to a pinned one, starting with its own. Empty if the key is pinned, or counts as a lost kiosk's. */
+  /**
+   * The enrolments that connect the key to a pinned one, starting with its own. Empty if the key is pinned, or counts as a lost kiosk's.
+   */
   readonly unpinned: readonly Enrolment[];
 }
 
-/** The public keys of a site's kiosks, as far as one kiosk knows them. It does no I/O. */
+/** The public keys of a site's kiosks, as known to one kiosk. This class does no I/O. */
 export class Keyring {
   private sitePins = new Map<KioskId, Enrolment>();
   private readonly logPins: Map<KioskId, Enrolment>;
@@ -55,6 +57,7 @@ export class Keyring {
     return this.getPinned(kiosk) ?? this.vouched.get(kiosk);
   }
 
+  /** Returns how far a kiosk's keys are trusted at the moment. */
   trust(kiosk: KioskId): Trust {
     if (this.stolen.has(kiosk)) return 'stolen';
     if (this.lost.has(kiosk)) return 'lost';
@@ -117,7 +120,8 @@ export class Keyring {
   /**
    * Pins the enrolments from the log, which must be in log order, and returns whether any was new. An enrolment without a valid signature
    * is skipped. A new enrolment replaces an earlier one with the same kiosk number, which can happen after a recovery has discarded part of
-   * the log. A theft that was recorded for that number is then forgotten, because it concerned the earlier keys, which are no longer pinned.
+   * the log. A theft that was recorded for that number is then forgotten, because it concerned the earlier keys, which are no longer
+   * pinned.
    */
   learnFromLog(enrolments: readonly Enrolment[]): boolean {
     let hasChanged = false;
@@ -138,7 +142,7 @@ export class Keyring {
     return this.stolen.size > previousCount;
   }
 
-  /** Returns what this kiosk must remember. The pins of the site file are left out. */
+  /** Returns the state to persist. It leaves out the site file's pins. */
   save(): SavedKeyring {
     return { enrolments: [...this.logPins.values()], stolen: [...this.stolen], lost: [...this.lost] };
   }

@@ -10,7 +10,7 @@ const SIGNATURE_CONTEXT = 'quorum-kiosk enrolment 1';
 /** The length of a fingerprint. Finding another key with the same 15 bytes would take 2^120 attempts. */
 const FINGERPRINT_BYTES = 15;
 
-/** The keys that a machine makes for itself. They never leave it. */
+/** A kiosk's private keys. They never leave its machine. */
 export interface PrivateKeys {
   /** ECDSA P-256, for TLS. Electron's TLS library does not accept Ed25519 there. */
   readonly link: KeyObject;
@@ -68,7 +68,7 @@ export function verifyEnrolment(uid: string, enrolment: Enrolment, signer: Publi
   return isSignedBy(signer.signing, buildSignedMessage(uid, enrolment), Buffer.from(enrolment.signature, 'base64url'));
 }
 
-/** Makes the enrolment of a site's first kiosk, or of a kiosk that restores the site from a backup. */
+/** Returns the self-signed enrolment of a site's first kiosk, or of a kiosk that restores the site from a backup. */
 export function enrolRoot(uid: string, kiosk: KioskId, keys: PrivateKeys): Enrolment {
   return signEnrolment(uid, { kiosk, ...derivePublicKeys(keys), by: null }, keys.signing);
 }

@@ -24,7 +24,7 @@ export function refused(reason: string | LocalizedMessage): Failure {
 }
 
 /**
- * Returns the failure for a file that a kiosk needs in order to start, and that is missing or damaged. A window only names the file.
+ * Returns a failed result for a missing or damaged file that a kiosk needs in order to start. The window shows only the file's name.
  * @param message the details and the remedy, for the log file and the command line
  */
 export function damagedFileFailure(file: string, message: string): Failure {
@@ -58,7 +58,7 @@ export async function loadSite(file: string): Promise<Result<SiteFile>> {
   return parseSiteText(file, text);
 }
 
-/** Checks the text of a site file. `file` is only used in the error. */
+/** Parses and validates the text of a site file. `file` is only used in the error. */
 export function parseSiteText(file: string, text: string): Result<SiteFile> {
   // Some editors write a byte order mark at the start.
   const parsed = parseSite(text.replace(/^\uFEFF/, ''));

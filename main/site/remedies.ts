@@ -2,7 +2,7 @@ import path from 'node:path';
 import { workerData } from 'node:worker_threads';
 import { homeFolder } from './folders';
 
-/** Whether this program is installed, not run from a checkout. `--installed` simulates that. */
+/** Reports whether this program is installed, rather than run from a source checkout. `--installed` simulates an installation. */
 export function isInstalled(): boolean {
   // Only Electron's main thread can detect this, so it passes the answer to the worker thread.
   if (workerData?.isInstalled !== undefined) return workerData.isInstalled;

@@ -5,7 +5,7 @@ import { describeIssue } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
 import { type Result, refused, siteFileIn } from './load';
 
-/** Reads a template from a file, which may be a site file, or from the site file in a folder. */
+/** Reads a site template. `folderOrFile` may be a template file, a site file, or a site's folder. */
 export async function loadTemplate(folderOrFile: string): Promise<Result<SiteTemplate>> {
   const text = await readFile(siteFileIn(folderOrFile), 'utf8')
     .catch(() => readFile(folderOrFile, 'utf8'))

@@ -36,7 +36,7 @@ export class DataFile {
   lines = 0;
   private store!: ReturnType<typeof Datastore.create>;
   private inode = 0;
-  /** Used for fsync only. NeDB opens the file by its name for each write. */
+  /** This handle is used only for fsync, because NeDB opens the file by its name for each write. */
   private handle: FileHandle | null = null;
   private pendingWrite: Promise<void> = Promise.resolve();
   /** The length that the file will have after the newest `insert`. */

@@ -2,7 +2,10 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { exists, TEMP_SUFFIX, writeDurably } from './files';
 
-/** This module keeps keys and sales out of `git add .`. Call its functions before writing such data. They all throw system errors. */
+/**
+ * This module keeps keys and sales from being committed to git by accident. Call its functions before writing such data. They all throw
+ * system errors.
+ */
 
 export const GITIGNORE = '.gitignore';
 

@@ -19,11 +19,11 @@ import { newerFormatError, StorageError } from './errors';
 import { backUpAndTruncate, syncFolder } from './files';
 import { scan } from './line';
 
-/** Version of the journal format. A kiosk refuses a newer one. */
+/** The version of the journal format. A kiosk refuses to open a newer one. */
 export const JOURNAL_VERSION = 1;
 export const SEGMENT_NAME = /^journal-(\d{6})\.db$/;
 
-/** First record of each segment: the owner of the journal, and a summary of earlier segments. */
+/** The first record of each segment: the owner of the journal, and a summary of earlier segments. */
 const headerSchema = z.strictObject({
   version: z.int(),
   kiosk: kioskIdSchema,
@@ -50,7 +50,7 @@ export interface JournalOwner {
   readonly uid: string;
 }
 
-/** Summary of the records so far, for the header of the next segment. */
+/** A summary of the records so far, which goes into the header of the next segment. */
 export class JournalSummary {
   promised = ZERO_BALLOT;
   /** The bootstrap entry that this kiosk has signed, or null. */

@@ -21,6 +21,7 @@ function hex(value: number): string {
   return value.toString(16).padStart(FIELD_LENGTH, '0');
 }
 
+/** Returns the size in bytes of the line for an ASCII payload, including its header and newline. */
 export function lineBytes(payload: string): number {
   return HEADER_BYTES + payload.length + 1;
 }
@@ -109,7 +110,7 @@ export interface ScanResult {
 export function scan(bytes: Buffer): ScanResult {
   const payloads: string[] = [];
   let offset = 0;
-  /** End of the current append group; null between groups. */
+  /** The end of the current append group, or null between groups. */
   let groupEnd: number | null = null;
   const stop = (isTorn: boolean): ScanResult => ({ payloads, goodBytes: offset, tail: isTorn ? 'torn' : 'damaged' });
   while (offset < bytes.length) {
@@ -129,7 +130,7 @@ export function scan(bytes: Buffer): ScanResult {
   return { payloads, goodBytes: offset, tail: 'whole' };
 }
 
-/** Whether an unreadable header can come from a torn write: it is cut short, or in sectors that were never written. */
+/** Reports whether an unreadable header can come from a torn write: it is cut short, or in sectors that were never written. */
 function isTornHeader(bytes: Buffer, offset: number, groupEnd: number | null): boolean {
   const rest = bytes.subarray(offset);
   if (groupEnd !== null && bytes.length > groupEnd) return false;

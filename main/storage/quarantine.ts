@@ -10,6 +10,7 @@ export const QUARANTINE_FOLDER = 'aside';
 /** The entries that are not moved into quarantine: earlier quarantines, the address for local clients, and log files. */
 const KEPT_IN_PLACE = new Set([QUARANTINE_FOLDER, GITIGNORE, 'endpoint', 'logs']);
 
+/** Durably marks a folder's data as unusable. An earlier reason is kept. @throws the system's error */
 export async function retire(folder: string, reason: string): Promise<void> {
   if (await readRetirementReason(folder)) return;
   await writeDurably(path.join(folder, RETIRED_FILE), `${JSON.stringify({ reason })}\n`);

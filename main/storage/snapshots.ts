@@ -14,7 +14,7 @@ const MANIFEST_NAME = /^manifest-\d{12}\.db$/;
 const PART_NAME = /^part-\d{12}-\d{5}\.bin$/;
 const PARALLEL_READS = 16;
 
-/** The one record of a manifest: the slot of the snapshot, and its parts in order. */
+/** The only record in a manifest: the slot of the snapshot, and its parts in order. */
 const manifestSchema = z.strictObject({
   slot: z.int().min(1),
   hash: z.string().length(64),
@@ -43,7 +43,7 @@ export class SnapshotFolder {
     this.folder = path.join(dataFolder, FOLDER);
   }
 
-  /** The newest complete snapshot, or null. @throws StorageError if it is damaged */
+  /** Returns the newest complete snapshot, or null, and deletes all others. @throws StorageError if it is damaged */
   async load(): Promise<Snapshot | null> {
     await mkdir(this.folder, { recursive: true, mode: FOLDER_MODE });
     const manifest = await this.readLatestManifest();
@@ -79,7 +79,7 @@ export class SnapshotFolder {
     return { kind, file, bytes: bytes.length, crc: crc32(bytes) };
   }
 
-  /** The newest manifest, or null. Changes nothing. @throws StorageError if it is damaged */
+  /** Returns the newest manifest, or null, without changing any file. @throws StorageError if it is damaged */
   async readLatestManifest(): Promise<Manifest | null> {
     const name = (await readdir(this.folder))
       .filter((fileName) => MANIFEST_NAME.test(fileName))

@@ -221,7 +221,7 @@ export class Store {
     });
   }
 
-  /** Opens the folder's journal, or begins one. @throws StorageError */
+  /** Locks and opens a data folder, or creates it. Damaged data are quarantined. @throws StorageError */
   static async open(options: StoreOptions): Promise<Store> {
     const { folder } = options;
     let lock: Lock | null = null;

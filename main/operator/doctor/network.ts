@@ -37,6 +37,7 @@ export async function fetchStatus(data: string): Promise<StatusResponse | null> 
   }
 }
 
+/** Checks that the kiosk is running, can sell and has a vote. `status` is the result of `fetchStatus`. */
 export function checkStatus(status: StatusResponse | null, kiosk: number, siteFile: string): Check {
   if (status === null)
     return warningCheck(
