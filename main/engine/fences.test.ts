@@ -1,20 +1,13 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { writeFile } from 'node:fs/promises';
+import { expect, it } from 'vitest';
 import type { FencesByKind } from '../../shared/domain/fences';
 import { localized } from '../../shared/i18n/messages';
+import { tempPath } from '../../shared/testing/folder';
 import { readFences, writeFences } from '../storage';
 import type { EngineDeps } from './effects';
 import { FENCE_MS, Fences } from './fences';
 
 const reason = localized('own_certificate_revoked', 3);
-let folder: string;
-
-beforeEach(async () => {
-  folder = await mkdtemp(path.join(tmpdir(), 'qk-fences-'));
-});
-afterEach(() => rm(folder, { recursive: true }));
 
 async function start(commitIndex = 10) {
   const log = { now: 0, commitIndex, peers: [{ commitIndex }], isMember: true };
@@ -26,9 +19,9 @@ async function start(commitIndex = 10) {
     now: () => log.now,
     emit: (effect: { fences: FencesByKind }) => writes.push(effect.fences),
   };
-  const fences = new Fences(deps as unknown as EngineDeps, await readFences(folder));
+  const fences = new Fences(deps as unknown as EngineDeps, await readFences(tempPath()));
   const flush = async () => {
-    await writeFences(folder, writes.at(-1)!);
+    await writeFences(tempPath(), writes.at(-1)!);
     fences.onSaved(writes.at(-1)!);
   };
   return { fences, log, writes, flush };
@@ -77,7 +70,7 @@ it('a removal ends when the kiosk is a member again and has caught up, unless a 
 });
 
 it('a damaged file is a fence until the kiosk reaches a leader', async () => {
-  await writeFile(path.join(folder, 'fences.json'), '{"remo');
+  await writeFile(tempPath('fences.json'), '{"remo');
   const { fences, flush } = await start();
   expect([fences.isFenced, fences.reason?.code]).toEqual([true, 'fences_unreadable']);
   fences.lift();

@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ChangeCommand } from '../../shared/commands/change';
@@ -26,13 +26,17 @@ function addKiosk(requestId: string, kiosk: number): ChangeCommand {
   return { op: 'change', requestId, kiosk: 1, clerk: 'ann', issued: 7, at: 0, change: { kind: 'add', kiosk } };
 }
 
+/** Reports whether a client is still waiting for this outcome. */
+async function isPending(outcome: Promise<unknown>): Promise<boolean> {
+  return (await Promise.race([outcome, 'pending'])) === 'pending';
+}
+
 describe('a request', () => {
   it('is answered with the result in the log', async () => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { fakeEngine, requests, start, apply } = makeRequests();
     const outcome = start(buy('r1'), 5_000);
     requests.onInFlight('r1');
-    fakeEngine.known.set('r1', SALE_RESULT);
-    requests.onApplied(buy('r1'), 2, false);
+    apply(buy('r1'), SALE_RESULT, 2);
     expect(await outcome).toEqual({ kind: 'applied', result: SALE_RESULT, slot: 2, own: true });
     // A repeated request is answered from the applied state, and is not proposed again.
     expect(await start(buy('r1'), 5_000)).toMatchObject({ kind: 'applied', result: SALE_RESULT, own: false });
@@ -40,17 +44,14 @@ describe('a request', () => {
   });
 
   it('still waits after another one with the same id has timed out', async () => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { fakeEngine, requests, start, tickAt, apply } = makeRequests();
     const [shortWait, longWait] = [start(buy('r1'), 1_000), start(buy('r1'), 5_000)];
     requests.onInFlight('r1');
-    fakeEngine.now = 1_000;
-    requests.tick(true, false);
+    tickAt(1_000);
     expect(await shortWait).toEqual({ kind: 'timeout' });
     expect(fakeEngine.withdrawn).toEqual([]);
-    fakeEngine.known.set('r1', SALE_RESULT);
-    requests.onApplied(buy('r1'), 2, false);
-    fakeEngine.now = 5_000;
-    requests.tick(true, false);
+    apply(buy('r1'), SALE_RESULT, 2);
+    tickAt(5_000);
     expect(await Promise.race([longWait, Promise.resolve('left waiting')])).toMatchObject({ kind: 'applied', result: SALE_RESULT });
   });
 
@@ -80,38 +81,25 @@ describe('a request', () => {
   });
 
   it('is answered no_majority within a second if it has not left the kiosk', async () => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { fakeEngine, start, tickAt } = makeRequests();
     const outcome = start(buy('r1'), 5_000);
-    fakeEngine.now = 899;
-    requests.tick(false, false);
-    fakeEngine.now = 900;
-    requests.tick(false, false);
+    tickAt(899, { expectsLeader: false });
+    tickAt(900, { expectsLeader: false });
     expect(await outcome).toEqual({ kind: 'no_majority' });
     expect(fakeEngine.withdrawn).toEqual(['r1']);
   });
 
   it('is answered timeout, never no_majority, once it has left the kiosk; so is every retry', async () => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { requests, start, tickAt } = makeRequests();
     const outcome = start(buy('r1'), 5_000);
     requests.onInFlight('r1');
-    fakeEngine.now = 4_999;
-    requests.tick(false, false);
-    fakeEngine.now = 5_000;
-    requests.tick(false, false);
+    tickAt(4_999, { expectsLeader: false });
+    tickAt(5_000, { expectsLeader: false });
     expect(await outcome).toEqual({ kind: 'timeout' });
     expect(requests.findIssuedSlot('r1')).toBe(7);
     const retry = start(buy('r1'), 1_000);
-    fakeEngine.now = 6_000;
-    requests.tick(false, false);
+    tickAt(6_000, { expectsLeader: false });
     expect(await retry).toEqual({ kind: 'timeout' });
-  });
-
-  it('that is made twice at once gets the same answer twice', async () => {
-    const { fakeEngine, requests, start } = makeRequests();
-    const outcomes = [start(buy('r1'), 5_000), start(buy('r1'), 5_000)];
-    fakeEngine.known.set('r1', SALE_RESULT);
-    requests.onApplied(buy('r1'), 2, false);
-    expect((await Promise.all(outcomes)).map(({ kind }) => kind)).toEqual(['applied', 'applied']);
   });
 });
 
@@ -121,72 +109,58 @@ describe('an answer', () => {
     ['an earlier run of this kiosk', { at: -1 }],
     ['an earlier slot', { issued: 6 }],
   ])('is a read of an older result if the command in the log comes from %s', async (_, overrides) => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { start, apply } = makeRequests();
     const outcome = start(buy('r1'), 5_000);
-    fakeEngine.known.set('r1', SALE_RESULT);
-    requests.onApplied({ ...buy('r1'), ...overrides }, 2, false);
+    apply({ ...buy('r1'), ...overrides }, SALE_RESULT, 2);
     expect(await outcome).toMatchObject({ kind: 'applied', own: false });
   });
 
   it('is a read of an older result if the same request was already under way', async () => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { requests, start, apply } = makeRequests();
     const outcomes = [start(buy('r1'), 5_000), start(buy('r1'), 5_000)];
-    fakeEngine.known.set('r1', SALE_RESULT);
-    requests.onApplied(buy('r1'), 2, false);
+    apply(buy('r1'), SALE_RESULT, 2);
     expect(await Promise.all(outcomes)).toMatchObject([{ own: true }, { own: false }]);
     requests.restore([buy('r2')]);
     const retry = start(buy('r2'), 5_000);
-    fakeEngine.known.set('r2', SALE_RESULT);
-    requests.onApplied(buy('r2'), 3, false);
+    apply(buy('r2'), SALE_RESULT, 3);
     expect(await retry).toMatchObject({ kind: 'applied', own: false });
   });
 });
 
 describe('a membership change', () => {
   it('is answered once it is in force', async () => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { requests, start, apply } = makeRequests();
     const outcome = start(addKiosk('c1', 4), 30_000);
-    fakeEngine.known.set('c1', { ok: true, op: 'change', slot: 9 });
-    requests.onApplied(addKiosk('c1', 4), 9, true);
-    const onResponse = vi.fn();
-    void outcome.then(onResponse);
-    await Promise.resolve();
-    expect(onResponse).not.toHaveBeenCalled();
+    apply(addKiosk('c1', 4), { ok: true, op: 'change', slot: 9 }, 9, { isConfiguration: true });
+    expect(await isPending(outcome)).toBe(true);
     expect(requests.findChosenSlot(addKiosk('c1', 4))).toBe(9);
     requests.onMembershipStatus(false, 1);
-    await Promise.resolve();
-    expect(onResponse).not.toHaveBeenCalled();
+    expect(await isPending(outcome)).toBe(true);
     requests.onMembershipStatus(true, 1);
     expect(await outcome).toMatchObject({ kind: 'applied', slot: 9 });
   });
 
   it('that adds a kiosk continues after its client stopped waiting, until it is withdrawn', async () => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { fakeEngine, requests, start, tickAt, apply } = makeRequests();
     const first = start(addKiosk('c1', 4), 1_000);
     requests.onInFlight('c1');
-    fakeEngine.now = 1_000;
-    requests.tick(true, false);
+    tickAt(1_000);
     expect(await first).toEqual({ kind: 'timeout' });
     expect(fakeEngine.withdrawn).toEqual([]);
     const second = start(addKiosk('c2', 4), 60_000);
     const withdrawnResult: CommandResult = { ok: false, op: 'change', reason: 'withdrawn', ...messageFields('withdrawn') };
-    fakeEngine.known.set('c2', withdrawnResult);
-    requests.onApplied(addKiosk('c2', 4), 12, false);
+    apply(addKiosk('c2', 4), withdrawnResult, 12);
     expect(await second).toEqual({ kind: 'applied', result: withdrawnResult, slot: 12, own: true });
     expect(fakeEngine.withdrawn).toEqual([]);
   });
 
   it('of the leader is answered once the new one leads', async () => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { requests, start, apply } = makeRequests();
     const command: Command = { ...addKiosk('c1', 4), op: 'change', change: { kind: 'leader', kiosk: 4 } };
     const outcome = start(command, 30_000);
-    fakeEngine.known.set('c1', { ok: true, op: 'change', slot: 9 });
-    requests.onApplied(command, 9, false);
+    apply(command, { ok: true, op: 'change', slot: 9 }, 9);
     requests.onMembershipStatus(true, 3);
-    const onResponse = vi.fn();
-    void outcome.then(onResponse);
-    await Promise.resolve();
-    expect(onResponse).not.toHaveBeenCalled();
+    expect(await isPending(outcome)).toBe(true);
     requests.onMembershipStatus(false, 4);
     expect(await outcome).toMatchObject({ kind: 'applied', slot: 9 });
   });
@@ -194,48 +168,39 @@ describe('a membership change', () => {
 
 describe('a change that is chosen and not yet in force', () => {
   it('is not answered earlier if it is requested again', async () => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { requests, start, apply } = makeRequests();
     const outcomes = [start(addKiosk('c1', 4), 30_000)];
-    fakeEngine.known.set('c1', { ok: true, op: 'change', slot: 9 });
-    requests.onApplied(addKiosk('c1', 4), 9, true);
+    apply(addKiosk('c1', 4), { ok: true, op: 'change', slot: 9 }, 9, { isConfiguration: true });
     outcomes.push(start(addKiosk('c1', 4), 30_000));
     // The leader sees that the change has already been made, and logs the repeated request with the outcome `already`.
     requests.onApplied({ ...addKiosk('c1', 4), outcome: 'already' }, 11, false);
-    const answeredIndexes: number[] = [];
-    for (const [index, outcome] of outcomes.entries()) void outcome.then(() => answeredIndexes.push(index));
-    await Promise.resolve();
     requests.onMembershipStatus(false, 1);
-    await Promise.resolve();
-    expect(answeredIndexes).toEqual([]);
+    expect(await Promise.all(outcomes.map(isPending))).toEqual([true, true]);
     requests.onMembershipStatus(true, 1);
     expect(await Promise.all(outcomes)).toMatchObject([{ slot: 9 }, { slot: 9 }]);
   });
 
   it.each(['first try', 'retry'])('is answered timeout, never no_majority: %s', async (when) => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { fakeEngine, requests, start, tickAt, apply } = makeRequests();
     const command: Command = { ...addKiosk('c1', 4), op: 'change', change: { kind: 'leader', kiosk: 4 } };
     const knownResult: CommandResult = { ok: true, op: 'change', slot: 9 };
     if (when === 'retry') fakeEngine.known.set('c1', knownResult);
     const outcome = start(command, 3_000);
     if (when === 'first try') {
       requests.onInFlight('c1');
-      fakeEngine.known.set('c1', knownResult);
-      requests.onApplied(command, 9, false);
+      apply(command, knownResult, 9);
     }
-    fakeEngine.now = 2_999;
-    requests.tick(false, false);
-    fakeEngine.now = 3_000;
-    requests.tick(false, false);
+    tickAt(2_999, { expectsLeader: false });
+    tickAt(3_000, { expectsLeader: false });
     expect(await outcome).toEqual({ kind: 'timeout' });
   });
 
   it('is answered timeout, never faulty, if the disk fails', async () => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { requests, start, apply } = makeRequests();
     const command = addKiosk('c1', 5);
     const outcome = start(command, 3_000);
     requests.onInFlight('c1');
-    fakeEngine.known.set('c1', { ok: true, op: 'change', slot: 9 });
-    requests.onApplied(command, 9, true);
+    apply(command, { ok: true, op: 'change', slot: 9 }, 9, { isConfiguration: true });
     requests.fail();
     expect(await outcome).toEqual({ kind: 'timeout' });
   });
@@ -245,42 +210,37 @@ describe('a cancel', () => {
   const cancel: Command = { op: 'cancel', requestId: 'x1', kiosk: 1, clerk: 'ann', issued: 0, at: 0, target: 'r1' };
 
   it('continues without a leader, and is answered timeout', async () => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { fakeEngine, start, tickAt } = makeRequests();
     const outcome = start(cancel, 5_000);
-    fakeEngine.now = 4_000;
-    requests.tick(false, false);
-    fakeEngine.now = 5_000;
-    requests.tick(false, false);
+    tickAt(4_000, { expectsLeader: false });
+    tickAt(5_000, { expectsLeader: false });
     expect(await outcome).toEqual({ kind: 'timeout' });
     expect(fakeEngine.withdrawn).toEqual([]);
   });
 
   it('also answers the buy, whose tickets cannot be printed meanwhile', async () => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { fakeEngine, requests, start, apply } = makeRequests();
     const buyOutcome = start(buy('r1'), 60_000);
     const cancelOutcome = start(cancel, 60_000);
     expect(requests.isBeingCancelled('r1')).toBe(true);
     const refusal: CommandResult = { ok: false, op: 'buy', reason: 'cancelled', ...messageFields('cancelled', 'r1') };
     fakeEngine.known.set('r1', refusal);
-    fakeEngine.known.set('x1', { ok: true, op: 'cancel', target: 'r1', sale: null, items: [], slot: 3 });
-    requests.onApplied(cancel, 3, false);
+    apply(cancel, { ok: true, op: 'cancel', target: 'r1', sale: null, items: [], slot: 3 }, 3);
     expect(await buyOutcome).toMatchObject({ kind: 'applied', result: refusal });
     expect(await cancelOutcome).toMatchObject({ kind: 'applied', slot: 3 });
     expect(requests.isBeingCancelled('r1')).toBe(false);
   });
 
   it('prevents printing until the log has it, also after a timeout and a restart', async () => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { requests, start, tickAt, apply } = makeRequests();
     const outcome = start(cancel, 1_000);
-    fakeEngine.now = 1_000;
-    requests.tick(true, false);
+    tickAt(1_000);
     expect(await outcome).toEqual({ kind: 'timeout' });
     expect(requests.isBeingCancelled('r1')).toBe(true);
     const restarted = makeRequests().requests;
     restarted.restore([cancel]);
     expect(restarted.isBeingCancelled('r1')).toBe(true);
-    fakeEngine.known.set('x1', { ok: true, op: 'cancel', target: 'r1', sale: null, items: [], slot: 3 });
-    requests.onApplied(cancel, 3, false);
+    apply(cancel, { ok: true, op: 'cancel', target: 'r1', sale: null, items: [], slot: 3 }, 3);
     expect(requests.isBeingCancelled('r1')).toBe(false);
   });
 
@@ -298,13 +258,15 @@ describe('a cancel', () => {
   });
 
   it.each(['id_reused', 'expired'] as const)('that is refused as %s says nothing about its buy', async (reason) => {
-    const { fakeEngine, requests, start } = makeRequests();
+    const { requests, start, tickAt, apply } = makeRequests();
     const buyOutcome = start(buy('r1'), 5_000);
     requests.onInFlight('r1');
-    fakeEngine.known.set('x1', { ok: false, op: 'cancel', reason, ...messageFields('expired', 'cancelled') });
-    requests.onApplied({ op: 'cancel', requestId: 'x1', kiosk: 2, clerk: 'ann', issued: 0, at: 0, target: 'r1' }, 3, false);
-    fakeEngine.now = 5_000;
-    requests.tick(true, false);
+    apply(
+      { op: 'cancel', requestId: 'x1', kiosk: 2, clerk: 'ann', issued: 0, at: 0, target: 'r1' },
+      { ok: false, op: 'cancel', reason, ...messageFields('expired', 'cancelled') },
+      3,
+    );
+    tickAt(5_000);
     expect(await buyOutcome).toEqual({ kind: 'timeout' });
   });
 });

@@ -53,7 +53,7 @@ describe('a majority', () => {
 });
 
 describe('a voter', () => {
-  it('is one incarnation of a kiosk, also when the cache has another', () => {
+  it('is one incarnation of one kiosk', () => {
     const keys = [1, 2, 1, 2].map((kiosk) => voterKey(member(kiosk, 'twin00000')));
     expect(new Set(keys).size).toBe(2);
     expect(keys[2]).toBe(keys[0]);
@@ -88,7 +88,7 @@ describe('a state hash that differs from that of a peer', () => {
   it('blocks a kiosk after a few rounds, unless that peer has gone by then', () => {
     const [self, peer] = [member(1), member(2)] as const;
     const core = { voters: [self, peer], rules: { quorum: isMajority }, config: { self }, now: 1_000 };
-    const election = { setHash: () => {}, hash: { slot: 64, hash: 'mine' } };
+    const election = { hash: { slot: 64, hash: 'mine' } };
     for (const disconnects of [true, false]) {
       core.now = 1_000;
       const check = new DivergenceCheck(core as unknown as Core, election as unknown as Election);

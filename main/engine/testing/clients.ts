@@ -20,5 +20,15 @@ export function makeRequests({ soldOffline = false } = {}) {
   );
   const start = (command: Command, timeoutMs: number) =>
     new Promise<Outcome>((resolve) => requests.start({ type: 'request', handle: resolvers.push(resolve) - 1, command, timeoutMs }));
-  return { fakeEngine, requests, start };
+  /** Advances the clock to `now`, and lets the requests time out. */
+  const tickAt = (now: number, { expectsLeader = true } = {}) => {
+    fakeEngine.now = now;
+    requests.tick(expectsLeader, false);
+  };
+  /** Applies a command in a slot, where it gets this result. */
+  const apply = (command: Command, result: CommandResult, slot: number, { isConfiguration = false } = {}) => {
+    fakeEngine.known.set(command.requestId, result);
+    requests.onApplied(command, slot, isConfiguration);
+  };
+  return { fakeEngine, requests, start, tickAt, apply };
 }

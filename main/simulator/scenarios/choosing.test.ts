@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ALPHA } from '../../paxos';
 import { NO_FAULTS } from '../faults';
-import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS } from './harness';
+import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS)('choosing values, seed %i', (seed) => {
   it('S1: a new leader that is behind learns the chosen slots before it proposes', () => {
@@ -25,7 +25,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     awaitConvergence(site);
     const addRequest = site.changeMembership(1, 'add', 5);
     // The change is chosen but not yet in force when kiosks 3 and 5 fail.
-    expect(site.runUntil(() => site.checker.members.length === 5, 10_000)).toBe(true);
+    waitUntil(site, () => site.checker.members.length === 5, 10_000);
     site.isolate(3);
     site.isolate(5);
     const sale = site.buy(1, 1);
@@ -52,7 +52,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
       return site.buy((index % 3) + 1, 1);
     });
     for (const sale of sales) awaitResult(site, sale, 30_000);
-    expect(site.runUntil(() => site.checker.members.length === 5, 20_000)).toBe(true);
+    waitUntil(site, () => site.checker.members.length === 5, 20_000);
     awaitConvergence(site, 20_000);
     expect(site.soldCount(5)).toBe(1_000);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS } from './harness';
+import { awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS)('clients, seed %i', (seed) => {
   it('S18: a request is sold once, at whichever kiosk the clerk repeats it', () => {
@@ -51,14 +51,14 @@ describe.each(SEEDS)('clients, seed %i', (seed) => {
     const leader = site.leader()!;
     awaitResult(site, site.buy(leader, 1));
     const read = site.read(leader);
-    expect(site.runUntil(() => read.confirmed, 1_000)).toBe(true);
+    waitUntil(site, () => read.confirmed, 1_000);
     site.pause(leader, 10_000);
     const other = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
     awaitResult(site, site.buy(other, 1));
     const staleRead = site.read(leader);
     site.run(10_000);
     // The old leader runs again. The checker has compared every confirmed read with all sales answered before it.
-    expect(site.runUntil(() => staleRead.confirmed, 5_000)).toBe(true);
+    waitUntil(site, () => staleRead.confirmed, 5_000);
     awaitConvergence(site);
   });
 });

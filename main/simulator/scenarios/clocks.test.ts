@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { EPOCH_MS } from '../kiosk';
-import { awaitConvergence, awaitResult, execute, openSite, SEEDS } from './harness';
+import { awaitConvergence, awaitResult, execute, openSite, SEEDS, waitUntil } from './harness';
 
 const HOUR_MS = 60 * 60 * 1_000;
 
@@ -27,7 +27,7 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
     const salesEnd = new Date(EPOCH_MS + 5 * HOUR_MS).toISOString();
     execute(site, 1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } });
     site.kiosk(skewedKiosk).wallClockErrorMs = hours * HOUR_MS;
-    expect(site.runUntil(() => site.leader() !== null && site.leader() !== skewedKiosk, 10_000)).toBe(true);
+    waitUntil(site, () => site.leader() !== null && site.leader() !== skewedKiosk, 10_000);
     const result = awaitResult(site, site.buy(skewedKiosk, 1));
     expect(result).toMatchObject({ ok: true });
     awaitConvergence(site);
@@ -43,7 +43,7 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
     site.run(10_000);
     expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: true });
     const isClosed = (kiosk: number) => !site.kiosk(kiosk).tickets.events()[0]!.open;
-    expect(site.runUntil(() => [1, 2, 3].every(isClosed), 20_000)).toBe(true);
+    waitUntil(site, () => [1, 2, 3].every(isClosed), 20_000);
     expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: false, reason: 'closed' });
   });
 });

@@ -14,13 +14,13 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     for (const kiosk of restarted) site.crash(kiosk);
     site.loseRecords(follower, 14);
     for (const kiosk of restarted) site.start(kiosk);
-    expect(site.runUntil(() => site.kiosk(follower).stopped !== null, 3_000)).toBe(true);
+    waitUntil(site, () => site.kiosk(follower).stopped !== null, 3_000);
     expect(site.kiosk(follower).stopped).toMatch(/the disk has lost data, so this kiosk must not vote/);
     site.wipe(follower, true);
     site.start(follower);
     awaitResult(site, site.buy(leader, 1));
     expect(awaitResult(site, site.changeMembership(leader, 'readmit', follower))).toMatchObject({ ok: true });
-    expect(site.runUntil(() => site.view(follower).role !== 'learner', 5_000)).toBe(true);
+    waitUntil(site, () => site.view(follower).role !== 'learner', 5_000);
     awaitConvergence(site);
   });
 
@@ -31,11 +31,11 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     site.crash(victim);
     site.wipe(victim, true);
     site.start(victim);
-    expect(site.runUntil(() => site.view(victim).lostData, 5_000)).toBe(true);
+    waitUntil(site, () => site.view(victim).lostData, 5_000);
     // The wiped kiosk can't be added as a new member. It has to be readmitted.
     expect(awaitResult(site, site.changeMembership(leader, 'add', victim))).toMatchObject({ ok: false, reason: 'not_allowed' });
     expect(awaitResult(site, site.changeMembership(victim, 'readmit', victim))).toMatchObject({ ok: true });
-    expect(site.runUntil(() => site.view(leader).inForce && !site.view(victim).lostData, 10_000)).toBe(true);
+    waitUntil(site, () => site.view(leader).inForce && !site.view(victim).lostData, 10_000);
     expect(site.checker.members).toHaveLength(3);
     // The readmitted kiosk's vote counts, so the site sells without the other kiosk.
     site.crash(other);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS } from './harness';
+import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS)('leading, seed %i', (seed) => {
   it('change leader hands over without a pause: with a sale every 10 ms at each kiosk, none waits', () => {
@@ -20,7 +20,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
           expect(sale.done() || site.now - sale.at < 100, `a sale has waited for ${site.now - sale.at} ms`).toBe(true);
       }
       expect(awaitResult(site, change)).toMatchObject({ ok: true });
-      expect(site.runUntil(() => site.leader() === successor, 1_000)).toBe(true);
+      waitUntil(site, () => site.leader() === successor, 1_000);
     }
     awaitConvergence(site);
     expect(awaitResult(site, site.changeMembership(1, 'leader', 9))).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
@@ -59,7 +59,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
       site.buy([1, 2, 3].find((kiosk) => kiosk !== slowKiosk) ?? 1, 1);
       site.run(100);
     }
-    expect(site.runUntil(() => site.leader() !== null && site.leader() !== slowKiosk, 5_000)).toBe(true);
+    waitUntil(site, () => site.leader() !== null && site.leader() !== slowKiosk, 5_000);
     const newLeader = site.leader()!;
     for (let sale = 0; sale < 5; sale += 1) expect(awaitResult(site, site.buy(newLeader, 1), 1_000)).toMatchObject({ ok: true });
     site.run(3_000);
@@ -79,14 +79,14 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     }
     expect(awaitResult(site, removal)).toMatchObject({ ok: true });
     expect(longestWaitMs).toBeLessThan(400);
-    expect(site.runUntil(() => site.view(leader).role === 'removed', 5_000)).toBe(true);
+    waitUntil(site, () => site.view(leader).role === 'removed', 5_000);
     expect(site.view(leader).removedFrom).toBe(site.view(follower).inForceFrom);
   });
 
   it('change address moves a member, and its vote still counts', () => {
     const site = openSite(seed);
     expect(awaitResult(site, site.move(1, 2, 7_555))).toMatchObject({ ok: true });
-    expect(site.runUntil(() => site.view(1).inForce, 10_000)).toBe(true);
+    waitUntil(site, () => site.view(1).inForce, 10_000);
     expect(site.view(3).members.find(({ kiosk }) => kiosk === 2)?.port).toBe(7_555);
     site.crash(site.leader() === 1 ? 3 : 1);
     expect(awaitResult(site, site.buy(2, 1))).toMatchObject({ ok: true });
@@ -117,7 +117,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     expect(site.leader()).toBe(firstLeader);
     if (firstLeader !== 4) {
       site.crash(firstLeader);
-      expect(site.runUntil(() => site.leader() !== null && site.leader() !== firstLeader, 5_000)).toBe(true);
+      waitUntil(site, () => site.leader() !== null && site.leader() !== firstLeader, 5_000);
       expect(site.leader()).toBe(4);
     }
   });
@@ -128,8 +128,8 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     expect(mixedSite.kiosk(1).tickets.commandsVersion).toBe(1);
     const site = openSite(seed, { kiosks: 4, supports: new Map([1, 2, 3].map((id) => [id, 2])) });
     awaitResult(site, site.buy(1, 1));
-    expect(site.runUntil(() => site.kiosk(1).tickets.commandsVersion === 2, 5_000)).toBe(true);
-    expect(site.runUntil(() => site.kiosk(4).stopped !== null, 5_000)).toBe(true);
+    waitUntil(site, () => site.kiosk(1).tickets.commandsVersion === 2, 5_000);
+    waitUntil(site, () => site.kiosk(4).stopped !== null, 5_000);
     expect(site.kiosk(4).stopped).toBe('update this kiosk');
     awaitResult(site, site.buy(2, 1));
   });

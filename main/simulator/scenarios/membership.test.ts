@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type ClientRequest, Site } from '../site';
-import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS } from './harness';
+import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
   it('S14: nobody votes before all initial members have signed the same list', () => {
@@ -68,11 +68,11 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     awaitResult(site, site.buy(4, 1));
     for (const kiosk of [1, 2, 4]) {
       expect(awaitResult(site, site.changeMembership(3, 'remove', kiosk))).toMatchObject({ ok: true });
-      expect(site.runUntil(() => site.view(3).inForce && site.view(3).canPropose, 10_000)).toBe(true);
+      waitUntil(site, () => site.view(3).inForce && site.view(3).canPropose, 10_000);
       awaitResult(site, site.buy(3, 1));
     }
     expect(awaitResult(site, site.changeMembership(3, 'remove', 5))).toMatchObject({ ok: true });
-    expect(site.runUntil(() => site.view(3).inForce, 10_000)).toBe(true);
+    waitUntil(site, () => site.view(3).inForce, 10_000);
     for (const kiosk of [1, 2, 4, 5]) site.crash(kiosk);
     site.crash(3);
     site.start(3);
@@ -112,13 +112,11 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     const site = openSite(seed, { initialMembers: 1, kiosks: 5, capacity: 100_000, snapshotEvery: 40, keptSlots: 5 });
     const sales: ClientRequest[] = [];
     const sellDuring = (change: ClientRequest) => {
-      const sell = () => sales.push(site.buy(((sales.length * 7) % 3) + 3, 1));
-      expect(
-        site.runUntil(() => {
-          sell();
-          return change.result !== null && site.view(3).inForce;
-        }, 30_000),
-      ).toBe(true);
+      const sellAndCheck = () => {
+        sales.push(site.buy(((sales.length * 7) % 3) + 3, 1));
+        return change.result !== null && site.view(3).inForce;
+      };
+      waitUntil(site, sellAndCheck, 30_000);
       expect(change.result).toMatchObject({ ok: true });
     };
     awaitResult(site, site.buy(1, 1));
@@ -139,9 +137,9 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     const [leader, offlineKiosk, follower] = leaderFirst(site);
     site.crash(offlineKiosk);
     awaitResult(site, site.changeMembership(follower, 'remove', offlineKiosk));
-    expect(site.runUntil(() => site.view(follower).inForce, 10_000)).toBe(true);
+    waitUntil(site, () => site.view(follower).inForce, 10_000);
     site.start(offlineKiosk);
-    expect(site.runUntil(() => site.view(offlineKiosk).role === 'removed', 5_000)).toBe(true);
+    waitUntil(site, () => site.view(offlineKiosk).role === 'removed', 5_000);
     expect(site.leader()).toBe(leader);
   });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Site } from '../site';
-import { awaitResult, openSite, SEEDS } from './harness';
+import { awaitResult, openSite, SEEDS, waitUntil } from './harness';
 
 /** Runs the site for ten seconds, and returns the number of messages sent. */
 function countMessages(site: Site): number {
@@ -42,7 +42,7 @@ describe.each(SEEDS)('a site that nobody has used for a minute, seed %i', (seed)
       if (hasActivity) site.kiosk(other).input({ type: 'activity' });
       site.run(100);
       site.pause(leader, 30_000);
-      expect(site.runUntil(() => ![null, leader].includes(site.view(other).leader), hasActivity ? 700 : 3_000)).toBe(true);
+      waitUntil(site, () => ![null, leader].includes(site.view(other).leader), hasActivity ? 700 : 3_000);
     }
   });
 });

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { commandsIn } from '../../log/values';
 import { checkIdle } from '../idle';
 import type { Site } from '../site';
-import { awaitResult, SEEDS } from './harness';
-import { addStolenKiosk, delayOwnAddition, listMembers, openCurrentSite, waitUntil } from './roster';
+import { awaitResult, SEEDS, waitUntil } from './harness';
+import { addStolenKiosk, delayOwnAddition, listMembers, openCurrentSite } from './roster';
 
 /** Starts recording the `change` and `stolen` commands that reach the log, and returns the growing list. Each item is "clerk op". */
 function recordCommands(site: Site): readonly string[] {

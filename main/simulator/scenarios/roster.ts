@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { COMMANDS_VERSION } from '../../../shared/constants';
 import type { Site, SiteOptions } from '../site';
-import { awaitResult, openSite } from './harness';
+import { awaitResult, openSite, waitUntil } from './harness';
 
 /** Opens a site whose log allows `enrol` and `stolen`. */
 export function openCurrentSite(seed: number, options: Partial<SiteOptions> = {}): Site {
@@ -9,10 +9,6 @@ export function openCurrentSite(seed: number, options: Partial<SiteOptions> = {}
   const site = openSite(seed, { supports, ...options });
   waitUntil(site, () => [...site.kiosks.values()].every(({ tickets }) => tickets.commandsVersion === COMMANDS_VERSION));
   return site;
-}
-
-export function waitUntil(site: Site, condition: () => boolean, withinMs = 20_000): void {
-  expect(site.runUntil(condition, withinMs), String(condition)).toBe(true);
 }
 
 export function listMembers(site: Site): readonly number[] {

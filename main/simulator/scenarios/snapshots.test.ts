@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
+import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS, waitUntil } from './harness';
 
 const FREQUENT_SNAPSHOTS = { snapshotEvery: 10, keptSlots: 2 };
 
@@ -27,7 +27,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
       // After the restart, the checker verifies that the kiosk has kept its promise and that its state matches the log.
       site.crash(3);
       site.start(3);
-      expect(awaitResult(site, site.buy(3, 1, `after ${moment}`.replace(' ', '-')))).toMatchObject({ ok: true });
+      expect(awaitResult(site, site.buy(3, 1, `after-${moment}`))).toMatchObject({ ok: true });
       awaitConvergence(site);
     }
   });
@@ -84,7 +84,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
     addKiosks(site, 1, [4, 5]);
     for (const kiosk of [1, 2]) {
       expect(awaitResult(site, site.changeMembership(3, 'remove', kiosk), 30_000)).toMatchObject({ ok: true });
-      expect(site.runUntil(() => site.view(3).inForce, 10_000)).toBe(true);
+      waitUntil(site, () => site.view(3).inForce, 10_000);
     }
     expect([3, 4, 5].filter((kiosk) => site.kiosk(kiosk).disk.firstSlot === 1).length).toBeGreaterThanOrEqual(2);
     awaitResult(site, site.buy(4, 1));

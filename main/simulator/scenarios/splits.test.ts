@@ -67,7 +67,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
       site.cut(a, leader);
       for (const b of rest) if (a < b) site.cut(a, b);
     }
-    expect(site.runUntil(() => site.view(hub).role === 'leader', 6_000)).toBe(true);
+    waitUntil(site, () => site.view(hub).role === 'leader', 6_000);
     for (const kiosk of [hub, leader, ...rest]) expect(awaitResult(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
   });
 
@@ -79,7 +79,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
     site.heal();
     site.isolate(leader);
     for (const a of rest) for (const b of rest) if (a < b) site.cut(a, b);
-    expect(site.runUntil(() => site.view(hub).role === 'leader', 8_000)).toBe(true);
+    waitUntil(site, () => site.view(hub).role === 'leader', 8_000);
     expect(awaitResult(site, site.buy(rest[0]!, 1))).toMatchObject({ ok: true });
     expect(site.soldCount(hub)).toBe(6);
   });
@@ -93,7 +93,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
     expect(site.view(middle).ballot.round - round).toBeLessThanOrEqual(1);
     for (const kiosk of [leader, middle, far]) expect(awaitResult(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
     const read = site.read(far);
-    expect(site.runUntil(() => read.confirmed, 3_000)).toBe(true);
+    waitUntil(site, () => read.confirmed, 3_000);
   });
 
   it('S28: in a chain of five there is at most one change of leader, and every kiosk near a majority sells', () => {
@@ -121,7 +121,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
     for (const kiosk of [1, 2, 3, 4, 5]) expect(awaitResult(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
     for (const kiosk of [1, 2, 3, 4, 5]) {
       const read = site.read(kiosk);
-      expect(site.runUntil(() => read.confirmed, 3_000)).toBe(true);
+      waitUntil(site, () => read.confirmed, 3_000);
     }
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, sell } from './harness';
+import { awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, sell, waitUntil } from './harness';
 
 describe.each(SEEDS)('undoing, seed %i', (seed) => {
   it('S22: a sale cancelled during a partition stays cancelled after it heals, and its tickets go to someone else', () => {
@@ -34,7 +34,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     site.start(kiosk);
     expect(site.view(kiosk).pending.map(({ requestId }) => requestId)).toContain('given-up');
     site.heal();
-    expect(site.runUntil(() => site.view(kiosk).pending.every(({ requestId }) => requestId !== 'given-up'), 5_000)).toBe(true);
+    waitUntil(site, () => site.view(kiosk).pending.every(({ requestId }) => requestId !== 'given-up'), 5_000);
     expect(awaitResult(site, site.retry(otherFollower, unknownSale))).toMatchObject({ ok: false, reason: 'cancelled' });
     awaitConvergence(site);
     expect(site.soldCount(otherFollower)).toBe(0);
