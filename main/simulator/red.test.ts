@@ -48,11 +48,13 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets its promises on restart',
+    firstSeed: 2,
     variant: { restored: (records) => records.filter(({ t }) => t !== 'promise') },
     caughtBy: /promise never falls|ballot reuse/,
   },
   {
     name: 'forgets what it accepted on restart',
+    firstSeed: 2,
     variant: {
       restored: (records) =>
         records.map((record): JournalRecord => (record.t === 'accept' ? { t: 'promise', ballot: record.ballot } : record)),
@@ -60,7 +62,12 @@ const RED_VARIANTS: readonly RedVariant[] = [
     // The peers remember this kiosk's votes, so they often detect the loss (as `amnesia`) before any harm is done.
     caughtBy: new RegExp(`${DISAGREEMENT.source}|amnesia`),
   },
-  { name: 'does not re-propose what it finds (S2)', rules: { valueToRepropose: (_adopted, noOp) => noOp }, caughtBy: DISAGREEMENT },
+  {
+    name: 'does not re-propose what it finds (S2)',
+    firstSeed: 2,
+    rules: { valueToRepropose: (_adopted, noOp) => noOp },
+    caughtBy: DISAGREEMENT,
+  },
   {
     name: 'lets the old members decide after an addition (S3)',
     firstSeed: 7,
@@ -77,6 +84,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'counts promises that leave out chosen slots (S1)',
+    firstSeed: 2,
     rules: { promiseCounts: (promise) => promise.complete },
     caughtBy: DISAGREEMENT,
   },
@@ -89,6 +97,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'reuses a ballot after a restart (S8)',
+    firstSeed: 2,
     rules: { nextRound: (highest) => Math.max(1, highest) },
     caughtBy: /ballot reuse|two values in ballot|after it promised|would change its value|one value per slot|promise never falls/,
   },
@@ -100,6 +109,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: "counts a leader's own vote before it is durable",
+    firstSeed: 3,
     rules: { ownVoteCounts: () => true },
     caughtBy: /quorum:|founding:|durable first|one value/,
   },
@@ -162,7 +172,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
     rules: { mayInstall: () => true },
     caughtBy: new RegExp(`${DISAGREEMENT.source}|durable first|is not held|promise never falls|called chosen`),
   },
-  { name: 'says "nothing was sold" for a request in flight', rules: { mayRefuse: () => true }, caughtBy: /nothing was done/ },
+  { name: 'says "nothing was sold" for a request in flight', firstSeed: 2, rules: { mayRefuse: () => true }, caughtBy: /nothing was done/ },
   {
     name: 'treats a failed write as durable (S12)',
     firstSeed: 7,
