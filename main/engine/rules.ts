@@ -4,11 +4,11 @@ import { type Lsn, RULES, type Rules } from '../paxos';
 
 /** The engine's safety-critical decisions. Mutation tests break one rule at a time, and check that the error is detected. */
 export interface EngineRules extends Rules {
-  /** Whether a message may be sent. It may once the journal records that it depends on, up to `after`, are durable. */
+  /** Whether a message may be sent: only once the journal records that it depends on, up to `after`, are durable. */
   maySend(after: Lsn, durable: Lsn): boolean;
   /** Whether the application may be restored from another kiosk's snapshot: only once that snapshot is on disk. */
   mayInstall(saved: boolean): boolean;
-  /** Whether a response may be sent. It may once the ledger records that it reveals, up to `after`, are durable. */
+  /** Whether a response may be sent: only once the ledger records that it reveals, up to `after`, are durable. */
   mayRespond(after: number, durable: number): boolean;
   /** Whether a closed reserve may be given back: only once the whole ledger is durable (Barbará and Garcia-Molina, 1992). */
   maySettle(written: number, durable: number): boolean;

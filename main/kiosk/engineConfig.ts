@@ -14,6 +14,7 @@ import { BATCHES_IN_FLIGHT, KEPT_SLOTS, SNAPSHOT_COMMANDS, SNAPSHOT_SLOTS } from
 const ROUNDS_PER_PROCESS = 2 ** 32;
 const FIRST_ROUND_MAX = 2 ** 20;
 
+/** Returns the configuration of a real kiosk's engine, with the real clock and random numbers. */
 export function createEngineConfig(files: SiteFiles, self: KioskSpec, { incarnation, rejoins }: Store, dataFolder: string): EngineConfig {
   const { site } = files;
   const { id: kiosk, name, host, port, priority } = self;

@@ -210,8 +210,8 @@ class Kiosk implements DriverListener {
   }
 
   /** Sets the function that is called when an action of the clerk at this kiosk's window moves cash. */
-  setCashHandler(onCash: () => void): void {
-    this.service.onCash = onCash;
+  setDrawerHandler(openDrawer: () => void): void {
+    this.service.openDrawer = openDrawer;
   }
 
   /** Records the printer that is selected in the window, along with its state, and tells the other kiosks. */

@@ -60,7 +60,7 @@ export class Requests implements KioskService {
   readonly inviter: Inviter;
   readonly metrics = new MetricsCollector(Date.now());
   /** Opens the cash drawer. It does nothing if the kiosk runs without a window. */
-  onCash = () => {};
+  openDrawer = () => {};
   private readonly submitter: Submitter;
   private readonly membership: MembershipHandler;
 
@@ -89,7 +89,7 @@ export class Requests implements KioskService {
     });
     const isOwnSale = (sale: string) => this.sale(sale)?.kiosk === this.deps.self.id;
     if (performance.now() < drawerDeadline && this.session.clerk?.id === clerk && movesCash(request, response, this.currency, isOwnSale))
-      this.onCash();
+      this.openDrawer();
     if (clerk === OPERATOR) this.session.onResponse(response);
     // The page draws a sale from its response, and a new view would only delay that.
     this.deps.feed.changedUrgently(response.ok && op === 'buy' ? FOLLOW_UP_VIEW_MS : 0);

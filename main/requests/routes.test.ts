@@ -203,7 +203,7 @@ it('the next clerk takes over the cart, but not the last sale', async () => {
   const session = { ...signedIn('sell') };
   const router = routerFor(session);
   const till = { ...EMPTY_TILL, cart: [{ event: 'match', category: 'adult', n: 1, price: 0 }], last: '2.1' };
-  await router('keepTill', till);
+  await router('saveTill', till);
   expect(await router('till', undefined)).toMatchObject({ value: till });
   session.clerk = { ...session.clerk!, id: 'bob' };
   expect(await router('till', undefined)).toMatchObject({ value: { ...till, last: null } });

@@ -54,7 +54,7 @@ export interface Desktop {
   openPath(file: string): Promise<string>;
 }
 
-/** What the routes need in order to end this kiosk's part in its site. */
+/** What the routes need in order to restart this kiosk, or to take it out of its site. */
 export interface Machine {
   /** False if the command line names the kiosk. Such a kiosk has no first screen, and so can't leave its site. */
   readonly isInstalled: boolean;
@@ -135,7 +135,7 @@ export function createStartupRoutes(
       noArgument,
       (): Till => (savedTill.clerk === session.clerk?.id ? savedTill.till : { ...savedTill.till, pending: null, last: null }),
     ),
-    keepTill: route(['sell'], tillSchema, (till) => {
+    saveTill: route(['sell'], tillSchema, (till) => {
       savedTill = { till, clerk: session.clerk!.id };
     }),
   } satisfies RouteTable;
@@ -176,7 +176,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     if (report.clerk !== session.clerk?.id) return null;
     return report.closed === null ? toBlindReport(report) : report;
   };
-  /** The paper shows exactly what the screen shows to this clerk, so a blind count stays blind. */
+  /** Queues a shift's report for printing. It has the same figures as this clerk's screen, so a blind count stays blind. */
   const printShiftReport = async (number: number) => {
     const clerk = currentClerkId();
     const report = await findShiftReport(number);
@@ -269,7 +269,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       if (!(await findCalendars()).some(({ path }) => path === file)) throw appError('calendar_not_read', file);
       return (await withTimeout(readCalendarFile(file), CALENDAR_TIMEOUT_MS, file)).toString('base64');
     }),
-    /** Sets this kiosk's data aside and restarts it, as `--rejoin` does. */
+    /** Quarantines this kiosk's data and restarts it, as `--rejoin` does. */
     rejoin: managerRoute('clerk', approvedSchema, rejoin, { isRepair: () => true }),
     leaveSite: managerRoute('clerk', approvedSchema.extend({ erase: z.boolean() }), ({ erase }) => machine.leaveSite({ erase }), {
       isRepair: ({ erase }) => !erase,
@@ -373,7 +373,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     chooseBackupTarget: managerRoute(['kiosks'], approvedSchema.extend({ target: backupTargetSchema }), ({ target }) =>
       kiosk.backups.choose(target),
     ),
-    /** Begins a backup. The view tells how it ends. */
+    /** Starts a backup. Its outcome appears in the view. */
     backUpNow: route(['kiosks'], noArgument, () => void kiosk.backups.backUp()),
     recoverySheet: managerRoute(['clerks'], approvedSchema, () => kiosk.recoverySheet),
     printRecoverySheet: managerRoute(['clerks'], approvedSchema, () => {
@@ -405,7 +405,7 @@ export function createReceiptPrinterRoutes(drivers: Drivers, changeAccess: Acces
       ({ name, ...form }) => drivers.receipt.spooler.save(name, form),
     ),
     removeReceiptPrinter: route(changeAccess, receiptPrinterNameSchema, (name) => drivers.receipt.spooler.remove(name)),
-    /** Prints a test page, and returns the proof that the printer gives. */
+    /** Prints a test page, and returns how the printer has confirmed it (see `Proof`). */
     testReceiptPrinter: route(
       testAccess,
       z.strictObject({ name: receiptPrinterNameSchema, language: z.enum(LANGUAGES) }),

@@ -51,8 +51,8 @@ interface SignInState {
 }
 
 /**
- * The clerk who is signed in at this kiosk's window, and what that clerk may do. Kept in memory only: a reloaded page keeps its
- * clerk, a restarted kiosk asks for a PIN.
+ * Tracks who is signed in at this kiosk's window, and decides what that clerk may do. The session is kept in memory only, so it survives
+ * a reload of the page, but not a restart of the kiosk.
  */
 export class ClerkSession {
   private signedIn: SignInState | null = null;
@@ -147,11 +147,11 @@ export class ClerkSession {
     if ('ok' in result) throw new AppError(result.said!);
   }
 
-  /** Decides on a request at a kiosk that knows no clerks. The site may have some that this kiosk has not learned of yet. */
+  /** Reports whether a kiosk that knows no clerks may execute a request. The site may have clerks that it has not learned of yet. */
   private async isAllowedWithoutClerks(request: Request): Promise<boolean> {
     if (ALWAYS_ALLOWED.has(request.op) || (await this.confirmNoClerks())) return true;
     if (this.clerks.length > 0) return false;
-    // A site that is created in the window has its manager in the first slot, so every kiosk with a log asks for a PIN there.
+    // A site that was created in the window has its manager in slot 1. At such a site, a kiosk with a log therefore never gets here.
     const hasLog = this.deps.engine.tickets.applied > 0;
     return NEEDS_MAJORITY.has(request.op) || (hasLog && restoresMajority(request));
   }
@@ -275,11 +275,11 @@ export class ClerkSession {
     const clerk = this.deps.engine.tickets.clerks.get(id);
     if (clerk?.active !== true) return { ok: false, reason: 'unknown_clerk', ...messageFields('clerk_gone', id) };
     const remainingMs = this.throttle.remainingBackoffMs(id);
-    if (remainingMs > 0) return tooManyTries(remainingMs);
+    if (remainingMs > 0) return toBackoffResult(remainingMs);
     const isCorrect = await verifyPin(pin, clerk.pin);
     const waitMs = this.throttle.recordAttempt(id, isCorrect);
     if (isCorrect) return { ok: true };
-    return waitMs > 0 ? tooManyTries(waitMs) : { ok: false, reason: 'wrong_pin', ...messageFields('wrong_pin') };
+    return waitMs > 0 ? toBackoffResult(waitMs) : { ok: false, reason: 'wrong_pin', ...messageFields('wrong_pin') };
   }
 
   private async checkApproval(request: Request, permission: Permission, approval: Approval | null): Promise<AuthorizedRequest | Refusal> {
@@ -297,7 +297,7 @@ const ALWAYS_ALLOWED: ReadonlySet<Operation> = new Set(['show', 'status', 'help'
 /** More operations that are allowed before this kiosk knows whether the site has clerks. They are safe because they need a majority. */
 const NEEDS_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
 
-/** Reports whether a request serves to get a majority back. Such a request can't wait for a majority to confirm that there are no clerks. */
+/** Reports whether a request is meant to restore a majority. Such a request can't wait for a majority to confirm that there are no clerks. */
 function restoresMajority(request: Request): boolean {
   return request.op === 'recover' || (request.op === 'change' && request.change === 'address');
 }
@@ -305,8 +305,8 @@ function restoresMajority(request: Request): boolean {
 const MANAGER_PERMISSIONS: readonly Permission[] = ['clerks', 'kiosks'];
 
 /**
- * Reports whether a request needs a PIN even from a manager who is signed in. A passer-by at an unlocked screen must not be able to let a
- * machine in, shut one out, redirect the backups or risk selling tickets twice, nor to get a PIN that would do.
+ * Reports whether a request needs a PIN even from a manager who is signed in. A passer-by at an unlocked screen must not be able to add or
+ * remove a kiosk, redirect the backups, cause tickets to be sold twice, or obtain a manager's PIN.
  *
  * Every request that needs the `kiosks` permission is covered unless it is exempted here, so a new command can't be forgotten.
  */
@@ -314,8 +314,8 @@ function needsFreshPin(request: Request, permission: RequiredPermission, clerks:
   switch (request.op) {
     case 'clerk': {
       const { action } = request;
-      const letsIn = action.pin !== undefined || (action.kind === 'change' && action.active === true);
-      return isManager(action) || (letsIn && clerks.some((clerk) => clerk.id === action.target && isManager(clerk)));
+      const grantsAccess = action.pin !== undefined || (action.kind === 'change' && action.active === true);
+      return isManager(action) || (grantsAccess && clerks.some((clerk) => clerk.id === action.target && isManager(clerk)));
     }
     case 'show':
     case 'status':
@@ -347,7 +347,7 @@ function toClerkView({ id, name, permissions, active }: Clerk): ClerkView {
   return { id, name, permissions, active };
 }
 
-function tooManyTries(waitMs: number): SignInResult {
+function toBackoffResult(waitMs: number): SignInResult {
   const seconds = Math.ceil(waitMs / 1_000);
   return { ok: false, reason: 'wait', ...messageFields('pin_wait', seconds), waitMs };
 }

@@ -14,7 +14,7 @@ export interface GateState {
   readonly at: number;
 }
 
-/** A ticket with all that its code would contain. The secret must never reach a page or a client. */
+/** A ticket with everything that its code would contain. The secret must never reach a page or a client. */
 type FoundTicket = Omit<GateTicket, 'refusal'> & TicketCode;
 
 /** The maximum number of tickets that a refusal lists. */

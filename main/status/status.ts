@@ -81,7 +81,7 @@ export class Status {
     this.announce();
   }
 
-  /** Brings this kiosk's report up to date, and sends it to the others if it has changed. It waits for neither disk nor printer. */
+  /** Updates this kiosk's report, and sends it to the others if it has changed. It never waits for the disk or the printer. */
   announce(): void {
     const { self, history, engine, driver, links } = this.deps;
     const { clockOffMs, diskMs, members } = driver.view();
@@ -139,7 +139,7 @@ export class Status {
     };
   }
 
-  /** Warns of members that run but have no link with this kiosk. The site works, but one more failure may stop it. */
+  /** Warns of members that are running but have no link with this kiosk. The site works, but one more failure may stop it. */
   private checkLinks(): readonly LocalizedMessage[] {
     const { driver, self } = this.deps;
     const { members, peers } = driver.view();

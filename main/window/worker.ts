@@ -182,7 +182,7 @@ function serve(
   const queue = setupPrinting(printingDeps);
   kiosk.beforeStop((limitMs) => queue.drainAndStop(limitMs).finally(() => receiptSpooler.stop()));
   const openDrawer = () => receiptSpooler.openDrawer(queue.choice.printer);
-  kiosk.setCashHandler(openDrawer);
+  kiosk.setDrawerHandler(openDrawer);
   kiosk.setReprintHandler((order) => {
     const clerk = kiosk.service.view().session.clerk?.id ?? OPERATOR;
     return queue.add({ ...order, clerk, ...queue.choice });

@@ -113,5 +113,5 @@ export function savedTill(): Till {
 /** Saves changes to the till in the main process. Calls are handled in order, so a pending sale is stored before its buy request runs. */
 export function saveTill(patch: Partial<Till>): void {
   const till = queryClient.setQueryData<Till>(['till'], (old) => old && { ...old, ...patch });
-  if (till !== undefined) notify('keepTill', till);
+  if (till !== undefined) notify('saveTill', till);
 }

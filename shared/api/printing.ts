@@ -7,8 +7,8 @@ import type { ReceiptPrinterSettings } from './receiptPrinter';
  * - queued: it is waiting in this kiosk.
  * - rendering: it is being claimed in the log, or its page is being rendered.
  * - submitted: it has been handed to the spooler, or is about to be.
- * - done: nothing is left to do. Only `isProven` says that it is on paper.
- * - unknown: the spooler has no record of it or the printer's proof is lost, so only a clerk can tell whether it was printed.
+ * - done: the kiosk has finished with it. It is known to be on paper only if `isProven` is set.
+ * - unknown: the spooler has no record of it or the printer's confirmation was lost, so only a clerk can tell whether it was printed.
  */
 export const PRINT_STATES = ['queued', 'rendering', 'submitted', 'printing', 'done', 'failed', 'unknown'] as const;
 export type PrintState = (typeof PRINT_STATES)[number];

@@ -80,7 +80,7 @@ export function checkSales({ kiosk, kiosks, why }: SiteFacts, { ready: { sales }
 /** Checks that at least one member has a recent backup outside its own disk. One is enough, because a backup has the whole site's sales. */
 export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { backup } }: Texts): Finding {
   const newest = findNewestBackup(kiosks, now);
-  // Reports are not saved. After a restart, nothing is known of the backups at a kiosk that has been unreachable since.
+  // Reports are kept in memory only. After a restart, the backups of another kiosk are unknown until that kiosk is heard from.
   const unheard = kiosks.filter((kiosk) => isMember(kiosk) && kiosk.stolen === null && !isOnline(kiosk) && kiosk.report === null);
   if (newest === null && unheard.length > 0) return warning(backup.unknown(listIds(unheard)), backup.unknownRemedy);
   if (newest === null) return warning(backup.noneInSite, backup.siteRemedy);

@@ -32,8 +32,8 @@ export function isSuperseded({ why }: KioskView): boolean {
 }
 
 /**
- * Whether this kiosk is the site's only member, not counting those that are stolen or have lost their data. If it set its data aside,
- * nobody could give it the sales back or readmit it.
+ * Whether this kiosk is the site's only member, not counting those that are stolen or have lost their data. If it quarantined its data,
+ * no other kiosk could send it the log or readmit it.
  */
 export function isOnlyMember(view: KioskView): boolean {
   if (view.memberCount === 0) return false;

@@ -19,7 +19,7 @@ export async function handleRefunds({ event }: RefundsRequest, tickets: Tickets)
   if (event !== undefined && !eventIds.includes(event))
     return { ok: false, op: 'refunds', reason: 'unknown_event', ...unknownEventMessage(event, eventIds) };
   const cancelledEvents = events.filter((candidate) => candidate.cancelled === true && (event === undefined || candidate.id === event));
-  // The cache key. Sales for other events don't change it.
+  // Sales for other events don't change this key, so they don't invalidate the cached response.
   const cacheKey = [cancelledEvents, tickets.reversals.count, tickets.sales.corrections];
   return lastResponse.get(tickets, cacheKey, () => findDueRefunds(cancelledEvents, tickets));
 }

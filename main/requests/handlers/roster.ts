@@ -13,7 +13,7 @@ import { checkTheft } from '../../tickets';
 import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
 
-/** A machine that has proved that it knows an invitation's code, and the clerk (with the approving manager, if any) who made that invitation. */
+/** A machine that has proved that it knows an invitation's code. `clerk` made the invitation, and `approver` is the manager who approved it. */
 export type Newcomer = PublicKeys &
   Pick<EnrolCommand, 'host' | 'port' | 'clerk' | 'approver'> & {
     /** Without a name, the kiosk is named after its number. */
@@ -72,14 +72,14 @@ export function learnRoster({ files, engine }: Pick<HandlerDeps, 'files' | 'engi
   );
 }
 
-/** Locks kiosks out at this kiosk, and then enters the theft in the log. If that fails, the reconciler enters it later. */
+/** Locks kiosks out at this kiosk, and then records the theft in the log. If that fails, the reconciler records it later. */
 export async function handleStolen(command: StolenCommand, submitter: Submitter, deps: HandlerDeps, timeoutMs?: number): Promise<Response> {
   const { op, requestId, kiosks } = command;
   const { self, files, engine, links } = deps;
   const refuse = refusalFactory(op, requestId);
   const result = engine.tickets.knownResult(command) ?? checkTheft(engine.tickets, self.id, kiosks);
   if (result?.ok === false) return refuse(result.reason, result);
-  // A mistyped number could never be used, so accept only kiosks that are known here.
+  // A number that is marked as stolen can never be used again, so guard against typos by accepting only known kiosks.
   const unknown = kiosks.find((kiosk) => files.keyring.get(kiosk) === undefined && links.addresses.get(kiosk) === undefined);
   if (unknown !== undefined) return refuse('unknown_kiosk', messageFields('no_such_kiosk', unknown));
 

@@ -30,7 +30,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   settings: { roles: 'anyone', validArgument: undefined },
   setSetting: { roles: 'clerks', validArgument: { lockMinutes: 0 } },
   till: { roles: 'sell', validArgument: undefined },
-  keepTill: { roles: 'sell', validArgument: EMPTY_TILL },
+  saveTill: { roles: 'sell', validArgument: EMPTY_TILL },
   signIn: { roles: 'anyone', validArgument: approval },
   signOut: { roles: 'clerk', validArgument: undefined },
   lock: { roles: 'anyone', validArgument: undefined },
