@@ -19,7 +19,7 @@ const SALE_COLUMNS = [
 
 const REPORT_COLUMNS = [
   ...(['by', 'of', 'name', 'sales', 'tickets', 'amount'] as const),
-  ...(['backSales', 'backTickets', 'backAmount'] as const),
+  ...(['refundedSales', 'refundedTickets', 'refundedAmount'] as const),
 ] as const;
 
 const SHIFT_COLUMNS = [
@@ -130,9 +130,9 @@ function toReportRows({ totals, events, hours, kiosks, clerks, payments }: Sales
     figures.sales,
     figures.tickets,
     { cents: figures.cents },
-    figures.backSales,
-    figures.backTickets,
-    { cents: figures.backCents },
+    figures.refundedSales,
+    figures.refundedTickets,
+    { cents: figures.refundedCents },
   ];
   return [
     row('total', '', '', totals),

@@ -304,8 +304,8 @@ describe('reports', () => {
     const tickets = applySales([{ n: 2, hasSecondItem: true, event: 'gala', payment: 'card' }]);
     const totals = createTotals(() => tickets);
     const netSales = async (salesTotals: SalesTotals, event?: string) => {
-      const { sales, backSales } = (await salesTotals.report({ event })).totals;
-      return sales - backSales;
+      const { sales, refundedSales } = (await salesTotals.report({ event })).totals;
+      return sales - refundedSales;
     };
     for (const [event, number, expected] of [
       ['gala', 1, [1, 1, 1]],
@@ -338,9 +338,9 @@ describe('reports', () => {
             sales: sold.length,
             tickets: sold.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
             cents: sold.reduce((sum, { total }) => sum + total, 0),
-            backSales: refunded.length,
-            backTickets: refunded.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
-            backCents: refunded.reduce((sum, { total }) => sum + total, 0),
+            refundedSales: refunded.length,
+            refundedTickets: refunded.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
+            refundedCents: refunded.reduce((sum, { total }) => sum + total, 0),
           });
           expect(report.totals).toEqual(figures(sales, voidedSales));
           for (const kiosk of [1, 2, 3, 9])
@@ -383,10 +383,10 @@ describe('reports', () => {
   it('start again if a snapshot has replaced the state', async () => {
     let tickets = applySales([{ n: 3 }, { n: 2, end: 'void' }]);
     const salesTotals = createTotals(() => tickets);
-    expect((await salesTotals.report({})).totals).toMatchObject({ sales: 2, tickets: 5, backTickets: 2 });
+    expect((await salesTotals.report({})).totals).toMatchObject({ sales: 2, tickets: 5, refundedTickets: 2 });
     // Replace the state with one that lacks the earlier sales, as happens when the site is recovered from another kiosk's log.
     tickets = applySales([{ n: 1 }]);
-    expect((await salesTotals.report({})).totals).toMatchObject({ sales: 1, tickets: 1, cents: 1_200, backSales: 0 });
+    expect((await salesTotals.report({})).totals).toMatchObject({ sales: 1, tickets: 1, cents: 1_200, refundedSales: 0 });
   });
 
   it('show the tickets left, and the names of kiosks and clerks', async () => {

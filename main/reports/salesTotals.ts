@@ -134,9 +134,9 @@ export class SalesTotals {
         const saleCount = lines.find(inScope) === line && !remainingLines.some(inScope) ? 1 : 0;
         const figures = delta.figures[scope];
         if (side === 'back') {
-          figures.backSales += saleCount;
-          figures.backTickets += tickets;
-          figures.backCents += cents;
+          figures.refundedSales += saleCount;
+          figures.refundedTickets += tickets;
+          figures.refundedCents += cents;
         } else {
           figures.sales += side * saleCount;
           figures.tickets += side * tickets;
@@ -248,19 +248,19 @@ class FiguresByKey<K> extends Map<K, MutableFigures> {
 
   /** Returns the groups that have sales or refunds, sorted by key. */
   list(compare: (a: K, b: K) => number): [K, Figures][] {
-    return [...this].filter(([, { tickets, backTickets }]) => tickets > 0 || backTickets > 0).sort(([a], [b]) => compare(a, b));
+    return [...this].filter(([, { tickets, refundedTickets }]) => tickets > 0 || refundedTickets > 0).sort(([a], [b]) => compare(a, b));
   }
 }
 
 function zeroFigures(): MutableFigures {
-  return { sales: 0, tickets: 0, cents: 0, backSales: 0, backTickets: 0, backCents: 0 };
+  return { sales: 0, tickets: 0, cents: 0, refundedSales: 0, refundedTickets: 0, refundedCents: 0 };
 }
 
-function addFigures(sum: MutableFigures, { sales, tickets, cents, backSales, backTickets, backCents }: Figures): void {
+function addFigures(sum: MutableFigures, { sales, tickets, cents, refundedSales, refundedTickets, refundedCents }: Figures): void {
   sum.sales += sales;
   sum.tickets += tickets;
   sum.cents += cents;
-  sum.backSales += backSales;
-  sum.backTickets += backTickets;
-  sum.backCents += backCents;
+  sum.refundedSales += refundedSales;
+  sum.refundedTickets += refundedTickets;
+  sum.refundedCents += refundedCents;
 }

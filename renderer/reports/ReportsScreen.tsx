@@ -64,12 +64,12 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.notInReport(unreportedCount)}</p>}
           <p className="note">{messages.reports.scope}</p>
           <ul className="tiles">
-            <Tile label={messages.reports.netRevenue} value={formatMoney(report.totals.cents - report.totals.backCents, currency)} />
-            <Tile label={messages.reports.tickets} value={formatNumber(report.totals.tickets - report.totals.backTickets)} />
-            <Tile label={messages.reports.sales} value={formatNumber(report.totals.sales - report.totals.backSales)} />
-            <Tile label={messages.reports.back} value={formatMoney(report.totals.backCents, currency)} />
+            <Tile label={messages.reports.netRevenue} value={formatMoney(report.totals.cents - report.totals.refundedCents, currency)} />
+            <Tile label={messages.reports.tickets} value={formatNumber(report.totals.tickets - report.totals.refundedTickets)} />
+            <Tile label={messages.reports.sales} value={formatNumber(report.totals.sales - report.totals.refundedSales)} />
+            <Tile label={messages.reports.back} value={formatMoney(report.totals.refundedCents, currency)} />
           </ul>
-          {report.totals.tickets === 0 && report.totals.backTickets === 0 ? (
+          {report.totals.tickets === 0 && report.totals.refundedTickets === 0 ? (
             <EmptyState
               title={messages.reports.none}
               hint={period.span === 'all' && event === ALL ? messages.reports.noneYet : messages.reports.noneHint}
@@ -95,7 +95,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
                   title={messages.reports.perPayment}
                   currency={currency}
                   rows={report.payments
-                    .filter(({ tickets, cents, backCents, backTickets }) => tickets + cents + backTickets + backCents > 0)
+                    .filter(({ tickets, cents, refundedCents, refundedTickets }) => tickets + cents + refundedTickets + refundedCents > 0)
                     .map((row) => ({ ...row, key: row.payment, name: messages.payment.kinds[row.payment] }))}
                 />
                 <Breakdown title={messages.reports.perCategory} currency={currency} rows={sumCategories(report.events)} />
@@ -131,15 +131,15 @@ function buildQuery(period: Period, event: string, timeZone: string): ReportQuer
   return { ...resolvePeriod(period, siteTime(), timeZone), ...(event === ALL ? {} : { event }) };
 }
 
-interface Row extends Pick<Figures, 'tickets' | 'cents' | 'backTickets' | 'backCents'> {
+interface Row extends Pick<Figures, 'tickets' | 'cents' | 'refundedTickets' | 'refundedCents'> {
   readonly key: string;
   readonly name: string;
   /** The number of tickets remaining. Set only in an event's row. */
   readonly left?: number;
 }
 
-function hasTickets({ tickets, backTickets }: Figures): boolean {
-  return tickets > 0 || backTickets > 0;
+function hasTickets({ tickets, refundedTickets }: Figures): boolean {
+  return tickets > 0 || refundedTickets > 0;
 }
 
 /** Adds up the categories that have the same name, across all events. */
@@ -147,7 +147,14 @@ function sumCategories(events: readonly EventFigures[]): Row[] {
   const categories = events.flatMap((event) => event.categories).filter(hasTickets);
   return [...new Set(categories.map(({ name }) => name))].map((name) => {
     const sum = (field: keyof Figures) => categories.reduce((total, row) => total + (row.name === name ? row[field] : 0), 0);
-    return { key: name, name, tickets: sum('tickets'), cents: sum('cents'), backTickets: sum('backTickets'), backCents: sum('backCents') };
+    return {
+      key: name,
+      name,
+      tickets: sum('tickets'),
+      cents: sum('cents'),
+      refundedTickets: sum('refundedTickets'),
+      refundedCents: sum('refundedCents'),
+    };
   });
 }
 
@@ -177,9 +184,9 @@ function Breakdown({ title, currency, rows, left }: BreakdownProps) {
           {rows.map((row) => (
             <tr key={row.key}>
               <th scope="row">{row.name}</th>
-              <td>{formatNumber(row.tickets - row.backTickets)}</td>
+              <td>{formatNumber(row.tickets - row.refundedTickets)}</td>
               {left !== undefined && <td>{formatNumber(row.left ?? 0)}</td>}
-              <td>{formatMoney(row.cents - row.backCents, currency)}</td>
+              <td>{formatMoney(row.cents - row.refundedCents, currency)}</td>
             </tr>
           ))}
         </tbody>

@@ -3,14 +3,14 @@ import { tickLabels, toBars } from './hours';
 
 const MS_PER_HOUR = 3_600_000;
 const ZONE = 'America/Los_Angeles';
-const hourFigures = (n: number, tickets: number, backTickets = 0) => ({
+const hourFigures = (n: number, tickets: number, refundedTickets = 0) => ({
   from: n * MS_PER_HOUR,
   sales: 1,
   tickets,
   cents: tickets * 100,
-  backSales: 0,
-  backTickets,
-  backCents: backTickets * 100,
+  refundedSales: 0,
+  refundedTickets,
+  refundedCents: refundedTickets * 100,
 });
 const salesAt = (iso: string, tickets: number) => hourFigures(Date.parse(iso) / MS_PER_HOUR, tickets);
 const toSeconds = (iso: string) => Date.parse(iso) / 1_000;

@@ -31,14 +31,14 @@ export function toBars(hours: readonly HourFigures[], timeZone: string): Bars {
   const barStart = (at: number) => (unit === 'hour' ? at : dayRange(at, timeZone, 0).from);
   const nextStart = (at: number) => (unit === 'hour' ? at + MS_PER_HOUR : dayRange(at, timeZone, 0).to);
   const bars: Bar[] = [];
-  for (const { from, tickets, backTickets, cents, backCents } of hours) {
+  for (const { from, tickets, refundedTickets, cents, refundedCents } of hours) {
     const at = barStart(from);
     for (let last = bars.at(-1); last !== undefined && last.at < at; last = bars.at(-1))
       bars.push(emptyBar(Math.min(nextStart(last.at), at)));
     if (bars.length === 0) bars.push(emptyBar(at));
     const bar = bars.at(-1)!;
-    bar.tickets += tickets - backTickets;
-    bar.cents += cents - backCents;
+    bar.tickets += tickets - refundedTickets;
+    bar.cents += cents - refundedCents;
   }
   return {
     unit,

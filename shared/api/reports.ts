@@ -49,15 +49,15 @@ export const reportQuerySchema = z.strictObject({
 });
 export type ReportQuery = z.infer<typeof reportQuerySchema>;
 
-/** The totals for a period. The `back` fields count the refunds made in the period, regardless of when the tickets were sold. */
+/** The totals for a period. The `refunded` fields count the refunds made in the period, regardless of when the tickets were sold. */
 export interface Figures {
   readonly sales: number;
   readonly tickets: number;
   readonly cents: number;
   /** The number of fully refunded sales. A sale is counted in the period in which its last ticket was refunded. */
-  readonly backSales: number;
-  readonly backTickets: number;
-  readonly backCents: number;
+  readonly refundedSales: number;
+  readonly refundedTickets: number;
+  readonly refundedCents: number;
 }
 
 export interface EventFigures extends Figures {
