@@ -127,7 +127,7 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
   const event = spansSeveralEvents(tickets) ? undefined : view.events.find(({ id }) => id === tickets[0]?.event);
   return (
     <li className="print-row" data-testid="print-row" data-state={job.state} data-progress={progress}>
-      <Icon aria-hidden="true" />
+      <Icon />
       <div className="open-text">
         <strong>
           {describeJobs(jobs)}

@@ -23,7 +23,7 @@ export function ClerkMenu({ view: { session }, onScreen, onSettings, onClose }: 
         onSelect();
       }}
     >
-      <Icon aria-hidden="true" />
+      <Icon />
       <span className="row-text">
         <strong>{title}</strong>
         {hint !== null && <span>{hint}</span>}

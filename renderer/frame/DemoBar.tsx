@@ -77,7 +77,7 @@ function Step({ icon: Icon, name, hint, current = false, onClick }: StepProps) {
   return (
     <button type="button" aria-current={current && 'step'} disabled={onClick === undefined} onClick={onClick}>
       <strong>
-        <Icon aria-hidden="true" />
+        <Icon />
         {name}
       </strong>
       <span>{hint}</span>

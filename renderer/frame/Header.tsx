@@ -59,7 +59,7 @@ export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, on
           disabled={view.connection !== 'selling'}
           onClick={onSetUp}
         >
-          <UserRoundPlus aria-hidden="true" />
+          <UserRoundPlus />
           <strong className="clerk-chip-text flex-column">{messages.setUp.open}</strong>
         </button>
       )}
@@ -121,7 +121,7 @@ function MajorityBar({ view, offlineText }: Pick<HeaderProps, 'view' | 'offlineT
   const Icon = ICONS[status];
   return (
     <div className={`majority flex-row majority-${status}`} role="status" data-testid="majority-bar" data-connection={view.connection}>
-      <Icon aria-hidden="true" className="majority-icon" />
+      <Icon className="majority-icon" />
       <div>
         <strong className="majority-title flex-row">
           {status === 'offline' ? offlineText : messages.majority[status]}

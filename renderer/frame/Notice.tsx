@@ -20,7 +20,7 @@ export function FullPageNotice({ kind, title, text = null, children }: NoticePro
   const Icon = ICONS[kind];
   return (
     <main className={`notice flex-column notice-${kind}`}>
-      <Icon aria-hidden="true" className="notice-icon" />
+      <Icon className="notice-icon" />
       <div role={kind === 'problem' ? 'alert' : 'status'}>
         <h1>{title}</h1>
         <p>{text === null ? null : capitalize(text)}</p>

@@ -15,7 +15,7 @@ export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly N
           const Icon = ICONS[notice.kind];
           return (
             <li key={notice.key ?? notice.id} data-testid={notice.id}>
-              <Icon aria-hidden="true" />
+              <Icon />
               <span role={notice.kind === 'problem' ? 'alert' : 'status'}>
                 {noticeText(notice)} {notice.code !== undefined && <ErrorCode code={notice.code} />}
               </span>
@@ -25,7 +25,7 @@ export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly N
       </ul>
       {notices.length > 0 && (
         <button type="button" className="notices-open" aria-label={messages.openSales.look} onClick={onOpenMessages}>
-          <ChevronRight aria-hidden="true" />
+          <ChevronRight />
         </button>
       )}
     </section>
@@ -38,7 +38,7 @@ export function NoticeRows({ notices, onDone }: { notices: readonly NoticeItem[]
     const Icon = ICONS[kind];
     return (
       <div key={notice.key ?? id} className={`job ${kind === 'problem' ? 'job-bad' : ''}`}>
-        <Icon aria-hidden="true" />
+        <Icon />
         <span>
           {noticeText(notice)} {code !== undefined && <ErrorCode code={code} />}
         </span>

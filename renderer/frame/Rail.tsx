@@ -20,18 +20,18 @@ import { Dialog, DialogActions } from '../ui/Dialog';
 import { groupScreens, type Screen } from './screens';
 
 const ICONS: Readonly<Record<Screen, ReactNode>> = {
-  sell: <Ticket aria-hidden="true" />,
-  holds: <Bookmark aria-hidden="true" />,
-  sales: <ReceiptText aria-hidden="true" />,
-  printing: <Printer aria-hidden="true" />,
-  gate: <ScanLine aria-hidden="true" />,
-  shift: <Coins aria-hidden="true" />,
-  reports: <ChartColumn aria-hidden="true" />,
-  events: <CalendarDays aria-hidden="true" />,
-  clerks: <Users aria-hidden="true" />,
-  kiosks: <Network aria-hidden="true" />,
-  log: <ScrollText aria-hidden="true" />,
-  console: <Terminal aria-hidden="true" />,
+  sell: <Ticket />,
+  holds: <Bookmark />,
+  sales: <ReceiptText />,
+  printing: <Printer />,
+  gate: <ScanLine />,
+  shift: <Coins />,
+  reports: <ChartColumn />,
+  events: <CalendarDays />,
+  clerks: <Users />,
+  kiosks: <Network />,
+  log: <ScrollText />,
+  console: <Terminal />,
 };
 
 /** Makes a dialog focus this button when it opens. React's `autoFocus` acts too early, while the dialog is still closed. */
@@ -84,8 +84,8 @@ export function NavRail({ kiosk, screens, screen, onScreen, children }: RailProp
             onClick={() => setMenuOpen(true)}
           >
             <span className="flex-row">
-              {currentInMenu ? ICONS[currentInMenu] : <LayoutGrid aria-hidden="true" />}
-              <ChevronDown aria-hidden="true" className="tab-chevron" />
+              {currentInMenu ? ICONS[currentInMenu] : <LayoutGrid />}
+              <ChevronDown className="tab-chevron" />
             </span>
             <span>{nav[currentInMenu ?? 'manage']}</span>
           </button>

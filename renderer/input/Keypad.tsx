@@ -28,14 +28,14 @@ export function Keypad({ onDigit, onErase, corner }: KeypadProps) {
           aria-label={corner.icon && corner.label}
           onClick={corner.onPress}
         >
-          {corner.icon ? <corner.icon aria-hidden="true" /> : corner.label}
+          {corner.icon ? <corner.icon /> : corner.label}
         </button>
       )}
       <button type="button" className="key" onClick={() => onDigit(0)}>
         0
       </button>
       <button type="button" className="key key-quiet" aria-label={messages.keypad.erase} onClick={onErase}>
-        <Delete aria-hidden="true" />
+        <Delete />
       </button>
     </div>
   );

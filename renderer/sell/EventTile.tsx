@@ -33,8 +33,8 @@ export function EventTile({ event, view, school, selected, onSelect }: EventTile
         </span>
         {(phase === 'doors_open' || phase === 'started') && <span className="event-phase note">{messages.events.phases[phase]}</span>}
         <span className="event-stock flex-row numeric">
-          {(stock === 'sold_out' || stock === 'closed') && <CircleSlash aria-hidden="true" />}
-          {stock === 'low' && <TriangleAlert aria-hidden="true" />}
+          {(stock === 'sold_out' || stock === 'closed') && <CircleSlash />}
+          {stock === 'low' && <TriangleAlert />}
           {stockText(event, stock, view)}
         </span>
         {windowMode() === 'demo' && !isOffline(view) && event.lent !== undefined && (
@@ -51,7 +51,7 @@ function Stub({ event: { starts, allDay }, timeZone }: { event: EventState; time
   if (starts === undefined) {
     return (
       <span className="event-stub flex-column">
-        <CalendarDays aria-hidden="true" />
+        <CalendarDays />
         <span className="event-when">{messages.sell.open}</span>
       </span>
     );

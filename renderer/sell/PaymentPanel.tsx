@@ -40,11 +40,11 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
       <fieldset className="payment-kinds strip" disabled={total === 0}>
         <legend className="visually-hidden">{messages.sales.payment}</legend>
         <ToggleButton className="payment-kind" on={tender.kind === 'cash'} onClick={() => onTender({ kind: 'cash', given: null })}>
-          <Banknote aria-hidden="true" />
+          <Banknote />
           {messages.payment.kinds.cash}
         </ToggleButton>
         <ToggleButton className="payment-kind" on={tender.kind === 'card'} onClick={() => onTender({ kind: 'card', cash: 0 })}>
-          <CreditCard aria-hidden="true" />
+          <CreditCard />
           {messages.payment.kinds.card}
         </ToggleButton>
       </fieldset>
@@ -75,7 +75,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
               <FittedLabel text={formatNarrowMoney(givenCents, currency, true)} />
             ) : (
               <>
-                <Keyboard aria-hidden="true" />
+                <Keyboard />
                 {messages.payment.otherShort}
               </>
             )}

@@ -38,7 +38,7 @@ export function QuantityPad({ event, category, quantity, setQuantity }: OrderEdi
             </button>
           ))}
           <button type="button" className="key key-quiet" onClick={() => setKeypadOpen(true)}>
-            <Grid3x3 aria-hidden="true" />
+            <Grid3x3 />
             {messages.sell.keypad}
           </button>
         </div>

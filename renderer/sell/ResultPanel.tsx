@@ -243,7 +243,7 @@ function formatTickets(tickets: readonly number[]): string {
 function ResultHeading({ icon: Icon, title }: { icon: typeof Hourglass; title: string }) {
   return (
     <h2 className="result-head flex-row">
-      <Icon aria-hidden="true" className="result-icon" />
+      <Icon className="result-icon" />
       {title}
     </h2>
   );

@@ -78,7 +78,7 @@ export function Till({
       <div className="till-sell">
         {children}
         <p className="why flex-row" id="sell-why">
-          {warning !== null && <TriangleAlert aria-hidden="true" />}
+          {warning !== null && <TriangleAlert />}
           {disabledReason !== null && messages.sell.disabled[disabledReason]}
           {warning}
           {disabledReason === null && warning === null && (change !== null || isRounded) && (

@@ -34,7 +34,7 @@ export function ExitButton({ view: { session }, className }: ExitButtonProps) {
   return (
     <>
       <button type="button" className={className} onClick={() => setStep({ kind: 'asked' })}>
-        <Power aria-hidden="true" />
+        <Power />
         <span>{messages.leave.open}</span>
       </button>
       {step?.kind === 'asked' &&

@@ -91,7 +91,7 @@ interface ClerkButtonProps {
 function ClerkButton({ clerk, selected, locked, onChoose }: ClerkButtonProps) {
   return (
     <button type="button" className="clerk-button flex-row" aria-pressed={selected} onClick={onChoose}>
-      {locked ? <Lock aria-hidden="true" /> : <Initials name={clerk.name} />}
+      {locked ? <Lock /> : <Initials name={clerk.name} />}
       <span>{clerk.name}</span>
     </button>
   );

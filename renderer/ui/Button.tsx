@@ -3,7 +3,7 @@ import type { ComponentProps } from 'react';
 
 interface ButtonProps extends ComponentProps<'button'> {
   readonly kind?: 'primary' | 'danger' | 'quiet' | undefined;
-  /** Shown before the label, and hidden from screen readers. */
+  /** Shown before the label. Like every Lucide icon without a label of its own, it is hidden from screen readers. */
   readonly icon?: LucideIcon | undefined;
 }
 
@@ -11,7 +11,7 @@ interface ButtonProps extends ComponentProps<'button'> {
 export function Button({ kind, icon: Icon, className, children, ...props }: ButtonProps) {
   return (
     <button type="button" className={['button', kind && `button-${kind}`, className].filter(Boolean).join(' ')} {...props}>
-      {Icon && <Icon aria-hidden="true" />}
+      {Icon && <Icon />}
       {children}
     </button>
   );
@@ -21,7 +21,7 @@ export function Button({ kind, icon: Icon, className, children, ...props }: Butt
 export function IconButton({ icon: Icon, label, kind, ...props }: Omit<ButtonProps, 'icon'> & { icon: LucideIcon; label: string }) {
   return (
     <button type="button" className={kind ? `icon-button button-${kind}` : 'icon-button'} aria-label={label} {...props}>
-      <Icon aria-hidden="true" />
+      <Icon />
     </button>
   );
 }

@@ -34,7 +34,7 @@ interface StatusLineProps extends ComponentProps<'div'> {
 export function StatusLine({ tone, icon: Icon, children, ...props }: StatusLineProps) {
   return (
     <div className={tone ? `job job-${tone}` : 'job'} role={tone === 'bad' ? 'alert' : 'status'} {...props}>
-      {Icon && <Icon aria-hidden="true" />}
+      {Icon && <Icon />}
       {children}
     </div>
   );
