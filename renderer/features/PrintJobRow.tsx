@@ -19,6 +19,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
 import { formatTime } from '../ui/format';
+import { groupBy } from './groupBy';
 import { spansSeveralEvents } from './orderText';
 import { describeRemedy, findBlockingPrinter, findOutcome, formatPrinterName, mayHavePrinted, type PrintProgress } from './printStage';
 import { OpenButton } from './Toast';
@@ -78,13 +79,11 @@ const findCopyNumber = (job: PrintJob) => Math.max(job.copy ?? 0, ...job.tickets
 
 /** Groups an order's jobs with the same outcome into one row. A page that may have been printed gets its own row. */
 export function groupJobs(jobs: readonly PrintJob[]): readonly (readonly PrintJob[])[] {
-  const groups = new Map<string, PrintJob[]>();
-  for (const job of jobs) {
-    const fate = isInProgress(job) ? [] : [job.reason, job.isProven, job.file, findCopyNumber(job)];
-    const key = mayHavePrinted(job) || job.kind === 'report' ? job.id : JSON.stringify([job.sale, job.kind, job.printer, fate]);
-    groups.set(key, [...(groups.get(key) ?? []), job]);
-  }
-  return [...groups.values()];
+  return groupBy(jobs, (job) => {
+    if (mayHavePrinted(job) || job.kind === 'report') return job.id;
+    const outcome = isInProgress(job) ? [] : [job.reason, job.isProven, job.file, findCopyNumber(job)];
+    return JSON.stringify([job.sale, job.kind, job.printer, outcome]);
+  });
 }
 
 interface PrintJobRowProps {

@@ -34,6 +34,13 @@ export function listValidTickets(sale: SaleView): readonly ValidTicket[] {
   );
 }
 
+/** Returns the items of a sale with only the `tickets` that have not been refunded. An item without any is left out. */
+export function listValidItems(sale: SaleView) {
+  return sale.items
+    .map(({ states, printed, confirmed, ...item }) => ({ ...item, tickets: item.tickets.filter((_, index) => states[index] !== 'void') }))
+    .filter(({ tickets }) => tickets.length > 0);
+}
+
 export function filterSelected(tickets: readonly ValidTicket[], selection: TicketSelection): readonly ValidTicket[] {
   return selection === 'all' ? tickets : tickets.filter((ticket) => selection.includes(ticketKey(ticket)));
 }

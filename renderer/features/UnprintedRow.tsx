@@ -5,6 +5,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { formatMoney, formatTimestamp } from '../ui/format';
 import { findName, saleText, soldItemsText } from './orderText';
+import { listValidItems } from './TicketChoice';
 
 interface UnprintedRowProps {
   readonly id: string;
@@ -18,9 +19,7 @@ interface UnprintedRowProps {
 export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowProps) {
   const sale = useRoute('openSaleDetails').data?.find((other) => other.sale === id);
   if (sale === undefined) return null;
-  const items = sale.items
-    .map((item) => ({ ...item, tickets: item.tickets.filter((_, index) => item.states[index] !== 'void') }))
-    .filter((item) => item.tickets.length > 0);
+  const items = listValidItems(sale);
   const total = sale.reversals.reduce((sum, refund) => sum - refund.total, sale.total);
   const tickets = items.flatMap((item) => item.tickets);
   const hasPrintClaims = sale.items.some((item) => item.printed.some((claims) => claims > 0));

@@ -1,7 +1,9 @@
 import type { SaleView } from '../../shared/api/service';
+import type { CartLine } from '../../shared/api/till';
 import type { EventState } from '../../shared/domain/events';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
+import { groupBy } from './groupBy';
 
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 
@@ -15,24 +17,28 @@ export function lineText(n: number, event: string, category: string): string {
   return messages.openSales.line(n, isolateBidi(event), isolateBidi(category));
 }
 
+type OrderLine = Omit<CartLine, 'price'>;
+
+/** Returns the names of a line's event and category. The id stands in for a name that is not known. */
+export function findLineNames({ event, category }: Omit<OrderLine, 'n'>, events: readonly EventState[]) {
+  const categories = events.find(({ id }) => id === event)?.categories ?? [];
+  return { eventName: findName(events, event), categoryName: findName(categories, category) };
+}
+
 /** Formats an order, for example "2 × Match, Adult + 1 × Match, Child". */
-export function orderText(
-  items: readonly { readonly event: string; readonly category: string; readonly n: number }[],
-  events: readonly EventState[],
-): string {
-  return messages.openSales.what(
-    items.map(({ event: id, category, n }) => {
-      const event = events.find((other) => other.id === id);
-      return lineText(n, event?.name ?? id, event?.categories.find((other) => other.id === category)?.name ?? category);
-    }),
-  );
+export function orderText(items: readonly OrderLine[], events: readonly EventState[]): string {
+  const lines = items.map((item) => {
+    const { eventName, categoryName } = findLineNames(item, events);
+    return lineText(item.n, eventName, categoryName);
+  });
+  return messages.openSales.what(lines);
 }
 
 type NamedItem = Pick<SaleView['items'][number], 'event' | 'eventName' | 'categoryName' | 'tickets'>;
 
 /** Groups a list by event, in the order in which the events first appear. */
 export function groupByEvent<T extends { readonly event: string }>(list: readonly T[]): readonly (readonly T[])[] {
-  return [...new Set(list.map(({ event }) => event))].map((event) => list.filter((other) => other.event === event));
+  return groupBy(list, ({ event }) => event);
 }
 
 /** Describes a sale by its events, each named once, for example "3 × Match + 1 × Final". */
@@ -43,15 +49,8 @@ export function soldEventsText(items: readonly NamedItem[]): string {
 
 /** Describes a sale by its categories, for example "2 × Adult + 1 × Child". */
 export function soldCategoriesText(items: readonly NamedItem[]): string {
-  const names = [...new Set(items.map(({ categoryName }) => categoryName))];
-  return messages.openSales.what(
-    names.map((name) =>
-      countText(
-        items.filter(({ categoryName }) => categoryName === name),
-        name,
-      ),
-    ),
-  );
+  const lines = groupBy(items, ({ categoryName }) => categoryName).map((group) => countText(group, group[0]!.categoryName));
+  return messages.openSales.what(lines);
 }
 
 /** Describes the items of a sale in one line, for example "2 × Match, Adult" or "3 × Match (2 × Adult + 1 × Child)". */

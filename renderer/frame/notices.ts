@@ -7,6 +7,7 @@ import type { EventState } from '../../shared/domain/events';
 import type { LocalReserveView, Note } from '../../shared/domain/reserves';
 import { describeNote } from '../../shared/i18n/reserveText';
 import { findNewestBackup } from '../../shared/readiness/checks';
+import { groupBy } from '../features/groupBy';
 import { notesToShow } from '../features/notes';
 import { isGateConflict, isOffline, lacksReserve, localTicketsLeft } from '../features/offline';
 import { describeRemedy } from '../features/printStage';
@@ -181,12 +182,8 @@ export function printerNotices(queue: PrintQueueView | null, showPrinters: () =>
 
 /** Formats the notes about reported offline sales as sentences. Notes with the same cause, such as a price change, are merged into one. */
 export function notesText(notes: readonly Note[]): string {
-  const groups = new Map<string, Note[]>();
-  for (const note of notesToShow(notes)) {
-    const cause = JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null });
-    groups.set(cause, [...(groups.get(cause) ?? []), note]);
-  }
-  const sentences = [...groups.values()].map(([first, ...rest]) => {
+  const groups = groupBy(notesToShow(notes), (note) => JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null }));
+  const sentences = groups.map(([first, ...rest]) => {
     const text = capitalize(messages.formatMessage(describeNote(first!)));
     return rest.length === 0 ? `${text}.` : `${text}. ${messages.reserve.likewise(rest.length)}`;
   });

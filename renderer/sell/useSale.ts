@@ -11,6 +11,7 @@ import { toastRefund } from '../features/LargeAmount';
 import { replicationState } from '../features/members';
 import { isOffline } from '../features/offline';
 import { playSound } from '../features/sound';
+import { listValidItems } from '../features/TicketChoice';
 import { toast } from '../features/Toast';
 import { newRequestId, useAction } from '../features/useAction';
 import { messages } from '../messages';
@@ -66,22 +67,19 @@ export function reducedOffer(state: SaleState, events: readonly Pick<EventState,
 }
 
 /** Converts a sale for the result panel, omitting its refunded tickets. */
-export function toCompletedSale({ sale, slot, items, payment, unreported }: SaleView): CompletedSale {
-  const validItems = items
-    .map((item) => ({ ...item, tickets: item.tickets.filter((_, index) => item.states[index] !== 'void') }))
-    .filter(({ tickets }) => tickets.length > 0);
+export function toCompletedSale(view: SaleView): CompletedSale {
+  const { sale, slot, payment, unreported } = view;
+  const items = listValidItems(view);
+  const hasRefunds = view.items.some(({ states }) => states.includes('void'));
   return {
     sale,
     slot,
     ...(unreported ? { unreported } : {}),
-    total: validItems.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0),
+    total: items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0),
     // The change due was calculated for the whole sale, so hide it after a partial refund.
-    payment:
-      validItems.length === items.length && validItems.every(({ tickets }, index) => tickets.length === items[index]!.tickets.length)
-        ? payment
-        : { ...payment, change: 0 },
-    tickets: validItems.flatMap(({ tickets }) => tickets),
-    items: validItems.map(({ event, category, tickets }) => ({ event, category, n: tickets.length, tickets })),
+    payment: hasRefunds ? { ...payment, change: 0 } : payment,
+    tickets: items.flatMap(({ tickets }) => tickets),
+    items: items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length, tickets })),
   };
 }
 
