@@ -56,7 +56,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
   const checkEvent = () => {
     const { price, ...fields } = event;
     const categories = [{ id: 'standard', key: 0, name: texts.category, price, quota: '' }];
-    const result = toEventAction({ ...toEventForm(null, locality, false), ...fields, categories }, null, [], locality);
+    const result = toEventAction({ ...toEventForm(null, locality), ...fields, categories }, null, [], locality);
     if (!result.ok) setEventError(result.error);
     else if (result.action?.kind === 'create') acceptEvents([result.action.event]);
   };

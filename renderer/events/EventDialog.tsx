@@ -11,7 +11,7 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError } from '../ui/errors';
 import { Checkbox, TextField } from '../ui/fields';
-import { formatTimeZone, usesDecimalComma } from '../ui/format';
+import { formatTimeZone } from '../ui/format';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
 /** The default start time when "Time to be announced" is turned off. */
@@ -31,7 +31,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
   const { timeZone, currency } = view.site;
   /** The fields that the manager has edited. All other fields keep showing the latest values from the log. */
   const [edits, setEdits] = useState<Partial<EventForm>>(() => (event === null ? createNewEventForm(view.events, view.site) : {}));
-  const savedForm = toEventForm(event, view.site, usesDecimalComma());
+  const savedForm = toEventForm(event, view.site);
   const form = { ...savedForm, ...edits };
   const savedPrices = JSON.stringify(savedForm.categories);
   /** The saved prices as they were when the manager began editing them. Used to detect a concurrent change by another manager. */

@@ -8,11 +8,10 @@ import { CATEGORIES_MAX, type CategoryForm, type EventForm, formFromTemplate, to
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { Checkbox, TextField } from '../ui/fields';
-import { usesDecimalComma } from '../ui/format';
 
 /** Returns the form of a new event, with the capacity and prices of the next upcoming event. */
 export function createNewEventForm(events: readonly EventState[], site: Locality): EventForm {
-  return formFromTemplate(toEventForm(sortByDate(events, siteTime())[0] ?? null, site, usesDecimalComma()));
+  return formFromTemplate(toEventForm(sortByDate(events, siteTime())[0] ?? null, site));
 }
 
 interface TicketFieldsProps {

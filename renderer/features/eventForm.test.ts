@@ -1,6 +1,7 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { eventActionSchema } from '../../shared/commands/event';
 import type { EventState } from '../../shared/domain/events';
+import { setLanguage } from '../messages';
 import { type EventForm, toEventAction, toEventForm } from './eventForm';
 
 const SITE = { timeZone: 'America/Los_Angeles', currency: 'USD' };
@@ -17,19 +18,17 @@ const event: EventState = {
     { id: 'child', name: 'Child', price: 0 },
   ],
 };
-const form = toEventForm(event, SITE, false);
+const form = toEventForm(event, SITE);
 const submitChange = (patch: Partial<EventForm>) => toEventAction({ ...form, ...patch }, event, ['match'], SITE);
 
 describe('the form of an event', () => {
   it("has prices with the decimal places of the site's currency", () => {
-    const priceText = (currency: string, decimalComma: boolean) =>
-      toEventForm(event, { ...SITE, currency }, decimalComma).categories[0]!.price;
-    expect([priceText('USD', false), priceText('EUR', true), priceText('JPY', false), priceText('KWD', true)]).toEqual([
-      '12.00',
-      '12,00',
-      '1200',
-      '1,200',
-    ]);
+    const priceText = (currency: string) => toEventForm(event, { ...SITE, currency }).categories[0]!.price;
+    setLanguage('de');
+    onTestFinished(() => setLanguage('en'));
+    expect(['EUR', 'KWD'].map(priceText)).toEqual(['12,00', '1,200']);
+    setLanguage('en');
+    expect(['USD', 'JPY'].map(priceText)).toEqual(['12.00', '1200']);
     const submitPrice = (text: string, currency: string) =>
       toEventAction({ ...form, categories: [{ ...form.categories[0]!, price: text }] }, event, ['match'], { ...SITE, currency });
     expect(submitPrice('1500', 'JPY')).toMatchObject({ action: { categories: [{ price: 1_500 }] } });
@@ -46,8 +45,7 @@ describe('the form of an event', () => {
     const starts = '2026-11-28T00:00:00-08:00';
     expect(submitChange({ allDay: true, starts: '2026-11-28T00:00' })).toMatchObject({ action: { starts, allDay: true } });
     const withoutTime = { ...event, starts, allDay: true as const };
-    const submit = (patch: Partial<EventForm>) =>
-      toEventAction({ ...toEventForm(withoutTime, SITE, false), ...patch }, withoutTime, [], SITE);
+    const submit = (patch: Partial<EventForm>) => toEventAction({ ...toEventForm(withoutTime, SITE), ...patch }, withoutTime, [], SITE);
     expect(submit({})).toEqual({ ok: true, action: null });
     expect(submit({ allDay: false })).toEqual({ ok: true, action: { kind: 'change', event: 'match', starts } });
   });
@@ -67,7 +65,7 @@ describe('the form of an event', () => {
     });
     expect(submitChange({ categories: [{ ...child, quota: '0' }] })).toEqual({ ok: false, error: 'quota' });
     const eventWithQuota = { ...event, categories: [{ ...event.categories[0]!, quota: 5, left: 1 }] };
-    expect(toEventAction(toEventForm(eventWithQuota, SITE, false), eventWithQuota, [], SITE)).toEqual({ ok: true, action: null });
+    expect(toEventAction(toEventForm(eventWithQuota, SITE), eventWithQuota, [], SITE)).toEqual({ ok: true, action: null });
   });
 
   it('only sends what was changed', () => {
@@ -84,7 +82,7 @@ describe('the form of an event', () => {
     const categories = [{ ...form.categories[0]!, checkId: true }];
     expect(submitChange({ categories })).toMatchObject({ action: { categories: [{ id: 'adult', checkId: true }] } });
     const checked = { ...event, categories: [{ ...event.categories[0]!, checkId: true }] };
-    expect(toEventAction(toEventForm(checked, SITE, false), checked, [], SITE)).toEqual({ ok: true, action: null });
+    expect(toEventAction(toEventForm(checked, SITE), checked, [], SITE)).toEqual({ ok: true, action: null });
   });
 
   it('keeps the ids of categories, and gives new ones a new id', () => {

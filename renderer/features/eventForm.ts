@@ -3,11 +3,11 @@ import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT } from '../../shar
 import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import type { EventTimes } from '../../shared/domain/eventTimes';
-import { formatPlainAmount, parseMoney } from '../../shared/domain/money';
+import { parseMoney } from '../../shared/domain/money';
 import type { CategorySpec, SiteFile } from '../../shared/domain/site';
 import { makeSlug } from '../../shared/domain/slug';
 import { messages } from '../messages';
-import { formatExampleAmount, formatMoney, usesDecimalComma } from '../ui/format';
+import { formatExampleAmount, formatMoney, formatTypedAmount, usesDecimalComma } from '../ui/format';
 
 export interface EventForm {
   readonly name: string;
@@ -53,27 +53,18 @@ export function describeFormError(error: FormError, currency: string): string {
 
 type FormSite = Pick<SiteFile, 'timeZone' | 'currency'>;
 
-/** Formats a price for its input field: 1250 becomes "12.50", or "12,50" with a decimal comma. */
-function priceText(cents: number, currency: string, decimalComma: boolean): string {
-  const text = formatPlainAmount(cents, currency);
-  return decimalComma ? text.replace('.', ',') : text;
-}
+const NO_TIMES = { starts: '', ends: '', salesEnd: '' };
+const NEW_CATEGORY: CategoryForm = { id: null, key: 0, name: '', price: '', quota: '' };
 
-export function toEventForm(event: EventState | null, { timeZone, currency }: FormSite, decimalComma: boolean): EventForm {
+/** Returns the form for editing an event or, given null, for creating one. */
+export function toEventForm(event: EventState | null, { timeZone, currency }: FormSite): EventForm {
+  if (event === null) return { name: '', ...NO_TIMES, capacity: '100', reentry: false, keep: '', categories: [NEW_CATEGORY] };
   const toInputValue = (at: string | undefined) => (at === undefined ? '' : toDateTimeInput(at, timeZone));
-  const times = { starts: toInputValue(event?.starts), ends: toInputValue(event?.ends), salesEnd: toInputValue(event?.salesEnd) };
-  if (event === null)
-    return {
-      name: '',
-      ...times,
-      capacity: '100',
-      reentry: false,
-      keep: '',
-      categories: [{ id: null, key: 0, name: '', price: '', quota: '' }],
-    };
   return {
     name: event.name,
-    ...times,
+    starts: toInputValue(event.starts),
+    ends: toInputValue(event.ends),
+    salesEnd: toInputValue(event.salesEnd),
     allDay: event.allDay === true,
     capacity: String(event.capacity),
     reentry: event.reentry === true,
@@ -82,7 +73,7 @@ export function toEventForm(event: EventState | null, { timeZone, currency }: Fo
       id,
       key,
       name,
-      price: priceText(price, currency, decimalComma),
+      price: formatTypedAmount(price, currency),
       quota: quota === undefined ? '' : String(quota),
       checkId,
     })),
@@ -91,15 +82,8 @@ export function toEventForm(event: EventState | null, { timeZone, currency }: Fo
 
 /** Returns a form for a new event that copies the capacity and prices of another, because these rarely change within a season. */
 export function formFromTemplate(template: EventForm): EventForm {
-  return {
-    ...template,
-    name: '',
-    starts: '',
-    ends: '',
-    salesEnd: '',
-    allDay: false,
-    categories: template.categories.map((category) => ({ ...category, id: null })),
-  };
+  const categories = template.categories.map((category) => ({ ...category, id: null }));
+  return { ...template, name: '', ...NO_TIMES, allDay: false, categories };
 }
 
 export type FormResult = { readonly ok: true; readonly action: EventAction | null } | { readonly ok: false; readonly error: FormError };

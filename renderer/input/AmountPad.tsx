@@ -2,8 +2,8 @@ import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
 import { centsPerUnit } from '../../shared/domain/money';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
-import { formatExampleAmount, formatMoney, formatMoneyParts } from '../ui/format';
-import { decimalSeparator, readAmount, typeAmountKey } from './amount';
+import { decimalSeparator, formatExampleAmount, formatMoney, formatMoneyParts, formatTypedAmount } from '../ui/format';
+import { readAmount, typeAmountKey } from './amount';
 import { Keypad } from './Keypad';
 
 const PASTED_LENGTH_MAX = 40;
@@ -142,7 +142,7 @@ export function AmountPad({ label, currency, usualMax, onCents }: AmountPadProps
         </NumberField>
         <p className="amount-warning" aria-live="polite">
           {cents === null && messages.keypad.invalid(formatExampleAmount(currency))}
-          {lacksSeparator && messages.keypad.large(formatMoney(cents / unit, currency), formatExampleAmount(currency, cents / unit))}
+          {lacksSeparator && messages.keypad.large(formatMoney(cents / unit, currency), formatTypedAmount(cents / unit, currency))}
         </p>
       </div>
       <Keypad onDigit={(digit) => press(String(digit))} onErase={() => press('Backspace')} corner={createAmountKey(currency, press)} />

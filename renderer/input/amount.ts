@@ -5,10 +5,6 @@ import { usesDecimalComma } from '../ui/format';
 const CENTS_MAX = 999_999_999;
 const TEXT_LENGTH_MAX = 16;
 
-export function decimalSeparator(): string {
-  return usesDecimalComma() ? ',' : '.';
-}
-
 /**
  * Returns the text of an amount after a key: a digit, a point, a comma or Backspace. Returns null for any other key. A key that makes the
  * text invalid is not dropped, because the clerk would then record a different amount from the one they typed.

@@ -23,9 +23,18 @@ export function formatMoneyParts(cents: number, currency: string): Intl.NumberFo
   return numberFormat(currencyFormatOptions(currency)).formatToParts(cents / centsPerUnit(currency));
 }
 
-/** Formats an amount as it is typed in this language and currency, for a hint. The default is 12.50 in dollars, and 1250 in yen. */
-export function formatExampleAmount(currency: string, cents = 1_250): string {
-  return formatPlainAmount(cents, currency).replace('.', usesDecimalComma() ? ',' : '.');
+/** Formats an amount in cents as it is typed in this language and currency: 1250 is "12.50" or "12,50" in dollars, and "1250" in yen. */
+export function formatTypedAmount(cents: number, currency: string): string {
+  return formatPlainAmount(cents, currency).replace('.', decimalSeparator());
+}
+
+/** Returns an example of how to type an amount, for a hint. */
+export function formatExampleAmount(currency: string): string {
+  return formatTypedAmount(1_250, currency);
+}
+
+export function decimalSeparator(): string {
+  return usesDecimalComma() ? ',' : '.';
 }
 
 /** Whether amounts are typed with a decimal comma in this language. */
