@@ -1,5 +1,6 @@
 import type { RefObject } from 'react';
 import { send } from '../api/call';
+import { isDialogOpen } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
 import { type Expected, NO_TYPING, type Reading, ScanReader, trackTyping } from './scanner';
 import { writeField } from './writeField';
@@ -92,10 +93,6 @@ export function interceptScans(): void {
 function expectedInput(element: Element | null): Expected {
   if (element instanceof HTMLInputElement && element.type.startsWith('date')) return 'date';
   return screen?.numbersOnly && !isDialogOpen() ? 'numbers' : 'anything';
-}
-
-function isDialogOpen(): boolean {
-  return document.querySelector('dialog[open]') !== null;
 }
 
 async function deliver({ us, local }: Reading): Promise<void> {

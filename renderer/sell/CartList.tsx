@@ -1,47 +1,44 @@
 import { X } from 'lucide-react';
 import { useRef } from 'react';
-import type { EventState, Hold } from '../../shared/domain/events';
-import { lineText } from '../features/orderText';
+import type { EventState } from '../../shared/domain/events';
+import { findLineNames, lineText } from '../features/orderText';
 import { canBeSold } from '../features/stock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { formatMoney } from '../ui/format';
-import { type Cart, findPrice, withLine } from './cart';
+import { type Cart, findCategory, withLine } from './cart';
 import { EventName } from './EventName';
+import type { OrderEditor } from './useOrder';
 
 interface CartListProps {
-  readonly cart: Cart;
-  readonly hold: Hold | null;
+  readonly order: OrderEditor;
   readonly events: readonly EventState[];
   readonly school: string;
   readonly currency: string;
-  readonly selection: { readonly event: string | undefined; readonly category: string | undefined };
-  readonly onChoose: (event: string, category: string) => void;
   readonly onCart: (cart: Cart) => void;
 }
 
-export function CartList({ cart, hold, events, school, currency, selection, onChoose, onCart }: CartListProps) {
+export function CartList({ order, events, school, currency, onCart }: CartListProps) {
+  const { cart, hold } = order;
   const list = useRef<HTMLUListElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the cart or the selected line changes
   useEffect(() => {
     list.current?.querySelector('[data-chosen="true"]')?.scrollIntoView({ block: 'nearest' });
-  }, [cart, selection.event, selection.category]);
+  }, [cart, order.event?.id, order.category?.id]);
   return (
     <section className="cart flex-column scroll" aria-label={messages.cart.title} data-testid="cart">
       {hold !== null && <h2 className="label">{messages.holds.cart(hold.for)}</h2>}
       <ul className="cart-lines stack" ref={list}>
         {cart.map((line) => {
-          const { event: eventId, category: categoryId, n, price: quotedPrice } = line;
-          const event = events.find(({ id }) => id === eventId);
-          const categoryName = event?.categories.find(({ id }) => id === categoryId)?.name ?? categoryId;
-          const eventName = event?.name ?? eventId;
-          const price = event !== undefined && canBeSold(event) ? findPrice(line, events) : null;
-          const isSelected = selection.event === eventId && selection.category === categoryId;
+          const { event, category, n, price: quotedPrice } = line;
+          const { eventName, categoryName } = findLineNames(line, events);
+          const price = findCategory(line, events.filter(canBeSold))?.price ?? null;
+          const isSelected = order.event?.id === event && order.category?.id === category;
           return (
-            <li key={`${eventId}/${categoryId}`} className="cart-line strip" data-chosen={isSelected}>
-              <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => onChoose(eventId, categoryId)}>
+            <li key={`${event}/${category}`} className="cart-line strip" data-chosen={isSelected}>
+              <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => order.select(event, category)}>
                 <strong className="cart-what">{messages.sell.order(n, categoryName)}</strong>
                 <span className="cart-event clamp note">
                   <EventName name={eventName} school={school} />

@@ -18,15 +18,14 @@ const BANKNOTE_LAYOUTS = [
 interface PaymentPanelProps {
   readonly tender: Tender;
   readonly total: number;
-  /** The total, rounded to the smallest coin. */
-  readonly due: number;
   readonly currency: string;
   readonly onTender: (tender: Tender) => void;
 }
 
 /** Lets the clerk enter the payment method and the cash given. Card payments are only recorded, as the terminal is not connected. */
-export function PaymentPanel({ tender, total, due, currency, onTender }: PaymentPanelProps) {
+export function PaymentPanel({ tender, total, currency, onTender }: PaymentPanelProps) {
   const [keypadOpen, setKeypadOpen] = useState(false);
+  const due = roundToCoins(total, currency);
   // For an empty cart, suggest the smallest banknotes, so that the row of buttons has no gaps.
   const suggestions = suggestCashAmounts(Math.max(due, 1), currency, BANKNOTE_LAYOUTS[0].buttonCount);
   const labelLength = Math.max(...suggestions.map((note) => formatMoney(note, currency, true).length));

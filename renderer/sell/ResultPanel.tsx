@@ -8,7 +8,7 @@ import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { AgreementDots } from '../features/AgreementDots';
 import { LargeAmount, RefundDue } from '../features/LargeAmount';
 import { isOffline, localTicketsLeft } from '../features/offline';
-import { countText, findName, groupByEvent, orderText } from '../features/orderText';
+import { countText, findLineNames, findName, groupByEvent, orderText } from '../features/orderText';
 import type { PrintProgress } from '../features/printStage';
 import { includeHeld } from '../features/stock';
 import { toast } from '../features/Toast';
@@ -20,46 +20,42 @@ import { formatMoney } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { type Cart, countTickets } from './cart';
 import { EventName } from './EventName';
-import { reducedOffer, type SaleState } from './useSale';
+import { type CompletedSale, reducedOffer, type SaleController } from './useSale';
 
-interface ResultPanelProps {
-  readonly state: SaleState;
-  /** The ids of the kiosks that are known to have the sale in their log. */
-  readonly agreed: readonly number[];
+export interface ResultPanelProps {
+  readonly sale: SaleController;
   readonly view: KioskView;
   readonly printing: PrintProgress | PrinterState;
   /** How many tickets of the sale are in the print queue. */
   readonly queuedCount: number;
   readonly school: string;
-  /** True if the sale was undone at this kiosk, whose clerk must then return the money. */
-  readonly undoneHere: boolean;
-  /** True if the clerk began the next order before seeing this result. */
-  readonly ordering: boolean;
   readonly onPrint: (sale: string) => void;
   readonly onUndo: (sale: string) => void;
-  readonly onBegin: (cart: Cart) => void;
+  /** Sells the part of a refused order that is still available. */
+  readonly onRetry: (cart: Cart) => void;
   /** Puts a refused order back into the cart. */
   readonly onChange: (cart: Cart) => void;
-  readonly onCancel: () => void;
-  readonly onDismiss: () => void;
 }
 
 /** Shows the progress or outcome of the latest sale, which stays visible until the next sale begins. */
 export function ResultPanel(props: ResultPanelProps) {
+  const { kind } = props.sale.state;
   return (
     <section
-      className={`result stack result-${props.state.kind}`}
+      className={`result stack result-${kind}`}
       aria-live="polite"
       aria-label={messages.result.title}
       data-testid="result"
-      data-state={props.state.kind}
+      data-state={kind}
     >
       <Content {...props} />
     </section>
   );
 }
 
-function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProps) {
+function Content(props: ResultPanelProps) {
+  const { sale, view } = props;
+  const { state } = sale;
   const { currency } = view.site;
   const offline = isOffline(view);
   const renderOrder = ({ order }: PendingSale) => (
@@ -84,149 +80,137 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
         </>
       );
     case 'selling':
-      return (
-        <>
-          <ResultHeading icon={Hourglass} title={messages.result.selling} />
-          <p>{offline ? messages.reserve.saving : messages.result.sellingHint}</p>
-          {renderOrder(state.pending)}
-        </>
-      );
     case 'checking':
+    case 'cancelling': {
+      const hints = {
+        selling: offline ? messages.reserve.saving : messages.result.sellingHint,
+        checking: offline ? messages.reserve.checking : messages.result.checkingText,
+        cancelling: messages.result.cancellingText,
+      };
       return (
         <>
-          <ResultHeading icon={Hourglass} title={messages.result.checking} />
-          <p>{offline ? messages.reserve.checking : messages.result.checkingText}</p>
-          <Button onClick={props.onCancel}>{messages.result.cancelSale}</Button>
+          <ResultHeading icon={Hourglass} title={messages.result[state.kind]} />
+          <p>{hints[state.kind]}</p>
+          {state.kind === 'checking' && <Button onClick={sale.cancelSale}>{messages.result.cancelSale}</Button>}
           {renderOrder(state.pending)}
         </>
       );
-    case 'cancelling':
-      return (
-        <>
-          <ResultHeading icon={Hourglass} title={messages.result.cancelling} />
-          <p>{messages.result.cancellingText}</p>
-          {renderOrder(state.pending)}
-        </>
-      );
+    }
     case 'cancelled':
       return (
         <>
           <ResultHeading icon={Undo2} title={messages.result.refused} />
           <p>{messages.result.cancelledText}</p>
           {renderOrder(state.pending)}
-          <Button onClick={onDismiss}>{messages.common.ok}</Button>
+          <Button onClick={sale.dismiss}>{messages.common.ok}</Button>
         </>
       );
-    case 'sold': {
-      const { sold } = state;
-      const progress = props.printing;
-      const { progresses, printerStates } = messages.print;
-      // The job continues when the printer is ready again, so printing it once more would only make copies.
-      const isStalled = progress in printerStates;
-      const { change, kind } = sold.payment;
-      const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);
-      return (
-        <>
-          <ResultHeading icon={CircleCheckBig} title={messages.result.sold} />
-          {change > 0 && <LargeAmount testId="change-due" label={messages.result.changeDue} amount={formatMoney(change, currency)} />}
-          <ScrollRegion className="result-details flex-column">
-            <p className="result-paid numeric">
-              {messages.sell.total} <strong className="result-total">{formatMoney(sold.total, currency)}</strong> ·{' '}
-              <span>
-                {kind === 'cash' && change > 0
-                  ? messages.payment.givenAmount(formatMoney(cash + change, currency))
-                  : messages.payment.kinds[kind]}
-              </span>
-            </p>
-            {kind === 'split' && card > 0 && <p>{messages.payment.parts(formatMoney(cash, currency), formatMoney(card, currency))}</p>}
-            {change === 0 && rounding !== 0 && <p>{messages.payment.inCash(formatMoney(cash, currency))}</p>}
-            {sold.items.length === 1 ? (
-              <>
-                <p className="result-tickets numeric">{formatTickets(sold.tickets)}</p>
-                <p>{orderText(sold.items, view.events)}</p>
-              </>
-            ) : (
-              groupByEvent(sold.items).map((items) => (
-                <SoldItems key={items[0]!.event} items={items} events={view.events} school={props.school} />
-              ))
-            )}
-          </ScrollRegion>
-          <p className="result-agreed flex-row" data-unreported={sold.unreported}>
-            <span className="result-id">{messages.result.sale(sold.sale)}</span> ·{' '}
-            {sold.unreported ? messages.reserve.savedHere : messages.result.savedOn}
-            {!sold.unreported && <AgreementDots kiosks={view.kiosks} slot={sold.slot} agreed={props.agreed} />}
-          </p>
-          <div className="result-actions">
-            <span className="result-printed" data-fault={progress === 'unknown' || isStalled}>
-              {isStalled && (
-                <strong className="result-waiting">{messages.print.waitingCount(props.queuedCount, sold.tickets.length)}</strong>
-              )}{' '}
-              {{ ...progresses, ...printerStates }[progress]}
-            </span>
-            {!isStalled && (
-              <Button onClick={ignoreDoubleTap(() => props.onPrint(sold.sale))}>
-                {progress === 'notPrinted' || progress === 'unknown' ? messages.common.print : messages.result.reprint}
-              </Button>
-            )}
-            <Button onClick={ignoreDoubleTap(() => (offline ? toast(inputError(() => messages.reserve.notNow)) : props.onUndo(sold.sale)))}>
-              {messages.result.undo}
-            </Button>
-          </div>
-        </>
-      );
-    }
+    case 'sold':
+      return <SoldDetails sold={state.sold} {...props} />;
     case 'undone': {
-      const { payment, total, sale } = state.sold;
+      const { payment, total } = state.sold;
       return (
         <>
           <ResultHeading icon={Undo2} title={messages.result.undone} />
-          {props.undoneHere && total > 0 && <RefundDue refund={computeRefund(payment, total, 0, currency)} currency={currency} />}
+          {sale.undoneHere && total > 0 && <RefundDue refund={computeRefund(payment, total, 0, currency)} currency={currency} />}
           <p>{messages.result.undoneText}</p>
-          <p className="result-id">{messages.result.sale(sale)}</p>
+          <p className="result-id">{messages.result.sale(state.sold.sale)}</p>
         </>
       );
     }
     case 'refused': {
-      const offer = reducedOffer(state, includeHeld(view.events, state.pending.order.hold));
+      const { items, payment, hold } = state.pending.order;
+      const offer = reducedOffer(state, includeHeld(view.events, hold));
       return (
         <>
           <ResultHeading icon={CircleX} title={messages.result.refused} />
           <p>
             <ErrorText error={refusalError(state.refusal)} />
           </p>
-          {(state.pending.order.payment.kind === 'card' || state.pending.order.payment.kind === 'split') && (
-            <p>{messages.payment.charged}</p>
-          )}
-          {ordering && (
-            <Button kind="primary" onClick={onDismiss}>
+          {(payment.kind === 'card' || payment.kind === 'split') && <p>{messages.payment.charged}</p>}
+          {sale.hasUnseenRefusal && (
+            <Button kind="primary" onClick={sale.dismiss}>
               {messages.common.ok}
             </Button>
           )}
-          {!ordering && offer !== null && (
-            <Button kind="primary" disabled={view.connection !== 'selling'} onClick={() => props.onBegin(offer)}>
+          {!sale.hasUnseenRefusal && offer !== null && (
+            <Button kind="primary" disabled={view.connection !== 'selling'} onClick={() => props.onRetry(offer)}>
               {offer.length === 1 ? messages.result.offer(countTickets(offer)) : messages.result.offerSeveral(countTickets(offer))}
             </Button>
           )}
-          {!ordering && <Button onClick={() => props.onChange(state.pending.order.items)}>{messages.result.change}</Button>}
+          {!sale.hasUnseenRefusal && <Button onClick={() => props.onChange(items)}>{messages.result.change}</Button>}
         </>
       );
     }
   }
 }
 
+function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSale }) {
+  const { sale, view, school, printing: progress, queuedCount, onPrint, onUndo } = props;
+  const { currency } = view.site;
+  const { progresses, printerStates } = messages.print;
+  // The job continues when the printer is ready again, so printing it once more would only make copies.
+  const isStalled = progress in printerStates;
+  const { change, kind } = sold.payment;
+  const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);
+  return (
+    <>
+      <ResultHeading icon={CircleCheckBig} title={messages.result.sold} />
+      {change > 0 && <LargeAmount testId="change-due" label={messages.result.changeDue} amount={formatMoney(change, currency)} />}
+      <ScrollRegion className="result-details flex-column">
+        <p className="result-paid numeric">
+          {messages.sell.total} <strong className="result-total">{formatMoney(sold.total, currency)}</strong> ·{' '}
+          <span>
+            {kind === 'cash' && change > 0
+              ? messages.payment.givenAmount(formatMoney(cash + change, currency))
+              : messages.payment.kinds[kind]}
+          </span>
+        </p>
+        {kind === 'split' && card > 0 && <p>{messages.payment.parts(formatMoney(cash, currency), formatMoney(card, currency))}</p>}
+        {change === 0 && rounding !== 0 && <p>{messages.payment.inCash(formatMoney(cash, currency))}</p>}
+        {sold.items.length === 1 ? (
+          <>
+            <p className="result-tickets numeric">{formatTickets(sold.tickets)}</p>
+            <p>{orderText(sold.items, view.events)}</p>
+          </>
+        ) : (
+          groupByEvent(sold.items).map((items) => <SoldItems key={items[0]!.event} items={items} events={view.events} school={school} />)
+        )}
+      </ScrollRegion>
+      <p className="result-agreed flex-row" data-unreported={sold.unreported}>
+        <span className="result-id">{messages.result.sale(sold.sale)}</span> ·{' '}
+        {sold.unreported ? messages.reserve.savedHere : messages.result.savedOn}
+        {!sold.unreported && <AgreementDots kiosks={view.kiosks} slot={sold.slot} agreed={sale.agreed} />}
+      </p>
+      <div className="result-actions">
+        <span className="result-printed" data-fault={progress === 'unknown' || isStalled}>
+          {isStalled && <strong className="result-waiting">{messages.print.waitingCount(queuedCount, sold.tickets.length)}</strong>}{' '}
+          {{ ...progresses, ...printerStates }[progress]}
+        </span>
+        {!isStalled && (
+          <Button onClick={ignoreDoubleTap(() => onPrint(sold.sale))}>
+            {progress === 'notPrinted' || progress === 'unknown' ? messages.common.print : messages.result.reprint}
+          </Button>
+        )}
+        <Button onClick={ignoreDoubleTap(() => (isOffline(view) ? toast(inputError(() => messages.reserve.notNow)) : onUndo(sold.sale)))}>
+          {messages.result.undo}
+        </Button>
+      </div>
+    </>
+  );
+}
+
 /** Lists the items of a sale that are for one event, below the event's name. */
 function SoldItems({ items, events, school }: { items: readonly SoldItem[]; events: KioskView['events']; school: string }) {
-  const eventId = items[0]!.event;
-  const categories = events.find(({ id }) => id === eventId)?.categories ?? [];
   return (
     <div className="result-items">
       <p className="truncate semibold">
-        <EventName name={findName(events, eventId)} school={school} />
+        <EventName name={findName(events, items[0]!.event)} school={school} />
       </p>
       <ul>
         {items.map((item) => (
           <li key={item.category} className="strip">
-            <span className="truncate">{countText([item], findName(categories, item.category))}</span>{' '}
+            <span className="truncate">{countText([item], findLineNames(item, events).categoryName)}</span>{' '}
             <strong className="truncate">{messages.result.numbers(formatTicketRanges(item.tickets))}</strong>
           </li>
         ))}

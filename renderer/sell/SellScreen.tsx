@@ -1,17 +1,15 @@
 import { useMemo, useRef, useState } from 'react';
-import type { PrinterState } from '../../shared/api/printing';
-import type { KioskView } from '../../shared/api/service';
 import { findSchoolPrefix } from '../../shared/calendar/games';
 import type { EventState } from '../../shared/domain/events';
 import { useSaleView } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
 import { localEvents } from '../features/offline';
-import type { PrintProgress } from '../features/printStage';
 import { includeHeld } from '../features/stock';
 import { VoidDialog } from '../features/VoidDialog';
 import { NO_TYPING, trackTyping } from '../input/scanner';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
+import { isDialogOpen } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
 import { formatMoney, formatNarrowMoney, formatNumber } from '../ui/format';
 import { CartList } from './CartList';
@@ -20,26 +18,19 @@ import { type Cart, totalPrice } from './cart';
 import { EventTile } from './EventTile';
 import { QuantityPad } from './QuantityPad';
 import { eraseDigit, typeDigit } from './quantity';
-import { ResultPanel } from './ResultPanel';
+import { ResultPanel, type ResultPanelProps } from './ResultPanel';
 import { cartWarning, findDisabledReason } from './sellCheck';
 import { Till } from './Till';
 import { cashPart, EXACT_CASH, type Tender, toPayment, toTender } from './tender';
 import type { OrderEditor } from './useOrder';
-import type { Sale } from './useSale';
 import { canBeginSale } from './useSale';
 
 /** The longest word and the longest price, in characters, that fit in a narrow category button. */
 const WORD_LENGTH_MAX = 8;
 const PRICE_LENGTH_MAX = 7;
 
-interface SellScreenProps {
-  readonly view: KioskView;
+interface SellScreenProps extends Pick<ResultPanelProps, 'view' | 'sale' | 'printing' | 'queuedCount' | 'onPrint'> {
   readonly order: OrderEditor;
-  readonly sale: Sale;
-  readonly printing: PrintProgress | PrinterState;
-  /** How many tickets of the last sale are in the print queue. */
-  readonly queuedCount: number;
-  readonly onPrint: (sale: string) => void;
 }
 
 interface OrderDraft {
@@ -49,14 +40,13 @@ interface OrderDraft {
 }
 
 /** The Sell screen. It reports a sale as sold only once it is recorded in the log or, while offline, in the kiosk's own ledger. */
-export function SellScreen({ view, order, sale, printing, queuedCount, onPrint }: SellScreenProps) {
-  const { category, quantity, cart, hold } = order;
+export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps) {
+  const { category, cart, hold } = order;
   const events = includeHeld(localEvents(view), hold?.id);
   const event = events.find(({ id }) => id === order.event?.id) ?? null;
   const school = useMemo(() => findSchoolPrefix(view.events.map(({ name }) => name)), [view.events]);
-  const total = totalPrice(cart);
   const { currency } = view.site;
-  const disabledReason = sale.unseen
+  const disabledReason = sale.hasUnseenRefusal
     ? 'unseen'
     : findDisabledReason({ ...order, view, events, event, sale: sale.state, session: view.session, currency });
   /** The id of the sale whose refund dialog is open, or null. The dialog opens if undoing the sale needs a reason or a manager. */
@@ -90,7 +80,18 @@ export function SellScreen({ view, order, sale, printing, queuedCount, onPrint }
   /** The last order, if it was refused. A retry uses its payment method and hold. */
   const refusedOrder = sale.state.kind === 'refused' ? sale.state.pending.order : null;
   const retryTender = refusedOrder === null ? EXACT_CASH : toTender(refusedOrder.payment);
-  const showsCart = cart.length > 0 && canBeginSale(sale.state) && !sale.unseen;
+  const retry = (offer: Cart) => beginSale({ cart: offer, tender: retryTender, hold: refusedOrder?.hold });
+  const restoreCart = (refusedCart: Cart) => {
+    sale.dismiss();
+    order.setCart(refusedCart, refusedOrder?.hold);
+    order.setTender(retryTender);
+  };
+  const editCart = (next: Cart) => {
+    // When the cart is emptied, dismiss the previous sale's result. Otherwise that result would reappear, as if this cart had been sold.
+    if (next.length === 0) sale.dismiss();
+    order.setCart(next);
+  };
+  const showsCart = cart.length > 0 && canBeginSale(sale.state) && !sale.hasUnseenRefusal;
 
   const screen = useRef<HTMLDivElement>(null);
   // Scroll the selection into view, because the arrow keys or a change of the window's size can leave it off screen.
@@ -104,41 +105,7 @@ export function SellScreen({ view, order, sale, printing, queuedCount, onPrint }
     return () => observer.disconnect();
   }, [event?.id, category?.id]);
 
-  const typing = useRef(NO_TYPING);
-  /** The quantity before the current burst of digits. It is restored if the digits turn out to come from a scanner. */
-  const previousQuantity = useRef(quantity);
-
-  // Install the keyboard shortcuts in a layout effect, so that they work from the first frame.
-  useLayoutEffect(() => {
-    const onKey = (keyEvent: KeyboardEvent) => {
-      // While a dialog is open, leave key presses to it.
-      if (document.querySelector('dialog[open]') !== null) return;
-      if (keyEvent.ctrlKey || keyEvent.metaKey || keyEvent.altKey || keyEvent.defaultPrevented || isTyping(keyEvent.target)) return;
-      const previousTyping = typing.current;
-      typing.current = trackTyping(previousTyping, keyEvent);
-      // Ignore a scanner's input, because its digits would set a quantity and its final Enter would make a sale.
-      if (typing.current.scanner) {
-        if (!previousTyping.scanner && typing.current.digits > 0) order.setQuantity(() => previousQuantity.current);
-        keyEvent.preventDefault();
-        return;
-      }
-      if (typing.current.digits === 1) previousQuantity.current = quantity;
-      if (/^\d$/.test(keyEvent.key)) order.setQuantity((old) => typeDigit(old, Number(keyEvent.key)));
-      else if (keyEvent.key === 'Backspace') order.setQuantity(eraseDigit);
-      else if (keyEvent.key === 'Escape') order.setCart([]);
-      else if (keyEvent.key === 'ArrowDown' || keyEvent.key === 'ArrowUp') {
-        const next = adjacentId(order.events, event?.id, keyEvent.key === 'ArrowDown' ? 1 : -1);
-        if (next !== null) order.chooseEvent(next);
-        keyEvent.preventDefault();
-      } else if (keyEvent.key === 'ArrowRight' || keyEvent.key === 'ArrowLeft') {
-        const next = adjacentId(event?.categories ?? [], category?.id, keyEvent.key === 'ArrowRight' ? 1 : -1);
-        if (next !== null) order.chooseCategory(next);
-        keyEvent.preventDefault();
-      } else if (keyEvent.key === 'Enter' && !(keyEvent.target instanceof HTMLButtonElement)) sell();
-    };
-    window.addEventListener('keydown', onKey);
-    return () => window.removeEventListener('keydown', onKey);
-  });
+  useShortcuts(order, sell);
 
   return (
     <div className="sell pane" ref={screen}>
@@ -156,7 +123,7 @@ export function SellScreen({ view, order, sale, printing, queuedCount, onPrint }
             view={view}
             school={school}
             selected={other.id === event?.id}
-            onSelect={() => order.chooseEvent(other.id)}
+            onSelect={() => order.select(other.id)}
           />
         ))}
       </section>
@@ -168,7 +135,7 @@ export function SellScreen({ view, order, sale, printing, queuedCount, onPrint }
               key={other.id}
               on={other.id === category?.id}
               disabled={other.left === 0}
-              onClick={() => order.chooseCategory(other.id)}
+              onClick={() => order.select(event.id, other.id)}
             >
               <span className="choice-name clamp">{other.name}</span>
               <span className="choice-price bold numeric">
@@ -182,52 +149,11 @@ export function SellScreen({ view, order, sale, printing, queuedCount, onPrint }
       </div>
       <div className="counter flex-column">
         {showsCart ? (
-          <CartList
-            cart={cart}
-            hold={hold}
-            events={events}
-            school={school}
-            currency={currency}
-            selection={{ event: event?.id, category: category?.id }}
-            onChoose={order.chooseLine}
-            onCart={(next) => {
-              // When the cart is emptied, dismiss the previous sale's result. Otherwise that result would reappear, as if this cart had
-              // been sold.
-              if (next.length === 0) sale.dismiss();
-              order.setCart(next);
-            }}
-          />
+          <CartList order={order} events={events} school={school} currency={currency} onCart={editCart} />
         ) : (
-          <ResultPanel
-            state={sale.state}
-            agreed={sale.agreed}
-            view={view}
-            printing={printing}
-            queuedCount={queuedCount}
-            school={school}
-            undoneHere={sale.undoneHere}
-            ordering={sale.unseen}
-            onPrint={onPrint}
-            onUndo={(id) => void undo(id)}
-            onBegin={(offer) => beginSale({ cart: offer, tender: retryTender, hold: refusedOrder?.hold })}
-            onChange={(nextCart) => {
-              sale.dismiss();
-              order.setCart(nextCart, refusedOrder?.hold);
-              order.setTender(retryTender);
-            }}
-            onCancel={sale.cancelSale}
-            onDismiss={sale.dismiss}
-          />
+          <ResultPanel sale={sale} view={view} school={school} onUndo={undo} onRetry={retry} onChange={restoreCart} {...printProps} />
         )}
-        <Till
-          order={order}
-          events={events}
-          school={school}
-          currency={currency}
-          total={total}
-          disabledReason={disabledReason}
-          reserveWarning={cartWarning(view, cart, events)}
-        >
+        <Till view={view} order={order} events={events} school={school} disabledReason={disabledReason}>
           {disabledReason === 'no_shift' ? (
             <button type="button" className="sell-button button-primary" onClick={() => setOpeningShift(true)}>
               {messages.shift.open}
@@ -273,10 +199,50 @@ function needsWideButtons({ categories }: EventState, currency: string): boolean
   );
 }
 
-function isTyping(target: EventTarget | null): boolean {
+/** Installs the keyboard shortcuts: digits set the quantity, the arrow keys select, Escape empties the cart and Enter sells. */
+function useShortcuts(order: OrderEditor, onSell: () => void): void {
+  const { event, category, quantity } = order;
+  const typing = useRef(NO_TYPING);
+  /** The quantity before the current burst of digits. It is restored if the digits turn out to come from a scanner. */
+  const previousQuantity = useRef(quantity);
+
+  // Use a layout effect, so that the shortcuts work from the first frame.
+  useLayoutEffect(() => {
+    const onKey = (keyEvent: KeyboardEvent) => {
+      // While a dialog is open, leave key presses to it.
+      if (isDialogOpen()) return;
+      if (keyEvent.ctrlKey || keyEvent.metaKey || keyEvent.altKey || keyEvent.defaultPrevented || isField(keyEvent.target)) return;
+      const previousTyping = typing.current;
+      typing.current = trackTyping(previousTyping, keyEvent);
+      // Ignore a scanner's input, because its digits would set a quantity and its final Enter would make a sale.
+      if (typing.current.scanner) {
+        if (!previousTyping.scanner && typing.current.digits > 0) order.setQuantity(() => previousQuantity.current);
+        keyEvent.preventDefault();
+        return;
+      }
+      if (typing.current.digits === 1) previousQuantity.current = quantity;
+      if (/^\d$/.test(keyEvent.key)) order.setQuantity((old) => typeDigit(old, Number(keyEvent.key)));
+      else if (keyEvent.key === 'Backspace') order.setQuantity(eraseDigit);
+      else if (keyEvent.key === 'Escape') order.setCart([]);
+      else if (keyEvent.key === 'ArrowDown' || keyEvent.key === 'ArrowUp') {
+        const next = findAdjacent(order.events, event, keyEvent.key === 'ArrowDown' ? 1 : -1);
+        if (next !== undefined) order.select(next.id);
+        keyEvent.preventDefault();
+      } else if (keyEvent.key === 'ArrowRight' || keyEvent.key === 'ArrowLeft') {
+        const next = findAdjacent(event?.categories ?? [], category, keyEvent.key === 'ArrowRight' ? 1 : -1);
+        if (event !== null && next !== undefined) order.select(event.id, next.id);
+        keyEvent.preventDefault();
+      } else if (keyEvent.key === 'Enter' && !(keyEvent.target instanceof HTMLButtonElement)) onSell();
+    };
+    window.addEventListener('keydown', onKey);
+    return () => window.removeEventListener('keydown', onKey);
+  });
+}
+
+function isField(target: EventTarget | null): boolean {
   return target instanceof HTMLInputElement || target instanceof HTMLSelectElement || target instanceof HTMLTextAreaElement;
 }
 
-function adjacentId(list: readonly { readonly id: string }[], currentId: string | undefined, step: 1 | -1): string | null {
-  return list[list.findIndex(({ id }) => id === currentId) + step]?.id ?? null;
+function findAdjacent<T extends { readonly id: string }>(list: readonly T[], current: T | null, step: 1 | -1): T | undefined {
+  return list[list.findIndex(({ id }) => id === current?.id) + step];
 }

@@ -1,5 +1,6 @@
 import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
+import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import { roundToCoins } from '../../shared/domain/money';
 import { messages } from '../messages';
@@ -8,7 +9,7 @@ import { formatMoney } from '../ui/format';
 import { countTickets, findShortage, totalPrice, withCurrentPrices } from './cart';
 import { EventName } from './EventName';
 import { PaymentPanel } from './PaymentPanel';
-import type { DisabledReason } from './sellCheck';
+import { cartWarning, type DisabledReason } from './sellCheck';
 import { changeDue } from './tender';
 import type { OrderEditor } from './useOrder';
 
@@ -16,29 +17,20 @@ import type { OrderEditor } from './useOrder';
 const LONG_AMOUNT_LENGTH = 10;
 
 interface TillProps {
+  readonly view: KioskView;
   readonly order: OrderEditor;
   readonly events: readonly EventState[];
   readonly school: string;
-  readonly currency: string;
-  readonly total: number;
   readonly disabledReason: DisabledReason | null;
-  /** Warns that some tickets are in the reserves of unreachable kiosks. */
-  readonly reserveWarning: string | null;
   /** The main button. It can refer to the line below it with `aria-describedby="sell-why"`. */
   readonly children: ReactNode;
 }
 
 /** Shows the total and the payment options above the Sell button. They stay in the same position whatever is in the cart. */
-export function Till({
-  order: { cart, event, category, tender, setTender, setCart },
-  events,
-  school,
-  currency,
-  total,
-  disabledReason,
-  reserveWarning,
-  children,
-}: TillProps) {
+export function Till({ view, order, events, school, disabledReason, children }: TillProps) {
+  const { cart, event, category, tender, setTender, setCart } = order;
+  const { currency } = view.site;
+  const total = totalPrice(cart);
   const ticketCount = countTickets(cart);
   const totalText = formatMoney(total, currency);
   const cashDue = roundToCoins(total, currency);
@@ -46,8 +38,8 @@ export function Till({
   const isRounded = tender.kind === 'cash' && cashDue !== total;
   const repricedCart = withCurrentPrices(cart, events);
   const understockedEvent = findShortage(cart, events);
-  const warning =
-    disabledReason === null ? (reserveWarning ?? (understockedEvent && messages.sell.onlyLeft(understockedEvent.remaining))) : null;
+  const shortageWarning = understockedEvent && messages.sell.onlyLeft(understockedEvent.remaining);
+  const warning = disabledReason === null ? (cartWarning(view, cart, events) ?? shortageWarning) : null;
   return (
     <section className="till stack" aria-label={messages.sell.title}>
       <p className="till-total flex-row" data-long={totalText.length > LONG_AMOUNT_LENGTH}>
@@ -73,7 +65,7 @@ export function Till({
           {messages.cart.newPrice(formatMoney(totalPrice(repricedCart), currency))}
         </Button>
       ) : (
-        <PaymentPanel tender={tender} total={total} due={cashDue} currency={currency} onTender={setTender} />
+        <PaymentPanel tender={tender} total={total} currency={currency} onTender={setTender} />
       )}
       <div className="till-sell">
         {children}

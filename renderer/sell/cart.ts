@@ -28,13 +28,13 @@ export function countsByEvent(cart: Cart): ReadonlyMap<string, number> {
   return counts;
 }
 
-/** Returns the current price of one ticket in cents, or null if the category is no longer on sale. */
-export function findPrice({ event, category }: Pick<CartLine, 'event' | 'category'>, events: readonly EventState[]): number | null {
-  return events.find(({ id }) => id === event)?.categories.find(({ id }) => id === category)?.price ?? null;
+/** Returns a line's category as it is now, or undefined if it is no longer on sale. */
+export function findCategory({ event, category }: CartLine, events: readonly EventState[]) {
+  return events.find(({ id }) => id === event)?.categories.find(({ id }) => id === category);
 }
 
 export function withCurrentPrices(cart: Cart, events: readonly EventState[]): Cart {
-  return cart.map((line) => ({ ...line, price: findPrice(line, events) ?? line.price }));
+  return cart.map((line) => ({ ...line, price: findCategory(line, events)?.price ?? line.price }));
 }
 
 export function hasNewPrice(cart: Cart, events: readonly EventState[]): boolean {

@@ -6,7 +6,7 @@ import { roundToCoins } from '../../shared/domain/money';
 import { isOffline, lacksReserve, unreachableTickets } from '../features/offline';
 import { canBeSold, stockLevel } from '../features/stock';
 import { messages } from '../messages';
-import { type Cart, countTickets, findPrice, findShortage, hasNewPrice, totalPrice } from './cart';
+import { type Cart, countTickets, findCategory, findShortage, hasNewPrice, totalPrice } from './cart';
 import { isUnderpaid, type Tender } from './tender';
 import type { SaleState } from './useSale';
 
@@ -63,18 +63,8 @@ export interface SellContext {
  * Returns why the cart can't be sold, or null if it can. A cart with more tickets than are left is blocked only while the kiosk is offline.
  * Online, this kiosk's count may be stale, so the sale is sent and the log decides.
  */
-export function findDisabledReason({
-  view,
-  events,
-  event,
-  cart,
-  hold,
-  holdEnded,
-  sale,
-  session,
-  tender,
-  currency,
-}: SellContext): DisabledReason | null {
+export function findDisabledReason(context: SellContext): DisabledReason | null {
+  const { view, events, event, cart, hold, holdEnded, sale, session, tender, currency } = context;
   if (sale.kind === 'selling' || sale.kind === 'checking') return sale.kind;
   if (sale.kind === 'cancelling') return 'checking';
   const status = sellingStatus(view);
@@ -97,17 +87,13 @@ export function findDisabledReason({
     if (stock === 'sold_out' || stock === 'closed') return stock;
   }
   if (cart.length === 0) return 'no_quantity';
-  if (cart.some((line) => findPrice(line, events) === null)) return 'not_for_sale';
-  if (offline && cart.some((line) => hasQuota(line, events))) return 'quota_offline';
+  if (cart.some((line) => findCategory(line, events) === undefined)) return 'not_for_sale';
+  if (offline && cart.some((line) => findCategory(line, events)?.quota !== undefined)) return 'quota_offline';
   if (offline && findShortage(cart, events) !== null) return 'few_here';
   if (hasNewPrice(cart, events)) return 'new_price';
   if (countTickets(cart) > MAX_TICKETS_PER_BUY) return 'too_many';
   if (cart.length > MAX_ITEMS_PER_BUY) return 'too_many_lines';
   return isUnderpaid(tender, roundToCoins(totalPrice(cart), currency)) ? 'short_cash' : null;
-}
-
-function hasQuota({ event, category }: Cart[number], events: readonly EventState[]): boolean {
-  return events.find(({ id }) => id === event)?.categories.find(({ id }) => id === category)?.quota !== undefined;
 }
 
 /** Returns a warning if an event's last tickets are in the reserves of unreachable kiosks, or null if plenty of others are left. */

@@ -17,19 +17,13 @@ const PRESELECT_WINDOW_MS = 24 * 60 * MS_PER_MINUTE;
 
 export type OrderEditor = ReturnType<typeof useOrder>;
 
-interface LineSelection {
-  readonly event: string;
-  /** Null for the event's first category. */
-  readonly category: string | null;
-}
-
 /** Holds the cart. It survives a change of screen, and also a reload, because the main process keeps a copy. */
 export function useOrder(allEvents: readonly EventState[]) {
   const now = useNow(MS_PER_MINUTE);
   const events = eventsOnSale(allEvents, now);
   const [cart, setCart] = useState<Cart>(() => savedTill().cart);
   const [holdId, setHoldId] = useState(() => savedTill().hold);
-  const [selection, setSelection] = useState<LineSelection | null>(cart.at(-1) ?? null);
+  const [selection, setSelection] = useState<{ event: string; category?: string | undefined } | null>(cart.at(-1) ?? null);
   const [typing, setTyping] = useState(false);
   const [tender, setTender] = useState(() => savedTill().tender);
   useEffect(() => {
@@ -38,7 +32,7 @@ export function useOrder(allEvents: readonly EventState[]) {
 
   const defaultEvent = events.find(canBeSold) ?? events[0];
   // Store the default event as the selection, so that the selection does not jump to another event when this one sells out.
-  if (selection === null && defaultEvent !== undefined) setSelection({ event: defaultEvent.id, category: null });
+  if (selection === null && defaultEvent !== undefined) setSelection({ event: defaultEvent.id });
   const event = events.find(({ id }) => id === selection?.event) ?? defaultEvent ?? null;
   const category = event?.categories.find(({ id }) => id === selection?.category) ?? event?.categories[0] ?? null;
 
@@ -53,12 +47,11 @@ export function useOrder(allEvents: readonly EventState[]) {
     setCart(next);
     setHoldId(next.some((line) => line.event === holdEvent) ? (hold ?? null) : null);
   };
-  const select = (next: LineSelection) => {
-    setSelection(next);
+  const select = (eventId: string, categoryId?: string) => {
+    setSelection({ event: eventId, category: categoryId });
     setTyping(false);
   };
-  const quantity: Quantity =
-    event === null || category === null ? { value: 0, typing } : { value: lineQuantity(cart, event.id, category.id), typing };
+  const quantity: Quantity = { value: event === null || category === null ? 0 : lineQuantity(cart, event.id, category.id), typing };
   return {
     events,
     event,
@@ -67,9 +60,8 @@ export function useOrder(allEvents: readonly EventState[]) {
     cart,
     tender,
     setTender,
-    chooseEvent: (id: string) => select({ event: id, category: null }),
-    chooseCategory: (id: string) => event !== null && select({ event: event.id, category: id }),
-    chooseLine: (eventId: string, categoryId: string) => select({ event: eventId, category: categoryId }),
+    /** Selects the line that the quantity keys change. Without a category, it selects the event's first one. */
+    select,
     setQuantity: (change: (old: Quantity) => Quantity) => {
       if (event === null || category === null) return;
       const next = change(quantity);
@@ -83,7 +75,7 @@ export function useOrder(allEvents: readonly EventState[]) {
     /** Adds all tickets of a hold to the cart. If the cart was filled from another hold, it is emptied first. */
     takeHold: ({ id, categories }: EventState, hold: Hold) => {
       const { id: category, price } = categories[0]!;
-      select({ event: id, category: null });
+      select(id);
       if (activeHold?.hold.id === hold.id) return;
       // A sale can draw on only one hold.
       const baseCart = holdId === null ? cart : [];
@@ -100,7 +92,7 @@ export function useOrder(allEvents: readonly EventState[]) {
       setTender(EXACT_CASH);
       const nextEvent =
         defaultEvent?.starts !== undefined && Date.parse(defaultEvent.starts) <= now + PRESELECT_WINDOW_MS ? defaultEvent : event;
-      if (nextEvent !== null) select({ event: nextEvent.id, category: null });
+      if (nextEvent !== null) select(nextEvent.id);
     },
   };
 }

@@ -21,7 +21,7 @@ import { type Cart, countsByEvent, limitCart } from './cart';
 import { savedTill, saveTill } from './useOrder';
 
 /** A completed sale as the screen shows it. It is recorded in the log or, if it was made offline, in the kiosk's own ledger. */
-type CompletedSale = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 'payment' | 'unreported'>;
+export type CompletedSale = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 'payment' | 'unreported'>;
 
 export type SaleState =
   | { readonly kind: 'idle' }
@@ -101,7 +101,7 @@ export function canBeginSale(state: SaleState): boolean {
   return toPendingSale(state) === null;
 }
 
-export type Sale = ReturnType<typeof useSale>;
+export type SaleController = ReturnType<typeof useSale>;
 
 /** Runs the window's sales, one at a time, and resumes a pending one after a reload. `isOrdering` is true while the cart has items. */
 export function useSale(view: KioskView, isOrdering: boolean) {
@@ -169,7 +169,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
     /** The kiosks that are known to have the last sale in their log, even if they are offline now. */
     agreed: useAgreedKiosks(view.kiosks, state.kind === 'sold' ? state.sold.slot : null),
     /** True if a refusal arrived while the clerk was entering the next order. It stays true until the clerk dismisses the refusal. */
-    unseen: unseenRefusal === state,
+    hasUnseenRefusal: unseenRefusal === state,
     /** True if the last sale was undone at this kiosk, which means that this clerk must give the money back. */
     undoneHere: state.kind === 'undone' && state.sold.sale === undoneSaleId,
     /** The dialog that shows "Checking" while an undo is delayed. */

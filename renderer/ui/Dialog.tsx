@@ -55,6 +55,10 @@ export function Dialog({ title, className = '', finished = false, onClose, child
   );
 }
 
+export function isDialogOpen(): boolean {
+  return document.querySelector('dialog[open]') !== null;
+}
+
 /** The form of a dialog. The confirm button of `DialogActions` submits it. */
 export function DialogForm({ className = '', onSubmit, children }: { className?: string; onSubmit: () => void; children: ReactNode }) {
   const { formId } = useContext(DialogContext);
