@@ -11,8 +11,8 @@ import { AgreementDots } from '../features/AgreementDots';
 import { isOffline } from '../features/offline';
 import { messages, useLanguage } from '../messages';
 import { sellingStatus } from '../sell/sellCheck';
-import { Button, IconButton } from '../ui/Button';
-import { Dialog } from '../ui/Dialog';
+import { IconButton } from '../ui/Button';
+import { Dialog, DialogActions } from '../ui/Dialog';
 import { SegmentedControl, toOptions } from '../ui/fields';
 import { formatTime } from '../ui/format';
 import { Initials } from '../ui/Initials';
@@ -180,11 +180,7 @@ function SettingsDialog({ session, onClose }: { session: SessionView; onClose: (
           onChange={(next) => updateSettings({ sound: next === 'on' })}
         />
       )}
-      <div className="dialog-actions">
-        <Button kind="primary" onClick={onClose}>
-          {messages.common.done}
-        </Button>
-      </div>
+      <DialogActions close={messages.common.done} closeKind="primary" />
     </Dialog>
   );
 }

@@ -1,5 +1,5 @@
 import { Printer } from 'lucide-react';
-import { type ReactNode, useRef } from 'react';
+import type { ReactNode } from 'react';
 import type { ActionView } from '../../shared/api/actions';
 import type { KioskView } from '../../shared/api/service';
 import { useSaleView } from '../api/queries';
@@ -12,8 +12,7 @@ import { acknowledge, checkingText, useAction } from '../features/useAction';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { Dialog } from '../ui/Dialog';
-import { useEffect } from '../ui/effects';
+import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine, ErrorText, refusalError } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
@@ -34,10 +33,6 @@ interface OpenSalesDialogProps {
 export function OpenSalesDialog({ open, view, onPrint, onClose, children }: OpenSalesDialogProps) {
   const { actions, unprinted, elsewhere } = open ?? NO_OPEN_SALES;
   const unreachableSales = elsewhere.filter((other) => other.away);
-  const closeButton = useRef<HTMLButtonElement>(null);
-  useEffect(() => {
-    closeButton.current?.focus();
-  }, []);
   return (
     <Dialog title={messages.openSales.title} onClose={onClose}>
       <ScrollRegion className="open-list flex-column scroll" aria-label={messages.openSales.title}>
@@ -69,11 +64,7 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
           ))}
         </ul>
       </ScrollRegion>
-      <div className="dialog-actions">
-        <Button ref={closeButton} onClick={onClose}>
-          {messages.common.close}
-        </Button>
-      </div>
+      <DialogActions close={messages.common.close} focusClose />
     </Dialog>
   );
 }

@@ -6,77 +6,51 @@ import { send } from '../api/call';
 import { windowMode } from '../api/queries';
 import { ApprovalDialog } from '../features/ApprovalDialog';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { type DisplayError, ErrorCode, refusalError } from '../ui/errors';
+import { ErrorCode, refusalError } from '../ui/errors';
 
 const STOP_REQUEST = { op: 'stop' } as const;
-
-type Step = { readonly kind: 'asked' | 'leaving' } | { readonly kind: 'failed'; readonly error: DisplayError };
-
-interface ExitButtonProps {
-  readonly view: KioskView;
-  readonly className: string;
-}
 
 /**
  * A button that quits the app in kiosk mode, even from a locked screen. It asks for the PIN of somebody who may manage kiosks.
  * The button is hidden in a normal window.
  */
-export function ExitButton({ view: { session }, className }: ExitButtonProps) {
-  const [step, setStep] = useState<Step | null>(null);
+export function ExitButton({ view: { session }, className }: { view: KioskView; className: string }) {
+  const [step, setStep] = useState<'asking' | Response | null>(null);
   if (windowMode() !== 'counter') return null;
+  const texts = messages.leave;
   const close = () => setStep(null);
-  const handleResponse = (response: Response | null) => {
-    if (response === null) close();
-    else setStep(response.ok ? { kind: 'leaving' } : { kind: 'failed', error: refusalError(response) });
-  };
+  // A site without clerks has no PINs, so it only asks for confirmation.
+  const question =
+    session.state === 'set_up' ? (
+      <Dialog title={texts.title} onClose={close}>
+        <p>{texts.noClerks}</p>
+        <DialogActions confirm={texts.open} onConfirm={() => void send(STOP_REQUEST).then(setStep)} />
+      </Dialog>
+    ) : (
+      <ApprovalDialog request={STOP_REQUEST} needs="kiosks" texts={{ ...texts, allow: texts.open }} onEnd={setStep} />
+    );
   return (
     <>
-      <button type="button" className={className} onClick={() => setStep({ kind: 'asked' })}>
+      <button type="button" className={className} onClick={() => setStep('asking')}>
         <Power />
-        <span>{messages.leave.open}</span>
+        <span>{texts.open}</span>
       </button>
-      {step?.kind === 'asked' &&
-        (session.state === 'set_up' ? (
-          <ConfirmDialog onEnd={handleResponse} />
-        ) : (
-          <ApprovalDialog
-            request={STOP_REQUEST}
-            needs="kiosks"
-            texts={{ title: messages.leave.title, text: messages.leave.text, allow: messages.leave.open }}
-            onEnd={handleResponse}
-          />
-        ))}
-      {step?.kind === 'leaving' && (
-        <Dialog title={messages.leave.title} onClose={close}>
-          <p role="status">{messages.leave.busy}</p>
-        </Dialog>
-      )}
-      {step?.kind === 'failed' && (
-        <Dialog title={messages.leave.title} onClose={close}>
-          <p role="alert">
-            {messages.leave.failed(step.error.format())}
-            {step.error.code !== null && <ErrorCode code={step.error.code} />}
-          </p>
-          <div className="dialog-actions">
-            <Button kind="primary" onClick={close}>
-              {messages.common.cancel}
-            </Button>
-          </div>
-        </Dialog>
-      )}
+      {step === 'asking' ? question : step !== null && <OutcomeDialog response={step} onClose={close} />}
     </>
   );
 }
 
-/** A site without clerks has no PINs, so this only asks for confirmation. */
-function ConfirmDialog({ onEnd }: { onEnd: (response: Response | null) => void }) {
-  const stopKiosk = async () => onEnd(await send(STOP_REQUEST));
+/** Says that the kiosk is stopping, or why it is not. */
+function OutcomeDialog({ response, onClose }: { response: Response; onClose: () => void }) {
+  const error = response.ok ? null : refusalError(response);
   return (
-    <Dialog title={messages.leave.title} onClose={() => onEnd(null)}>
-      <p>{messages.leave.noClerks}</p>
-      <DialogActions confirm={messages.leave.open} onConfirm={() => void stopKiosk()} />
+    <Dialog title={messages.leave.title} onClose={onClose}>
+      <p role={error === null ? 'status' : 'alert'}>
+        {error === null ? messages.leave.busy : messages.leave.failed(error.format())}
+        {error?.code && <ErrorCode code={error.code} />}
+      </p>
+      {error !== null && <DialogActions closeKind="primary" />}
     </Dialog>
   );
 }

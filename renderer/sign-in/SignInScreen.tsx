@@ -3,13 +3,11 @@ import { type FormEvent, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { SignInResult } from '../../shared/api/session';
 import { DEMO_CLERK } from '../../shared/constants';
-import type { ClerkView } from '../../shared/domain/clerks';
 import { useCall } from '../api/queries';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
-import type { DisplayError } from '../ui/errors';
 import { ErrorLine, ErrorText } from '../ui/errors';
 import { Initials } from '../ui/Initials';
 import { StatusLine } from '../ui/layout';
@@ -29,6 +27,11 @@ export function SignInScreen({ view }: { view: KioskView }) {
   const { mutate, reset, data, error, isPending: busy } = useCall('signIn');
   const clerk = activeClerks.find(({ id }) => id === selectedId) ?? null;
 
+  const select = (id: string) => {
+    setSelectedId(id);
+    setPin('');
+    reset();
+  };
   const submit = (event: FormEvent) => {
     event.preventDefault();
     if (clerk === null || busy || pin.length < PIN_DIGITS_MIN) return;
@@ -44,18 +47,11 @@ export function SignInScreen({ view }: { view: KioskView }) {
           {session.demo && ` ${messages.signIn.demo(DEMO_CLERK.pin)}`}
         </p>
         <div className="sign-in-list scroll">
-          {activeClerks.map((option) => (
-            <ClerkButton
-              key={option.id}
-              clerk={option}
-              selected={option.id === selectedId}
-              locked={option.id === lockedClerk?.id}
-              onChoose={() => {
-                setSelectedId(option.id);
-                setPin('');
-                reset();
-              }}
-            />
+          {activeClerks.map(({ id, name }) => (
+            <button key={id} type="button" className="clerk-button flex-row" aria-pressed={id === selectedId} onClick={() => select(id)}>
+              {id === lockedClerk?.id ? <Lock /> : <Initials name={name} />}
+              <span>{name}</span>
+            </button>
           ))}
         </div>
         <ExitButton view={view} className="button sign-in-leave" />
@@ -81,22 +77,6 @@ export function SignInScreen({ view }: { view: KioskView }) {
   );
 }
 
-interface ClerkButtonProps {
-  readonly clerk: ClerkView;
-  readonly selected: boolean;
-  readonly locked: boolean;
-  readonly onChoose: () => void;
-}
-
-function ClerkButton({ clerk, selected, locked, onChoose }: ClerkButtonProps) {
-  return (
-    <button type="button" className="clerk-button flex-row" aria-pressed={selected} onClick={onChoose}>
-      {locked ? <Lock /> : <Initials name={clerk.name} />}
-      <span>{clerk.name}</span>
-    </button>
-  );
-}
-
 function FailureLine({ failure }: { failure: Failure | null }) {
   const [secondsLeft, setSecondsLeft] = useState(0);
   useEffect(() => {
@@ -108,16 +88,10 @@ function FailureLine({ failure }: { failure: Failure | null }) {
     return () => clearInterval(timer);
   }, [failure]);
   if (failure === null) return null;
+  const text = failure.waitMs === undefined ? messages.signIn.failures[failure.reason] : messages.signIn.wait(secondsLeft);
   return (
     <StatusLine tone="bad" icon={CircleAlert} data-testid="sign-in-failure">
-      <ErrorText error={signInError(failure, secondsLeft)} />
+      <ErrorText error={{ code: failure.said.code, format: () => text }} />
     </StatusLine>
   );
-}
-
-function signInError({ reason, said, waitMs }: Failure, secondsLeft: number): DisplayError {
-  return {
-    code: said.code,
-    format: () => (waitMs === undefined ? messages.signIn.failures[reason] : messages.signIn.wait(secondsLeft)),
-  };
 }

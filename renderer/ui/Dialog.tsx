@@ -76,6 +76,7 @@ export function DialogForm({ className = '', onSubmit, children }: { className?:
 interface DialogActionsProps {
   /** The label of the button that closes the dialog without changing anything. The default is "Cancel". */
   readonly close?: string;
+  readonly closeKind?: 'primary';
   /** Gives the focus to the button that closes the dialog. Set this if the dialog's first button is a risky one. */
   readonly focusClose?: boolean;
   /** The label of the confirm button. Without it, there is no such button. */
@@ -88,15 +89,9 @@ interface DialogActionsProps {
   readonly children?: ReactNode;
 }
 
-export function DialogActions({
-  close = messages.common.cancel,
-  focusClose,
-  confirm,
-  danger,
-  disabled,
-  onConfirm,
-  children,
-}: DialogActionsProps) {
+/** The row of buttons at the bottom of a dialog. */
+export function DialogActions({ close = messages.common.cancel, closeKind, focusClose, ...props }: DialogActionsProps) {
+  const { confirm, danger, disabled, onConfirm, children } = props;
   const { formId, onClose } = useContext(DialogContext);
   const closeButton = useRef<HTMLButtonElement>(null);
   useEffect(() => {
@@ -105,7 +100,7 @@ export function DialogActions({
   const action = onConfirm === undefined ? ({ type: 'submit', form: formId } as const) : { onClick: onConfirm };
   return (
     <div className="dialog-actions">
-      <Button ref={closeButton} onClick={onClose}>
+      <Button ref={closeButton} kind={closeKind} onClick={onClose}>
         {close}
       </Button>
       {children}
