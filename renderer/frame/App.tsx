@@ -28,12 +28,11 @@ import { ExitButton } from '../sign-in/ExitButton';
 import { SetUpDialog } from '../sign-in/SetUpDialog';
 import { SignInScreen } from '../sign-in/SignInScreen';
 import { useAutoLock } from '../sign-in/useAutoLock';
-import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
-import { ErrorCode, KioskIdContext, messageError, toDisplayError } from '../ui/errors';
+import { KioskIdContext, messageError, toDisplayError } from '../ui/errors';
 import { DemoBar, initialScreen } from './DemoBar';
+import { FullPageNotice, StartFailure } from './FullPageNotice';
 import { Header } from './Header';
-import { FullPageNotice } from './Notice';
 import { NoticeRows } from './NoticeRows';
 import {
   backupNotices,
@@ -49,7 +48,6 @@ import {
   useReportNotices,
 } from './notices';
 import { NavRail } from './Rail';
-import { SetUpAgain } from './SetUpAgain';
 import { type Page, screensFor } from './screens';
 
 const loadOtherScreens = () => import('./OtherScreen');
@@ -62,25 +60,18 @@ const RETRY_MS = 1_000;
 
 export function App() {
   useLanguage();
-  const { data: view = null, failureReason } = useQuery({ ...routeQuery('view'), retry: true, retryDelay: RETRY_MS });
-  const error = failureReason && toDisplayError(failureReason);
-  if (view !== null)
-    return (
-      <KioskIdContext.Provider value={view.kiosk.id}>
-        <Kiosk view={view} />
-      </KioskIdContext.Provider>
+  const { data: view, failureReason } = useQuery({ ...routeQuery('view'), retry: true, retryDelay: RETRY_MS });
+  if (view === undefined)
+    return failureReason ? (
+      <StartFailure error={toDisplayError(failureReason)} />
+    ) : (
+      <FullPageNotice kind="loading" title={messages.state.loading} />
     );
-  if (error !== null)
-    return (
-      <FullPageNotice kind="waiting" title={messages.state.cantStart} text={error.format()}>
-        {error.code !== null && <ErrorCode code={error.code} />}
-        <SetUpAgain />
-        <Button kind="primary" onClick={() => window.close()}>
-          {messages.common.close}
-        </Button>
-      </FullPageNotice>
-    );
-  return <FullPageNotice kind="loading" title={messages.state.loading} />;
+  return (
+    <KioskIdContext.Provider value={view.kiosk.id}>
+      <Kiosk view={view} />
+    </KioskIdContext.Provider>
+  );
 }
 
 /**

@@ -38,20 +38,8 @@ interface OtherScreenProps {
   readonly onSell: ComponentProps<typeof HoldsScreen>['onSell'];
 }
 
-export function OtherScreen({
-  screen,
-  onScreen,
-  view,
-  freshness,
-  queue,
-  open,
-  change,
-  news,
-  consoleLog,
-  onPrint,
-  onSell,
-  onFlow,
-}: OtherScreenProps) {
+export function OtherScreen(props: OtherScreenProps) {
+  const { screen, onScreen, view, freshness, queue, open, change, news, consoleLog, onPrint, onSell, onFlow } = props;
   switch (screen) {
     case 'ready':
       return <ReadyScreen view={view} onBack={() => onScreen('kiosks')} onPrinters={() => onScreen('printing')} />;

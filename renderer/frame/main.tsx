@@ -8,7 +8,7 @@ import { interceptScans } from '../input/useScan';
 import { messages } from '../messages';
 import { KioskIdContext } from '../ui/errors';
 import { App } from './App';
-import { CrashScreen, FullPageNotice } from './Notice';
+import { CrashScreen, FullPageNotice } from './FullPageNotice';
 import '@fontsource-variable/inter/index.css';
 import '../ui/tokens.css';
 import '../ui/base.css';

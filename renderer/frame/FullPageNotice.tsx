@@ -1,0 +1,89 @@
+import { useQuery } from '@tanstack/react-query';
+import { Hourglass, LoaderCircle, OctagonAlert } from 'lucide-react';
+import { Component, type ReactNode, useState } from 'react';
+import { routeQuery, useCall } from '../api/queries';
+import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { type DisplayError, ErrorCode, ErrorLine } from '../ui/errors';
+import { capitalize } from '../ui/format';
+
+const ICONS = { problem: OctagonAlert, waiting: Hourglass, loading: LoaderCircle } as const;
+const SET_UP_POLL_MS = 5_000;
+
+interface FullPageNoticeProps {
+  readonly kind: keyof typeof ICONS;
+  readonly title: string;
+  readonly text?: string;
+  readonly children?: ReactNode;
+}
+
+/** A full-page message, shown while the kiosk is loading or when the normal screens can't be shown. */
+export function FullPageNotice({ kind, title, text = '', children }: FullPageNoticeProps) {
+  const Icon = ICONS[kind];
+  return (
+    <main className={`notice flex-column notice-${kind}`}>
+      <Icon className="notice-icon" />
+      <div role={kind === 'problem' ? 'alert' : 'status'}>
+        <h1>{title}</h1>
+        <p>{capitalize(text)}</p>
+      </div>
+      {children}
+    </main>
+  );
+}
+
+/** Says why the kiosk can't start. */
+export function StartFailure({ error }: { error: DisplayError }) {
+  return (
+    <FullPageNotice kind="waiting" title={messages.state.cantStart} text={error.format()}>
+      {error.code !== null && <ErrorCode code={error.code} />}
+      <SetUpAgain />
+      <Button kind="primary" onClick={() => window.close()}>
+        {messages.common.close}
+      </Button>
+    </FullPageNotice>
+  );
+}
+
+/** Offers to set this machine up again if the installed kiosk can't start because its keys or its site file are missing or damaged. */
+function SetUpAgain() {
+  const isOffered = useQuery({ ...routeQuery('maySetUpAgain'), refetchInterval: SET_UP_POLL_MS }).data === true;
+  const [isAsking, setAsking] = useState(false);
+  const { mutate, isPending, error } = useCall('setUpAgain');
+  const texts = messages.assistant.again;
+  if (!isOffered) return null;
+  return (
+    <>
+      <Button onClick={() => setAsking(true)}>{texts.title}</Button>
+      {isAsking && (
+        <Dialog title={texts.title} onClose={() => setAsking(false)}>
+          <p>{texts.text}</p>
+          <ErrorLine error={error} />
+          <DialogActions confirm={texts.title} danger disabled={isPending} onConfirm={() => mutate()} />
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+/** An error boundary that offers to reload the page. Reloading is safe, because a sale in progress is resumed afterwards. */
+export class CrashScreen extends Component<{ readonly children: ReactNode }, { readonly crashed: boolean }> {
+  override state = { crashed: false };
+
+  static getDerivedStateFromError(): { readonly crashed: boolean } {
+    return { crashed: true };
+  }
+
+  override render(): ReactNode {
+    if (!this.state.crashed) return this.props.children;
+    return (
+      <FullPageNotice kind="problem" title={messages.state.crashed}>
+        <ErrorCode code="page_crashed" />
+        <Button kind="primary" onClick={() => window.location.reload()}>
+          {messages.state.reload}
+        </Button>
+      </FullPageNotice>
+    );
+  }
+}
