@@ -1,19 +1,20 @@
 import { Banknote, ClipboardCheck, Lock, LogOut, type LucideIcon, Settings2 } from 'lucide-react';
-import type { KioskView } from '../../shared/api/service';
+import type { SessionView } from '../../shared/api/session';
 import { notify } from '../api/call';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { type Page, screensFor } from './screens';
 
 interface ClerkMenuProps {
-  readonly view: KioskView;
+  readonly name: string;
+  readonly session: SessionView;
   readonly onScreen: (screen: Page) => void;
   readonly onSettings: () => void;
   readonly onClose: () => void;
 }
 
 /** The menu of the signed-in clerk: shift, readiness, lock, sign out, and settings. */
-export function ClerkMenu({ view: { session }, onScreen, onSettings, onClose }: ClerkMenuProps) {
+export function ClerkMenu({ name, session, onScreen, onSettings, onClose }: ClerkMenuProps) {
   const renderItem = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
     <button
       type="button"
@@ -31,20 +32,23 @@ export function ClerkMenu({ view: { session }, onScreen, onSettings, onClose }: 
     </button>
   );
   const texts = messages.clerkMenu;
-  const isSignedIn = session.state === 'signed_in';
-  const shiftHint =
-    session.shift === null ? texts.noShift : session.shift.shift === 0 ? messages.reserve.shift : texts.shift(session.shift.shift);
+  const screens = screensFor(session);
   return (
-    <Dialog title={isSignedIn && session.clerk !== null ? session.clerk.name : texts.title} onClose={onClose}>
+    <Dialog title={name} onClose={onClose}>
       <div className="menu flex-column">
-        {screensFor(session).includes('shift') && renderItem(Banknote, messages.shift.title, shiftHint, () => onScreen('shift'))}
-        {screensFor(session).includes('kiosks') &&
-          renderItem(ClipboardCheck, messages.ready.title, messages.ready.hint, () => onScreen('ready'))}
-        {isSignedIn && renderItem(Lock, texts.lock, texts.lockHint, () => notify('lock'))}
-        {isSignedIn && renderItem(LogOut, texts.signOut, session.shift && texts.signOutHint, () => notify('signOut'))}
+        {screens.includes('shift') && renderItem(Banknote, messages.shift.title, describeShift(session.shift), () => onScreen('shift'))}
+        {screens.includes('kiosks') && renderItem(ClipboardCheck, messages.ready.title, messages.ready.hint, () => onScreen('ready'))}
+        {renderItem(Lock, texts.lock, texts.lockHint, () => notify('lock'))}
+        {renderItem(LogOut, texts.signOut, session.shift && texts.signOutHint, () => notify('signOut'))}
         {renderItem(Settings2, messages.settings.title, null, onSettings)}
       </div>
       <DialogActions close={messages.common.close} />
     </Dialog>
   );
+}
+
+/** Describes the clerk's shift. One that was opened offline has no number yet. */
+export function describeShift(shift: SessionView['shift']): string {
+  if (shift === null) return messages.clerkMenu.noShift;
+  return shift.shift === 0 ? messages.reserve.shift : messages.clerkMenu.shift(shift.shift);
 }

@@ -16,7 +16,7 @@ import { Dialog, DialogActions } from '../ui/Dialog';
 import { SegmentedControl, toOptions } from '../ui/fields';
 import { formatTime } from '../ui/format';
 import { Initials } from '../ui/Initials';
-import { ClerkMenu } from './ClerkMenu';
+import { ClerkMenu, describeShift } from './ClerkMenu';
 import { HeaderNotices } from './NoticeRows';
 import { hasNoClerks, type NoticeItem } from './notices';
 import type { Page } from './screens';
@@ -73,20 +73,20 @@ export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, on
           <Initials name={clerk.name} />
           <span className="clerk-chip-text flex-column">
             <strong>{clerk.name}</strong>
-            <span>
-              {shift === null
-                ? messages.clerkMenu.noShift
-                : shift.shift === 0
-                  ? messages.reserve.shift
-                  : messages.clerkMenu.shift(shift.shift)}
-            </span>
+            <span>{describeShift(shift)}</span>
           </span>
         </button>
       ) : (
         <IconButton icon={Settings2} label={messages.settings.title} onClick={() => setOpenDialog('settings')} />
       )}
       {openDialog === 'clerk' && isSignedIn && onScreen && (
-        <ClerkMenu view={view} onScreen={onScreen} onSettings={() => setOpenDialog('settings')} onClose={close} />
+        <ClerkMenu
+          name={clerk.name}
+          session={view.session}
+          onScreen={onScreen}
+          onSettings={() => setOpenDialog('settings')}
+          onClose={close}
+        />
       )}
       {openDialog === 'settings' && <SettingsDialog session={view.session} onClose={close} />}
     </header>

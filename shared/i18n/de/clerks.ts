@@ -23,7 +23,6 @@ export const signIn: Catalogue['signIn'] = {
 
 export const clerkMenu: Catalogue['clerkMenu'] = {
   open: (name) => `${name}: Schicht, Sperren und Abmelden`,
-  title: 'An diesem Kiosk',
   noShift: 'Keine Schicht offen',
   shift: (n) => `Schicht ${n} offen`,
   lock: 'Bildschirm sperren',

@@ -21,7 +21,6 @@ export const signIn = {
 
 export const clerkMenu = {
   open: (name: string) => `${name}: shift, lock and sign out`,
-  title: 'At this kiosk',
   noShift: 'No shift open',
   shift: (n: number) => `Shift ${n} open`,
   lock: 'Lock the screen',
