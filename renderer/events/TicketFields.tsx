@@ -70,7 +70,7 @@ export function TicketFields({ form, currency, event, onChange }: TicketFieldsPr
               value={category.quota}
               onValue={(quota) => setCategory(category.key, { quota })}
             />
-            <label className="check">
+            <label className="check control flex-row">
               <input
                 type="checkbox"
                 aria-label={messages.events.categoryCheckId(index + 1)}

@@ -150,7 +150,7 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
           </span>
         )}
       </div>
-      <div className="open-actions">
+      <div className="open-actions cluster">
         {job.file !== null && <OpenButton file={job.file} onError={showError} />}
         {onReprint !== undefined && job.state === 'done' && job.kind === 'tickets' && job.file === null && (
           <Button onClick={() => onReprint(job.sale)}>{messages.result.reprint}</Button>

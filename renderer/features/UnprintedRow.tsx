@@ -37,7 +37,7 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
           {formatTimestamp(sale.at, view.site.timeZone)} · {findName(view.session.clerks, sale.clerk)} · {messages.common.kiosk(sale.kiosk)}
         </span>
       </div>
-      <div className="open-actions">
+      <div className="open-actions cluster">
         <Button kind="primary" icon={Printer} aria-label={messages.openSales.printSale(sale.sale)} onClick={() => onPrint(sale.sale)}>
           {messages.common.print}
         </Button>

@@ -118,7 +118,7 @@ function SignedOut({ view }: { view: KioskView }) {
   const [messagesOpen, setMessagesOpen] = useState(false);
   const notices = stateNotices(view, useFreshness(isDisconnected(view)), null, null);
   return (
-    <div className="stage flex-column">
+    <div className="stage fill flex-column">
       <Header view={view} offlineText={offlineTitle(view)} notices={notices} onOpenMessages={() => setMessagesOpen(true)} />
       <main className="screen flex-column">
         <SignInScreen view={view} />
@@ -228,7 +228,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
       <NavRail kiosk={view.kiosk.id} screens={screens} screen={screen} onScreen={setScreen}>
         <ExitButton view={view} className="tab flex-column" />
       </NavRail>
-      <div className="stage flex-column">
+      <div className="stage fill flex-column">
         <Header
           view={view}
           offlineText={offlineTitle(view, screen, order.event)}

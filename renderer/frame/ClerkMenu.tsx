@@ -35,7 +35,7 @@ export function ClerkMenu({ name, session, onScreen, onSettings, onClose }: Cler
   const screens = screensFor(session);
   return (
     <Dialog title={name} onClose={onClose}>
-      <div className="menu flex-column">
+      <div className="stack">
         {screens.includes('shift') && renderItem(Banknote, messages.shift.title, describeShift(session.shift), () => onScreen('shift'))}
         {screens.includes('kiosks') && renderItem(ClipboardCheck, messages.ready.title, messages.ready.hint, () => onScreen('ready'))}
         {renderItem(Lock, texts.lock, texts.lockHint, () => notify('lock'))}

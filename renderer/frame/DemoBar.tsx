@@ -33,7 +33,7 @@ export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: S
     toast(demo.restarting);
   };
   return (
-    <aside className="demo-bar not-printed" aria-label={demo.title}>
+    <aside className="demo-bar strip not-printed" aria-label={demo.title}>
       <p className="demo-label bold">{demo.label}</p>
       {STEPS.map((step) => (
         <Step

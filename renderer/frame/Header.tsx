@@ -72,8 +72,8 @@ export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, on
         >
           <Initials name={clerk.name} />
           <span className="clerk-chip-text flex-column">
-            <strong>{clerk.name}</strong>
-            <span>{describeShift(shift)}</span>
+            <strong className="truncate">{clerk.name}</strong>
+            <span className="truncate">{describeShift(shift)}</span>
           </span>
         </button>
       ) : (

@@ -15,8 +15,8 @@ export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly N
           const Icon = ICONS[notice.kind];
           return (
             <li key={notice.key ?? notice.id} data-testid={notice.id}>
-              <Icon />
-              <span role={notice.kind === 'problem' ? 'alert' : 'status'}>
+              <Icon className="icon-small" />
+              <span className="truncate" role={notice.kind === 'problem' ? 'alert' : 'status'}>
                 {noticeText(notice)} {notice.code !== undefined && <ErrorCode code={notice.code} />}
               </span>
             </li>

@@ -67,7 +67,7 @@ export function NavRail({ kiosk, screens, screen, onScreen, children }: RailProp
       <span className="rail-number numeric" aria-hidden="true">
         {messages.common.kiosk(kiosk)}
       </span>
-      <nav className="tabs flex-column" aria-label={nav.label}>
+      <nav className="tabs stack" aria-label={nav.label}>
         {tabs.map((name) => (
           <button key={name} type="button" className="tab flex-column" {...buttonProps(name)}>
             {ICONS[name]}

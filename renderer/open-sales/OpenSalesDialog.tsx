@@ -35,7 +35,7 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
   const unreachableSales = elsewhere.filter((other) => other.away);
   return (
     <Dialog title={messages.openSales.title} onClose={onClose}>
-      <ScrollRegion className="open-list flex-column scroll" aria-label={messages.openSales.title}>
+      <ScrollRegion className="open-list stack scroll" aria-label={messages.openSales.title}>
         {actions.length > 0 && (
           <>
             <h3>{messages.actions.title}</h3>
@@ -89,7 +89,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
           {formatTimestamp(command.at, view.site.timeZone)} · {findName(clerks, command.clerk)}
         </span>
       </div>
-      <div className="open-actions">
+      <div className="open-actions cluster">
         {state === 'checking' && command.op === 'buy' && (
           <Button onClick={() => void cancelAction.run({ op: 'cancel', target: command.requestId })}>
             {messages.openSales.cancelSale}

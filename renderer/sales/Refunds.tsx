@@ -46,7 +46,7 @@ function RefundList({ refunds, view }: { refunds: RefundsResponse; view: KioskVi
   const sale = useSaleView(selection?.sale ?? null);
   return (
     <>
-      <ScrollRegion className="open-list flex-column scroll" aria-label={messages.refunds.title}>
+      <ScrollRegion className="open-list stack scroll" aria-label={messages.refunds.title}>
         <ul>
           {refunds.due.map((refund) => (
             <li key={`${refund.sale} ${refund.event}`} className="open-row" data-testid="due-refund">
@@ -62,7 +62,7 @@ function RefundList({ refunds, view }: { refunds: RefundsResponse; view: KioskVi
                   ].join(' · ')}
                 </span>
               </div>
-              <div className="open-actions">
+              <div className="open-actions cluster">
                 <Button kind="primary" aria-label={messages.commands.refund(refund.sale)} onClick={() => setSelection(refund)}>
                   {messages.common.refund}
                 </Button>

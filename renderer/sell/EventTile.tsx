@@ -33,8 +33,8 @@ export function EventTile({ event, view, school, selected, onSelect }: EventTile
         </span>
         {(phase === 'doors_open' || phase === 'started') && <span className="event-phase note">{messages.events.phases[phase]}</span>}
         <span className="event-stock flex-row numeric">
-          {(stock === 'sold_out' || stock === 'closed') && <CircleSlash />}
-          {stock === 'low' && <TriangleAlert />}
+          {(stock === 'sold_out' || stock === 'closed') && <CircleSlash className="icon-small" />}
+          {stock === 'low' && <TriangleAlert className="icon-small" />}
           {stockText(event, stock, view)}
         </span>
         {windowMode() === 'demo' && !isOffline(view) && event.lent !== undefined && (

@@ -35,7 +35,7 @@ export function PaymentPanel({ tender, total, currency, onTender }: PaymentPanel
   const cashCents = cashPart(tender, total);
   const isCustomAmount = givenCents !== null && !cashAmounts.includes(givenCents);
   return (
-    <div className="payment flex-column">
+    <div className="payment stack">
       <fieldset className="payment-kinds strip" disabled={total === 0}>
         <legend className="visually-hidden">{messages.sales.payment}</legend>
         <ToggleButton className="payment-kind" on={tender.kind === 'cash'} onClick={() => onTender({ kind: 'cash', given: null })}>

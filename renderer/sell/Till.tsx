@@ -61,7 +61,7 @@ export function Till({ view, order, events, school, disabledReason, children }: 
         <output className="till-amount numeric">{totalText}</output>
       </p>
       {disabledReason === 'new_price' ? (
-        <Button className="payment flex-column" onClick={() => setCart(repricedCart)}>
+        <Button className="payment stack" onClick={() => setCart(repricedCart)}>
           {messages.cart.newPrice(formatMoney(totalPrice(repricedCart), currency))}
         </Button>
       ) : (
@@ -70,7 +70,7 @@ export function Till({ view, order, events, school, disabledReason, children }: 
       <div className="till-sell">
         {children}
         <p className="why flex-row" id="sell-why">
-          {warning !== null && <TriangleAlert />}
+          {warning !== null && <TriangleAlert className="icon-small" />}
           {disabledReason !== null && messages.sell.disabled[disabledReason]}
           {warning}
           {disabledReason === null && warning === null && (change !== null || isRounded) && (

@@ -40,7 +40,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
 
   return (
     <div className="sign-in">
-      <section className="sign-in-clerks flex-column">
+      <section className="sign-in-clerks stack">
         <h2>{lockedClerk === null ? messages.signIn.title : messages.signIn.locked}</h2>
         <p className="sign-in-hint">
           {lockedClerk === null ? messages.signIn.hint(kiosk.name) : messages.signIn.lockedHint(lockedClerk.name)}
@@ -56,7 +56,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
         </div>
         <ExitButton view={view} className="button sign-in-leave" />
       </section>
-      <form className="card sign-in-pin flex-column scroll" onSubmit={submit}>
+      <form className="card sign-in-pin stack-wide scroll" onSubmit={submit}>
         <fieldset disabled={clerk === null}>
           <PinField
             key={clerk?.id}

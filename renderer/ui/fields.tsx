@@ -22,14 +22,13 @@ export function TextField({ label, className = '', onValue, ...props }: TextFiel
 
 interface CheckboxProps {
   readonly label: string;
-  readonly className?: string;
   readonly checked: boolean;
   readonly onChecked: (checked: boolean) => void;
 }
 
-export function Checkbox({ label, className = 'check control flex-row', checked, onChecked }: CheckboxProps) {
+export function Checkbox({ label, checked, onChecked }: CheckboxProps) {
   return (
-    <label className={className}>
+    <label className="check control flex-row">
       <input type="checkbox" checked={checked} onChange={({ target }) => onChecked(target.checked)} />
       <span>{label}</span>
     </label>
