@@ -51,13 +51,8 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
     if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
     event.preventDefault();
     setChoices([]);
-    setLine(
-      recallLine(
-        line,
-        entries.map((entry) => entry.line),
-        event.key === 'ArrowUp' ? 'back' : 'on',
-      ),
-    );
+    const history = entries.map((entry) => entry.line);
+    setLine(recallLine(line, history, event.key === 'ArrowUp' ? 'previous' : 'next'));
   };
 
   return (

@@ -14,9 +14,9 @@ export function editLine(line: ConsoleLine, text: string): ConsoleLine {
 }
 
 /** Recalls the previous or next command in the history. Moving past the newest one restores the draft. */
-export function recallLine(line: ConsoleLine, history: readonly string[], direction: 'back' | 'on'): ConsoleLine {
+export function recallLine(line: ConsoleLine, history: readonly string[], direction: 'previous' | 'next'): ConsoleLine {
   const index = line.historyIndex ?? history.length;
-  const next = direction === 'back' ? index - 1 : index + 1;
+  const next = direction === 'previous' ? index - 1 : index + 1;
   if (next < 0 || next > history.length) return line;
   if (next === history.length) return { text: line.draft, historyIndex: null, draft: line.draft };
   return { ...line, text: history[next]!, historyIndex: next };

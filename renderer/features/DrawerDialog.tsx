@@ -14,7 +14,7 @@ import { findName } from './orderText';
 import { toast } from './Toast';
 import { useAction } from './useAction';
 
-/** An amount is unusual if it exceeds the largest banknote times this factor. */
+/** The keypad suspects a missing decimal point if the amount is worth more than this many of the largest banknote. */
 const USUAL_NOTES_MAX = 5;
 
 /** A cash drawer operation: opening the shift, paying in or paying out. */

@@ -42,7 +42,7 @@ export function findPrinterName(name: string | null, printers: readonly PrinterV
 }
 
 /** Returns a job's detail: a translated message, the spooler's own text or, for a PDF file, an error code. */
-function detailText({ reason, detail }: PrintJob): string {
+function formatJobDetail({ reason, detail }: PrintJob): string {
   if (detail === null) return '';
   if (typeof detail === 'object') return messages.formatMessage(detail);
   return reason === 'not_written' ? detail : messages.print.systemMessage(detail);
@@ -53,7 +53,7 @@ export function findJobError(job: PrintJob, printers: readonly PrinterView[]): D
   const { reason } = job;
   // Waiting for the network is not a failure, so it has no code to quote to support.
   if (reason !== null)
-    return { code: reason === 'no_majority' ? null : reason, format: () => messages.print.reasons[reason](detailText(job)) };
+    return { code: reason === 'no_majority' ? null : reason, format: () => messages.print.reasons[reason](formatJobDetail(job)) };
   const printer = findBlockingPrinter(job, printers);
   return printer === undefined ? null : toPrinterError(printer);
 }

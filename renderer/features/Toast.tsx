@@ -13,7 +13,7 @@ interface ToastMessage {
   readonly file: string | undefined;
 }
 
-let showToast: ((outcome: ToastMessage) => void) | null = null;
+let showToast: ((message: ToastMessage) => void) | null = null;
 
 /** Shows the outcome of an action until the next tap. If the path of a saved `file` is given, the toast gets an Open button. */
 export function toast(content: ToastMessage['content'], file?: string): void {
@@ -22,28 +22,28 @@ export function toast(content: ToastMessage['content'], file?: string): void {
 
 /** Displays the message passed to `toast()`. It floats above the screen, so the layout does not shift, and taps pass through it. */
 export function Toast() {
-  const [outcome, setOutcome] = useState<ToastMessage | null>(null);
+  const [message, setMessage] = useState<ToastMessage | null>(null);
   const popover = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    showToast = setOutcome;
-    popover.current?.togglePopover(outcome !== null);
+    showToast = setMessage;
+    popover.current?.togglePopover(message !== null);
     const hide = (click: MouseEvent) => {
       // Ignore the second tap of a double tap, which would hide the toast before anybody has read it.
-      if (!isRepeatedTap(click) && !popover.current?.contains(click.target as Node)) setOutcome(null);
+      if (!isRepeatedTap(click) && !popover.current?.contains(click.target as Node)) setMessage(null);
     };
     document.addEventListener('click', hide, true);
     return () => {
       document.removeEventListener('click', hide, true);
       showToast = null;
     };
-  }, [outcome]);
-  const { content = '', file } = outcome ?? {};
-  const isGood = typeof content === 'string' || isValidElement(content);
+  }, [message]);
+  const { content = '', file } = message ?? {};
+  const isSuccess = typeof content === 'string' || isValidElement(content);
   return (
     <div aria-live="polite">
       <div ref={popover} className="toast not-printed" popover="manual">
-        <p className={`job ${isGood ? 'job-good' : 'job-bad'}`}>
-          <span data-testid="toast">{isGood ? content : <ErrorText error={content as DisplayError} />}</span>
+        <p className={`job ${isSuccess ? 'job-good' : 'job-bad'}`}>
+          <span data-testid="toast">{isSuccess ? content : <ErrorText error={content as DisplayError} />}</span>
           {file !== undefined && <OpenButton file={file} onError={(error) => toast(toDisplayError(error))} />}
         </p>
       </div>

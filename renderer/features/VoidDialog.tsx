@@ -58,8 +58,8 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
   };
   useDialogScan((text) => busy || void addScan(text).catch((cause) => setError(toDisplayError(cause))));
   const selection = filterSelected(tickets, choice);
-  // Whoever has found a replaced ticket must not get its money, so warn unless the clerk has scanned the new code.
-  const unproven = selection
+  // A replaced ticket may be presented by somebody who found the lost one, so warn unless the clerk has scanned its new code.
+  const unscannedReplacements = selection
     .filter((ticket) => !listCurrentKeys(scans).includes(ticketKey(ticket)))
     .flatMap(({ replacement }) => replacement ?? []);
   const total = selection.reduce((sum, { price }) => sum + price, 0);
@@ -99,9 +99,9 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
       <div className="refund-summary flex-column" data-ready={isValid}>
         <RefundDue refund={{ cash, card }} currency={view.site.currency} isPlanned />
         <OldCodeWarning sale={sale} scans={scans} view={view} />
-        {unproven.length > 0 && (
+        {unscannedReplacements.length > 0 && (
           <p className="dialog-warning">
-            {messages.voiding.replaced(formatTicketRanges(unproven.map(({ number }) => number)), unproven.length)}
+            {messages.voiding.replaced(formatTicketRanges(unscannedReplacements.map(({ number }) => number)), unscannedReplacements.length)}
           </p>
         )}
         {usedCount > 0 ? (

@@ -3,7 +3,7 @@ import type { CommandView, LoggedCommand, ResultView } from '../../shared/api/lo
 import { setLanguage } from '../messages';
 import { COMMAND_TEXTS, describeCommand, describePrintRun, describeResult } from './commandText';
 
-const TERMS = { currency: 'EUR', timeZone: 'Europe/Berlin', events: [], clerks: [] };
+const SITE = { currency: 'EUR', timeZone: 'Europe/Berlin', events: [], clerks: [] };
 const COMMON_FIELDS = { requestId: 'r1', kiosk: 1, clerk: 'ann', at: 0 };
 type LoggedAction = Extract<CommandView, { action: unknown }>['action'];
 const CREATE_EVENT: LoggedAction = {
@@ -93,7 +93,7 @@ describe('the words for a command in the log', () => {
   ] as const)('in %s', (language, action, expected) => {
     setLanguage(language);
     // Intl puts a no-break space between the currency and the amount.
-    const description = describeCommand({ ...COMMON_FIELDS, op: action.op, action } as CommandView, TERMS);
+    const description = describeCommand({ ...COMMON_FIELDS, op: action.op, action } as CommandView, SITE);
     expect(description.replaceAll(/[\u00a0\u202f]/g, ' ')).toBe(expected);
   });
 
@@ -109,7 +109,7 @@ describe('the words for a command in the log', () => {
     [{ op: 'print', receipt: true, result: { ok: true, copies: [2] } }, 'COPY 2 cleared for printing'],
     [{ op: 'confirm', result: { ok: true } }, 'recorded'],
   ] as const)('say what came of it: %o', (command, expected) => {
-    expect(describeResult({ ...FULL_COMMAND, ...command } as CommandView, command.result, TERMS)).toBe(expected);
+    expect(describeResult({ ...FULL_COMMAND, ...command } as CommandView, command.result, SITE)).toBe(expected);
   });
 
   it('name the event of an order once', () => {
@@ -117,19 +117,19 @@ describe('the words for a command in the log', () => {
       { event: 'gala', category: 'adult', n: 2 },
       { event: 'gala', category: 'child', n: 3 },
     ];
-    expect(describeCommand({ ...FULL_COMMAND, op: 'buy', items } as CommandView, TERMS)).toBe('Buy 5 × gala (2 × adult + 3 × child)');
+    expect(describeCommand({ ...FULL_COMMAND, op: 'buy', items } as CommandView, SITE)).toBe('Buy 5 × gala (2 × adult + 3 × child)');
   });
 
   it('call a run of prints issued only when all of it is confirmed', () => {
     const claims = [1, 1].map((n) => ({ op: 'print', sale: '7.1', n }));
-    const sumUp = (n: number) => describePrintRun([...claims, { op: 'confirm', sale: '7.1', n }] as LoggedCommand[], TERMS);
+    const sumUp = (n: number) => describePrintRun([...claims, { op: 'confirm', sale: '7.1', n }] as LoggedCommand[], SITE);
     expect(sumUp(2)).toEqual({ text: 'Print 2 tickets of sale 7.1', outcome: 'originals issued' });
     expect(sumUp(1).outcome).toBe('originals cleared for printing');
   });
 
   it('name a receipt that did not come out', () => {
     const command = { ...COMMON_FIELDS, op: 'confirm', sale: '7.1', n: 0, receipt: true, missing: true } as const;
-    expect(describeCommand(command, TERMS)).toBe('Receipt of sale 7.1 not printed');
+    expect(describeCommand(command, SITE)).toBe('Receipt of sale 7.1 not printed');
   });
 
   it.each(Object.keys(COMMAND_TEXTS) as CommandView['op'][])('of %s are translated, with the same values', (op) => {
@@ -137,7 +137,7 @@ describe('the words for a command in the log', () => {
     const command = { ...FULL_COMMAND, op, action, ...(op === 'admit' && { change: 'in' }) } as CommandView;
     const [english, german] = (['en', 'de'] as const).map((language) => {
       setLanguage(language);
-      return [describeCommand(command, TERMS), describeResult(command, FULL_RESULT as ResultView<typeof op>, TERMS)];
+      return [describeCommand(command, SITE), describeResult(command, FULL_RESULT as ResultView<typeof op>, SITE)];
     });
     for (const [index, text] of english!.entries()) {
       expect(german![index]).not.toBe(text);

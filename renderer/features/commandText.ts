@@ -25,8 +25,8 @@ type Op = CommandView['op'];
 
 /** The functions that describe a logged command, and the result of a successful one, for the window. */
 interface CommandText<O extends Op> {
-  readonly request: (command: CommandView<O>, terms: SiteContext) => string;
-  readonly done: (result: ResultView<O>, terms: SiteContext, command: CommandView<O>) => string;
+  readonly request: (command: CommandView<O>, site: SiteContext) => string;
+  readonly done: (result: ResultView<O>, site: SiteContext, command: CommandView<O>) => string;
 }
 
 const doneText = () => messages.commands.done;
@@ -34,25 +34,25 @@ const doneText = () => messages.commands.done;
 /** The descriptions of all commands. A new command needs an entry here, and its phrases in each language's `log.ts` in shared/i18n. */
 export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   buy: {
-    request: ({ items }, { events }) => messages.commands.buy(itemsText(items, events)),
-    done: ({ sale, tickets }) => `${messages.commands.sale(sale)}, ${numbersText(tickets)}`,
+    request: ({ items }, { events }) => messages.commands.buy(describeItems(items, events)),
+    done: ({ sale, tickets }) => `${messages.commands.sale(sale)}, ${formatTicketNumbers(tickets)}`,
   },
   cancel: {
     request: ({ target }) => messages.commands.cancel(target),
     done: ({ sale, tickets }) => {
       if (sale === undefined) return messages.commands.neverSold;
-      return messages.commands.undone(sale) + (tickets.length === 0 ? '' : `, ${messages.commands.freed(numbersText(tickets))}`);
+      return messages.commands.undone(sale) + (tickets.length === 0 ? '' : `, ${messages.commands.freed(formatTicketNumbers(tickets))}`);
     },
   },
   void: {
     request: ({ sale, n, reason }) =>
       (n === undefined ? messages.commands.refund(sale) : messages.commands.refundPart(n, sale)) +
       (reason === undefined ? '' : ` (${reason})`),
-    done: ({ tickets }) => messages.commands.refunded(numbersText(tickets)),
+    done: ({ tickets }) => messages.commands.refunded(formatTicketNumbers(tickets)),
   },
   replace: {
     request: ({ sale }) => messages.commands.replace(sale),
-    done: ({ tickets }) => messages.commands.replaced(numbersText(tickets)),
+    done: ({ tickets }) => messages.commands.replaced(formatTicketNumbers(tickets)),
   },
   payment: {
     request: ({ sale }) => messages.commands.correctPayment(sale),
@@ -63,7 +63,7 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
       const texts = messages.commands;
       return receipt ? texts.printReceipt(sale) : texts.printTickets(texts.tickets(n), sale);
     },
-    done: (result, _terms, command) => messages.commands.cleared(printsText(result, command)),
+    done: (result, _site, command) => messages.commands.cleared(describePrints(result, command)),
   },
   confirm: {
     request: ({ n, sale, receipt, missing }) => {
@@ -73,15 +73,15 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
     done: doneText,
   },
   admit: {
-    request: ({ change, number, event, sale, manual }, terms) =>
-      messages.commands.scan(messages.gate.marked(messages.commands.scanKinds[change], manual), number, eventName(event, terms), sale),
-    done: (_result, _terms, { change }) => (change === 'in' ? messages.commands.admitted : doneText()),
+    request: ({ change, number, event, sale, manual }, site) =>
+      messages.commands.scan(messages.gate.marked(messages.commands.scanKinds[change], manual), number, eventName(event, site), sale),
+    done: (_result, _site, { change }) => (change === 'in' ? messages.commands.admitted : doneText()),
   },
-  event: { request: ({ action }, terms) => eventText(action.action, terms), done: doneText },
-  clerk: { request: ({ action }) => clerkText(action.action), done: doneText },
-  shift: { request: ({ action }, terms) => shiftText(action.action, terms), done: doneText },
+  event: { request: ({ action }, site) => describeEventAction(action.action, site), done: doneText },
+  clerk: { request: ({ action }) => describeClerkAction(action.action), done: doneText },
+  shift: { request: ({ action }, site) => describeShiftAction(action.action, site), done: doneText },
   hold: {
-    request: ({ action }, terms) => holdText(action.action, terms),
+    request: ({ action }, site) => describeHoldAction(action.action, site),
     done: ({ hold }) => messages.commands.held(hold),
   },
   change: { request: ({ change }) => messages.log.change(change), done: doneText },
@@ -92,36 +92,36 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   },
   lend: {
     request: () => messages.commands.lend,
-    done: ({ reserve, lent }, terms) =>
-      reserve === undefined ? messages.commands.nothingLent : messages.commands.lent(reserve, reserveText(lent, terms)),
+    done: ({ reserve, lent }, site) =>
+      reserve === undefined ? messages.commands.nothingLent : messages.commands.lent(reserve, formatReserve(lent, site)),
   },
-  settle: { request: ({ reserve }) => messages.commands.settle(reserve), done: reportText },
-  import: { request: () => messages.commands.import, done: reportText },
+  settle: { request: ({ reserve }) => messages.commands.settle(reserve), done: describeReport },
+  import: { request: () => messages.commands.import, done: describeReport },
   'write-off': {
     request: ({ reserve, change }) =>
       change === 'stolen' ? messages.commands.writeOffStolen(reserve) : messages.commands.writeOff(reserve),
-    done: ({ freed, heldBack }, terms) => leftoverText(freed, heldBack, terms) || doneText(),
+    done: ({ freed, heldBack }, site) => describeLeftover(freed, heldBack, site) || doneText(),
   },
 };
 
-export function describeCommand<O extends Op>(command: CommandView<O>, terms: SiteContext): string {
-  const text = COMMAND_TEXTS[command.op].request(command, terms);
+export function describeCommand<O extends Op>(command: CommandView<O>, site: SiteContext): string {
+  const text = COMMAND_TEXTS[command.op].request(command, site);
   return command.offline === undefined ? text : `${text} (${messages.reserve.offline})`;
 }
 
-export function describeResult<O extends Op>(command: CommandView<O>, result: ResultView<O>, terms: SiteContext): string {
-  return COMMAND_TEXTS[command.op].done(result, terms, command);
+export function describeResult<O extends Op>(command: CommandView<O>, result: ResultView<O>, site: SiteContext): string {
+  return COMMAND_TEXTS[command.op].done(result, site, command);
 }
 
-/** Sums up the claims and confirmations of one sale's originals. `commands` must not be empty. */
-export function describePrintRun(commands: readonly LoggedCommand[], terms: SiteContext): { text: string; outcome: string } {
+/** Describes the `print` and `confirm` commands of a sale's first print as a single row. `commands` must not be empty. */
+export function describePrintRun(commands: readonly LoggedCommand[], site: SiteContext): { text: string; outcome: string } {
   const texts = messages.commands;
   const claims = commands.filter((command) => command.op === 'print');
   const confirmations = commands.filter((command) => command.op === 'confirm');
   const countTickets = (list: readonly { readonly n: number }[]) => list.reduce((sum, { n }) => sum + n, 0);
   const [claim] = claims;
   if (claim === undefined)
-    return { text: describeCommand({ ...confirmations[0]!, n: countTickets(confirmations) }, terms), outcome: doneText() };
+    return { text: describeCommand({ ...confirmations[0]!, n: countTickets(confirmations) }, site), outcome: doneText() };
   const n = countTickets(claims);
   const originals = texts.prints.original[n === 1 ? 0 : 1];
   return {
@@ -135,51 +135,51 @@ export function eventName(id: string, { events }: SiteContext): string {
 }
 
 /** Describes an order as the Sales screen describes a sale, with each event named once. */
-function itemsText(items: CommandView<'buy'>['items'], events: SiteContext['events']): string {
+function describeItems(items: CommandView<'buy'>['items'], events: SiteContext['events']): string {
   // The tickets of an order have no numbers yet, and are only counted.
   return soldItemsText(items.map((item) => ({ ...item, ...findLineNames(item, events), tickets: Array<number>(item.n).fill(0) })));
 }
 
 /** Formats ticket numbers, for example "tickets 4-5". */
-function numbersText(tickets: readonly number[]): string {
+function formatTicketNumbers(tickets: readonly number[]): string {
   return messages.commands.numbers(formatTicketRanges(tickets), tickets.length);
 }
 
 /** Formats a reserve's ticket numbers by event, for example "Match 11-20, Final 1-5". */
-function reserveText(items: readonly TicketNumbers[], terms: SiteContext): string {
-  return items.map(({ event, tickets }) => `${eventName(event, terms)} ${formatTicketRanges(tickets)}`).join(', ');
+function formatReserve(items: readonly TicketNumbers[], site: SiteContext): string {
+  return items.map(({ event, tickets }) => `${eventName(event, site)} ${formatTicketRanges(tickets)}`).join(', ');
 }
 
 /** Describes a reserve's unsold ticket numbers: which were freed and which were held back. */
-function leftoverText(freed: readonly TicketNumbers[], heldBack: readonly TicketNumbers[], terms: SiteContext): string {
+function describeLeftover(freed: readonly TicketNumbers[], heldBack: readonly TicketNumbers[], site: SiteContext): string {
   return joinParts(
-    freed.length > 0 && messages.commands.freed(reserveText(freed, terms)),
-    heldBack.length > 0 && messages.commands.heldBack(reserveText(heldBack, terms)),
+    freed.length > 0 && messages.commands.freed(formatReserve(freed, site)),
+    heldBack.length > 0 && messages.commands.heldBack(formatReserve(heldBack, site)),
   );
 }
 
-function reportText(
+function describeReport(
   { sales, notes, freed = [] }: OfflineSalesReport & { readonly freed?: readonly TicketNumbers[] },
-  terms: SiteContext,
+  site: SiteContext,
 ): string {
   return joinParts(
     sales.length === 1 ? messages.commands.saleReported(sales[0]!.sale) : messages.commands.salesReported(sales.length),
-    leftoverText(freed, [], terms),
+    describeLeftover(freed, [], site),
     ...notes.map((note) => messages.formatMessage(describeNote(note))),
   );
 }
 
-function printsText(result: ResultView<'print'>, { receipt }: CommandView<'print'>): string {
+function describePrints(result: ResultView<'print'>, { receipt }: CommandView<'print'>): string {
   if (!receipt && (result.copies.length > 1 || result.replacements)) return formatPrints(result, messages.commands.prints);
   const [copy = 0] = result.copies;
   return copy === 0 ? messages.commands.original : messages.print.copy(copy);
 }
 
-function eventText(action: EventAction, terms: SiteContext): string {
+function describeEventAction(action: EventAction, site: SiteContext): string {
   const texts = messages.commands;
-  const event = eventName(action.kind === 'create' ? action.event.id : action.event, terms);
-  const dateText = (time: string | null, allDay?: true) => (time === null ? null : formatFullDate(time, terms.timeZone, allDay));
-  const priceText = (name: string, price: number) => `${name} ${price === 0 ? messages.sell.free : formatMoney(price, terms.currency)}`;
+  const event = eventName(action.kind === 'create' ? action.event.id : action.event, site);
+  const dateText = (time: string | null, allDay?: true) => (time === null ? null : formatFullDate(time, site.timeZone, allDay));
+  const priceText = (name: string, price: number) => `${name} ${price === 0 ? messages.sell.free : formatMoney(price, site.currency)}`;
   const categoriesText = (categories: readonly CategorySpec[] = []) =>
     categories
       .map(({ name, price, quota, checkId }) => {
@@ -219,7 +219,7 @@ function eventText(action: EventAction, terms: SiteContext): string {
   }
 }
 
-function clerkText({ kind, target, name, permissions, active, newPin }: ClerkActionView): string {
+function describeClerkAction({ kind, target, name, permissions, active, newPin }: ClerkActionView): string {
   const texts = messages.commands;
   const details = joinParts(
     name !== undefined && texts.name(name),
@@ -230,7 +230,7 @@ function clerkText({ kind, target, name, permissions, active, newPin }: ClerkAct
   return kind === 'add' ? texts.clerkAdded(target, details) : texts.clerkChanged(target, details);
 }
 
-function shiftText(action: ShiftAction, { currency }: SiteContext): string {
+function describeShiftAction(action: ShiftAction, { currency }: SiteContext): string {
   switch (action.kind) {
     case 'open':
       return messages.commands.shiftOpened(formatMoney(action.float, currency));
@@ -243,10 +243,10 @@ function shiftText(action: ShiftAction, { currency }: SiteContext): string {
   }
 }
 
-function holdText(action: HoldAction, terms: SiteContext): string {
+function describeHoldAction(action: HoldAction, site: SiteContext): string {
   if (action.kind === 'release') return messages.commands.release(action.hold);
-  const subject = `${messages.commands.tickets(action.n)}, ${eventName(action.event, terms)}`;
-  return messages.commands.hold(subject, action.for, formatFullDate(action.until, terms.timeZone));
+  const subject = `${messages.commands.tickets(action.n)}, ${eventName(action.event, site)}`;
+  return messages.commands.hold(subject, action.for, formatFullDate(action.until, site.timeZone));
 }
 
 function joinParts(...parts: readonly (string | false)[]): string {

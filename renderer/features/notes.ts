@@ -17,6 +17,7 @@ const PRIORITY: Readonly<Record<Note['kind'], number>> = {
   replaced: 10,
 };
 
+/** Whether a note reports a conflict that somebody must look into, such as a ticket that was sold twice. */
 export function isAlarm({ kind }: Note): boolean {
   return PRIORITY[kind] <= PRIORITY.request_cancelled;
 }

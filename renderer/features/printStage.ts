@@ -38,7 +38,7 @@ export function mayHavePrinted(job: PrintJob): boolean {
   return needsClerk(job) && UNCERTAIN_REASONS.includes(job.reason);
 }
 
-/** What is known of finished tickets. `issued` means that some are on paper and some in a PDF, or that only the log knows of them. */
+/** How finished tickets were delivered. `issued` means partly on paper and partly as a PDF, or that this kiosk has no jobs for them. */
 export type PrintOutcome = 'printed' | 'sent' | 'savedPdf' | 'issued';
 
 /** Returns the combined outcome of the finished jobs. This is the only place that decides whether the screen says "Printed". */

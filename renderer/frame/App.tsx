@@ -35,15 +35,15 @@ import { FullPageNotice, StartFailure } from './FullPageNotice';
 import { Header } from './Header';
 import { NoticeRows } from './NoticeRows';
 import {
-  backupNotices,
+  describeOfflineState,
   hasNoClerks,
-  type NoticeItem,
-  offlineTitle,
-  openSalesNotices,
-  printerNotices,
-  problemsFirst,
-  stateNotices,
-  unprintableNotices,
+  listBackupNotices,
+  listOpenSalesNotices,
+  listPrinterNotices,
+  listStateNotices,
+  listUnprintableNotices,
+  type Notice,
+  sortProblemsFirst,
   useGateNotices,
   useReportNotices,
 } from './notices';
@@ -116,10 +116,10 @@ function isDisconnected({ connection }: KioskView): boolean {
 
 function SignedOut({ view }: { view: KioskView }) {
   const [messagesOpen, setMessagesOpen] = useState(false);
-  const notices = stateNotices(view, useFreshness(isDisconnected(view)), null, null);
+  const notices = listStateNotices(view, useFreshness(isDisconnected(view)), null, null);
   return (
     <div className="stage fill flex-column">
-      <Header view={view} offlineText={offlineTitle(view)} notices={notices} onOpenMessages={() => setMessagesOpen(true)} />
+      <Header view={view} offlineText={describeOfflineState(view)} notices={notices} onOpenMessages={() => setMessagesOpen(true)} />
       <main className="screen flex-column">
         <SignInScreen view={view} />
       </main>
@@ -132,12 +132,12 @@ function SignedOut({ view }: { view: KioskView }) {
   );
 }
 
-interface CounterProps {
+interface SignedInProps {
   readonly view: KioskView;
   /** The screen to show, if this clerk may use it. */
   readonly requestedScreen: Page;
   readonly news: readonly KioskActivity[];
-  readonly reports: readonly NoticeItem[];
+  readonly reports: readonly Notice[];
   readonly setScreen: (screen: Page) => void;
   readonly onSetUp: () => void;
 }
@@ -146,7 +146,7 @@ interface CounterProps {
  * The window for a signed-in clerk. The current sale and any membership change are held here, so that they survive a change of
  * screen.
  */
-function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: CounterProps) {
+function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: SignedInProps) {
   const screens = screensFor(view.session);
   const requestedTab = requestedScreen === 'ready' ? 'kiosks' : requestedScreen;
   const screen = screens.includes(requestedTab) ? requestedTab : screens[0];
@@ -209,18 +209,18 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
     setScreen('kiosks');
     membershipChange.run({ op: 'change', change: 'readmit', kiosk });
   };
-  const notices = problemsFirst([
-    ...stateNotices(
+  const notices = sortProblemsFirst([
+    ...listStateNotices(
       view,
       freshness,
       screens.includes('kiosks') && findBlockedReason(view, membershipChange) === null ? readmit : null,
       setFlow,
     ),
-    ...printerNotices(queue, () => setScreen('printing')),
+    ...listPrinterNotices(queue, () => setScreen('printing')),
     ...reports,
-    ...unprintableNotices(view, queue?.blockedSaleCount ?? 0),
-    ...openSalesNotices(openSales),
-    ...backupNotices(view, siteTime(), setFlow, () => setScreen('kiosks')),
+    ...listUnprintableNotices(view, queue?.blockedSaleCount ?? 0),
+    ...listOpenSalesNotices(openSales),
+    ...listBackupNotices(view, siteTime(), setFlow, () => setScreen('kiosks')),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.strip } as const] : []),
   ]);
   return (
@@ -231,7 +231,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
       <div className="stage fill flex-column">
         <Header
           view={view}
-          offlineText={offlineTitle(view, screen, order.event)}
+          offlineText={describeOfflineState(view, screen, order.event)}
           notices={notices}
           onOpenMessages={() => (notices.every(({ id }) => id === 'backup') ? notices[0]?.action?.run() : setMessagesOpen(true))}
           onSetUp={onSetUp}

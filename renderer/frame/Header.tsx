@@ -18,7 +18,7 @@ import { formatTime } from '../ui/format';
 import { Initials } from '../ui/Initials';
 import { ClerkMenu, describeShift } from './ClerkMenu';
 import { HeaderNotices } from './NoticeRows';
-import { hasNoClerks, type NoticeItem } from './notices';
+import { hasNoClerks, type Notice } from './notices';
 import type { Page } from './screens';
 
 const CLOCK_INTERVAL_MS = 5_000;
@@ -27,7 +27,7 @@ interface HeaderProps {
   readonly view: KioskView;
   /** What the header says if the kiosk is offline. */
   readonly offlineText: string;
-  readonly notices: readonly NoticeItem[];
+  readonly notices: readonly Notice[];
   readonly onOpenMessages: () => void;
   readonly onSetUp?: () => void;
   readonly onScreen?: (screen: Page) => void;
@@ -127,13 +127,13 @@ function MajorityBar({ view, offlineText }: Pick<HeaderProps, 'view' | 'offlineT
           {status === 'offline' ? offlineText : messages.majority[status]}
           {(status === 'selling' || status === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
         </strong>
-        <span className="majority-detail numeric">{detailText(view)}</span>
+        <span className="majority-detail numeric">{describeConnection(view)}</span>
       </div>
     </div>
   );
 }
 
-function detailText(view: KioskView): string {
+function describeConnection(view: KioskView): string {
   if (view.role === 'removed') return messages.majority.notMember;
   if (view.role === 'faulty') return messages.majority.startAgain;
   if (view.connection === 'starting') return messages.majority.connecting;

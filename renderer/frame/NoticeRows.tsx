@@ -2,12 +2,12 @@ import { Bell, ChevronRight, Hourglass, OctagonAlert } from 'lucide-react';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorCode } from '../ui/errors';
-import { type NoticeItem, noticeText } from './notices';
+import { formatNotice, type Notice } from './notices';
 
 const ICONS = { problem: OctagonAlert, waiting: Hourglass, note: Bell } as const;
 
 /** Shows as many notices as fit in the header. The area has a fixed size, so nothing moves when a notice appears or disappears. */
-export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly NoticeItem[]; onOpenMessages: () => void }) {
+export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly Notice[]; onOpenMessages: () => void }) {
   return (
     <section className={`notices flex-row notices-${notices[0]?.kind ?? 'none'}`} aria-label={messages.openSales.title}>
       <ul>
@@ -17,7 +17,7 @@ export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly N
             <li key={notice.key ?? notice.id} data-testid={notice.id}>
               <Icon className="icon-small" />
               <span className="truncate" role={notice.kind === 'problem' ? 'alert' : 'status'}>
-                {noticeText(notice)} {notice.code !== undefined && <ErrorCode code={notice.code} />}
+                {formatNotice(notice)} {notice.code !== undefined && <ErrorCode code={notice.code} />}
               </span>
             </li>
           );
@@ -32,7 +32,7 @@ export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly N
   );
 }
 
-export function NoticeRows({ notices, onDone }: { notices: readonly NoticeItem[]; onDone: () => void }) {
+export function NoticeRows({ notices, onDone }: { notices: readonly Notice[]; onDone: () => void }) {
   return notices.map((notice) => {
     const { id, kind, code, action } = notice;
     const Icon = ICONS[kind];
@@ -40,7 +40,7 @@ export function NoticeRows({ notices, onDone }: { notices: readonly NoticeItem[]
       <div key={notice.key ?? id} className={`job ${kind === 'problem' ? 'job-bad' : ''}`}>
         <Icon />
         <span>
-          {noticeText(notice)} {code !== undefined && <ErrorCode code={code} />}
+          {formatNotice(notice)} {code !== undefined && <ErrorCode code={code} />}
         </span>
         {action !== undefined && (
           <Button

@@ -1,39 +1,39 @@
 import { expect, it } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
-import { notesText, offlineTitle, openSalesNotices, problemsFirst, unprintableNotices } from './notices';
+import { describeOfflineState, formatNotes, listOpenSalesNotices, listUnprintableNotices, sortProblemsFirst } from './notices';
 
 it('groups the notes of a report by their cause, and names each sale that somebody has to look at', () => {
   const sales = ['4.1001', '4.1002', '4.1003'];
-  expect(notesText(sales.map((sale) => ({ kind: 'price_changed', sale })))).toBe(
+  expect(formatNotes(sales.map((sale) => ({ kind: 'price_changed', sale })))).toBe(
     'The price has changed meanwhile; sale 4.1001 keeps the price that was paid. The same goes for 2 more sales.',
   );
-  const text = notesText(sales.map((sale) => ({ kind: 'request_cancelled', sale })));
+  const text = formatNotes(sales.map((sale) => ({ kind: 'request_cancelled', sale })));
   for (const sale of sales) expect(text).toContain(sale);
 });
 
 it('puts the most important note first, and tells of a replaced sale only if there is nothing else', () => {
   const replacedNote = { kind: 'replaced', sale: '4.1001', other: '5.1' } as const;
-  const text = notesText([replacedNote, { kind: 'price_changed', sale: '4.1002' }, { kind: 'request_cancelled', sale: '4.1003' }]);
+  const text = formatNotes([replacedNote, { kind: 'price_changed', sale: '4.1002' }, { kind: 'request_cancelled', sale: '4.1003' }]);
   expect([...new Set(text.match(/4\.100\d/g))]).toEqual(['4.1003', '4.1002']);
-  expect(notesText([replacedNote])).toContain('4.1001');
+  expect(formatNotes([replacedNote])).toContain('4.1001');
 });
 
 it('counts the sales whose printing needs the network, but only while the kiosk sells alone', () => {
   const view = (offline: boolean) => ({ connection: 'cut_off', reserve: { alone: offline } }) as KioskView;
-  expect(unprintableNotices(view(true), 2)).toMatchObject([{ title: '2 sales can’t be printed here now' }]);
-  expect(unprintableNotices(view(true), 0)).toEqual([]);
-  expect(unprintableNotices(view(false), 2)).toEqual([]);
+  expect(listUnprintableNotices(view(true), 2)).toMatchObject([{ title: '2 sales can’t be printed here now' }]);
+  expect(listUnprintableNotices(view(true), 0)).toEqual([]);
+  expect(listUnprintableNotices(view(false), 2)).toEqual([]);
 });
 
 it('does not take the length of a full list for the number of unprinted sales', () => {
-  const titleFor = (length: number) => openSalesNotices({ actions: [], unprinted: new Array(length), elsewhere: [] })[0]!.title;
+  const titleFor = (length: number) => listOpenSalesNotices({ actions: [], unprinted: new Array(length), elsewhere: [] })[0]!.title;
   expect([titleFor(99), titleFor(100)]).toEqual(['99 sales are not printed', 'At least 100 sales are not printed']);
 });
 
 it('names the selected event’s reserve only on the Sell screen, and says at the gate that scanning works', () => {
   const events = ['match', 'cup'].map((id) => ({ id, open: true }));
   const view = { connection: 'cut_off', events, reserve: { alone: true, left: [{ event: 'cup', n: 7 }] } } as unknown as KioskView;
-  expect((['sell', 'gate', 'log'] as const).map((screen) => offlineTitle(view, screen, view.events[0]))).toEqual([
+  expect((['sell', 'gate', 'log'] as const).map((screen) => describeOfflineState(view, screen, view.events[0]))).toEqual([
     'Cut off: no reserve for this event',
     'Cut off: scanning works',
     'Cut off: 7 tickets left here',
@@ -42,5 +42,5 @@ it('names the selected event’s reserve only on the Sell screen, and says at th
 
 it('shows problems first, and keeps the order of the other notices', () => {
   const notices = (['note', 'waiting', 'problem'] as const).map((kind) => ({ id: kind, kind, title: '' }));
-  expect(problemsFirst(notices).map(({ id }) => id)).toEqual(['problem', 'note', 'waiting']);
+  expect(sortProblemsFirst(notices).map(({ id }) => id)).toEqual(['problem', 'note', 'waiting']);
 });

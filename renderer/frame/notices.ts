@@ -20,7 +20,7 @@ import { capitalize, formatDate } from '../ui/format';
 import type { Page } from './screens';
 
 /** A notice for the header of the window. */
-export interface NoticeItem {
+export interface Notice {
   readonly id: string;
   /** A React key that distinguishes notices with the same id. */
   readonly key?: string;
@@ -32,6 +32,7 @@ export interface NoticeItem {
   readonly action?: { readonly label: string; readonly run: () => void; readonly disabled?: boolean };
 }
 
+/** Whether the site has no clerks yet. This is known only once the kiosk has applied the start of the log. */
 export function hasNoClerks({ session, applied }: KioskView): boolean {
   return session.state === 'set_up' && applied > 0;
 }
@@ -41,12 +42,12 @@ export function hasNoClerks({ session, applied }: KioskView): boolean {
  * @param onReadmit null disables readmitting
  * @param onFlow opens the flow that remedies a notice; null if nobody is signed in
  */
-export function stateNotices(
+export function listStateNotices(
   view: KioskView,
   freshness: Freshness | null,
   onReadmit: ((kiosk: number) => void) | null,
   onFlow: ((flow: Flow) => void) | null,
-): readonly NoticeItem[] {
+): readonly Notice[] {
   const offer = (flow: Flow | null) =>
     flow === null || onFlow === null ? {} : { action: { label: offerText(flow), run: () => onFlow(flow) } };
   const remedy = offer(findRemedy(view));
@@ -59,8 +60,8 @@ export function stateNotices(
   if (view.role === 'founding' && !isStarting)
     return [{ id: 'founding', kind: 'waiting', title: messages.state.founding, text: reason, ...remedy }];
   if (view.role === 'removed') return [{ id: 'removed', kind: 'problem', title: messages.state.removed, text: reason, ...remedy }];
-  const notices: NoticeItem[] = [];
-  if (isOffline(view)) notices.push({ ...offlineNotice(view), ...remedy });
+  const notices: Notice[] = [];
+  if (isOffline(view)) notices.push({ ...createOfflineNotice(view), ...remedy });
   else if (reason !== null && !isStarting)
     notices.push({
       id: 'why',
@@ -92,20 +93,20 @@ export function stateNotices(
  * Warns a manager if the site has no recent backup, or if this kiosk's last one has failed.
  * @param now the site's time, in ms since 1970
  */
-export function backupNotices(view: KioskView, now: number, onFlow: (flow: Flow) => void, onKiosks: () => void): readonly NoticeItem[] {
+export function listBackupNotices(view: KioskView, now: number, onFlow: (flow: Flow) => void, onKiosks: () => void): readonly Notice[] {
   const { session, kiosks, site } = view;
   if (session.state !== 'signed_in' || session.demo || !hasAccess(session, ['kiosks'])) return [];
   const ageMs = findNewestBackup(kiosks, now)?.ageMs ?? null;
   const { alone, aloneText, none, noneText, old, failed, seeWhy } = messages.backups;
   const flow = { kind: 'backups' } as const;
-  const warn = (title: string, text: string): readonly NoticeItem[] => [
+  const warn = (title: string, text: string): readonly Notice[] => [
     { id: 'backup', kind: 'note', title, text, action: { label: offerText(flow), run: () => onFlow(flow) } },
   ];
   if (ageMs !== null && ageMs >= BACKUP_OLD_MS) return warn(old(formatDate(now - ageMs, site.timeZone)), seeWhy);
   if (view.backup.error !== null) return warn(failed, seeWhy);
   if (ageMs !== null) return [];
   if (view.memberCount > 1) return warn(none, noneText);
-  // This is probably a new site, so lead its manager to the screen that has both of the next steps.
+  // This is probably a new site, so send the manager to the Kiosks screen, where they can add a kiosk and set up backups.
   return [{ id: 'backup', kind: 'note', title: alone, text: aloneText, action: { label: messages.nav.kiosks, run: onKiosks } }];
 }
 
@@ -113,7 +114,7 @@ export function backupNotices(view: KioskView, now: number, onFlow: (flow: Flow)
  * Returns a single notice for all tickets that an offline gate admitted in error. A clerk can dismiss the notice, but the Gate screen keeps
  * listing the tickets.
  */
-export function useGateNotices({ warnings }: KioskView): readonly NoticeItem[] {
+export function useGateNotices({ warnings }: KioskView): readonly Notice[] {
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
   const conflicts = warnings.filter(isGateConflict).map((warning) => `${capitalize(messages.formatMessage(warning))}.`);
   const unseen = conflicts.filter((text) => !dismissed.includes(text));
@@ -127,7 +128,7 @@ export function useGateNotices({ warnings }: KioskView): readonly NoticeItem[] {
  * @param screen undefined if nobody is signed in
  * @param event the event that is selected on the Sell screen, with this kiosk's own stock
  */
-export function offlineTitle(view: KioskView, screen?: Page, event?: EventState | null): string {
+export function describeOfflineState(view: KioskView, screen?: Page, event?: EventState | null): string {
   const { cutOff, cutOffGate, cutOffNoReserve } = messages.reserve;
   if (screen === 'gate') return cutOffGate;
   if (screen !== 'sell') return cutOff(localTicketsLeft(view));
@@ -136,11 +137,11 @@ export function offlineTitle(view: KioskView, screen?: Page, event?: EventState 
 }
 
 /** Moves problems to the front, because the first notice sets the colour of the header's notice area. */
-export function problemsFirst(notices: readonly NoticeItem[]): readonly NoticeItem[] {
+export function sortProblemsFirst(notices: readonly Notice[]): readonly Notice[] {
   return notices.toSorted((a, b) => Number(b.kind === 'problem') - Number(a.kind === 'problem'));
 }
 
-function offlineNotice(view: KioskView): NoticeItem {
+function createOfflineNotice(view: KioskView): Notice {
   const { working, workingText, usedUp, usedUpText } = messages.reserve;
   const [title, text] = localTicketsLeft(view) > 0 ? [working, workingText] : [usedUp, usedUpText];
   // If there is a specific message about why the kiosk is offline, show that, because the operator may be able to fix the cause.
@@ -155,13 +156,13 @@ function offlineNotice(view: KioskView): NoticeItem {
 /**
  * Returns a notice about sales that can't be printed now. An offline kiosk prints its new sales, but skips those from before the outage.
  */
-export function unprintableNotices(view: KioskView, saleCount: number): readonly NoticeItem[] {
+export function listUnprintableNotices(view: KioskView, saleCount: number): readonly Notice[] {
   if (saleCount === 0 || !isOffline(view)) return [];
   return [{ id: 'unprintable', kind: 'waiting', title: messages.reserve.unprintable(saleCount), text: messages.reserve.unprintableText }];
 }
 
 /** Returns a notice for each printer that can't print, if it is the selected one or jobs are waiting for it. */
-export function printerNotices(queue: PrintQueueView | null, showPrinters: () => void): readonly NoticeItem[] {
+export function listPrinterNotices(queue: PrintQueueView | null, showPrinters: () => void): readonly Notice[] {
   if (queue === null) return [];
   const isNeeded = (name: string | null) =>
     name === queue.choice.printer || queue.jobs.some((job) => job.printer === name && isInProgress(job));
@@ -181,7 +182,7 @@ export function printerNotices(queue: PrintQueueView | null, showPrinters: () =>
 }
 
 /** Formats the notes about reported offline sales as sentences. Notes with the same cause, such as a price change, are merged into one. */
-export function notesText(notes: readonly Note[]): string {
+export function formatNotes(notes: readonly Note[]): string {
   const groups = groupBy(notesToShow(notes), (note) => JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null }));
   const sentences = groups.map(([first, ...rest]) => {
     const text = capitalize(messages.formatMessage(describeNote(first!)));
@@ -191,7 +192,7 @@ export function notesText(notes: readonly Note[]): string {
 }
 
 /** Returns a single notice that counts the delayed actions and unprinted sales, or an empty list if there is nothing to count. */
-export function openSalesNotices({ actions, unprinted, elsewhere }: OpenSales): readonly NoticeItem[] {
+export function listOpenSalesNotices({ actions, unprinted, elsewhere }: OpenSales): readonly Notice[] {
   const pendingCount = actions.filter(({ response }) => response === null).length;
   const counts = [
     [pendingCount, messages.openSales.checking],
@@ -203,7 +204,7 @@ export function openSalesNotices({ actions, unprinted, elsewhere }: OpenSales): 
   return title === '' ? [] : [{ id: 'open-sales', kind: pendingCount > 0 ? 'waiting' : 'note', title }];
 }
 
-export function noticeText({ title, text }: NoticeItem): string {
+export function formatNotice({ title, text }: Notice): string {
   return text == null ? title : `${title}. ${capitalize(text)}`;
 }
 
@@ -222,7 +223,7 @@ const dismissalKey = ({ reserve, sales, notes }: Report) => `reported ${reserve}
  * Returns notices for offline sales that have reached the log. If the report has notes, such as a warning about a changed price, its notice
  * stays until a clerk dismisses it.
  */
-export function useReportNotices(latestReport: Report | null): readonly NoticeItem[] {
+export function useReportNotices(latestReport: Report | null): readonly Notice[] {
   const [reports, setReports] = useState<readonly Report[]>([]);
   const dismiss = (report: Report) => {
     sessionStorage.setItem(dismissalKey(report), 'seen');
@@ -240,7 +241,7 @@ export function useReportNotices(latestReport: Report | null): readonly NoticeIt
     key: report.reserve,
     kind: report.notes.length === 0 ? 'note' : 'waiting',
     title: messages.reserve.reported(report.sales),
-    text: notesText(report.notes) || null,
+    text: formatNotes(report.notes) || null,
     action: { label: messages.common.ok, run: () => dismiss(report) },
   }));
 }

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { type Expected, NO_TYPING, type Reading, ScanReader, type TypingState, trackTyping } from './scanner';
+import { type ExpectedInput, NO_TYPING, type ScannedText, ScanReader, type TypingState, trackTyping } from './scanner';
 
 /** The keys of a US keyboard. `LAYOUTS` lists what the same keys type under each layout, with Shift held for the letter keys. */
 const US_LAYOUT = 'QWERTYUIOPASDFGHJKLZXCVBNM1234567890';
@@ -80,8 +80,8 @@ describe('the reader', () => {
   }
 
   /** Presses the keys, and waits. Returns what was read, and the keys that got through to the page. */
-  function type(keys: readonly string[], pace: readonly number[], expected: Expected = 'anything', layout?: string) {
-    const readings: Reading[] = [];
+  function type(keys: readonly string[], pace: readonly number[], expected: ExpectedInput = 'anything', layout?: string) {
+    const readings: ScannedText[] = [];
     const reader = new ScanReader({ onBurst() {}, onStart() {}, onEnd: (more) => readings.push(...more) });
     const passed = keys.filter((key, index) => {
       vi.advanceTimersByTime(pace[index % pace.length]!);

@@ -11,7 +11,7 @@ const FAST_PAUSE_MS = 35;
 const SLOW_PAUSE_MS = 130;
 /** The number of digits in the shortest product barcodes, and in the usual ones. */
 const BARCODE_LENGTH = { min: 6, usual: 12 };
-/** A scan without an ending is over after this long without a key. It is generous, because a radio link or a busy machine may stall. */
+/** A scan without a terminator is over after this long without a key. It is generous, because a radio link or a busy machine may stall. */
 const SCAN_TIMEOUT_MS = 1_000;
 /** No ticket code is shorter than this. */
 const CODE_LENGTH_MIN = 120;
@@ -20,8 +20,8 @@ const CODE_START_LENGTH = 6;
 const CODE_PATTERN = new RegExp(`(?:${CODE_PREFIX}|${OLD_CODE_PREFIX})[A-Z\\d]*`, 'g');
 /** A ticket number or a sale number, or the beginning of one. */
 const NUMBER_PATTERN = /^\d{0,7}([.,]\d{0,5})?$/;
-/** How many more keys may belong to an ending, such as the LF of CR+LF. */
-const EXTRA_ENDINGS_MAX = 2;
+/** How many more keys may belong to a terminator, such as the LF of CR+LF. */
+const EXTRA_TERMINATORS_MAX = 2;
 
 type Key = Pick<KeyboardEvent, 'key' | 'code' | 'timeStamp'> & Partial<Pick<KeyboardEvent, 'ctrlKey' | 'repeat'>>;
 
@@ -58,21 +58,21 @@ export function trackTyping(state: TypingState, key: Key): TypingState {
  * A scanned text, decoded with two keyboard layouts. Most scanners emulate a US keyboard, so a German layout would swap their Y and Z, but
  * some scanners are set to the machine's layout.
  */
-export interface Reading {
+export interface ScannedText {
   readonly us: string;
   readonly local: string;
 }
 
 /** What a person might type into the focused element. The more restricted that is, the sooner a scan can be recognised. */
-export type Expected = 'numbers' | 'date' | 'anything';
+export type ExpectedInput = 'numbers' | 'date' | 'anything';
 
 interface ScanListener {
   /** The first character of a burst of keys has arrived. It is not known yet who is typing. */
   onBurst(): void;
   /** The burst has turned out to be a scan. */
   onStart(): void;
-  /** The scan is over. It has several readings if codes followed each other without an ending. */
-  onEnd(readings: readonly Reading[]): void;
+  /** The scan is over. It has several readings if codes followed each other without a terminator. */
+  onEnd(readings: readonly ScannedText[]): void;
 }
 
 /** Finds the scans among a page's key presses. */
@@ -81,20 +81,20 @@ export class ScanReader {
   isReading = false;
   /** The characters of the current burst, and when each arrived. */
   private burst = { us: '', local: '', times: [] as number[] };
-  /** Further endings belong to the last scan until this time. */
+  /** After a scan, up to `keysLeft` more terminators are swallowed if they arrive before the time `until`. */
   private tail = { until: 0, keysLeft: 0 };
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly listener: ScanListener) {}
 
   /** Returns true if the key is known to come from a scanner. The first few keys of a scan are not. */
-  read(key: Key, expected: Expected): boolean {
+  read(key: Key, expected: ExpectedInput): boolean {
     if (key.repeat || MODIFIERS.has(key.key)) return this.isReading;
-    if (isEnding(key) && this.isReading) {
+    if (isTerminator(key) && this.isReading) {
       this.finish(key.timeStamp);
       return true;
     }
-    if (isEnding(key) && key.timeStamp < this.tail.until && this.tail.keysLeft > 0) {
+    if (isTerminator(key) && key.timeStamp < this.tail.until && this.tail.keysLeft > 0) {
       this.tail.keysLeft -= 1;
       return true;
     }
@@ -103,7 +103,7 @@ export class ScanReader {
     return this.isReading;
   }
 
-  private addCharacter(key: Key, expected: Expected): void {
+  private addCharacter(key: Key, expected: ExpectedInput): void {
     const at = key.timeStamp;
     const mayBeCode = [this.burst.us, this.burst.local].some((text) => /QK?$/i.test(text) || findCodes(text).length > 0);
     const pauseMs = at - (this.burst.times.at(-1) ?? Number.NEGATIVE_INFINITY);
@@ -127,7 +127,7 @@ export class ScanReader {
     this.timer = setTimeout(() => this.finish(at + quietMs), quietMs);
   }
 
-  private isScan(expected: Expected): boolean {
+  private isScan(expected: ExpectedInput): boolean {
     const { us, local } = this.burst;
     if (this.hasPace(BARCODE_LENGTH.min, FAST_PAUSE_MS)) return true;
     if (expected === 'numbers') return !NUMBER_PATTERN.test(local) && this.hasPace(CODE_PREFIX.length, SLOW_PAUSE_MS);
@@ -151,7 +151,7 @@ export class ScanReader {
     clearTimeout(this.timer);
     this.clear();
     this.isReading = false;
-    this.tail = { until: at + HUMAN_PAUSE_MS, keysLeft: EXTRA_ENDINGS_MAX };
+    this.tail = { until: at + HUMAN_PAUSE_MS, keysLeft: EXTRA_TERMINATORS_MAX };
     this.listener.onEnd(readings.length > 0 ? readings : [{ us: text, local: text }]);
   }
 
@@ -162,8 +162,11 @@ export class ScanReader {
 
 const MODIFIERS = new Set(['Shift', 'Control', 'CapsLock', 'NumLock', 'AltGraph']);
 
-/** Scanners send CR as Enter or Ctrl-M, LF as Enter, Ctrl-J or the down arrow, and other control characters as Ctrl with a letter. */
-function isEnding(key: Key): boolean {
+/**
+ * Whether a key can end a scan. Scanners send CR as Enter or Ctrl-M, LF as Enter, Ctrl-J or the down arrow, and other control characters as
+ * Ctrl with a letter.
+ */
+function isTerminator(key: Key): boolean {
   return ['Enter', 'Tab', 'ArrowDown'].includes(key.key) || (key.ctrlKey === true && /^[a-z]$/i.test(key.key));
 }
 

@@ -2,7 +2,7 @@ import type { RefObject } from 'react';
 import { send } from '../api/call';
 import { isDialogOpen } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
-import { type Expected, NO_TYPING, type Reading, ScanReader, trackTyping } from './scanner';
+import { type ExpectedInput, NO_TYPING, type ScannedText, ScanReader, trackTyping } from './scanner';
 import { writeField } from './writeField';
 
 interface ScanOptions {
@@ -90,12 +90,12 @@ export function interceptScans(): void {
   );
 }
 
-function expectedInput(element: Element | null): Expected {
+function expectedInput(element: Element | null): ExpectedInput {
   if (element instanceof HTMLInputElement && element.type.startsWith('date')) return 'date';
   return screen?.numbersOnly && !isDialogOpen() ? 'numbers' : 'anything';
 }
 
-async function deliver({ us, local }: Reading): Promise<void> {
+async function deliver({ us, local }: ScannedText): Promise<void> {
   const findHandler = () => (isDialogOpen() ? dialogHandler : (screen?.onCode ?? null));
   if (findHandler() === null) return screen?.onIgnored?.();
   // If the two layouts give different codes, the signature tells which is right.

@@ -82,7 +82,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
           {messages.actions.states[state]} · {describeCommand(command, { ...view.site, events: view.events, clerks })}
         </strong>
         <span>
-          {sale !== null && sale.status !== 'live' ? messages.openSales.voidedText(sale.sale) : outcomeText(action, view.site.currency)}
+          {sale !== null && sale.status !== 'live' ? messages.openSales.voidedText(sale.sale) : describeOutcome(action, view.site.currency)}
         </span>
         <ErrorLine error={cancelAction.error} className="open-warning" />
         <span className="quiet">
@@ -114,7 +114,7 @@ function actionState({ response, cancelling }: ActionView) {
 }
 
 /** Describes the outcome of an action, and what the clerk still has to do. */
-function outcomeText({ response, cancelling }: ActionView, currency: string): ReactNode {
+function describeOutcome({ response, cancelling }: ActionView, currency: string): ReactNode {
   if (response === null) return cancelling ? messages.openSales.cancellingText : checkingText();
   if (!response.ok)
     return response.op === 'buy' && response.reason === 'cancelled' ? (

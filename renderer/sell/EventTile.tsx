@@ -9,7 +9,7 @@ import { canBeSold, type Stock, stockLevel } from '../features/stock';
 import { messages } from '../messages';
 import { formatEventDate, formatFullDate, formatNumber } from '../ui/format';
 import { EventName } from './EventName';
-import { tileWarning } from './sellCheck';
+import { findTileWarning } from './sellCheck';
 
 interface EventTileProps {
   readonly event: EventState;
@@ -21,7 +21,7 @@ interface EventTileProps {
 
 /** An event's button, styled as a ticket. The stub shows the date, and the body shows the name and the number of tickets left. */
 export function EventTile({ event, view, school, selected, onSelect }: EventTileProps) {
-  const reserveWarning = tileWarning(view, event);
+  const reserveWarning = findTileWarning(view, event);
   const stock = stockLevel(event);
   const phase = eventPhase(event, siteTime());
   return (
@@ -35,7 +35,7 @@ export function EventTile({ event, view, school, selected, onSelect }: EventTile
         <span className="event-stock flex-row numeric">
           {(stock === 'sold_out' || stock === 'closed') && <CircleSlash className="icon-small" />}
           {stock === 'low' && <TriangleAlert className="icon-small" />}
-          {stockText(event, stock, view)}
+          {describeStock(event, stock, view)}
         </span>
         {windowMode() === 'demo' && !isOffline(view) && event.lent !== undefined && (
           <span className="event-reserve">{messages.reserve.hasReserve}</span>
@@ -73,7 +73,7 @@ function Stub({ event: { starts, allDay }, timeZone }: { event: EventState; time
   );
 }
 
-function stockText({ id, remaining, capacity, cancelled }: EventState, stock: Stock, view: KioskView): string {
+function describeStock({ id, remaining, capacity, cancelled }: EventState, stock: Stock, view: KioskView): string {
   if (cancelled) return messages.events.phases.cancelled;
   if (isOffline(view) && stock === 'sold_out') return lacksReserve(view, id) ? messages.reserve.none : messages.reserve.noneLeft;
   if (isOffline(view) && stock !== 'closed') return messages.reserve.left(formatNumber(remaining));

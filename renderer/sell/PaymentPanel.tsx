@@ -61,7 +61,10 @@ export function PaymentPanel({ tender, total, currency, onTender }: PaymentPanel
               aria-label={messages.payment.givenAmount(formatMoney(note, currency))}
               onClick={() => onTender({ kind: 'cash', given: note })}
             >
-              <FittedLabel text={formatNarrowMoney(note, currency, true)} fits={formatNarrowMoney(cashAmounts.at(-1)!, currency, true)} />
+              <FittedLabel
+                text={formatNarrowMoney(note, currency, true)}
+                longest={formatNarrowMoney(cashAmounts.at(-1)!, currency, true)}
+              />
             </ToggleButton>
           ))}
           <ToggleButton
@@ -108,9 +111,9 @@ export function PaymentPanel({ tender, total, currency, onTender }: PaymentPanel
   );
 }
 
-/** A button's label, in the largest font size that leaves room for the string `fits`. A long label may wrap at a space. */
-function FittedLabel({ text, fits = text }: { readonly text: string; readonly fits?: string }) {
-  const lines = fits.length <= BANKNOTE_LAYOUTS[0].maxLabelLength ? [fits] : fits.split(' ');
+/** A button's label, sized so that `longest` would fit. Labels in a row can thus share one size. A long label may wrap at a space. */
+function FittedLabel({ text, longest = text }: { readonly text: string; readonly longest?: string }) {
+  const lines = longest.length <= BANKNOTE_LAYOUTS[0].maxLabelLength ? [longest] : longest.split(' ');
   const letters = Math.max(...lines.map((line) => line.length));
   return (
     <span className="payment-label" style={{ '--letters': letters } as CSSProperties}>

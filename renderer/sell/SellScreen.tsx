@@ -19,7 +19,7 @@ import { EventTile } from './EventTile';
 import { QuantityPad } from './QuantityPad';
 import { eraseDigit, typeDigit } from './quantity';
 import { ResultPanel, type ResultPanelProps } from './ResultPanel';
-import { cartWarning, findDisabledReason } from './sellCheck';
+import { findCartWarning, findDisabledReason } from './sellCheck';
 import { Till } from './Till';
 import { cashPart, EXACT_CASH, type Tender, toPayment, toTender } from './tender';
 import type { OrderEditor } from './useOrder';
@@ -182,7 +182,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
           warning={
             disabledReason !== null && cardOrder.cart === cart
               ? messages.sell.disabled[disabledReason]
-              : cartWarning(view, cardOrder.cart, events)
+              : findCartWarning(view, cardOrder.cart, events)
           }
           onApproved={() => sellNow(cardOrder)}
           onClose={() => setCardOrder(null)}

@@ -9,7 +9,7 @@ import { formatMoney } from '../ui/format';
 import { countTickets, findShortage, totalPrice, withCurrentPrices } from './cart';
 import { EventName } from './EventName';
 import { PaymentPanel } from './PaymentPanel';
-import { cartWarning, type DisabledReason } from './sellCheck';
+import { type DisabledReason, findCartWarning } from './sellCheck';
 import { changeDue } from './tender';
 import type { OrderEditor } from './useOrder';
 
@@ -39,7 +39,7 @@ export function Till({ view, order, events, school, disabledReason, children }: 
   const repricedCart = withCurrentPrices(cart, events);
   const understockedEvent = findShortage(cart, events);
   const shortageWarning = understockedEvent && messages.sell.onlyLeft(understockedEvent.remaining);
-  const warning = disabledReason === null ? (cartWarning(view, cart, events) ?? shortageWarning) : null;
+  const warning = disabledReason === null ? (findCartWarning(view, cart, events) ?? shortageWarning) : null;
   return (
     <section className="till stack" aria-label={messages.sell.title}>
       <p className="till-total flex-row" data-long={totalText.length > LONG_AMOUNT_LENGTH}>

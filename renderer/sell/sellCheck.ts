@@ -97,15 +97,15 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
 }
 
 /** Returns a warning if an event's last tickets are in the reserves of unreachable kiosks, or null if plenty of others are left. */
-export function tileWarning(view: KioskView, event: EventState): string | null {
-  return canBeSold(event) && stockLevel(withoutUnreachable(view, event)) !== 'plenty' ? unreachableText(view, event) : null;
+export function findTileWarning(view: KioskView, event: EventState): string | null {
+  return canBeSold(event) && stockLevel(withoutUnreachable(view, event)) !== 'plenty' ? describeUnreachable(view, event) : null;
 }
 
 /** Returns a warning if the cart needs tickets from the reserves of unreachable kiosks, and otherwise null. */
-export function cartWarning(view: KioskView, cart: Cart, events: readonly EventState[]): string | null {
+export function findCartWarning(view: KioskView, cart: Cart, events: readonly EventState[]): string | null {
   const reachableStock = events.map((event) => withoutUnreachable(view, event));
   const understockedEvent = findShortage(cart, reachableStock);
-  const warning = understockedEvent && unreachableText(view, understockedEvent);
+  const warning = understockedEvent && describeUnreachable(view, understockedEvent);
   return understockedEvent && warning && `${messages.reserve.available(understockedEvent.remaining)}: ${warning}`;
 }
 
@@ -113,7 +113,7 @@ function withoutUnreachable(view: KioskView, event: EventState): EventState {
   return { ...event, remaining: Math.max(0, event.remaining - unreachableTickets(view, event.id).n) };
 }
 
-function unreachableText(view: KioskView, event: EventState): string | null {
+function describeUnreachable(view: KioskView, event: EventState): string | null {
   const { n, kiosks } = unreachableTickets(view, event.id);
   return n === 0 ? null : messages.reserve[kiosks.length === 1 ? 'atKiosk' : 'atKiosks'](n, kiosks.join(', '));
 }

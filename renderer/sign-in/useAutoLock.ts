@@ -34,10 +34,7 @@ function now(): Moment {
   return { wall: Date.now(), monotonic: performance.now() };
 }
 
-/**
- * A point in time on both the wall clock and the monotonic clock, in ms. Only the wall clock keeps running while the machine sleeps, but
- * only the monotonic clock is safe from being set.
- */
+/** A point in time on both the wall clock and the monotonic clock, in ms. */
 interface Moment {
   readonly wall: number;
   readonly monotonic: number;
