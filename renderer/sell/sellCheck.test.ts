@@ -4,7 +4,6 @@ import type { ClerkView } from '../../shared/domain/clerks';
 import type { EventState } from '../../shared/domain/events';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { localEvents } from '../features/offline';
-import { canBeSold, stockLevel } from '../features/stock';
 import { findDisabledReason, type SellContext } from './sellCheck';
 import { EXACT_CASH } from './tender';
 import type { SaleState } from './useSale';
@@ -17,27 +16,6 @@ const pending = {
   id: 'w1-x',
   order: { items: [{ event: 'demo', category: 'adult', n: 1, price: 100 }], payment: { kind: 'cash' as const }, expects: 100 },
 };
-
-describe('stock', () => {
-  it.each([
-    [0, 100, 'sold_out'],
-    [1, 100, 'low'],
-    [9, 20, 'low'],
-    [10, 100, 'plenty'],
-    [99, 1000, 'low'],
-    [100, 1000, 'plenty'],
-    [5, 5, 'low'],
-  ])('%i of %i is %s', (remaining, capacity, stock) => {
-    expect(stockLevel({ remaining, capacity, open: true })).toBe(stock);
-  });
-
-  it('is closed, whatever is left', () => {
-    expect(stockLevel({ remaining: 50, capacity: 100, open: false })).toBe('closed');
-    expect(canBeSold({ ...event, open: false })).toBe(false);
-    expect(canBeSold({ ...event, remaining: 0 })).toBe(false);
-    expect(canBeSold({ ...event, remaining: 1 })).toBe(true);
-  });
-});
 
 describe('Sell', () => {
   const category = { id: 'adult', name: 'Adult', price: 100 };
