@@ -71,6 +71,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await dialog.getByLabel('Reason').fill('to the safe');
   await dialog.getByRole('button', { name: 'Pay out $900.00' }).click();
   await expect(dialog.getByRole('alert')).toBeVisible();
+  await expect(dialog.getByRole('alert'), 'an error does not flash if the user prefers reduced motion').toHaveCSS('animation-name', 'none');
   await expectCode(dialog, 'drawer_short');
   await checkLayout('cash-out-refused');
   await closeWith('Cancel');
