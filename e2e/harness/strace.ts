@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { readdir, readFile, readlink } from 'node:fs/promises';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
@@ -106,6 +107,11 @@ export async function readSteps(file: string): Promise<readonly SyscallStep[]> {
 /** Kills a running kiosk when it makes this system call for the nth time, counting from now. Resolves when the kiosk has exited. */
 export async function killAtCall(victim: TestProcess, { call, n }: Pick<SyscallStep, 'call' | 'n'>): Promise<void> {
   await trace(victim, call, [], `signal=KILL:when=${n}`);
+}
+
+/** Reports whether strace has attached to a running process. A process that has ended counts as traced, so that nobody waits for it. */
+export function isTraced({ pid, hasEnded }: TestProcess): boolean {
+  return hasEnded || !/^TracerPid:\s*0$/m.test(readFileSync(`/proc/${pid}/status`, 'utf8'));
 }
 
 /** Kills a kiosk at the next matching crash point. The caller must keep selling, or the kiosk never reaches that point. */

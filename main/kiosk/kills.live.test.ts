@@ -8,6 +8,7 @@ import { READY_PATTERN } from '../../e2e/harness/process';
 import {
   type CrashPoint,
   crashAt,
+  isTraced,
   killAtCall,
   readSteps,
   type SyscallStep,
@@ -167,9 +168,15 @@ describe('kill -9 at every step (S11)', () => {
     await site.startSelling(TRACEABLE);
     await site.sellUpTo(1, SNAPSHOT_COMMANDS - SALES_BEFORE_SNAPSHOT);
     const promisedBallots = await Promise.all(THREE_KIOSKS.map((kiosk) => site.readPromisedBallot(kiosk)));
+    // Kill the kiosks at different stages, aiming for: writing the parts, before renaming the manifest, and before deleting the segment.
+    const kills = Promise.all([
+      killAtCall(site.process(1), { call: 'fsync', n: 4 }),
+      killAtCall(site.process(2), { call: 'rename', n: 1 }),
+    ]);
+    // Sell only once strace is attached. If it missed this snapshot, the test would have to sell until the next one.
+    await expect.poll(() => [1, 2].every((kiosk) => isTraced(site.process(kiosk)))).toBe(true);
     await site.whileSelling(THREE_KIOSKS, async () => {
-      // Kill the kiosks at different stages, aiming for: writing the parts, before renaming the manifest, and before deleting the segment.
-      await Promise.all([killAtCall(site.process(1), { call: 'fsync', n: 4 }), killAtCall(site.process(2), { call: 'rename', n: 1 })]);
+      await kills;
       await site.kill(3);
     });
     for (const [index, kiosk] of THREE_KIOSKS.entries()) await expectPromiseKept(site, kiosk, promisedBallots[index]!, `kiosk ${kiosk}`);
