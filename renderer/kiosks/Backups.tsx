@@ -32,26 +32,15 @@ export function BackupsDialog({ view, onClose }: { view: KioskView; onClose: () 
   const back = () => setStep('state');
   // Nobody can open a backup without the recovery sheet, so ask for it before this kiosk makes its first one.
   const needsSheet = view.backup.target === null && !isSheetKept;
+  if (step === 'state') return <StateDialog view={view} onStep={setStep} onClose={onClose} />;
   return (
-    <>
-      {step === 'state' && <StateDialog view={view} onStep={setStep} onClose={onClose} />}
-      {step === 'target' && (
-        <ManagerGate title={messages.backups.choose} onClose={back}>
-          {(approval) =>
-            needsSheet ? (
-              <SheetDialog view={view} approval={approval ?? null} onKept={() => setSheetKept(true)} onClose={back} />
-            ) : (
-              <TargetDialog approval={approval ?? null} onClose={back} />
-            )
-          }
-        </ManagerGate>
-      )}
-      {step === 'sheet' && (
-        <ManagerGate title={messages.recoverySheet.title} onClose={back}>
-          {(approval) => <SheetDialog view={view} approval={approval ?? null} onClose={back} />}
-        </ManagerGate>
-      )}
-    </>
+    <ManagerGate title={step === 'sheet' ? messages.recoverySheet.title : messages.backups.choose} onClose={back}>
+      {(approval) => {
+        const props = { approval: approval ?? null, onClose: back };
+        if (step === 'sheet') return <SheetDialog {...props} view={view} />;
+        return needsSheet ? <SheetDialog {...props} view={view} onKept={() => setSheetKept(true)} /> : <TargetDialog {...props} />;
+      }}
+    </ManagerGate>
   );
 }
 

@@ -1,5 +1,4 @@
 import { CircleAlert, CircleCheckBig, Hourglass, Undo2 } from 'lucide-react';
-import type { ProgressResponse } from '../../shared/api/responses';
 import type { PendingRequestView } from '../../shared/api/service';
 import { useNow } from '../api/clock';
 import { ignoreDoubleTap } from '../input/touch';
@@ -7,8 +6,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorText, refusalError } from '../ui/errors';
 import { StatusLine } from '../ui/layout';
-import type { ChangeController } from './useChange';
-import { type ChangeRequest, changeKind, listSteps, type Progress } from './useChange';
+import { type ChangeController, type ChangeRequest, changeKind, listSteps, type Progress } from './useChange';
 
 const STAGE_CLASSES = { done: 'step-done', now: 'step-now', later: '' } as const;
 const OTHER_CHANGE_DELAY_MS = 2_000;
@@ -72,7 +70,7 @@ export function OtherChanges({ pending, change }: { pending: readonly PendingReq
     ));
 }
 
-function ChangeProgress({ request, progress }: { request: ChangeRequest; progress: ProgressResponse | null }) {
+function ChangeProgress({ request, progress }: { request: ChangeRequest; progress: Progress | null }) {
   const kind = changeKind(request);
   const title = <strong className="job-title">{messages.kiosks.working[kind](request.kiosk)}</strong>;
   if (kind === 'remove' && progress?.progress === 'catching_up')

@@ -1,11 +1,13 @@
 import { Crown, Link2, Link2Off, Plus, Printer, ScrollText } from 'lucide-react';
 import { type ChosenPrinter, isPrinterUsable } from '../../shared/api/printing';
 import type { KioskSummary } from '../../shared/api/service';
+import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
 import { isMember, isOnline } from '../features/members';
 import { startKiosk } from '../features/startKiosk';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
+import type { ChangeRequest } from './useChange';
 
 const MS_PER_SECOND = 1_000;
 
@@ -17,9 +19,7 @@ interface KioskCardProps {
   readonly isRetired: boolean;
   /** True while the membership can't be changed. */
   readonly blocked: boolean;
-  readonly onAdd: () => void;
-  readonly onReadmit: () => void;
-  readonly onLead: () => void;
+  readonly onChange: (request: ChangeRequest) => void;
   readonly onMore: () => void;
 }
 
@@ -27,11 +27,7 @@ export function KioskCard(props: KioskCardProps) {
   const { kiosk } = props;
   const isNonMember = !isMember(kiosk);
   return (
-    <li
-      className={`card kiosk-card ${isNonMember ? 'card-quiet kiosk-card-outside' : ''}`}
-      data-testid={`kiosk-${kiosk.id}`}
-      data-standing={kiosk.standing}
-    >
+    <li className={`card kiosk-card ${isNonMember ? 'card-quiet' : ''}`} data-testid={`kiosk-${kiosk.id}`} data-standing={kiosk.standing}>
       <strong className="kiosk-card-id" aria-hidden="true" data-lit={!isNonMember && isOnline(kiosk)}>
         {kiosk.id}
       </strong>
@@ -64,7 +60,13 @@ export function KioskCard(props: KioskCardProps) {
   );
 }
 
-function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired, blocked, onAdd, onReadmit, onLead }: KioskCardProps) {
+function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired, blocked, onChange }: KioskCardProps) {
+  const onAdd = () => {
+    if (!linked) notify('startKiosk', id);
+    onChange({ op: 'add_kiosk', kiosk: id });
+  };
+  const onReadmit = () => onChange({ op: 'change', change: 'readmit', kiosk: id });
+  const onLead = () => onChange({ op: 'change', change: 'leader', kiosk: id });
   const changeProps = (label: string, onClick: () => void) => ({
     disabled: blocked,
     'aria-label': label,

@@ -3,7 +3,6 @@ import type { MembershipChange } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import type { ReserveView } from '../../shared/domain/reserves';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
-import { notify } from '../api/call';
 import { useRoute } from '../api/queries';
 import { mightBeOffline } from '../features/offline';
 import { findName } from '../features/orderText';
@@ -16,8 +15,7 @@ import { canWriteOff, describeFailureCost, type Flow, findSuccessor, lacksMajori
 import { KioskCard } from './KioskCard';
 import { MeshDiagram } from './MeshPicture';
 import type { KioskActivity } from './news';
-import { type ChangeController, findBlockedReason } from './useChange';
-import { useIsRetired } from './useIsRetired';
+import { type ChangeController, findBlockedReason, useIsRetired } from './useChange';
 
 interface KiosksScreenProps {
   readonly view: KioskView;
@@ -62,12 +60,7 @@ export function KiosksScreen({ view, change, news, onFlow: openFlow, onReady }: 
                 successor={findSuccessor(view, kiosk)?.id ?? null}
                 isRetired={isRetired(kiosk)}
                 blocked={blockedReason !== null}
-                onAdd={() => {
-                  if (!kiosk.linked) notify('startKiosk', kiosk.id);
-                  change.run({ op: 'add_kiosk', kiosk: kiosk.id });
-                }}
-                onReadmit={() => change.run({ op: 'change', change: 'readmit', kiosk: kiosk.id })}
-                onLead={() => change.run({ op: 'change', change: 'leader', kiosk: kiosk.id })}
+                onChange={change.run}
                 onMore={() => onFlow({ kind: 'menu', kiosk: kiosk.id })}
               />
             ))}

@@ -1,7 +1,7 @@
 import type { KioskSummary } from '../../shared/api/service';
+import type { KioskId } from '../../shared/ballot';
 import { isOnline } from '../features/members';
 import { messages } from '../messages';
-import { layOutKiosks, listLinks } from './mesh';
 
 const WIDTH = 340;
 const HEIGHT = 220;
@@ -11,9 +11,9 @@ const NODE_RADIUS = 26;
 /** A diagram of the connections between kiosks, with a text alternative for screen readers. */
 export function MeshDiagram({ kiosks }: { kiosks: readonly KioskSummary[] }) {
   const nodes = kiosks.filter(({ standing, linked }) => linked || standing !== 'none');
-  const positions = layOutKiosks(nodes.length, WIDTH, HEIGHT, MARGIN);
+  const positions = layOutKiosks(nodes.length);
   const links = listLinks(nodes);
-  const positionOf = (id: number) => positions[nodes.findIndex((kiosk) => kiosk.id === id)]!;
+  const findPosition = (id: number) => positions[nodes.findIndex((kiosk) => kiosk.id === id)]!;
   const descriptions = links
     .filter(({ kind }) => kind !== 'none')
     .map(({ a, b, kind }) => (kind === 'both' ? messages.mesh.both(a, b) : messages.mesh.one(a, b)));
@@ -26,8 +26,8 @@ export function MeshDiagram({ kiosks }: { kiosks: readonly KioskSummary[] }) {
           </marker>
         </defs>
         {links.map(({ a, b, kind }) => {
-          const from = positionOf(a);
-          const to = linkEnd(from, positionOf(b));
+          const from = findPosition(a);
+          const to = findLinkEnd(from, findPosition(b));
           return (
             <line
               key={`${a}-${b}`}
@@ -68,9 +68,46 @@ export function MeshDiagram({ kiosks }: { kiosks: readonly KioskSummary[] }) {
   );
 }
 
-/** The point where the line between two circles meets the second one. */
-function linkEnd(from: { readonly x: number; readonly y: number }, to: { readonly x: number; readonly y: number }) {
+/** Returns the point where the line between two circles meets the second one. */
+function findLinkEnd(from: Point, to: Point): Point {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const ratio = (length - NODE_RADIUS - 4) / length;
   return { x: from.x + (to.x - from.x) * ratio, y: from.y + (to.y - from.y) * ratio };
+}
+
+/** The connectivity between two kiosks, according to their own reports. */
+interface MeshLink {
+  readonly a: KioskId;
+  readonly b: KioskId;
+  /** `both` if each kiosk reports that it reaches the other, `one` if only `a` does, and `none` if neither does. */
+  readonly kind: 'both' | 'one' | 'none';
+}
+
+/** Lists the link between each pair of kiosks. A pair is left out if neither has reported its links. */
+export function listLinks(kiosks: readonly KioskSummary[]): readonly MeshLink[] {
+  return kiosks.flatMap((first, index) =>
+    kiosks.slice(index + 1).flatMap((second): MeshLink | [] => {
+      if (first.reaches === null && second.reaches === null) return [];
+      const forward = first.reaches?.includes(second.id);
+      const backward = second.reaches?.includes(first.id);
+      if (backward && !forward) return { a: second.id, b: first.id, kind: 'one' };
+      return { a: first.id, b: second.id, kind: backward ? 'both' : forward ? 'one' : 'none' };
+    }),
+  );
+}
+
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** Places the kiosks on an ellipse, starting at the top. If there are only two, they are placed side by side. */
+export function layOutKiosks(count: number): readonly Point[] {
+  const center = { x: WIDTH / 2, y: HEIGHT / 2 };
+  if (count === 1) return [center];
+  const startAngle = count === 2 ? Math.PI : -Math.PI / 2;
+  return Array.from({ length: count }, (_, index) => {
+    const angle = startAngle + (2 * Math.PI * index) / count;
+    return { x: center.x + Math.cos(angle) * (WIDTH / 2 - MARGIN), y: center.y + Math.sin(angle) * (HEIGHT / 2 - MARGIN) };
+  });
 }

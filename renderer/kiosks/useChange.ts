@@ -1,10 +1,11 @@
 import { useState } from 'react';
 import type { Request } from '../../shared/api/requests';
 import type { ProgressResponse, Refusal, Response } from '../../shared/api/responses';
-import type { KioskView } from '../../shared/api/service';
+import type { KioskSummary, KioskView } from '../../shared/api/service';
 import type { Approval } from '../../shared/api/session';
 import type { KioskId } from '../../shared/ballot';
 import type { Change } from '../../shared/commands/change';
+import { useRoute } from '../api/queries';
 import { toast } from '../features/Toast';
 import { newRequestId, useAction } from '../features/useAction';
 import { messages } from '../messages';
@@ -101,4 +102,15 @@ export function useMembershipChange(visible: boolean) {
 export function findBlockedReason(view: KioskView, change: ChangeController): string | null {
   if (view.connection !== 'selling') return messages.kiosks.blockedMajority;
   return change.state.kind === 'working' ? messages.kiosks.blockedWorking : null;
+}
+
+/** Returns a function that reports whether a kiosk was removed from the members and is not connected. */
+export function useIsRetired(): (kiosk: KioskSummary) => boolean {
+  const changes = useRoute('membershipChanges').data ?? [];
+  return ({ id, standing }) => {
+    // Find the change that removed the kiosk; the list is newest first. Only an ordinary configuration change retires a kiosk. One that was
+    // dropped by a recovery is expected to come back.
+    const lastAsMember = changes.findIndex(({ members }) => members.includes(id));
+    return standing === 'none' && changes[lastAsMember - 1]?.kind === 'configuration';
+  };
 }

@@ -111,10 +111,7 @@ function Newcomer({ id, name, old, onNewCode }: { id: number; name: string; old:
   const { view, onFlow } = useFlow();
   const { add } = messages.flows;
   const kiosk = describeKiosk({ id, name });
-  const progress = findJoinProgress(
-    view,
-    view.kiosks.find((other) => other.id === id),
-  );
+  const progress = findJoinProgress(view, id);
   return (
     <FlowDialog done focusClose action={progress === null ? { label: add.another, run: onNewCode } : null}>
       {progress === null ? (

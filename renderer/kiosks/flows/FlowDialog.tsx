@@ -1,3 +1,5 @@
+// The dialog in which every guided flow is shown, and the components and hooks that several flows share.
+
 import { CircleCheckBig } from 'lucide-react';
 import { createContext, type ReactNode, useContext, useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
@@ -11,8 +13,6 @@ import { type DisplayError, ErrorLine } from '../../ui/errors';
 import { TextField } from '../../ui/fields';
 import { StatusLine } from '../../ui/layout';
 import { type Flow, lacksMajority } from './flow';
-
-/** The dialog in which every guided flow is shown, and the components and hooks that several flows share. */
 
 /** The screens that a guided flow can open. */
 export type FlowScreen = 'clerks' | 'shift';
@@ -47,7 +47,7 @@ interface FlowDialogProps {
   /** If true, the closing button gets the focus. See `DialogActions`. */
   readonly focusClose?: boolean;
   readonly error?: DisplayError | Error | null;
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }
 
 /** Shows one step of a guided flow as a dialog. */
@@ -67,6 +67,15 @@ export function FlowDialog({ action = null, done = false, focusClose = false, er
         disabled={action?.disabled ?? false}
       />
     </Dialog>
+  );
+}
+
+/** The only step of a flow that can't be used now. `reason` says why. */
+export function BlockedStep({ reason }: { reason: string }) {
+  return (
+    <FlowDialog done>
+      <Warning text={reason} />
+    </FlowDialog>
   );
 }
 

@@ -7,7 +7,7 @@ import { isMember, isOnline } from '../../features/members';
 import { messages } from '../../messages';
 import { refusalError } from '../../ui/errors';
 import { Checkbox } from '../../ui/fields';
-import { FlowDialog, Success, useFlow, useTickedKiosks, useTicketNumbers, Warning } from './FlowDialog';
+import { BlockedStep, FlowDialog, Success, useFlow, useTickedKiosks, useTicketNumbers, Warning } from './FlowDialog';
 import { describeKiosk, findKioskAhead } from './flow';
 
 /**
@@ -28,12 +28,8 @@ export function RecoverFlow() {
   if (response?.ok) return <NextSteps />;
 
   const kioskAhead = findKioskAhead(view);
-  if (!isPending && (view.connection === 'selling' || kioskAhead !== undefined))
-    return (
-      <FlowDialog done>
-        <Warning text={view.connection === 'selling' ? texts.needless : texts.elsewhere(describeKiosk(kioskAhead!))} />
-      </FlowDialog>
-    );
+  if (!isPending && view.connection === 'selling') return <BlockedStep reason={texts.needless} />;
+  if (!isPending && kioskAhead !== undefined) return <BlockedStep reason={texts.elsewhere(describeKiosk(kioskAhead))} />;
 
   // Don't ask the manager to check stolen kiosks, because they are out of reach and already locked out.
   const missing = view.kiosks.filter((kiosk) => isMember(kiosk) && !isOnline(kiosk) && kiosk.stolen === null);

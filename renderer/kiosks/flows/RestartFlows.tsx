@@ -1,3 +1,5 @@
+// The guided flows for rejoining and leaving the site. Both apply to this machine, and end with a restart.
+
 import { useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
 import { localized } from '../../../shared/i18n/messages';
@@ -7,10 +9,8 @@ import { isMember } from '../../features/members';
 import { messages } from '../../messages';
 import { messageError } from '../../ui/errors';
 import { Checkbox, SegmentedControl, toOptions } from '../../ui/fields';
-import { FlowDialog, useFlow, Warning } from './FlowDialog';
-import { findRemedy, isIndispensable } from './flow';
-
-/** The guided flows for rejoining and leaving the site. Both apply to this machine, and end with a restart. */
+import { BlockedStep, FlowDialog, useFlow, Warning } from './FlowDialog';
+import { findRemedy, holdsMajority } from './flow';
 
 const DATA_CHOICES = ['keep', 'erase'] as const;
 
@@ -20,18 +20,8 @@ export function RejoinFlow() {
   const { mutate, isPending, isSuccess, error } = useCall('rejoin');
   const [isConfirmed, setIsConfirmed] = useState(false);
   if (isPending || isSuccess) return <Restarting />;
-  if (isOnlyMember(view))
-    return (
-      <FlowDialog done error={messageError(localized('only_member_rejoins'))}>
-        {null}
-      </FlowDialog>
-    );
-  if (isIndispensable(view))
-    return (
-      <FlowDialog done>
-        <Warning text={texts.needed} />
-      </FlowDialog>
-    );
+  if (isOnlyMember(view)) return <FlowDialog done error={messageError(localized('only_member_rejoins'))} />;
+  if (holdsMajority(view, [view.kiosk.id])) return <BlockedStep reason={texts.needed} />;
   return (
     <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval }), disabled: !isConfirmed, danger: true }} error={error}>
       <ol className="flow-list">

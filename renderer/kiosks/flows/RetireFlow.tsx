@@ -14,7 +14,7 @@ import { messageError } from '../../ui/errors';
 import { Checkbox } from '../../ui/fields';
 import { ChangeStatus } from '../ChangeLine';
 import { useMembershipChange } from '../useChange';
-import { FlowDialog, MajorityWarning, Success, useFlow, useTicketNumbers, Warning } from './FlowDialog';
+import { BlockedStep, FlowDialog, MajorityWarning, Success, useFlow, useTicketNumbers, Warning } from './FlowDialog';
 import { describeFailureCost, describeKiosk } from './flow';
 
 /** How often the connected drives are searched for the lost kiosk's ledger of offline sales. */
@@ -60,12 +60,7 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlow
       </FlowDialog>
     );
   }
-  if (view.memberCount === 1)
-    return (
-      <FlowDialog done>
-        <Warning text={retire.last} />
-      </FlowDialog>
-    );
+  if (view.memberCount === 1) return <BlockedStep reason={retire.last} />;
   const failureCost = describeFailureCost(view.memberCount - 1);
   const holdsReserve = view.reserves.some(({ kiosk: holder, state }) => holder === kiosk.id && state === 'open');
   const away = holdsReserve ? retire.awayWithReserve : retire.away;

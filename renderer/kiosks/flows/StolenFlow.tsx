@@ -6,7 +6,7 @@ import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { Checkbox } from '../../ui/fields';
 import { formatTimestamp } from '../../ui/format';
-import { useIsRetired } from '../useIsRetired';
+import { useIsRetired } from '../useChange';
 import { FlowDialog, MajorityWarning, Success, useFlow, useTickedKiosks, Warning } from './FlowDialog';
 import { describeKiosk, holdsMajority } from './flow';
 

@@ -10,7 +10,6 @@ import {
   findRemedy,
   findSuccessor,
   holdsMajority,
-  isIndispensable,
 } from './flow';
 
 function kiosk(id: number, fields: Partial<KioskSummary> = {}): KioskSummary {
@@ -47,10 +46,10 @@ it('sends a recovery to the member with the longest log', () => {
 });
 
 it('keeps a kiosk from rejoining while the majority depends on it', () => {
-  expect(isIndispensable(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3)] }))).toBe(false);
-  expect(isIndispensable(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { commitIndex: null })] }))).toBe(true);
-  expect(isIndispensable(view({ kiosks: [kiosk(1)], memberCount: 1 }))).toBe(true);
-  expect(isIndispensable(view({ kiosks: [kiosk(1)], memberCount: 1, connection: 'cut_off' }))).toBe(false);
+  expect(holdsMajority(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3)] }), [1])).toBe(false);
+  expect(holdsMajority(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { commitIndex: null })] }), [1])).toBe(true);
+  expect(holdsMajority(view({ kiosks: [kiosk(1)], memberCount: 1 }), [1])).toBe(true);
+  expect(holdsMajority(view({ kiosks: [kiosk(1)], memberCount: 1, connection: 'cut_off' }), [1])).toBe(false);
 });
 
 it('knows when locking kiosks out would take the majority away', () => {
@@ -81,8 +80,8 @@ it('recognises a kiosk that has just joined with a code of this kiosk', () => {
 });
 
 it('follows a newcomer until it votes', () => {
-  const stages = [undefined, kiosk(4, { standing: 'learner', commitIndex: 5 }), kiosk(4, { standing: 'joining' }), kiosk(4)];
-  expect(stages.map((stage) => findJoinProgress(view({}), stage))).toEqual([
+  const stages = [kiosk(1), kiosk(4, { standing: 'learner', commitIndex: 5 }), kiosk(4, { standing: 'joining' }), kiosk(4)];
+  expect(stages.map((stage) => findJoinProgress(view({ kiosks: [stage] }), 4))).toEqual([
     { progress: 'contacting', percent: 0 },
     { progress: 'catching_up', percent: 50 },
     { progress: 'voting', percent: 0 },

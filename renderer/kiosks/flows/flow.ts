@@ -61,14 +61,6 @@ export function lacksMajority({ connection, problem, role, reached, memberCount 
   return memberCount > 0 && !isMajority(reached, memberCount);
 }
 
-/** Reports whether the site sells, but would stop if this kiosk lost its vote. */
-export function isIndispensable(view: KioskView): boolean {
-  return holdsMajority(
-    view,
-    view.kiosks.filter(({ self }) => self).map(({ id }) => id),
-  );
-}
-
 /** Reports whether the site sells, but would stop if these kiosks lost their votes. */
 export function holdsMajority({ connection, kiosks, memberCount }: KioskView, ids: readonly KioskId[]): boolean {
   const otherVoters = kiosks.filter((kiosk) => !ids.includes(kiosk.id) && kiosk.standing === 'member' && isOnline(kiosk));
@@ -98,7 +90,8 @@ export function findInheritedName({ name }: KioskSummary): string | undefined {
 }
 
 /** Returns an invited kiosk's progress towards becoming a voting member, or null once it is one. */
-export function findJoinProgress({ applied }: KioskView, kiosk: KioskSummary | undefined): Progress | null {
+export function findJoinProgress({ applied, kiosks }: KioskView, id: KioskId): Progress | null {
+  const kiosk = kiosks.find((other) => other.id === id);
   if (kiosk?.standing === 'member') return null;
   if (kiosk?.standing === 'joining') return { progress: 'voting', percent: 0 };
   if (kiosk === undefined || kiosk.commitIndex === null) return { progress: 'contacting', percent: 0 };
