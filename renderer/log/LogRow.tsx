@@ -22,7 +22,7 @@ interface LogRowProps {
   readonly entry: LogEntryView | null;
   readonly terms: SiteContext;
   readonly onPrint: (sale: string) => void;
-  readonly onDetails: (entry: LogEntryView) => void;
+  readonly onDetails: (entries: readonly LogEntryView[]) => void;
 }
 
 /** The row for one log slot. For a batch, it shows the first command and a button that lists all of them. */
@@ -37,8 +37,12 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
       {first !== undefined && <Origin command={first} terms={terms} />}
       <span className="log-actions">
         {entry !== null && rest.length > 0 ? (
-          <Button className="log-button" aria-label={messages.log.details(slot, entry.commands.length)} onClick={() => onDetails(entry)}>
-            <List aria-hidden="true" />
+          <Button
+            className="log-button"
+            icon={List}
+            aria-label={messages.log.details(slot, entry.commands.length)}
+            onClick={() => onDetails([entry])}
+          >
             {messages.log.detailsShort(entry.commands.length)}
           </Button>
         ) : (
@@ -64,13 +68,11 @@ function Origin({ command: { requestId, at, kiosk, clerk }, terms }: { command: 
   );
 }
 
-interface PrintsRowProps {
+interface PrintsRowProps extends Pick<LogRowProps, 'terms' | 'onDetails'> {
   readonly from: number;
   readonly to: number;
   /** The entries in these slots that have been loaded, oldest first. */
   readonly entries: readonly LogEntryView[];
-  readonly terms: SiteContext;
-  readonly onDetails: (entries: readonly LogEntryView[]) => void;
 }
 
 /** The row that sums up the first print of a sale. Its button lists the slots. */
@@ -84,6 +86,7 @@ export function PrintsRow({ from, to, entries, terms, onDetails }: PrintsRowProp
       </>
     );
   const commands = entries.flatMap((entry) => entry.commands);
+  const slotCount = messages.log.slotCount(entries.length);
   const { text, outcome } = describePrintRun(commands, terms);
   return (
     <>
@@ -97,56 +100,45 @@ export function PrintsRow({ from, to, entries, terms, onDetails }: PrintsRowProp
       </span>
       <Origin command={commands.at(-1)!} terms={terms} />
       <span className="log-actions">
-        <Button
-          className="log-button"
-          aria-label={`${messages.log.slotCount(entries.length)}: ${from}–${to}`}
-          onClick={() => onDetails(entries)}
-        >
-          <List aria-hidden="true" />
-          {messages.log.slotCount(entries.length)}
+        <Button className="log-button" icon={List} aria-label={`${slotCount}: ${from}–${to}`} onClick={() => onDetails(entries)}>
+          {slotCount}
         </Button>
       </span>
     </>
   );
 }
 
-export function FoldRow({ from, to }: { from: number; to: number }) {
-  return <span className="log-fold quiet">{messages.log.noOps(from, to)}</span>;
-}
-
 function PrintButton({ command: { op, result }, onPrint }: { command: LoggedCommand; onPrint: (sale: string) => void }) {
   if (op !== 'buy' || !result.ok) return null;
   const { sale } = result;
   return (
-    <Button className="log-button" aria-label={messages.openSales.printSale(sale)} onClick={() => onPrint(sale)}>
-      <Printer aria-hidden="true" />
+    <Button className="log-button" icon={Printer} aria-label={messages.openSales.printSale(sale)} onClick={() => onPrint(sale)}>
       {messages.log.print}
     </Button>
   );
 }
 
 function EntryText({ entry, terms }: { entry: LogEntryView; terms: SiteContext }): ReactNode {
+  const texts = messages.log;
   const members = (entry.members ?? []).join(' ');
   const [first] = entry.commands;
   switch (entry.kind) {
     case 'no-op':
-      return <EntryLabel quiet>{messages.log.noOp}</EntryLabel>;
+      return <EntryLabel quiet>{texts.noOp}</EntryLabel>;
     case 'founding':
-      return (
-        <EntryLabel>{messages.log.founding(members, (entry.events ?? []).map(({ id }) => eventName(id, terms)).join(', '))}</EntryLabel>
-      );
+      return <EntryLabel>{texts.founding(members, (entry.events ?? []).map(({ id }) => eventName(id, terms)).join(', '))}</EntryLabel>;
     case 'configuration':
       return (
         <EntryLabel>
-          {messages.log.configuration(messages.log.change(first?.op === 'change' ? first.change : ''), members, entry.inForce ?? 0)}
+          {texts.configuration(texts.change(first?.op === 'change' ? first.change : ''), members, entry.inForce ?? 0)}
         </EntryLabel>
       );
     case 'recovery':
-      return <EntryLabel bad>{messages.log.recovery(entry.generation ?? 0, members)}</EntryLabel>;
+      return <EntryLabel bad>{texts.recovery(entry.generation ?? 0, members)}</EntryLabel>;
     case 'version':
-      return <EntryLabel quiet>{messages.log.version(entry.version ?? 0)}</EntryLabel>;
+      return <EntryLabel quiet>{texts.version(entry.version ?? 0)}</EntryLabel>;
     case 'batch':
-      return first === undefined ? <EntryLabel quiet>{messages.log.time}</EntryLabel> : <CommandText command={first} terms={terms} />;
+      return first === undefined ? <EntryLabel quiet>{texts.time}</EntryLabel> : <CommandText command={first} terms={terms} />;
   }
 }
 
@@ -186,11 +178,9 @@ function CommandText({ command, terms }: { command: LoggedCommand; terms: SiteCo
   );
 }
 
-interface LogDetailsProps {
+interface LogDetailsProps extends Pick<LogRowProps, 'terms' | 'onPrint'> {
   /** One entry, or those of consecutive slots, oldest first. */
   readonly entries: readonly LogEntryView[];
-  readonly terms: SiteContext;
-  readonly onPrint: (sale: string) => void;
   readonly onClose: () => void;
 }
 

@@ -17,9 +17,8 @@ import { ErrorText, toDisplayError } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { ScrollRegion, StatusLine } from '../ui/layout';
-import { foldedRows, listedRows, listNeededSlots, NO_OPS } from './folds';
-import { FoldRow, LogDetails, LogRow, PrintsRow } from './LogRow';
-import { findAnchor, logWindow } from './logWindow';
+import { findAnchor, foldedRows, listedRows, listNeededSlots, logWindow, NO_OPS, type RowSlots } from './folds';
+import { LogDetails, LogRow, PrintsRow } from './LogRow';
 import type { Freshness } from './useFreshness';
 import { type LogShape, useLog } from './useLog';
 import { kindFilter, LOG_KINDS, useLogFilter } from './useLogFilter';
@@ -77,11 +76,8 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const [lastScroll, setLastScroll] = useState({ to: 0, by: 0 });
   if (scrollTop !== lastScroll.to) setLastScroll({ to: scrollTop, by: Math.abs(scrollTop - lastScroll.to) });
   const isScrollingFast = virtualizer.isScrolling && lastScroll.by > items.length * rowPx;
-  const pages = useLog(
-    (isScrollingFast ? [] : items).flatMap(({ index }) => listNeededSlots(layout.slotsAt(index))),
-    logShape,
-    setLogShape,
-  );
+  const neededSlots = isScrollingFast ? [] : items.flatMap(({ index }) => listNeededSlots(layout.slotsAt(index)));
+  const pages = useLog(neededSlots, logShape, setLogShape);
   const lastRow = items.at(-1)?.index ?? 0;
   const isAtNewest = missingSlot === null && anchor === null && scrollTop === 0;
   const isAtOldest =
@@ -125,6 +121,13 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
     setMissingSlot(null);
     list.current?.scrollTo({ top: 0 });
   };
+  const renderRow = (slots: RowSlots) => {
+    const { from, to, group } = slots;
+    if (group === undefined) return <LogRow slot={to} entry={pages.entryAt(to)} terms={terms} onPrint={onPrint} onDetails={setDetails} />;
+    if (group === NO_OPS) return <span className="log-fold quiet">{messages.log.noOps(from, to)}</span>;
+    const entries = listNeededSlots(slots).flatMap((slot) => pages.entryAt(slot) ?? []);
+    return <PrintsRow from={from} to={to} entries={entries} terms={terms} onDetails={setDetails} />;
+  };
   const failure = pages.error ?? filter.error;
   const error = failure && toDisplayError(failure);
 
@@ -165,39 +168,17 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
         </div>
         <ScrollRegion ref={list} className="log-list scroll" aria-label={messages.log.title}>
           <ol className="log-rows" style={{ height: virtualizer.getTotalSize() }}>
-            {items.map((item) => {
-              const slots = layout.slotsAt(item.index);
-              const { from, to: slot, group } = slots;
-              return (
-                <li
-                  key={slot}
-                  className="log-row"
-                  aria-posinset={item.index + 1}
-                  aria-setsize={count}
-                  style={{ height: rowPx, transform: `translateY(${item.start}px)` }}
-                >
-                  {group === undefined ? (
-                    <LogRow
-                      slot={slot}
-                      entry={pages.entryAt(slot)}
-                      terms={terms}
-                      onPrint={onPrint}
-                      onDetails={(entry) => setDetails([entry])}
-                    />
-                  ) : group === NO_OPS ? (
-                    <FoldRow from={from} to={slot} />
-                  ) : (
-                    <PrintsRow
-                      from={from}
-                      to={slot}
-                      entries={listNeededSlots(slots).flatMap((other) => pages.entryAt(other) ?? [])}
-                      terms={terms}
-                      onDetails={setDetails}
-                    />
-                  )}
-                </li>
-              );
-            })}
+            {items.map(({ index, start }) => (
+              <li
+                key={layout.slotsAt(index).to}
+                className="log-row"
+                aria-posinset={index + 1}
+                aria-setsize={count}
+                style={{ height: rowPx, transform: `translateY(${start}px)` }}
+              >
+                {renderRow(layout.slotsAt(index))}
+              </li>
+            ))}
           </ol>
         </ScrollRegion>
         {choice !== null && filter.searching && (

@@ -1,6 +1,6 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { LoggedCommand } from '../../shared/api/log';
-import { addFolds, foldedRows, listedRows, listNeededSlots, NO_OPS } from './folds';
+import { addFolds, findAnchor, foldedRows, listedRows, listNeededSlots, logWindow, NO_OPS, ROWS_MAX } from './folds';
 
 const noOps = (...slots: number[]) => slots.map((slot) => ({ slot, kind: 'no-op', commands: [] }) as const);
 
@@ -44,4 +44,33 @@ it('puts every slot of a section into exactly one row', () => {
 
 it('finds the next older match of a filter', () => {
   expect([10, 9, 8, 4].map(listedRows([9, 6, 4]).rowAt)).toEqual([0, 0, 1, 2]);
+});
+
+const ROW_PX = 72;
+const BROWSER_MAX_PX = 2 ** 25;
+
+describe('the listed section of the log', () => {
+  it('is the whole log if a browser can scroll that far', () => {
+    expect(logWindow(1, 100_000, null)).toEqual({ newest: 100_000, oldest: 1 });
+    expect(logWindow(500, 1_000, null)).toEqual({ newest: 1_000, oldest: 500 });
+    expect(logWindow(1, 0, null)).toEqual({ newest: 0, oldest: 1 });
+    expect(ROWS_MAX * ROW_PX).toBeLessThan(BROWSER_MAX_PX);
+  });
+
+  it('leaves out the oldest of a million entries', () => {
+    const { newest, oldest } = logWindow(1, 1_000_000, null);
+    expect(newest).toBe(1_000_000);
+    expect(newest - oldest + 1).toBe(ROWS_MAX);
+  });
+
+  it('moves for a slot outside of it, and stays for one inside', () => {
+    expect(findAnchor(999_000, 1, 1_000_000, null)).toBeNull();
+    for (const slot of [1, 2, 300_000, 500_000]) {
+      const anchor = findAnchor(slot, 1, 1_000_000, null);
+      const { newest, oldest } = logWindow(1, 1_000_000, anchor);
+      expect(slot >= oldest && slot <= newest).toBe(true);
+    }
+    const oldestAnchor = findAnchor(1, 1, 1_000_000, null);
+    expect(findAnchor(1_000_000, 1, 1_000_000, oldestAnchor)).toBeNull();
+  });
 });

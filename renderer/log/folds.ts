@@ -1,7 +1,34 @@
+// Decides which slots of the log the list shows, and which of them share a row.
+
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import type { Slot } from '../../shared/ballot';
-import type { LogWindow } from './logWindow';
 import type { Range } from './useLogFilter';
+
+/** Browsers limit a scrolling area to 2^25 px, so a long log is shown in sections of this many rows. */
+export const ROWS_MAX = 400_000;
+
+/** The slots in the scrolling list, from `newest` down to `oldest`. */
+interface LogWindow {
+  readonly newest: Slot;
+  readonly oldest: Slot;
+}
+
+/**
+ * Returns the section of the log to list. Its newest slot is `anchor`, or the last applied slot if `anchor` is null. For an empty log,
+ * `newest` is 0 and `oldest` is 1.
+ */
+export function logWindow(firstSlot: Slot, applied: Slot, anchor: Slot | null): LogWindow {
+  const newest = Math.min(anchor ?? applied, applied);
+  return { newest, oldest: Math.max(firstSlot, newest - ROWS_MAX + 1) };
+}
+
+/** Returns an anchor for `logWindow` such that the listed section contains `slot`. The current anchor is kept if possible. */
+export function findAnchor(slot: Slot, firstSlot: Slot, applied: Slot, anchor: Slot | null): Slot | null {
+  const { newest, oldest } = logWindow(firstSlot, applied, anchor);
+  if (slot >= oldest && slot <= newest) return anchor;
+  const next = slot + ROWS_MAX / 2;
+  return next >= applied ? null : next;
+}
 
 export const NO_OPS = 'no-ops';
 
@@ -53,7 +80,7 @@ export function listNeededSlots({ from, to, group = NO_OPS }: RowSlots): readonl
 }
 
 /** The slots of one row. Only a row of several slots has a `group`. */
-type RowSlots = Range & Partial<Fold>;
+export type RowSlots = Range & Partial<Fold>;
 
 /** A mapping between log slots and the rows of a list, newest first. */
 export interface Rows {

@@ -29,19 +29,16 @@ export function useLog(slots: readonly Slot[], shape: LogShape, setShape: (shape
       }),
     ),
   });
-  const pages = results.flatMap(({ data }) => data ?? []);
+  const entries = results.flatMap(({ data }) => data?.entries ?? []);
   const error = results.find(({ isError }) => isError)?.error ?? null;
   const nextShape = replaceEqualDeep(shape, {
     firstSlot: results.toSorted((a, b) => b.dataUpdatedAt - a.dataUpdatedAt)[0]?.data?.firstSlot ?? shape.firstSlot,
-    folds: addFolds(
-      shape.folds,
-      pages.flatMap(({ entries }) => entries),
-    ),
+    folds: addFolds(shape.folds, entries),
   });
   useEffect(() => {
     setShape(nextShape);
   }, [nextShape, setShape]);
-  const entriesBySlot = new Map(pages.flatMap(({ entries }) => entries.map((entry) => [entry.slot, entry])));
+  const entriesBySlot = new Map(entries.map((entry) => [entry.slot, entry]));
   return {
     entryAt: (slot: Slot) => entriesBySlot.get(slot) ?? null,
     error,

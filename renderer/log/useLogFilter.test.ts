@@ -15,17 +15,8 @@ import {
 /** Returns a fake log entry. Slot 1 founds the site with two events. After that, odd slots buy `match` and even slots buy `final`. */
 function entry(slot: number): LogEntryView {
   const base = { slot, ballot: '1.0.1' };
-  if (slot === 1)
-    return {
-      ...base,
-      kind: 'founding',
-      commands: [],
-      members: [1],
-      events: [
-        { id: 'match', capacity: 9 },
-        { id: 'final', capacity: 9 },
-      ],
-    };
+  const events = ['match', 'final'].map((id) => ({ id, capacity: 9 }));
+  if (slot === 1) return { ...base, kind: 'founding', commands: [], members: [1], events };
   return { ...base, kind: 'batch', commands: [buy(slot % 2 === 1 ? 'match' : 'final')] };
 }
 
@@ -35,26 +26,24 @@ function buy(...events: string[]): LoggedCommand {
   return { requestId: 'r', kiosk: 1, op: 'buy', n: items.length, event: events[0]!, items, clerk: 'operator', at: 0, result };
 }
 
+function refund(event: string): LoggedCommand {
+  const result = { ok: true as const, sale: '3.1', tickets: [4], items: [{ event, category: 'adult', n: 1, tickets: [4] }], total: 0 };
+  return { requestId: 'c', kiosk: 1, clerk: 'operator', at: 0, op: 'void', sale: '3.1', result };
+}
+
 function entries({ from, to }: Range): LogEntryView[] {
   return Array.from({ length: to - from + 1 }, (_, index) => entry(from + index));
 }
 
 /** Reads pages of the fake log until the search is complete. Returns the final scan and the number of pages that were read. */
-function readAll(
-  scan: LogScan,
-  applied: number,
-  firstSlot: number,
-  pageSize: number,
-  minMatches: number,
-  untilSlot: number,
-): [LogScan, number] {
+function readAll(scan: LogScan, applied: number, firstSlot: number, pageSize: number, minMatches: number, untilSlot: number) {
   let pageCount = 0;
   for (let range = nextRange(scan, applied, firstSlot, pageSize, minMatches, untilSlot); range !== null; pageCount += 1) {
     expect(range.to - range.from + 1).toBeLessThanOrEqual(pageSize);
     scan = advanceScan(scan, range, entries(range));
     range = nextRange(scan, applied, firstSlot, pageSize, minMatches, untilSlot);
   }
-  return [scan, pageCount];
+  return [scan, pageCount] as const;
 }
 
 describe('the log filtered by event', () => {
@@ -102,14 +91,7 @@ describe('the log filtered by event', () => {
   });
 
   it('finds voided and cancelled sales', () => {
-    const soldItems = [{ event: 'final', category: 'adult', n: 1, tickets: [4] }];
-    const base = { requestId: 'c', kiosk: 1, clerk: 'operator', at: 0 };
-    const voidEntry: LogEntryView = {
-      slot: 9,
-      ballot: '1.0.1',
-      kind: 'batch',
-      commands: [{ ...base, op: 'void', sale: '3.1', result: { ok: true, sale: '3.1', tickets: [4], items: soldItems, total: 0 } }],
-    };
+    const voidEntry = { ...entry(9), commands: [refund('final')] };
     expect(mentionsEvent(voidEntry, 'final')).toBe(true);
     expect(mentionsEvent(voidEntry, 'match')).toBe(false);
   });
@@ -119,11 +101,9 @@ describe('the log filtered by kind', () => {
   const listKinds = (logged: LogEntryView) => LOG_KINDS.filter((kind) => matchesFilter(logged, kindFilter(kind)));
 
   it('tells kinds and results apart, in any command of a batch', () => {
-    const result = { ok: true as const, sale: '3.1', tickets: [4], items: [], total: 0 };
-    const refund: LoggedCommand = { requestId: 'c', kiosk: 1, clerk: 'operator', at: 0, op: 'void', sale: '3.1', result };
     expect(listKinds(entry(1))).toEqual(['kiosks']);
-    expect(listKinds({ ...entry(2), commands: [refund] })).toEqual(['refunds']);
-    expect(listKinds({ ...entry(2), commands: [refund, buy('match')] })).toEqual(['refused', 'sales', 'refunds']);
+    expect(listKinds({ ...entry(2), commands: [refund('match')] })).toEqual(['refunds']);
+    expect(listKinds({ ...entry(2), commands: [refund('match'), buy('match')] })).toEqual(['refused', 'sales', 'refunds']);
     expect(listKinds({ ...entry(2), kind: 'no-op', commands: [] })).toEqual([]);
   });
 
