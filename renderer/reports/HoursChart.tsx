@@ -1,10 +1,10 @@
 import { useMemo, useRef } from 'react';
 import uPlot from 'uplot';
-import { useEffect } from '../ui/effects';
 import 'uplot/dist/uPlot.min.css';
 import type { SalesReport } from '../../shared/api/reports';
 import { currentSettings } from '../api/useSettings';
 import { messages, useLanguage } from '../messages';
+import { useEffect } from '../ui/effects';
 import { formatMoney, formatNumber } from '../ui/format';
 import { type Bars, tickLabels, toBars } from './hours';
 

@@ -18,12 +18,13 @@ const CLOCK_INTERVAL_MS = 30_000;
 
 /** Sales figures from the committed log, as charts and tables. */
 export function ReportsScreen({ view }: { view: KioskView }) {
+  const texts = messages.reports;
+  const { currency, timeZone } = view.site;
   const [period, setPeriod] = useState<Period>({ span: 'today', date: '' });
   const [event, setEvent] = useState(ALL);
-  const query = buildQuery(period, event, view.site.timeZone);
+  const query: ReportQuery = { ...resolvePeriod(period, siteTime(), timeZone), ...(event === ALL ? {} : { event }) };
   const { data: report = null, error } = useQuery({ ...routeQuery('report', query), placeholderData: keepPreviousData });
   const now = useNow(CLOCK_INTERVAL_MS);
-  const { currency, timeZone } = view.site;
   const unreportedCount = view.reserve?.unreported.length ?? 0;
   return (
     <div className="page reports">
@@ -35,14 +36,8 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           options={toOptions(PERIOD_KINDS, messages.sales.periods)}
           onChange={(span) => setPeriod(createPeriod(span, siteTime(), timeZone))}
         />
-        {period.span === 'day' && <DayField timeZone={view.site.timeZone} period={period} onPeriod={setPeriod} />}
-        <Picker
-          label={messages.sales.event}
-          value={event}
-          onChange={setEvent}
-          all={messages.reports.allEvents}
-          options={eventOptions(view.events)}
-        />
+        {period.span === 'day' && <DayField timeZone={timeZone} period={period} onPeriod={setPeriod} />}
+        <Picker label={messages.sales.event} value={event} onChange={setEvent} all={texts.allEvents} options={eventOptions(view.events)} />
         <div className="page-actions cluster">
           <CsvButton query={{ what: 'report', query }} />
           <PdfButton name={`report-${query.from === undefined ? period.span : toDateInput(query.from, timeZone)}`} />
@@ -54,61 +49,49 @@ export function ReportsScreen({ view }: { view: KioskView }) {
         <ScrollRegion className="reports-body flex-column printable" aria-label={messages.nav.reports} data-testid="report">
           <header className="report-title">
             <h2>
-              {messages.reports.heading}: {query.from === undefined ? messages.reports.allTime : formatDate(query.from, timeZone)}
+              {texts.heading}: {query.from === undefined ? texts.allTime : formatDate(query.from, timeZone)}
             </h2>
             <p>
               {view.events.find(({ id }) => id === event)?.name ?? messages.log.allEvents} ·{' '}
-              {messages.reports.asOf(formatFullDate(new Date(now).toISOString(), timeZone))}
+              {texts.asOf(formatFullDate(new Date(now).toISOString(), timeZone))}
             </p>
           </header>
           {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.notInReport(unreportedCount)}</p>}
-          <p className="note">{messages.reports.scope}</p>
+          <p className="note">{texts.scope}</p>
           <ul className="tiles">
-            <Tile label={messages.reports.netRevenue} value={formatMoney(report.totals.cents - report.totals.refundedCents, currency)} />
-            <Tile label={messages.reports.tickets} value={formatNumber(report.totals.tickets - report.totals.refundedTickets)} />
-            <Tile label={messages.reports.sales} value={formatNumber(report.totals.sales - report.totals.refundedSales)} />
-            <Tile label={messages.reports.back} value={formatMoney(report.totals.refundedCents, currency)} />
+            <Tile label={texts.netRevenue} value={formatMoney(report.totals.cents - report.totals.refundedCents, currency)} />
+            <Tile label={texts.tickets} value={formatNumber(report.totals.tickets - report.totals.refundedTickets)} />
+            <Tile label={texts.sales} value={formatNumber(report.totals.sales - report.totals.refundedSales)} />
+            <Tile label={texts.back} value={formatMoney(report.totals.refundedCents, currency)} />
           </ul>
           {report.totals.tickets === 0 && report.totals.refundedTickets === 0 ? (
-            <EmptyState
-              title={messages.reports.none}
-              hint={period.span === 'all' && event === ALL ? messages.reports.noneYet : messages.reports.noneHint}
-            />
+            <EmptyState title={texts.none} hint={period.span === 'all' && event === ALL ? texts.noneYet : texts.noneHint} />
           ) : (
             <div className="reports-tables">
               <div className="stack-wide">
                 <HoursChart hours={report.hours} timeZone={timeZone} currency={currency} />
+                <Breakdown title={texts.perEvent} currency={currency} rows={report.events.filter(hasTickets)} showsRemaining />
                 <Breakdown
-                  title={messages.reports.perEvent}
+                  title={texts.perHour}
                   currency={currency}
-                  left={messages.reports.left}
-                  rows={report.events.filter(hasTickets).map((row) => ({ ...row, key: row.event, left: row.remaining }))}
-                />
-                <Breakdown
-                  title={messages.reports.perHour}
-                  currency={currency}
-                  rows={report.hours.map((row) => ({ ...row, key: String(row.from), name: formatHour(row.from, timeZone) }))}
+                  rows={report.hours.map((row) => ({ ...row, name: formatHour(row.from, timeZone) }))}
                 />
               </div>
               <div className="stack-wide">
                 <Breakdown
-                  title={messages.reports.perPayment}
+                  title={texts.perPayment}
                   currency={currency}
                   rows={report.payments
                     .filter(({ tickets, cents, refundedCents, refundedTickets }) => tickets + cents + refundedTickets + refundedCents > 0)
-                    .map((row) => ({ ...row, key: row.payment, name: messages.payment.kinds[row.payment] }))}
+                    .map((row) => ({ ...row, name: messages.payment.kinds[row.payment] }))}
                 />
-                <Breakdown title={messages.reports.perCategory} currency={currency} rows={sumCategories(report.events)} />
+                <Breakdown title={texts.perCategory} currency={currency} rows={sumCategories(report.events)} />
                 <Breakdown
-                  title={messages.reports.perKiosk}
+                  title={texts.perKiosk}
                   currency={currency}
-                  rows={report.kiosks.map((row) => ({ ...row, key: String(row.kiosk), name: messages.flows.named(row.kiosk, row.name) }))}
+                  rows={report.kiosks.map((row) => ({ ...row, name: messages.flows.named(row.kiosk, row.name) }))}
                 />
-                <Breakdown
-                  title={messages.reports.perClerk}
-                  currency={currency}
-                  rows={report.clerks.map((row) => ({ ...row, key: row.clerk }))}
-                />
+                <Breakdown title={texts.perClerk} currency={currency} rows={report.clerks} />
               </div>
             </div>
           )}
@@ -127,15 +110,10 @@ function Tile({ label, value }: { label: string; value: string }) {
   );
 }
 
-function buildQuery(period: Period, event: string, timeZone: string): ReportQuery {
-  return { ...resolvePeriod(period, siteTime(), timeZone), ...(event === ALL ? {} : { event }) };
-}
-
 interface Row extends Pick<Figures, 'tickets' | 'cents' | 'refundedTickets' | 'refundedCents'> {
-  readonly key: string;
   readonly name: string;
   /** The number of tickets remaining. Set only in an event's row. */
-  readonly left?: number;
+  readonly remaining?: number;
 }
 
 function hasTickets({ tickets, refundedTickets }: Figures): boolean {
@@ -148,7 +126,6 @@ function sumCategories(events: readonly EventFigures[]): Row[] {
   return [...new Set(categories.map(({ name }) => name))].map((name) => {
     const sum = (field: keyof Figures) => categories.reduce((total, row) => total + (row.name === name ? row[field] : 0), 0);
     return {
-      key: name,
       name,
       tickets: sum('tickets'),
       cents: sum('cents'),
@@ -162,12 +139,12 @@ interface BreakdownProps {
   readonly title: string;
   readonly currency: string;
   readonly rows: readonly Row[];
-  /** The heading of the column for remaining tickets. If omitted, the table has no such column. */
-  readonly left?: string;
+  /** If true, the table has a column for the remaining tickets. */
+  readonly showsRemaining?: boolean;
 }
 
 /** A table of tickets and revenue, after refunds. */
-function Breakdown({ title, currency, rows, left }: BreakdownProps) {
+function Breakdown({ title, currency, rows, showsRemaining }: BreakdownProps) {
   return (
     <section className="card breakdown">
       <table className="figures numeric">
@@ -176,16 +153,17 @@ function Breakdown({ title, currency, rows, left }: BreakdownProps) {
           <tr>
             <th scope="col">{title}</th>
             <th scope="col">{messages.reports.tickets}</th>
-            {left !== undefined && <th scope="col">{left}</th>}
+            {showsRemaining && <th scope="col">{messages.reports.left}</th>}
             <th scope="col">{messages.reports.revenue}</th>
           </tr>
         </thead>
         <tbody>
-          {rows.map((row) => (
-            <tr key={row.key}>
+          {rows.map((row, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and two of them can have the same name
+            <tr key={index}>
               <th scope="row">{row.name}</th>
               <td>{formatNumber(row.tickets - row.refundedTickets)}</td>
-              {left !== undefined && <td>{formatNumber(row.left ?? 0)}</td>}
+              {showsRemaining && <td>{formatNumber(row.remaining ?? 0)}</td>}
               <td>{formatMoney(row.cents - row.refundedCents, currency)}</td>
             </tr>
           ))}

@@ -50,6 +50,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
     else return;
     event.preventDefault();
   };
+  const countPieces = (faceValue: number) => Number(counts[faceValue] ?? 0);
   const renderField = (faceValue: number, label: string, value: number, valueText: string, children: ReactNode) => (
     <NumberField
       key={faceValue}
@@ -66,7 +67,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
     </NumberField>
   );
   const renderPieces = (faceValue: number) => {
-    const n = Number(counts[faceValue] ?? 0);
+    const n = countPieces(faceValue);
     return renderField(
       faceValue,
       formatMoney(faceValue, currency),
@@ -79,7 +80,8 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
       </>,
     );
   };
-  const sumPieces = (group: readonly number[]) => group.reduce((sum, faceValue) => sum + faceValue * Number(counts[faceValue] ?? 0), 0);
+  const sumPieces = (group: readonly number[]) => group.reduce((sum, faceValue) => sum + faceValue * countPieces(faceValue), 0);
+  const otherLabel = notes.length > 0 ? texts.other : messages.shift.steps.in.amount;
   const otherTyped = counts[OTHER] ?? '';
   const otherCents = readAmount(otherTyped, currency);
   return (
@@ -96,12 +98,12 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
           ))}
         {renderField(
           OTHER,
-          notes.length > 0 ? texts.other : messages.shift.steps.in.amount,
+          otherLabel,
           otherCents ?? 0,
           otherCents === null ? otherTyped : formatMoney(otherCents, currency),
           <>
             <span className="count-face">
-              {notes.length > 0 ? texts.other : messages.shift.steps.in.amount}
+              {otherLabel}
               {notes.length > 0 && <span className="quiet">{texts.otherHint}</span>}
             </span>
             <span className="count-entry">
@@ -117,7 +119,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
           <span className="note">
             {active === OTHER
               ? texts.typeAmount(formatExampleAmount(currency))
-              : `${Number(counts[active] ?? 0)} × ${formatMoney(active, currency, true)} = ${formatMoney(active * Number(counts[active] ?? 0), currency)}`}
+              : `${countPieces(active)} × ${formatMoney(active, currency, true)} = ${formatMoney(active * countPieces(active), currency)}`}
           </span>
         </p>
         <Keypad

@@ -1,6 +1,7 @@
-import { useQueries } from '@tanstack/react-query';
-import { EyeOff } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { useQueries, useQuery } from '@tanstack/react-query';
+import { EyeOff, Printer } from 'lucide-react';
+import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
+import { isInProgress } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import { type BlindShiftReport, type ShiftReport as Report, SHIFT_PAYMENT_KINDS, type ShiftView } from '../../shared/domain/shifts';
 import {
@@ -10,25 +11,35 @@ import {
   listChangesSinceClosing,
   type ReportLine,
 } from '../../shared/i18n/shiftText';
-import { routeQuery } from '../api/queries';
+import { routeQuery, useCall } from '../api/queries';
+import { PdfButton } from '../features/ExportButton';
 import { findName } from '../features/orderText';
+import { PrintJobRow } from '../features/PrintJobRow';
+import { toast } from '../features/Toast';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { toDisplayError } from '../ui/errors';
 import { formatDeadline, formatMoney, formatNumber } from '../ui/format';
-import { ReportPrintState } from './ReportPrinting';
 
 interface ShiftReportProps {
   readonly shift: Report | BlindShiftReport;
   readonly view: KioskView;
 }
 
-/**
- * Shows a shift's cash and sales: an interim "X report" while the shift is open, or the final "Z report" once it is closed. `children` are
- * the buttons beside its title.
- */
-export function ShiftReport({ shift, view, children }: ShiftReportProps & { readonly children: ReactNode }) {
+/** Shows a shift's cash and sales: an interim "X report" while the shift is open, or the final "Z report" once it is closed. */
+export function ShiftReport({ shift, view }: ShiftReportProps) {
   const { currency } = view.site;
-  const formatCash = (cents: number) => formatMoney(cents, currency);
-  const title = formatReportTitle(shift.shift, shift.closed?.z ?? null, messages);
+  const z = shift.closed?.z ?? null;
+  const title = formatReportTitle(shift.shift, z, messages);
+  /** The print queue, or undefined if the clerk may not see it. */
+  const queue = useQuery({ ...routeQuery('printQueue'), enabled: hasAccess(view.session, PRINT_ACCESS) }).data;
+  const latestJob = queue?.jobs.findLast(({ report }) => report?.shift === shift.shift && report.z === z);
+  const print = useCall('printShiftReport');
+  const printReport = () =>
+    print.mutate(shift.shift, {
+      onSuccess: () => queue === undefined && toast(messages.shift.queued),
+      onError: (error) => toast(toDisplayError(error)),
+    });
   return (
     <section className="shift-report stack-wide" aria-label={title} data-testid="shift-report">
       <header>
@@ -38,14 +49,23 @@ export function ShiftReport({ shift, view, children }: ShiftReportProps & { read
             {shift.closed === null ? messages.shift.interim : messages.shift.closedBy(findName(view.session.clerks, shift.closed.clerk))}
           </p>
         </div>
-        <div className="cluster not-printed">{children}</div>
+        <div className="cluster not-printed">
+          <Button icon={Printer} disabled={print.isPending || (latestJob !== undefined && isInProgress(latestJob))} onClick={printReport}>
+            {messages.common.print}
+          </Button>
+          <PdfButton name={z === null ? `x-report-shift-${shift.shift}` : `z-report-${z}`} />
+        </div>
       </header>
-      <ReportPrintState shift={shift} view={view} />
+      {queue !== undefined && latestJob !== undefined && (
+        <ul className="print-list card not-printed" aria-live="polite">
+          <PrintJobRow key={latestJob.id} jobs={[latestJob]} view={view} queue={queue} />
+        </ul>
+      )}
       {shift.closed === null && <UnreportedWarning shift={shift} view={view} />}
       {shift.totals === null ? (
         <>
           <dl className="shift-results">
-            <Sum label={messages.shift.float}>{formatCash(shift.float)}</Sum>
+            <Sum label={messages.shift.float} cents={shift.float} currency={currency} />
           </dl>
           <p className="shift-blind flex-row">
             <EyeOff aria-hidden="true" />
@@ -53,39 +73,33 @@ export function ShiftReport({ shift, view, children }: ShiftReportProps & { read
           </p>
         </>
       ) : (
-        <Figures shift={shift} cash={formatCash} />
+        <Figures shift={shift} currency={currency} />
       )}
       {(shift.movements.length > 0 || !shift.hasAllMovements) && <Movements shift={shift} view={view} />}
     </section>
   );
 }
 
-interface FiguresProps {
-  readonly shift: ShiftView;
-  readonly cash: (cents: number) => string;
-}
-
-function Figures({ shift, cash }: FiguresProps) {
+function Figures({ shift, currency }: { shift: ShiftView; currency: string }) {
+  const formatCash = (cents: number) => formatMoney(cents, currency);
   const { sold, back } = shift.totals;
   const total = (sums: typeof sold, field: 'tickets' | 'cents') => SHIFT_PAYMENT_KINDS.reduce((sum, kind) => sum + sums[kind][field], 0);
   return (
     <>
       <dl className="shift-results">
-        <Sum label={messages.shift.expected}>{cash(shift.expected)}</Sum>
+        <Sum label={messages.shift.expected} cents={shift.expected} currency={currency} />
         {shift.closed !== null && (
           <>
-            <Sum label={messages.shift.counted}>{cash(shift.closed.counted)}</Sum>
-            <Sum label={messages.shift.difference} tone={shift.closed.difference === 0 ? 'good' : 'bad'}>
-              {cash(shift.closed.difference)}
-            </Sum>
+            <Sum label={messages.shift.counted} cents={shift.closed.counted} currency={currency} />
+            <Sum label={messages.shift.difference} cents={shift.closed.difference} currency={currency} isDifference />
           </>
         )}
       </dl>
-      <Lines lines={listChangesSinceClosing(shift, messages)} cash={cash} />
+      <Lines lines={listChangesSinceClosing(shift, messages)} currency={currency} />
       <div className="shift-figures">
         <div>
           <h4>{messages.shift.drawer}</h4>
-          <Lines lines={listCashFlow(shift, messages)} cash={cash} />
+          <Lines lines={listCashFlow(shift, messages)} currency={currency} />
         </div>
         <table className="figures numeric">
           <thead>
@@ -101,8 +115,8 @@ function Figures({ shift, cash }: FiguresProps) {
               <tr key={kind}>
                 <th scope="row">{messages.payment.kinds[kind]}</th>
                 <td>{formatNumber(sold[kind].tickets - back[kind].tickets)}</td>
-                <td>{cash(sold[kind].cents)}</td>
-                <td>{cash(back[kind].cents)}</td>
+                <td>{formatCash(sold[kind].cents)}</td>
+                <td>{formatCash(back[kind].cents)}</td>
               </tr>
             ))}
           </tbody>
@@ -110,12 +124,12 @@ function Figures({ shift, cash }: FiguresProps) {
             <tr>
               <th scope="row">{messages.shift.total}</th>
               <td>{formatNumber(total(sold, 'tickets') - total(back, 'tickets'))}</td>
-              <td>{cash(total(sold, 'cents'))}</td>
-              <td>{cash(total(back, 'cents'))}</td>
+              <td>{formatCash(total(sold, 'cents'))}</td>
+              <td>{formatCash(total(back, 'cents'))}</td>
             </tr>
             <tr>
               <th scope="row" colSpan={4} className="shift-net">
-                {messages.reports.netRevenue}: {cash(total(sold, 'cents') - total(back, 'cents'))}
+                {messages.reports.netRevenue}: {formatCash(total(sold, 'cents') - total(back, 'cents'))}
               </th>
             </tr>
           </tfoot>
@@ -159,31 +173,24 @@ function UnreportedWarning({ shift, view }: ShiftReportProps) {
   return warning !== null && <p className="dialog-warning">{warning}</p>;
 }
 
-function Lines({ lines, cash }: { readonly lines: readonly ReportLine[]; readonly cash: FiguresProps['cash'] }) {
+function Lines({ lines, currency }: { lines: readonly ReportLine[]; currency: string }) {
   if (lines.length === 0) return null;
   return (
     <dl className="flex-column">
-      {lines.map(({ label, cents, isDifference }) => (
-        <Sum key={label} label={label} {...(isDifference && { strong: true, tone: cents === 0 ? 'good' : 'bad' })}>
-          {cash(cents)}
-        </Sum>
+      {lines.map((line) => (
+        <Sum key={line.label} {...line} currency={currency} className={line.isDifference ? 'sum-strong' : ''} />
       ))}
     </dl>
   );
 }
 
-interface SumProps {
-  readonly label: string;
-  readonly strong?: boolean;
-  readonly tone?: 'good' | 'bad';
-  readonly children: ReactNode;
-}
-
-function Sum({ label, strong = false, tone, children }: SumProps) {
+/** An amount with its label. A difference is green if it is zero, and red otherwise. */
+function Sum({ label, cents, isDifference, currency, className = '' }: ReportLine & { currency: string; className?: string }) {
+  const tone = cents === 0 ? 'sum-good' : 'sum-bad';
   return (
-    <div className={`sum ${strong ? 'sum-strong' : ''} ${tone === undefined ? '' : `sum-${tone}`}`}>
+    <div className={`sum ${className} ${isDifference ? tone : ''}`}>
       <dt className="note">{label}</dt>
-      <dd>{children}</dd>
+      <dd>{formatMoney(cents, currency)}</dd>
     </div>
   );
 }

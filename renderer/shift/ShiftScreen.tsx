@@ -5,13 +5,11 @@ import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import { routeQuery } from '../api/queries';
 import { DrawerDialog, type DrawerOperation } from '../features/DrawerDialog';
-import { PdfButton } from '../features/ExportButton';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 import { EmptyState } from '../ui/layout';
 import { CountDialog } from './CountDialog';
-import { PrintReportButton } from './ReportPrinting';
 import { ShiftList, ShiftOwner, ShiftPicker } from './ShiftList';
 import { ShiftReport } from './ShiftReport';
 
@@ -101,12 +99,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
               hint={hasAccess(session, ['sell']) ? messages.shift.noneHint : messages.shift.chooseHint}
             />
           )}
-          {report !== null && !isCounting && (
-            <ShiftReport shift={report} view={view}>
-              <PrintReportButton shift={report} view={view} />
-              <PdfButton name={report.closed === null ? `x-report-shift-${report.shift}` : `z-report-${report.closed.z}`} />
-            </ShiftReport>
-          )}
+          {report !== null && !isCounting && <ShiftReport shift={report} view={view} />}
         </div>
         {mayListShifts && <ShiftList {...listProps} />}
       </div>
