@@ -1,4 +1,4 @@
-import { ArchiveRestore, Link, type LucideIcon, Store } from 'lucide-react';
+import { ArchiveRestore, Link, Store } from 'lucide-react';
 import { useState } from 'react';
 import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES, type Language } from '../../shared/i18n/languages';
@@ -11,26 +11,22 @@ import { JoinSite } from './JoinSite';
 import { RestoreSite } from './RestoreSite';
 import { SheetStep } from './SheetStep';
 
-const FLOWS = {
-  create: { Flow: CreateSite, Icon: Store },
-  join: { Flow: JoinSite, Icon: Link },
-  restore: { Flow: RestoreSite, Icon: ArchiveRestore },
-} as const satisfies Record<string, { Flow: unknown; Icon: LucideIcon }>;
-type FlowName = keyof typeof FLOWS;
+const FLOWS = [
+  { name: 'create', Flow: CreateSite, Icon: Store },
+  { name: 'join', Flow: JoinSite, Icon: Link },
+  { name: 'restore', Flow: RestoreSite, Icon: ArchiveRestore },
+] as const;
 
 /** The first screen of an installed app: create a site, join one, or restore one. */
 export function Assistant() {
   const language = useLanguage();
   const { data: state, error, refetch } = useRoute('setupState');
-  const [flow, setFlow] = useState<FlowName | null>(null);
+  const [flow, setFlow] = useState<(typeof FLOWS)[number] | null>(null);
   const texts = messages.assistant;
   if (state === undefined) return <ErrorLine error={error} />;
   const { template, oldSite, finished } = state;
   if (finished !== null) return <SheetStep {...finished} />;
-  if (flow !== null) {
-    const { Flow } = FLOWS[flow];
-    return <Flow template={template} onBack={() => setFlow(null)} onDone={() => void refetch()} />;
-  }
+  if (flow !== null) return <flow.Flow template={template} onBack={() => setFlow(null)} onDone={() => void refetch()} />;
   return (
     <main className="assistant flex-column">
       <header className="assistant-head">
@@ -46,18 +42,15 @@ export function Assistant() {
         />
       </header>
       {oldSite !== null && <p className="dialog-warning">{texts.oldData(oldSite)}</p>}
-      {(Object.keys(FLOWS) as FlowName[]).map((name) => {
-        const { Icon } = FLOWS[name];
-        return (
-          <button key={name} type="button" className="assistant-choice assistant-flow" onClick={() => setFlow(name)}>
-            <Icon aria-hidden="true" />
-            <span>
-              <strong>{texts.flows[name].title}</strong>
-              <span className="hint">{texts.flows[name].hint}</span>
-            </span>
-          </button>
-        );
-      })}
+      {FLOWS.map((choice) => (
+        <button key={choice.name} type="button" className="assistant-choice assistant-flow" onClick={() => setFlow(choice)}>
+          <choice.Icon aria-hidden="true" />
+          <span>
+            <strong>{texts.flows[choice.name].title}</strong>
+            <span className="hint">{texts.flows[choice.name].hint}</span>
+          </span>
+        </button>
+      ))}
     </main>
   );
 }

@@ -16,13 +16,14 @@ import { formatFullDate } from '../ui/format';
 import { CounterStep, useCounter } from './CounterStep';
 import { guessCurrency, listCurrencies, listTimeZones, makeSiteId } from './locality';
 import { Picker } from './Picker';
-import { type FlowProps, Step } from './Step';
+import { type FlowProps, Step, useSteps } from './Step';
 
 const STEPS = ['site', 'manager', 'event', 'counter'] as const;
 
 /** Asks for everything that a new site needs. Nothing is saved until the last step. */
 export function CreateSite({ template, onBack, onDone }: FlowProps) {
-  const [index, setIndex] = useState(0);
+  const texts = messages.assistant;
+  const { step, navigation, goToNext } = useSteps(texts.flows.create.title, STEPS, onBack);
   const [locality, setLocality] = useState(() => {
     const { timeZone } = template ?? new Intl.DateTimeFormat().resolvedOptions();
     const place = template === null ? '' : template.place || template.site;
@@ -34,15 +35,9 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
   const [events, setEvents] = useState<EventSpec[]>([]);
   const counter = useCounter(template, locality);
   const create = useCall('createSite');
-  const texts = messages.assistant;
   const { place, currency, timeZone } = locality;
   // Use the template's events only if its currency is the chosen one. In any other currency their prices would be wrong.
   const templateEvents = template?.currency === currency ? template.events : [];
-  const step = {
-    progress: texts.stepOf(texts.flows.create.title, index + 1, STEPS.length),
-    onBack: () => (index === 0 ? onBack() : setIndex(index - 1)),
-    onNext: () => setIndex(index + 1),
-  };
 
   const today = toDateInput(Date.now(), timeZone) + (event.starts.match(/T.*/)?.[0] ?? DEFAULT_TIME);
   const updateEvent = (change: Partial<typeof event>) => {
@@ -51,7 +46,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
   };
   const acceptEvents = (accepted: EventSpec[]) => {
     setEvents(accepted);
-    step.onNext();
+    goToNext();
   };
   const checkEvent = () => {
     const { price, ...fields } = event;
@@ -71,10 +66,10 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
     create.mutate({ site, choices: counter.choices }, { onSuccess: onDone });
   };
 
-  switch (STEPS[index]!) {
+  switch (step) {
     case 'site':
       return (
-        <Step key="site" {...step} title={texts.siteTitle} canContinue={place.trim() !== ''}>
+        <Step key="site" {...navigation} title={texts.siteTitle} canContinue={place.trim() !== ''} onNext={goToNext}>
           <TextField
             label={texts.siteName}
             autoCapitalize="words"
@@ -101,14 +96,14 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
       );
     case 'manager':
       return (
-        <Step key="manager" {...step} title={texts.managerTitle} canContinue={isManagerComplete(manager)}>
+        <Step key="manager" {...navigation} title={texts.managerTitle} canContinue={isManagerComplete(manager)} onNext={goToNext}>
           <p className="hint">{texts.managerHint}</p>
           <ManagerFields manager={manager} onChange={setManager} />
         </Step>
       );
     case 'event':
       return templateEvents.length > 0 ? (
-        <Step key="events" {...step} title={texts.eventsTitle} onNext={() => acceptEvents(templateEvents)}>
+        <Step key="events" {...navigation} title={texts.eventsTitle} onNext={() => acceptEvents(templateEvents)}>
           <p className="hint">{texts.eventHint}</p>
           {templateEvents.map(({ id, name, starts }) => (
             <p key={id}>
@@ -119,7 +114,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
       ) : (
         <Step
           key="event"
-          {...step}
+          {...navigation}
           title={texts.eventTitle}
           error={eventError && inputError(() => describeFormError(eventError, currency))}
           onNext={checkEvent}
@@ -156,7 +151,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
     case 'counter':
       return (
         <CounterStep
-          {...step}
+          {...navigation}
           counter={counter}
           next={texts.create}
           busy={create.isPending || create.isSuccess}

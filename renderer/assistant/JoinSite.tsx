@@ -6,22 +6,21 @@ import { messages } from '../messages';
 import { TextField } from '../ui/fields';
 import { CodeField } from './CodeField';
 import { CounterStep, useCounter } from './CounterStep';
-import { type FlowProps, Step } from './Step';
+import { type FlowProps, Step, useSteps } from './Step';
 
 /** The errors that mean that no inviting kiosk was discovered. After one of them, the form also asks for that kiosk's address. */
 const NOT_FOUND_CODES: readonly string[] = ['join_nobody_found', 'join_nobody_invites'];
 
 /** Joins a site. The invitation code is asked for last, so that no questions remain once the site has enrolled this machine. */
 export function JoinSite({ template, onBack }: FlowProps) {
-  const [hasCounter, setHasCounter] = useState(false);
+  const texts = messages.assistant;
+  const { step, navigation, goToNext } = useSteps(texts.flows.join.title, ['counter', 'code'], onBack);
   const [code, setCode] = useState('');
   const [name, setName] = useState('');
   const [address, setAddress] = useState<string | null>(null);
   const counter = useCounter(template);
   const join = useCall('joinSite');
-  const texts = messages.assistant;
-  const progress = texts.stepOf(texts.flows.join.title, hasCounter ? 2 : 1, 2);
-  if (!hasCounter) return <CounterStep progress={progress} counter={counter} onBack={onBack} onNext={() => setHasCounter(true)} />;
+  if (step === 'counter') return <CounterStep {...navigation} counter={counter} onNext={goToNext} />;
   const submit = () =>
     join.mutate(
       { code, name, address: address?.trim() || null, choices: counter.choices },
@@ -29,13 +28,12 @@ export function JoinSite({ template, onBack }: FlowProps) {
     );
   return (
     <Step
+      {...navigation}
       title={texts.joinTitle}
-      progress={progress}
       next={texts.join}
       canContinue={code.trim() !== ''}
       busy={join.isPending || join.isSuccess}
       error={join.error}
-      onBack={() => setHasCounter(false)}
       onNext={submit}
     >
       <p className="hint">{texts.joinHint}</p>

@@ -4,11 +4,12 @@ import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { type ChoiceProps, TextField } from '../ui/fields';
-import { matchOptions } from './locality';
+import { matchesSearch } from '../ui/search';
 
 /** A searchable picker for a long list. The native drop-down list is too small for a finger, and can't be searched. */
 export function Picker({ label, value, options, onChange }: ChoiceProps<string>) {
   const [search, setSearch] = useState<string | null>(null);
+  const matches = options.filter((option) => matchesSearch(option.label, search ?? ''));
   const choose = (next: string) => {
     onChange(next);
     setSearch(null);
@@ -26,7 +27,7 @@ export function Picker({ label, value, options, onChange }: ChoiceProps<string>)
         <Dialog title={label} onClose={() => setSearch(null)}>
           <TextField label={messages.assistant.search} value={search} onValue={setSearch} />
           <div className="options scroll">
-            {matchOptions(options, search).map((option) => (
+            {matches.map((option) => (
               <ToggleButton key={option.value} on={option.value === value} onClick={() => choose(option.value)}>
                 {option.label}
               </ToggleButton>

@@ -9,7 +9,7 @@ import { Checkbox, TextField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { CodeField } from './CodeField';
 import { CounterStep, useCounter } from './CounterStep';
-import { type FlowProps, Step, type StepProps } from './Step';
+import { type FlowProps, Step, type StepProps, useSteps } from './Step';
 
 const POLL_MS = 2_000;
 const STEPS = ['backup', 'check', 'numbers', 'counter'] as const;
@@ -19,31 +19,27 @@ type SoldUpTo = [event: string, number: number][];
 
 /** Restores a site from a backup or from an old data folder. Nothing is written before the last step. */
 export function RestoreSite({ template, onBack, onDone }: FlowProps) {
-  const [index, setIndex] = useState(0);
+  const texts = messages.assistant;
+  const { step, navigation, goToNext } = useSteps(texts.flows.restore.title, STEPS, onBack);
   const [summary, setSummary] = useState<BackupSummary | null>(null);
   const [soldUpTo, setSoldUpTo] = useState<SoldUpTo>([]);
   const counter = useCounter(template, summary);
   const restore = useCall('restoreSite');
-  const texts = messages.assistant;
-  const step = {
-    progress: texts.stepOf(texts.flows.restore.title, index + 1, STEPS.length),
-    onBack: () => (index === 0 ? onBack() : setIndex(index - 1)),
-  };
   const onOpened = (opened: BackupSummary) => {
     setSummary(opened);
     setSoldUpTo([]);
-    setIndex(1);
+    goToNext();
   };
   const onNumbers = (numbers: SoldUpTo) => {
     setSoldUpTo(numbers);
-    setIndex(3);
+    goToNext();
   };
-  if (summary === null || STEPS[index] === 'backup') return <BackupStep {...step} onOpened={onOpened} />;
-  if (STEPS[index] === 'check') return <CheckStep {...step} summary={summary} onNext={() => setIndex(2)} />;
-  if (STEPS[index] === 'numbers') return <NumbersStep {...step} summary={summary} initial={soldUpTo} onNumbers={onNumbers} />;
+  if (summary === null || step === 'backup') return <BackupStep {...navigation} onOpened={onOpened} />;
+  if (step === 'check') return <CheckStep {...navigation} summary={summary} onNext={goToNext} />;
+  if (step === 'numbers') return <NumbersStep {...navigation} summary={summary} initial={soldUpTo} onNumbers={onNumbers} />;
   return (
     <CounterStep
-      {...step}
+      {...navigation}
       counter={counter}
       next={texts.restore}
       busy={restore.isPending || restore.isSuccess}
@@ -54,7 +50,7 @@ export function RestoreSite({ template, onBack, onDone }: FlowProps) {
 }
 
 /** Asks for a backup and, if it is encrypted, for the backup code. */
-function BackupStep({ onOpened, ...step }: Navigation & { onOpened: (summary: BackupSummary) => void }) {
+function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summary: BackupSummary) => void }) {
   const { data: found } = useQuery({ ...routeQuery('findBackups'), refetchInterval: POLL_MS });
   const [encrypted, setEncrypted] = useState<FoundBackup | null>(null);
   const [code, setCode] = useState('');
@@ -69,7 +65,7 @@ function BackupStep({ onOpened, ...step }: Navigation & { onOpened: (summary: Ba
     return (
       <Step
         key="code"
-        {...step}
+        {...navigation}
         title={texts.backupCodeTitle}
         canContinue={code.trim() !== ''}
         busy={inspect.isPending}
@@ -85,7 +81,7 @@ function BackupStep({ onOpened, ...step }: Navigation & { onOpened: (summary: Ba
   const isSearching = inspect.isPending || found === undefined;
   const hint = backups.size === 0 || browse.data?.length === 0 ? texts.noBackups : texts.backupHint;
   return (
-    <Step key="backup" {...step} title={texts.backupTitle} busy={inspect.isPending} error={inspect.error ?? browse.error}>
+    <Step key="backup" {...navigation} title={texts.backupTitle} busy={inspect.isPending} error={inspect.error ?? browse.error}>
       <p className="hint" role="status">
         {isSearching ? messages.common.wait : hint}
       </p>
@@ -109,14 +105,14 @@ function BackupStep({ onOpened, ...step }: Navigation & { onOpened: (summary: Ba
  * Shows which site and kiosk a backup comes from, and asks the user to confirm that it is genuine. The program can't decide that: the user
  * must compare the recovery sheet, and know which kiosks were stolen.
  */
-function CheckStep({ summary, ...step }: Navigation & { summary: BackupSummary; onNext: () => void }) {
+function CheckStep({ summary, ...navigation }: Navigation & { summary: BackupSummary; onNext: () => void }) {
   const { site, place, at, timeZone, sales, fingerprint, chain } = summary;
   const [isConfirmed, setConfirmed] = useState(false);
   const texts = messages.assistant;
   const [signer, ...enrollers] = chain.map(({ kiosk, name }) => texts.kiosk(kiosk, name));
   const isStolen = chain.some((kiosk) => kiosk.isStolen);
   return (
-    <Step {...step} title={texts.checkTitle} canContinue={isConfirmed}>
+    <Step {...navigation} title={texts.checkTitle} canContinue={isConfirmed}>
       <p>{texts.backupOf(place || site, formatBackupTime(at, timeZone), formatNumber(sales))}</p>
       {fingerprint === null ? (
         <p className="dialog-warning">{texts.noFingerprint}</p>
@@ -147,7 +143,7 @@ interface NumbersStepProps extends Navigation {
  * Asks for the last ticket number sold for each event, so that tickets sold after the backup are not sold again. To leave a field empty,
  * the user must confirm that nothing more was sold.
  */
-function NumbersStep({ summary: { events }, initial, onNumbers, ...step }: NumbersStepProps) {
+function NumbersStep({ summary: { events }, initial, onNumbers, ...navigation }: NumbersStepProps) {
   const [typed, setTyped] = useState(new Map(initial.map(([id, number]) => [id, String(number)])));
   const [isRestUnsold, setRestUnsold] = useState(false);
   const texts = messages.assistant;
@@ -155,7 +151,7 @@ function NumbersStep({ summary: { events }, initial, onNumbers, ...step }: Numbe
   const tooHigh = filled.find(({ id, capacity }) => Number(typed.get(id)) > capacity);
   return (
     <Step
-      {...step}
+      {...navigation}
       title={texts.numbersTitle}
       canContinue={tooHigh === undefined && (isRestUnsold || filled.length === events.length)}
       onNext={() => onNumbers(filled.map(({ id }) => [id, Number(typed.get(id))]))}

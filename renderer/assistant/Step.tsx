@@ -1,4 +1,4 @@
-import { type FormEvent, type ReactNode, useRef } from 'react';
+import { type FormEvent, type ReactNode, useRef, useState } from 'react';
 import type { SiteTemplate } from '../../shared/api/assistant';
 import { isRepeatedTap } from '../input/touch';
 import { messages } from '../messages';
@@ -28,6 +28,19 @@ export interface StepProps {
   readonly busy?: boolean;
   readonly error?: DisplayError | Error | null;
   readonly children: ReactNode;
+}
+
+/**
+ * Tracks the current step of a flow. `navigation` has the props for that step's `Step`.
+ * @param onExit called by the Back button of the first step
+ */
+export function useSteps<S extends string>(flowTitle: string, steps: readonly S[], onExit: () => void) {
+  const [index, setIndex] = useState(0);
+  const navigation = {
+    progress: messages.assistant.stepOf(flowTitle, index + 1, steps.length),
+    onBack: () => (index === 0 ? onExit() : setIndex(index - 1)),
+  };
+  return { step: steps[index]!, navigation, goToNext: () => setIndex(index + 1) };
 }
 
 /**

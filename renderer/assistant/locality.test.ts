@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { siteIdSchema } from '../../shared/domain/site';
-import { guessCurrency, listTimeZones, makeSiteId, matchOptions } from './locality';
+import { matchesSearch } from '../ui/search';
+import { guessCurrency, listTimeZones, makeSiteId } from './locality';
 
 it.each([
   ['Théâtre de l’Œuvre', 'theatre-de-l-uvre'],
@@ -26,6 +27,7 @@ it.each([
 });
 
 it('finds a time zone by its city, and offers the machine’s own even if it is not listed', () => {
-  expect(matchOptions(listTimeZones('UTC'), 'são p').map(({ value }) => value)).toEqual(['America/Sao_Paulo']);
+  const matches = listTimeZones('UTC').filter(({ label }) => matchesSearch(label, 'são p'));
+  expect(matches.map(({ value }) => value)).toEqual(['America/Sao_Paulo']);
   expect(listTimeZones('UTC')[0]).toEqual({ value: 'UTC', label: 'UTC' });
 });

@@ -1,7 +1,6 @@
 import { listCountryZones } from '../../shared/domain/paper';
 import { makeSlug } from '../../shared/domain/slug';
 import type { Option } from '../ui/fields';
-import { matchesSearch } from '../ui/search';
 
 /**
  * The currencies in use (ISO 4217). Intl's own list is unsuitable, because it includes withdrawn currencies. The first two letters of a
@@ -43,9 +42,4 @@ export function listTimeZones(chosen: string): readonly Option[] {
     value,
     label: value.replaceAll('_', ' ').split('/').reverse().join(', '),
   }));
-}
-
-/** Returns the options whose label contains `search`, ignoring case and accents. */
-export function matchOptions(options: readonly Option[], search: string): readonly Option[] {
-  return options.filter(({ label }) => matchesSearch(label, search));
 }
