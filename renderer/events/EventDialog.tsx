@@ -44,14 +44,15 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
   };
   const day = form.starts.slice(0, 10);
 
-  const { defaultTimes } = messages.events;
+  const texts = messages.events;
+  const { defaultTimes } = texts;
   const placeholders = {
     ...defaultTimes,
-    ends: day === '' ? defaultTimes.starts : form.allDay ? messages.events.endOfDay : defaultTimes.ends,
+    ends: day === '' ? defaultTimes.starts : form.allDay ? texts.endOfDay : defaultTimes.ends,
   };
   const renderTimeField = (time: (typeof TIME_FIELDS)[number]) => (
     <DateField
-      label={messages.events.times[time]}
+      label={texts.times[time]}
       timeZone={timeZone}
       placeholder={placeholders[time]}
       value={form[time]}
@@ -60,16 +61,9 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
   );
 
   const submit = async () => {
-    const result = toEventAction(
-      form,
-      event,
-      view.events.map(({ id }) => id),
-      view.site,
-    );
-    if (!result.ok) {
-      const { error: formError } = result;
-      return setError(inputError(() => describeFormError(formError, view.site.currency)));
-    }
+    const takenIds = view.events.map(({ id }) => id);
+    const result = toEventAction(form, event, takenIds, view.site);
+    if (!result.ok) return setError(inputError(() => describeFormError(result.error, currency)));
     if (result.action === null) return onClose();
     // If another manager has changed the prices meanwhile, discard our price edits: saving the whole list would overwrite that change.
     if ('categories' in result.action && savedPrices !== basePrices) {
@@ -82,11 +76,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
   };
 
   return (
-    <Dialog
-      className="event-dialog"
-      title={event === null ? messages.events.create : messages.common.editThis(event.name)}
-      onClose={onClose}
-    >
+    <Dialog className="event-dialog" title={event === null ? texts.create : messages.common.editThis(event.name)} onClose={onClose}>
       <DialogForm className="event-form" onSubmit={submit}>
         <div className="stack-wide">
           <TextField
@@ -100,7 +90,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
             {form.allDay ? (
               <DateField
                 type="date"
-                label={messages.events.times.starts}
+                label={texts.times.starts}
                 timeZone={timeZone}
                 value={day}
                 onValue={(value) => update({ starts: value && `${value}T00:00` })}
@@ -109,7 +99,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
               renderTimeField('starts')
             )}
             <Checkbox
-              label={messages.events.allDay}
+              label={texts.allDay}
               checked={form.allDay === true}
               onChecked={(allDay) =>
                 update({ allDay, starts: day && `${day}T${allDay ? '00:00' : USUAL_START}`, ...(allDay ? { ends: '', salesEnd: '' } : {}) })
@@ -125,10 +115,10 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
             {renderTimeField('ends')}
             {renderTimeField('salesEnd')}
           </div>
-          <p className="hint">{form.allDay ? messages.events.allDayHint : messages.events.timesHint(formatTimeZone(timeZone))}</p>
+          <p className="hint">{form.allDay ? texts.allDayHint : texts.timesHint(formatTimeZone(timeZone))}</p>
           {event !== null && event.cancelled !== true && (
             <Button icon={CalendarX} className="event-cancel" onClick={() => onCancel(event)}>
-              {messages.events.cancelEvent}
+              {texts.cancelEvent}
             </Button>
           )}
         </div>

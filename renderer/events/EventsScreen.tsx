@@ -1,4 +1,4 @@
-import { CalendarArrowDown, CalendarDays, CalendarPlus, CircleSlash, Pencil, Play, Search } from 'lucide-react';
+import { CalendarArrowDown, CalendarDays, CalendarPlus, CircleSlash, Pencil, Play } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { matchesWords } from '../../shared/calendar/games';
@@ -8,13 +8,14 @@ import { eventPhase, isOver, type Phase, sortByDate } from '../../shared/domain/
 import { countHeld } from '../../shared/domain/holds';
 import { siteTime, useNow } from '../api/clock';
 import { isOffline } from '../features/offline';
-import { stockLevel } from '../features/stock';
+import { type Stock, stockLevel } from '../features/stock';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { refusalError } from '../ui/errors';
+import { SearchBox } from '../ui/fields';
 import { formatEventDate, formatMoney, formatMonth, formatNumber, formatStart } from '../ui/format';
 import { EmptyState, PageHeader } from '../ui/layout';
 import { EventDialog } from './EventDialog';
@@ -30,6 +31,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
   const [isImporting, setIsImporting] = useState(false);
   const [query, setQuery] = useState('');
   const eventAction = useAction();
+  const texts = messages.events;
   const now = useNow(MS_PER_MINUTE);
   const run = async (action: EventAction, successText: string) => {
     const response = await eventAction.run({ op: 'event', action });
@@ -50,33 +52,31 @@ export function EventsScreen({ view }: { view: KioskView }) {
         view={view}
         onEdit={() => setEditedEvent(event)}
         onClose={() => setPrompt({ kind: 'close', event })}
-        onOpen={() => void run({ kind: 'open', event: event.id }, messages.events.opened(event.name))}
+        onOpen={() => void run({ kind: 'open', event: event.id }, texts.opened(event.name))}
       />
     ));
   return (
     <div className="page events-page">
-      <PageHeader title={messages.events.title}>
+      <PageHeader title={texts.title}>
         {events.length > SHORT_LIST_MAX && (
-          <span className="search-box events-search">
-            <Search aria-hidden="true" />
-            <input
-              aria-label={messages.events.search}
-              placeholder={messages.events.search}
-              autoComplete="off"
-              value={query}
-              onChange={({ target }) => setQuery(target.value)}
-            />
-          </span>
+          <SearchBox
+            className="events-search"
+            aria-label={texts.search}
+            placeholder={texts.search}
+            spellCheck
+            value={query}
+            onValue={setQuery}
+          />
         )}
         <Button icon={CalendarArrowDown} onClick={() => setIsImporting(true)}>
           {messages.calendar.open}
         </Button>
         <Button kind="primary" icon={CalendarPlus} onClick={() => setEditedEvent('new')}>
-          {messages.events.create}
+          {texts.create}
         </Button>
       </PageHeader>
-      {view.events.length === 0 && <EmptyState title={messages.sell.noEvents} hint={messages.events.noneHint} />}
-      {events.length > 0 && foundEvents.length === 0 && <p className="empty">{messages.events.noMatch}</p>}
+      {view.events.length === 0 && <EmptyState title={messages.sell.noEvents} hint={texts.noneHint} />}
+      {events.length > 0 && foundEvents.length === 0 && <p className="empty">{texts.noMatch}</p>}
       {[...new Set(months)].map((month) => (
         <section key={month} className="stack">
           <h3>{month}</h3>
@@ -85,7 +85,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
       ))}
       {pastEvents.length > 0 && (
         <details className="past-events">
-          <summary>{messages.events.past(pastEvents.length)}</summary>
+          <summary>{texts.past(pastEvents.length)}</summary>
           <ul className="stack">{renderCards(pastEvents)}</ul>
         </details>
       )}
@@ -108,7 +108,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
           onConfirm={() => {
             const { kind, event } = prompt;
             setPrompt(null);
-            const successText = kind === 'close' ? messages.events.closed(event.name) : messages.events.cancelled(event.name);
+            const successText = kind === 'close' ? texts.closed(event.name) : texts.cancelled(event.name);
             void run({ kind, event: event.id }, successText);
           }}
         />
@@ -124,13 +124,14 @@ interface Prompt {
 }
 
 function ConfirmDialog({ prompt: { kind, event }, onConfirm, onClose }: { prompt: Prompt; onConfirm: () => void; onClose: () => void }) {
+  const texts = messages.events;
   const isClose = kind === 'close';
   return (
-    <Dialog title={isClose ? messages.events.closeTitle(event.name) : messages.events.cancelTitle(event.name)} onClose={onClose}>
-      <p>{isClose ? messages.events.closeText : messages.events.cancelText(event.sold)}</p>
+    <Dialog title={isClose ? texts.closeTitle(event.name) : texts.cancelTitle(event.name)} onClose={onClose}>
+      <p>{isClose ? texts.closeText : texts.cancelText(event.sold)}</p>
       <DialogActions
-        close={isClose ? messages.common.cancel : messages.events.keep}
-        confirm={isClose ? messages.events.close : messages.events.cancelEvent}
+        close={isClose ? messages.common.cancel : texts.keep}
+        confirm={isClose ? texts.close : texts.cancelEvent}
         danger
         onConfirm={onConfirm}
       />
@@ -149,18 +150,19 @@ interface EventCardProps {
 
 function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardProps) {
   const { site } = view;
+  const texts = messages.events;
   const stock = stockLevel(event);
   const date = event.starts === undefined ? null : formatEventDate(event.starts, site.timeZone, new Date(siteTime()), event.allDay);
   const prices = event.categories.map(
     ({ name, price }) => `${name}\u00a0${price === 0 ? messages.sell.free : formatMoney(price, site.currency, true)}`,
   );
   const counts = [
-    messages.events.sold(formatNumber(event.sold)),
+    texts.sold(formatNumber(event.sold)),
     event.holds !== undefined && messages.holds.count(formatNumber(countHeld(event))),
     event.inside !== undefined && messages.gate.inside(formatNumber(event.inside)),
   ].filter((count) => count !== false);
   const remaining = formatNumber(event.remaining);
-  const closedPhase = phase === 'doors_open' || phase === 'started' ? 'upcoming' : phase;
+  const status = describeStatus(stock, phase);
   return (
     <li className={`event-card event-${stock}`} data-testid={`event-${event.id}`} data-open={event.open} data-phase={phase}>
       <div className="event-card-date flex-column">
@@ -176,13 +178,7 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
       <div className="event-card-text">
         <p className="event-card-name">
           <strong>{event.name}</strong>
-          <span className={`chip ${stock === 'closed' ? 'chip-closed' : stock === 'plenty' ? 'chip-member' : 'chip-low'}`}>
-            {stock === 'closed'
-              ? messages.events.phases[closedPhase]
-              : stock === 'plenty'
-                ? messages.events.phases[phase]
-                : messages.events.stocks[stock]}
-          </span>
+          <span className={`chip ${status.className}`}>{status.text}</span>
         </p>
         <p className="hint">
           {[formatStart(event, site.timeZone), ...(event.keep ? [messages.reserve.kept(event.keep)] : [])].join(' · ')}
@@ -203,15 +199,23 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
           {messages.common.edit}
         </Button>
         {event.cancelled ? null : event.open ? (
-          <Button kind="quiet" icon={CircleSlash} aria-label={messages.events.closeThis(event.name)} onClick={onClose}>
-            {messages.events.close}
+          <Button kind="quiet" icon={CircleSlash} aria-label={texts.closeThis(event.name)} onClick={onClose}>
+            {texts.close}
           </Button>
         ) : (
-          <Button kind="primary" icon={Play} aria-label={messages.events.openThis(event.name)} onClick={onOpen}>
-            {messages.events.open}
+          <Button kind="primary" icon={Play} aria-label={texts.openThis(event.name)} onClick={onOpen}>
+            {texts.open}
           </Button>
         )}
       </div>
     </li>
   );
+}
+
+/** Returns the chip beside an event's name. It shows the phase, unless the event is on sale with few or no tickets left. */
+function describeStatus(stock: Stock, phase: Phase): { text: string; className: string } {
+  const { phases, stocks } = messages.events;
+  if (stock === 'plenty') return { text: phases[phase], className: 'chip-member' };
+  if (stock !== 'closed') return { text: stocks[stock], className: 'chip-low' };
+  return { text: phases[phase === 'doors_open' || phase === 'started' ? 'upcoming' : phase], className: 'chip-closed' };
 }

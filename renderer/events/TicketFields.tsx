@@ -24,47 +24,47 @@ interface TicketFieldsProps {
 
 /** The fields for an event's tickets: how many there are, what they cost, and how they are sold and admitted. */
 export function TicketFields({ form, currency, event, onChange }: TicketFieldsProps) {
+  const texts = messages.events;
   const sold = event?.sold ?? 0;
   const held = event ? countHeld(event) + (event.heldBack ?? 0) : 0;
   const setCategory = (key: number, patch: Partial<CategoryForm>) =>
     onChange({ categories: form.categories.map((category) => (category.key === key ? { ...category, ...patch } : category)) });
+  const addCategory = () => {
+    const key = Math.max(...form.categories.map((category) => category.key)) + 1;
+    onChange({ categories: [...form.categories, { id: null, key, name: '', price: '', quota: '' }] });
+  };
   return (
     <>
       <div className="form-pair event-pair">
-        <TextField
-          label={messages.events.capacity}
-          inputMode="numeric"
-          value={form.capacity}
-          onValue={(capacity) => onChange({ capacity })}
-        />
-        <Checkbox label={messages.events.reentry} checked={form.reentry} onChecked={(reentry) => onChange({ reentry })} />
+        <TextField label={texts.capacity} inputMode="numeric" value={form.capacity} onValue={(capacity) => onChange({ capacity })} />
+        <Checkbox label={texts.reentry} checked={form.reentry} onChecked={(reentry) => onChange({ reentry })} />
       </div>
-      {sold + held > 0 && <p className="hint">{messages.events.capacityHint(sold, held)}</p>}
+      {sold + held > 0 && <p className="hint">{texts.capacityHint(sold, held)}</p>}
       <fieldset className="stack">
-        <legend className="visually-hidden">{messages.events.categories(currency)}</legend>
+        <legend className="visually-hidden">{texts.categories(currency)}</legend>
         {form.categories.map((category, index) => (
           <div key={category.key} className="category-row">
             <TextField
-              label={messages.events.category}
-              aria-label={messages.events.categoryName(index + 1)}
-              placeholder={messages.events.categoryHint}
+              label={texts.category}
+              aria-label={texts.categoryName(index + 1)}
+              placeholder={texts.categoryHint}
               maxLength={80}
               autoCapitalize="words"
               value={category.name}
               onValue={(name) => setCategory(category.key, { name })}
             />
             <TextField
-              label={messages.events.priceIn(currency)}
-              aria-label={messages.events.categoryPrice(index + 1)}
+              label={texts.priceIn(currency)}
+              aria-label={texts.categoryPrice(index + 1)}
               className="category-price numeric"
               inputMode="decimal"
               value={category.price}
               onValue={(price) => setCategory(category.key, { price })}
             />
             <TextField
-              label={messages.events.quota}
-              aria-label={messages.events.categoryQuota(index + 1)}
-              placeholder={messages.events.quotaHint}
+              label={texts.quota}
+              aria-label={texts.categoryQuota(index + 1)}
+              placeholder={texts.quotaHint}
               className="category-price numeric"
               inputMode="numeric"
               value={category.quota}
@@ -73,40 +73,29 @@ export function TicketFields({ form, currency, event, onChange }: TicketFieldsPr
             <label className="check control flex-row">
               <input
                 type="checkbox"
-                aria-label={messages.events.categoryCheckId(index + 1)}
+                aria-label={texts.categoryCheckId(index + 1)}
                 checked={category.checkId === true}
                 onChange={({ target }) => setCategory(category.key, { checkId: target.checked })}
               />
-              {messages.events.checkId}
+              {texts.checkId}
             </label>
             <IconButton
               icon={X}
               kind="quiet"
               disabled={form.categories.length === 1}
-              label={messages.events.removeCategory(index + 1)}
+              label={texts.removeCategory(index + 1)}
               onClick={() => onChange({ categories: form.categories.filter(({ key }) => key !== category.key) })}
             />
           </div>
         ))}
         {form.categories.length < CATEGORIES_MAX && (
-          <Button
-            className="category-add"
-            icon={Plus}
-            onClick={() =>
-              onChange({
-                categories: [
-                  ...form.categories,
-                  { id: null, key: Math.max(...form.categories.map(({ key }) => key)) + 1, name: '', price: '', quota: '' },
-                ],
-              })
-            }
-          >
-            {messages.events.addCategory}
+          <Button className="category-add" icon={Plus} onClick={addCategory}>
+            {texts.addCategory}
           </Button>
         )}
       </fieldset>
       <label className="event-keep">
-        <span className="label">{messages.events.reserve}</span>
+        <span className="label">{texts.reserve}</span>
         <span>{messages.reserve.keep.before}</span>
         <input
           inputMode="numeric"

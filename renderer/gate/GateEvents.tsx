@@ -3,7 +3,6 @@ import { dayRange } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { isOnDay } from '../../shared/domain/eventTimes';
 import { useNow } from '../api/clock';
-import { ALL, eventOptions, Picker } from '../features/filters';
 import { messages } from '../messages';
 import { formatNumber, formatStart } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
@@ -15,26 +14,6 @@ export function useGateEvents({ events, site }: KioskView, gate: string | null):
   const now = useNow(DAY_CHECK_INTERVAL_MS);
   const today = dayRange(now, site.timeZone, 0);
   return events.filter((event) => (gate === null ? isOnDay(event, today, now) : event.id === gate));
-}
-
-interface GatePickerProps {
-  readonly view: KioskView;
-  /** The id of the selected event, or null for all of today's events. */
-  readonly gate: string | null;
-  readonly onGate: (gate: string | null) => void;
-}
-
-/** Lets the clerk choose whether the gate accepts tickets for one event or for all of today's events. */
-export function GatePicker({ view, gate, onGate }: GatePickerProps) {
-  return (
-    <Picker
-      label={messages.gate.events}
-      value={gate ?? ALL}
-      onChange={(event) => onGate(event === ALL ? null : event)}
-      all={messages.gate.today}
-      options={eventOptions(view.events)}
-    />
-  );
 }
 
 /** Lists the events that the gate admits, and how many people are inside each. */

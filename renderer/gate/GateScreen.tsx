@@ -9,6 +9,7 @@ import { send } from '../api/call';
 import { siteTime } from '../api/clock';
 import { routeQuery } from '../api/queries';
 import { useSettings } from '../api/useSettings';
+import { ALL, eventOptions, Picker } from '../features/filters';
 import { isGateConflict } from '../features/offline';
 import { findName } from '../features/orderText';
 import { playSound } from '../features/sound';
@@ -21,10 +22,10 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
 import { inputError } from '../ui/errors';
-import { SegmentedControl } from '../ui/fields';
+import { SearchBox, SegmentedControl, toOptions } from '../ui/fields';
 import { capitalize, formatTime, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
-import { GateEvents, GatePicker, useGateEvents } from './GateEvents';
+import { GateEvents, useGateEvents } from './GateEvents';
 import { ManualEntry, type Mode, parseNumber, type TicketInput } from './ManualEntry';
 import { findIdPrompt, findTicket, isUndoable, ResponseVerdict, Verdict, verdictTitle, verdictTone } from './Verdict';
 
@@ -32,7 +33,6 @@ const SOUNDS = { good: 'good', warn: 'refused', bad: 'wrongTicket' } as const;
 const HISTORY_LENGTH = 12;
 /** How long a result is shown. One that asks something of the clerk, such as a refusal or an ID check, stays longer. */
 const RESULT_MS = { plain: 5_000, other: 10_000 };
-const MODES = ['in', 'out', 'verify'] as const;
 
 interface Scan {
   readonly key: number;
@@ -61,8 +61,8 @@ export function GateScreen({ view }: { view: KioskView }) {
   useScannerField(field);
 
   const unreportedCount = view.reserve?.scans ?? 0;
-  const allowsReentry = events.some(({ reentry }) => reentry);
-  if (mode === 'out' && !allowsReentry) setMode('in');
+  const modes: readonly Mode[] = events.some(({ reentry }) => reentry) ? ['in', 'out', 'verify'] : ['in', 'verify'];
+  if (!modes.includes(mode)) setMode('in');
   const gateField = settings.gate === null ? {} : { gate: settings.gate };
 
   const [lastScan] = scans;
@@ -104,11 +104,8 @@ export function GateScreen({ view }: { view: KioskView }) {
   const scan = (ticket: TicketInput, as = mode) => {
     if (as === 'verify') action.detach();
     const fields = { ...ticket, ...gateField };
-    void showOutcome(
-      ticket,
-      as !== 'out',
-      as === 'verify' ? send({ op: as, ...fields }) : action.run({ op: 'admit', action: as, ...fields }),
-    );
+    const outcome = as === 'verify' ? send({ op: as, ...fields }) : action.run({ op: 'admit', action: as, ...fields });
+    void showOutcome(ticket, as !== 'out', outcome);
   };
   const submit = (event: SyntheticEvent) => {
     event.preventDefault();
@@ -136,35 +133,31 @@ export function GateScreen({ view }: { view: KioskView }) {
     };
     void showOutcome(ticket, false, runAsClerkOrManager());
   };
+  const [idleTitle, idleText] = describeIdleState(isReading, action.busy);
   const lastManualSale = lastScan?.ticket.ticket?.sale;
 
   return (
     <div className="page gate">
       <form className="gate-form" onSubmit={submit}>
-        <label className="field gate-code">
-          <span>{isManual ? messages.sales.text : messages.gate.code}</span>
-          <span className="search-box">
-            {isManual ? <Hash aria-hidden="true" /> : <ScanLine aria-hidden="true" />}
-            <input
-              ref={field}
-              type="text"
-              inputMode="decimal"
-              autoComplete="off"
-              spellCheck={false}
-              maxLength={CODE_LENGTH_MAX}
-              value={text}
-              onChange={(change) => {
-                setText(change.target.value);
-                clearResult();
-              }}
-              onKeyDown={(keyEvent) => {
-                if (keyEvent.key === 'Escape') startOver(null);
-                // A scanner that types as slowly as a person is not detected, so treat its final Tab as Enter.
-                if (keyEvent.key === 'Tab' && text.trim() !== '' && parseNumber(text) === null) submit(keyEvent);
-              }}
-            />
-          </span>
-        </label>
+        <SearchBox
+          className="gate-code"
+          label={isManual ? messages.sales.text : messages.gate.code}
+          ref={field}
+          icon={isManual ? Hash : ScanLine}
+          inputMode="decimal"
+          maxLength={CODE_LENGTH_MAX}
+          value={text}
+          onValue={(value) => {
+            setText(value);
+            clearResult();
+          }}
+          onKeyDown={(keyEvent) => {
+            if (keyEvent.key === 'Escape') startOver(null);
+            // A scanner that types as slowly as a person is not detected, so treat its final Tab as Enter.
+            if (keyEvent.key === 'Tab' && text.trim() !== '' && parseNumber(text) === null) submit(keyEvent);
+          }}
+        />
+
         {isManual ? (
           <Button icon={X} onClick={ignoreDoubleTap(() => startOver(null))}>
             {messages.common.cancel}
@@ -183,16 +176,19 @@ export function GateScreen({ view }: { view: KioskView }) {
             <SegmentedControl
               label={messages.gate.mode}
               value={mode}
-              options={MODES.filter((value) => value !== 'out' || allowsReentry).map((value) => ({
-                value,
-                label: messages.gate.modes[value],
-              }))}
+              options={toOptions(modes, messages.gate.modes)}
               onChange={(next) => {
                 setMode(next);
                 field.current?.focus();
               }}
             />
-            <GatePicker view={view} gate={settings.gate} onGate={(next) => setSettings({ gate: next })} />
+            <Picker
+              label={messages.gate.events}
+              all={messages.gate.today}
+              value={settings.gate ?? ALL}
+              options={eventOptions(view.events)}
+              onChange={(event) => setSettings({ gate: event === ALL ? null : event })}
+            />
           </div>
         )}
       </form>
@@ -210,17 +206,9 @@ export function GateScreen({ view }: { view: KioskView }) {
                 isEntry={result.isEntry}
                 category={category}
               />
-            ) : isReading ? (
-              <Verdict tone="wait" title={messages.gate.reading}>
-                <p>{messages.gate.readingText}</p>
-              </Verdict>
-            ) : action.busy ? (
-              <Verdict tone="wait" title={messages.actions.checking}>
-                <p>{messages.result.sellingHint}</p>
-              </Verdict>
             ) : (
-              <Verdict tone="wait" title={messages.gate.ready}>
-                <p>{messages.gate.readyText}</p>
+              <Verdict tone="wait" title={idleTitle}>
+                <p>{idleText}</p>
               </Verdict>
             )}
           </section>
@@ -262,6 +250,12 @@ export function GateScreen({ view }: { view: KioskView }) {
       {action.approval}
     </div>
   );
+}
+
+/** Returns the title and the text that are shown while there is no result. */
+function describeIdleState(isReading: boolean, isBusy: boolean): [title: string, text: string] {
+  if (isReading) return [messages.gate.reading, messages.gate.readingText];
+  return isBusy ? [messages.actions.checking, messages.result.sellingHint] : [messages.gate.ready, messages.gate.readyText];
 }
 
 interface UndoButtonProps {

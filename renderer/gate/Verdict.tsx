@@ -70,25 +70,8 @@ export function findIdPrompt(response: Response): string | null {
 
 /** Returns the title of a verdict on the ticket, or null if the reason is an error that says nothing about the ticket. */
 export function refusalTitle(reason: Refusal['reason']): string | null {
-  switch (reason) {
-    case 'already_used':
-      return messages.gate.used;
-    case 'not_inside':
-      return messages.gate.notInside;
-    case 'wrong_event':
-      return messages.gate.wrongEvent;
-    case 'already_void':
-      return messages.gate.void;
-    case 'replaced':
-      return messages.gate.replaced;
-    case 'cancelled':
-      return messages.gate.cancelled;
-    case 'bad_code':
-    case 'unknown_sale':
-      return messages.gate.noTicket;
-    default:
-      return null;
-  }
+  const titles: Partial<Record<Refusal['reason'], string>> = messages.gate.refusals;
+  return titles[reason === 'unknown_sale' ? 'bad_code' : reason] ?? null;
 }
 
 /** Whether there is something to undo: either this scan or, if the ticket was already used, the earlier scan that used it. */

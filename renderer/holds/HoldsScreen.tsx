@@ -1,4 +1,4 @@
-import { BookmarkPlus, Search, X } from 'lucide-react';
+import { BookmarkPlus, X } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { HOLDER_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
@@ -15,7 +15,7 @@ import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { type DisplayError, ErrorLine, inputError } from '../ui/errors';
-import { SelectField, TextField } from '../ui/fields';
+import { SearchBox, SelectField, TextField } from '../ui/fields';
 import { formatDeadline, formatStart } from '../ui/format';
 import { EmptyState } from '../ui/layout';
 import { matchesSearch } from '../ui/search';
@@ -75,18 +75,14 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
     <div className="pane holds stack-wide">
       <div className="strip">
         <h2 className="visually-hidden">{texts.title}</h2>
-        <span className="search-box holds-search fill">
-          <Search aria-hidden="true" />
-          <input
-            aria-label={texts.search}
-            placeholder={texts.search}
-            autoComplete="off"
-            spellCheck={false}
-            value={search}
-            onFocus={({ target }) => target.select()}
-            onChange={({ target }) => setSearch(target.value)}
-          />
-        </span>
+        <SearchBox
+          className="fill"
+          aria-label={texts.search}
+          placeholder={texts.search}
+          value={search}
+          onFocus={({ target }) => target.select()}
+          onValue={setSearch}
+        />
         {search !== '' && <IconButton icon={X} label={texts.clear} onClick={() => setSearch('')} />}
         <Button icon={BookmarkPlus} onClick={() => setDialogOpen(true)}>
           {texts.make}

@@ -34,7 +34,6 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const money = (cents: number) => formatMoney(cents, currency);
   const formatStamp = ({ at, clerk, kiosk }: Stamp) =>
     [formatDeadline(at, timeZone, siteTime()), clerkName(clerk), messages.common.kiosk(kiosk)].join(' · ');
-  const formatNumbers = (numbers: readonly number[]) => messages.result.numbers(formatTicketRanges(numbers));
   return (
     <article className="details-card flex-column" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
       <header className="details-head flex-row">
@@ -122,6 +121,10 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   );
 }
 
+function formatNumbers(numbers: readonly number[]): string {
+  return messages.result.numbers(formatTicketRanges(numbers));
+}
+
 /** A button with a second line that says what it is for. */
 function SaleAction({ label, use, ...props }: ComponentProps<typeof Button> & { label: string; use: string }) {
   return (
@@ -141,6 +144,8 @@ interface ItemRowProps extends Pick<SaleDetailsProps, 'sale' | 'scans'> {
 function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   const { event, tickets, states } = item;
   const isReplaced = (number: number) => findReplacements(sale, { event, number }).length > 0;
+  const isScanned = (number: number) =>
+    scans.some((scan) => scan.event === event && scan.number === number && !findInvalidation(sale, scan));
   // Show no print count for a replaced ticket: its claims cover several codes, and an original that may never have been printed.
   const claims = Math.max(...item.printed);
   const isUnfinished = claims > 0 && item.confirmed.some((isIssued, index) => !isIssued && item.states[index] !== 'void');
@@ -148,11 +153,7 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   // A refunded number may belong to another sale by now, so it appears only in its label.
   const kept = tickets.filter((_, index) => states[index] !== 'void');
   const labels = [
-    [
-      'scanned',
-      'chip-scanned',
-      tickets.filter((number) => scans.some((scan) => scan.event === event && scan.number === number && !findInvalidation(sale, scan))),
-    ],
+    ['scanned', 'chip-scanned', tickets.filter(isScanned)],
     ['used', 'chip-closed', tickets.filter((_, index) => states[index] === 'used').filter((number) => !item.manual?.includes(number))],
     ['manual', 'chip-closed', item.manual ?? []],
     ['replaced', 'chip-low', tickets.filter(isReplaced)],
@@ -163,12 +164,12 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
       <strong>{countText([item], item.categoryName)}</strong>
       <strong className="numeric">{formatMoney(item.price * tickets.length, currency)}</strong>
       <span className="cluster">
-        {kept.length > 0 && <span className="hint">{messages.result.numbers(formatTicketRanges(kept)) + printText}</span>}
+        {kept.length > 0 && <span className="hint">{formatNumbers(kept) + printText}</span>}
         {labels.map(
           ([state, className, numbers]) =>
             numbers.length > 0 && (
               <span key={state} className={`chip ${className}`}>
-                {messages.result.numbers(formatTicketRanges(numbers))} {messages.sales.states[state]}
+                {formatNumbers(numbers)} {messages.sales.states[state]}
               </span>
             ),
         )}
@@ -188,13 +189,7 @@ function SumRow({ label, amount, children }: { label: string; amount?: string; c
   );
 }
 
-interface CorrectPaymentDialogProps {
-  readonly sale: SaleView;
-  readonly view: KioskView;
-  readonly onClose: () => void;
-}
-
-function CorrectPaymentDialog({ sale, view, onClose }: CorrectPaymentDialogProps) {
+function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; view: KioskView; onClose: () => void }) {
   const { run, busy, error, dialog } = useAction(onClose);
   const correctPayment = async (kind: 'cash' | 'card') => {
     if ((await run({ op: 'payment', sale: sale.sale, payment: { kind } }))?.ok) onClose();

@@ -1,4 +1,4 @@
-import { ArrowLeft, ScanLine, Search as SearchIcon, SlidersHorizontal, X } from 'lucide-react';
+import { ArrowLeft, ScanLine, SlidersHorizontal, X } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { ScannedTicket } from '../../shared/api/reports';
@@ -25,7 +25,7 @@ import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
-import { type Option, toOptions } from '../ui/fields';
+import { type Option, SearchBox, toOptions } from '../ui/fields';
 import { formatDeadline, formatMoney } from '../ui/format';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 import { Refunds } from './Refunds';
@@ -98,6 +98,8 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
     // Clear a search with a single match, or that sale would be selected again at once.
     if (onlyMatch !== null) update({ text: '' });
   };
+  const clerkOptions = view.session.clerks.map(({ id, name }) => ({ value: id, label: name }));
+  const kioskOptions = view.kiosks.map(({ id, name }) => ({ value: String(id), label: `${id} ${name}` }));
   const showsAllFilters = isExpanded || hasExtraFilters;
 
   return (
@@ -108,26 +110,20 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
           {messages.sales.back}
         </Button>
         <div className="sales-find strip">
-          <label className="field sales-text fill">
-            <span>{messages.sales.text}</span>
-            <span className="search-box">
-              <SearchIcon aria-hidden="true" />
-              <input
-                ref={field}
-                type="text"
-                aria-label={messages.sales.text}
-                placeholder={messages.sales.textHint}
-                inputMode="decimal"
-                autoComplete="off"
-                spellCheck={false}
-                value={filters.text}
-                onFocus={(focusEvent) => focusEvent.target.select()}
-                onChange={(change) => update({ text: change.target.value })}
-                // A scanner ends each code with Enter. Select the text then, so that the next scan replaces it.
-                onKeyDown={(keyEvent) => keyEvent.key === 'Enter' && keyEvent.currentTarget.select()}
-              />
-            </span>
-          </label>
+          <SearchBox
+            className="sales-text fill"
+            label={messages.sales.text}
+            ref={field}
+            aria-label={messages.sales.text}
+            placeholder={messages.sales.textHint}
+            inputMode="decimal"
+            value={filters.text}
+            onFocus={({ target }) => target.select()}
+            onValue={(text) => update({ text })}
+            // A scanner ends each code with Enter. Select the text then, so that the next scan replaces it.
+            onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.select()}
+          />
+
           {filters !== NO_FILTERS && <IconButton icon={X} label={messages.sales.reset} onClick={reset} />}
         </div>
         <div className="sales-filters" data-open={showsAllFilters || filters.time.span !== 'all' || filters.event !== ALL}>
@@ -148,14 +144,8 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
         {hasAccess(view.session, ['reports']) && <CsvButton label={messages.sales.export} query={{ what: 'sales', query: filter }} />}
         {showsAllFilters && (
           <div className="sales-filters sales-extra" data-open="true">
-            {renderPicker(
-              'clerk',
-              view.session.clerks.map(({ id, name }) => ({ value: id, label: name })),
-            )}
-            {renderPicker(
-              'kiosk',
-              view.kiosks.map(({ id, name }) => ({ value: String(id), label: `${id} ${name}` })),
-            )}
+            {renderPicker('clerk', clerkOptions)}
+            {renderPicker('kiosk', kioskOptions)}
             {renderPicker('payment', toOptions(PAYMENT_KINDS, messages.payment.kinds))}
             {renderPicker('status', toOptions(STATUSES, messages.sales.statuses))}
           </div>

@@ -1,3 +1,4 @@
+import { type LucideIcon, Search } from 'lucide-react';
 import { type ComponentProps, useId } from 'react';
 
 export interface Option<V extends string = string> {
@@ -16,6 +17,30 @@ export function TextField({ label, className = '', onValue, ...props }: TextFiel
     <label className={`field ${className}`}>
       <span>{label}</span>
       <input autoComplete="off" {...props} onChange={({ target }) => onValue(target.value)} />
+    </label>
+  );
+}
+
+interface SearchBoxProps extends Omit<TextFieldProps, 'label'> {
+  /** The visible label. Without one, set `aria-label`. */
+  readonly label?: string;
+  readonly icon?: LucideIcon;
+}
+
+/** Like `TextField`, but with an icon inside the input. The default icon is a magnifying glass. */
+export function SearchBox({ label, icon: Icon = Search, className = '', onValue, ...props }: SearchBoxProps) {
+  const box = (
+    <span className={`search-box ${label === undefined ? className : ''}`}>
+      <Icon aria-hidden="true" />
+      <input autoComplete="off" spellCheck={false} {...props} onChange={({ target }) => onValue(target.value)} />
+    </span>
+  );
+  if (label === undefined) return box;
+  return (
+    // biome-ignore lint/a11y/noLabelWithoutControl: the input is inside `box`
+    <label className={`field ${className}`}>
+      <span>{label}</span>
+      {box}
     </label>
   );
 }
