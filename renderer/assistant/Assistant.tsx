@@ -29,7 +29,7 @@ export function Assistant() {
   if (flow !== null) return <flow.Flow template={template} onBack={() => setFlow(null)} onDone={() => void refetch()} />;
   return (
     <main className="assistant flex-column">
-      <header className="assistant-head">
+      <header className="assistant-head cluster">
         <div>
           <h1>{texts.title}</h1>
           <p className="hint">{template === null ? texts.welcome : texts.packedFor(template.place || template.site)}</p>
@@ -43,7 +43,7 @@ export function Assistant() {
       </header>
       {oldSite !== null && <p className="dialog-warning">{texts.oldData(oldSite)}</p>}
       {FLOWS.map((choice) => (
-        <button key={choice.name} type="button" className="assistant-choice assistant-flow" onClick={() => setFlow(choice)}>
+        <button key={choice.name} type="button" className="assistant-choice flex-row assistant-flow" onClick={() => setFlow(choice)}>
           <choice.Icon aria-hidden="true" />
           <span>
             <strong>{texts.flows[choice.name].title}</strong>

@@ -16,7 +16,7 @@ export function Picker({ label, value, options, onChange }: ChoiceProps<string>)
   };
   return (
     <>
-      <button type="button" className="assistant-choice" onClick={() => setSearch('')}>
+      <button type="button" className="assistant-choice flex-row" onClick={() => setSearch('')}>
         <span>
           <span className="label">{label}</span>
           <span>{options.find((option) => option.value === value)?.label}</span>

@@ -86,7 +86,13 @@ function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summa
         {isSearching ? messages.common.wait : hint}
       </p>
       {[...backups.values()].map((backup) => (
-        <button key={backup.path} type="button" className="assistant-choice" disabled={inspect.isPending} onClick={() => select(backup)}>
+        <button
+          key={backup.path}
+          type="button"
+          className="assistant-choice flex-row"
+          disabled={inspect.isPending}
+          onClick={() => select(backup)}
+        >
           {backup.drive === null ? <HardDrive aria-hidden="true" /> : <Usb aria-hidden="true" />}
           <span>
             <strong>{formatBackupTime(backup.at)}</strong>

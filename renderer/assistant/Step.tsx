@@ -59,7 +59,7 @@ export function Step({ title, progress, onBack, onNext, next, canContinue = true
   };
   return (
     <main className="assistant flex-column">
-      <header className="assistant-head">
+      <header className="assistant-head cluster">
         <h1 ref={heading} tabIndex={-1}>
           {title}
         </h1>
@@ -68,7 +68,7 @@ export function Step({ title, progress, onBack, onNext, next, canContinue = true
       <form className="assistant-step flex-column" onSubmit={submit}>
         <div className="form card">{children}</div>
         <ErrorLine error={error} />
-        <div className="assistant-actions">
+        <div className="assistant-actions strip">
           {onBack !== undefined && (
             <Button disabled={busy} onClick={onBack}>
               {messages.assistant.back}

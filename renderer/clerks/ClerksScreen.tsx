@@ -36,11 +36,11 @@ export function ClerksScreen({ view }: { view: KioskView }) {
             data-active={clerk.active}
           >
             <div className="fill">
-              <div className="clerk-card-line">
+              <div className="clerk-card-line cluster">
                 <h3>{clerk.name}</h3>
                 {clerk.id === view.session.clerk?.id && <span className="hint">{messages.clerks.you}</span>}
               </div>
-              <p className="clerk-card-line">{clerk.active ? <PermissionChips {...clerk} /> : messages.clerks.inactive}</p>
+              <p className="clerk-card-line cluster">{clerk.active ? <PermissionChips {...clerk} /> : messages.clerks.inactive}</p>
             </div>
             <Button icon={Pencil} aria-label={messages.common.editThis(clerk.name)} onClick={() => setEditedClerk({ id: clerk.id })}>
               {messages.common.edit}

@@ -176,7 +176,7 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
         )}
       </div>
       <div className="event-card-text">
-        <p className="event-card-name">
+        <p className="event-card-name flex-row">
           <strong>{event.name}</strong>
           <span className={`chip ${status.className}`}>{status.text}</span>
         </p>

@@ -138,7 +138,7 @@ export function GateScreen({ view }: { view: KioskView }) {
 
   return (
     <div className="page gate">
-      <form className="gate-form" onSubmit={submit}>
+      <form className="gate-form cluster" onSubmit={submit}>
         <SearchBox
           className="gate-code"
           label={isManual ? messages.sales.text : messages.gate.code}
@@ -172,7 +172,7 @@ export function GateScreen({ view }: { view: KioskView }) {
           </Button>
         )}
         {!isManual && (
-          <div className="gate-settings">
+          <div className="gate-settings cluster">
             <SegmentedControl
               label={messages.gate.mode}
               value={mode}
@@ -212,7 +212,7 @@ export function GateScreen({ view }: { view: KioskView }) {
               </Verdict>
             )}
           </section>
-          <ScrollRegion className="gate-earlier" aria-label={messages.gate.earlier}>
+          <ScrollRegion className="gate-earlier scroll" aria-label={messages.gate.earlier}>
             <div className="gate-actions">
               <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={undo} />
               {lastManualSale !== undefined && (
@@ -233,13 +233,13 @@ export function GateScreen({ view }: { view: KioskView }) {
                 const number = findTicket(response)?.number ?? ticket.ticket?.number;
                 const idPrompt = findIdPrompt(response);
                 return (
-                  <li key={key} className={`gate-row gate-row-${idPrompt === null ? verdictTone(response) : 'warn'}`}>
+                  <li key={key} className={`gate-row flex-row semibold gate-row-${idPrompt === null ? verdictTone(response) : 'warn'}`}>
                     {number !== undefined && <span className="gate-number numeric">{messages.result.numbers(String(number))}</span>}
                     <span className="gate-outcome fill">
                       {messages.gate.marked(verdictTitle(response), !response.ok && ticket.ticket !== undefined)}
                       {idPrompt !== null && <span className="gate-row-check">{idPrompt}</span>}
                     </span>
-                    <span className="gate-time">{formatTime(new Date(at), view.site.timeZone)}</span>
+                    <span className="gate-time quiet">{formatTime(new Date(at), view.site.timeZone)}</span>
                   </li>
                 );
               })}
@@ -323,7 +323,7 @@ function Conflicts({ view }: { view: KioskView }) {
       {isOpen && (
         <Dialog title={messages.reserve.conflicts} onClose={() => setOpen(false)}>
           {conflicts.map((text) => (
-            <p key={text} className="gate-row gate-row-warn">
+            <p key={text} className="gate-row flex-row semibold gate-row-warn">
               {text}
             </p>
           ))}
@@ -343,7 +343,7 @@ function DelayedScans() {
       <h3>{messages.gate.delayed}</h3>
       <ul data-testid="delayed-scans">
         {scans.map(({ command: { requestId, number }, response }) => (
-          <li key={requestId} className={`gate-row gate-row-${response === null ? 'warn' : verdictTone(response)}`}>
+          <li key={requestId} className={`gate-row flex-row semibold gate-row-${response === null ? 'warn' : verdictTone(response)}`}>
             <span>
               {response === null ? messages.actions.checking : verdictTitle(response)} · {messages.result.numbers(String(number))}
               {response?.ok && response.op === 'admit' && response.check !== null && ` · ${messages.gate.checkId(response.check)}`}

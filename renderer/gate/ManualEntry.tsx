@@ -52,7 +52,7 @@ export function ManualEntry({ text, onText, mode, gate, view, onChoose }: Manual
         onErase={() => onText(text.slice(0, -1))}
         corner={{ label: '.', isCharacter: true, onPress: () => onText(/^\d+$/.test(text) ? `${text}.` : text) }}
       />
-      <ScrollRegion className="gate-tickets" aria-label={texts.title} data-testid="gate-tickets">
+      <ScrollRegion className="gate-tickets scroll" aria-label={texts.title} data-testid="gate-tickets">
         {ticket === null && <EmptyState title={texts.title} hint={texts.hint} />}
         {tickets?.length === 0 && <EmptyState title={texts.none} hint={isOffline(view) ? texts.offlineHint : noneHint} />}
         {tickets !== undefined && tickets.length > 0 && (
@@ -77,7 +77,7 @@ function TicketRow({ found, mode, view, onChoose }: { readonly found: GateTicket
   const { number, event, sale, replacement } = ticket;
   const texts = messages.gate.manual;
   return (
-    <li className="gate-ticket">
+    <li className="gate-ticket flex-row">
       <div>
         <h3 className="gate-ticket-title">
           {messages.result.numbers(String(number))} · {category}

@@ -25,7 +25,7 @@ export function Verdict({ tone, title, needsId = false, children }: VerdictProps
   return (
     <div className={`verdict verdict-${needsId ? 'warn' : tone}`} data-testid="verdict" data-tone={tone}>
       <Icon aria-hidden="true" />
-      <div className="verdict-text">
+      <div className="verdict-text stack">
         <h2>{title}</h2>
         {children}
       </div>

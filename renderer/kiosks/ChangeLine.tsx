@@ -93,7 +93,7 @@ function ChangeProgress({ request, progress }: { request: ChangeRequest; progres
 /** The steps by which a kiosk becomes a member, with the current one highlighted. */
 export function JoinSteps({ progress }: { progress: Progress | null }) {
   return (
-    <ol className="steps">
+    <ol className="steps cluster">
       {listSteps(progress).map(({ step, stage, percent }) => (
         <li key={step} className={STAGE_CLASSES[stage]} aria-current={stage === 'now' ? 'step' : undefined}>
           {messages.kiosks.steps[step]}

@@ -32,7 +32,7 @@ export function KioskCard(props: KioskCardProps) {
         {kiosk.id}
       </strong>
       <div className="kiosk-card-head flex-row">
-        <h3>
+        <h3 className="truncate">
           <span className="visually-hidden">{messages.common.kiosk(kiosk.id)}, </span>
           {kiosk.name}
         </h3>
@@ -50,7 +50,7 @@ export function KioskCard(props: KioskCardProps) {
         )}
       </div>
       <KioskDetails kiosk={kiosk} successor={props.successor} />
-      <div className="kiosk-card-actions">
+      <div className="kiosk-card-actions strip">
         <MainAction {...props} />
         <Button aria-label={messages.kiosks.moreFor(kiosk.id)} onClick={props.onMore}>
           {messages.kiosks.more}
@@ -112,24 +112,24 @@ function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'succ
   const LinkIcon = online ? Link2 : Link2Off;
   const lastSeenText = kiosk.heardMs === null ? '' : `, ${messages.kiosks.heard(Math.round(kiosk.heardMs / MS_PER_SECOND))}`;
   return (
-    <ul className="kiosk-card-facts note">
+    <ul className="kiosk-card-facts cluster note">
       {kiosk.self ? (
         <li>{messages.kiosks.self}</li>
       ) : (
-        <li className={online || kiosk.standing === 'none' ? '' : 'kiosk-card-away'}>
+        <li className={online || kiosk.standing === 'none' ? '' : 'kiosk-card-warning'}>
           <LinkIcon aria-hidden="true" />
           {online ? messages.kiosks.linked : `${messages.kiosks.notLinked}${lastSeenText}`}
         </li>
       )}
       {online && kiosk.lag !== null && (
-        <li className={kiosk.lag > 0 ? 'kiosk-card-behind' : ''}>
+        <li className={kiosk.lag > 0 ? 'kiosk-card-warning' : ''}>
           <ScrollText aria-hidden="true" />
           {messages.kiosks.lag(kiosk.lag)}
         </li>
       )}
       <PrinterStatus kiosk={kiosk} />
       <li className="kiosk-card-address">{kiosk.address}</li>
-      {successor !== null && isMember(kiosk) && <li className="kiosk-card-trouble">{messages.flows.replace.unfinished(successor)}</li>}
+      {successor !== null && isMember(kiosk) && <li className="kiosk-card-warning">{messages.flows.replace.unfinished(successor)}</li>}
     </ul>
   );
 }
@@ -139,7 +139,7 @@ function PrinterStatus({ kiosk: { report, linked } }: { kiosk: KioskSummary }) {
   const printer = report?.printer ?? null;
   const isHealthy = printer === null || isPrinterUsable(printer.state);
   return (
-    <li className={isHealthy ? '' : 'kiosk-card-trouble'} data-testid="kiosk-printer" data-state={printer?.state}>
+    <li className={isHealthy ? '' : 'kiosk-card-warning'} data-testid="kiosk-printer" data-state={printer?.state}>
       <Printer aria-hidden="true" />
       <span>{printer !== null ? printerText(printer) : report ? messages.kiosks.needsNoPrinter : messages.kiosks.noPrinter}</span>
     </li>

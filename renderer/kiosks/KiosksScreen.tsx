@@ -99,7 +99,7 @@ function SiteActions({ view, onFlow, onReady }: Pick<KiosksScreenProps, 'view' |
   const { flows } = messages;
   const failureCost = describeFailureCost(view.memberCount);
   return (
-    <section className="card site-actions" aria-label={flows.site}>
+    <section className="card site-actions cluster" aria-label={flows.site}>
       {failureCost !== null && <p className="dialog-warning">{failureCost}</p>}
       {lacksMajority(view) ? (
         <Button onClick={() => onFlow({ kind: 'recover' })}>{flows.recover.offer}</Button>

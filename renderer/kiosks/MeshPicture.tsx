@@ -58,7 +58,7 @@ export function MeshDiagram({ kiosks }: { kiosks: readonly KioskSummary[] }) {
           );
         })}
       </svg>
-      <figcaption className="mesh-key">
+      <figcaption className="mesh-key cluster">
         <span className="mesh-key-both">{messages.mesh.keyBoth}</span>
         <span className="mesh-key-one">{messages.mesh.keyOne}</span>
         <span className="mesh-key-none">{messages.kiosks.notLinked}</span>

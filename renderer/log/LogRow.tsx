@@ -35,7 +35,7 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
       </span>
       {entry === null ? <EntryLabel quiet>{messages.log.loading}</EntryLabel> : <EntryText entry={entry} terms={terms} />}
       {first !== undefined && <Origin command={first} terms={terms} />}
-      <span className="log-actions">
+      <span className="log-actions flex-row">
         {entry !== null && rest.length > 0 ? (
           <Button
             className="log-button"
@@ -99,7 +99,7 @@ export function PrintsRow({ from, to, entries, terms, onDetails }: PrintsRowProp
         {outcome}
       </span>
       <Origin command={commands.at(-1)!} terms={terms} />
-      <span className="log-actions">
+      <span className="log-actions flex-row">
         <Button className="log-button" icon={List} aria-label={`${slotCount}: ${from}–${to}`} onClick={() => onDetails(entries)}>
           {slotCount}
         </Button>

@@ -124,7 +124,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const renderRow = (slots: RowSlots) => {
     const { from, to, group } = slots;
     if (group === undefined) return <LogRow slot={to} entry={pages.entryAt(to)} terms={terms} onPrint={onPrint} onDetails={setDetails} />;
-    if (group === NO_OPS) return <span className="log-fold quiet">{messages.log.noOps(from, to)}</span>;
+    if (group === NO_OPS) return <span className="log-fold flex-row quiet">{messages.log.noOps(from, to)}</span>;
     const entries = listNeededSlots(slots).flatMap((slot) => pages.entryAt(slot) ?? []);
     return <PrintsRow from={from} to={to} entries={entries} terms={terms} onDetails={setDetails} />;
   };

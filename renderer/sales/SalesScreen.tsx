@@ -105,7 +105,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   return (
     <div className="page sales" data-selected={selectedSale !== null}>
       <h2 className="visually-hidden">{messages.nav.sales}</h2>
-      <div className="sales-tools">
+      <div className="sales-tools cluster">
         <Button className="sales-back" icon={ArrowLeft} onClick={showList}>
           {messages.sales.back}
         </Button>
@@ -126,7 +126,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
 
           {filters !== NO_FILTERS && <IconButton icon={X} label={messages.sales.reset} onClick={reset} />}
         </div>
-        <div className="sales-filters" data-open={showsAllFilters || filters.time.span !== 'all' || filters.event !== ALL}>
+        <div className="sales-filters strip" data-open={showsAllFilters || filters.time.span !== 'all' || filters.event !== ALL}>
           <Picker
             label={messages.sales.period}
             value={filters.time.span}
@@ -143,7 +143,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
         </Button>
         {hasAccess(view.session, ['reports']) && <CsvButton label={messages.sales.export} query={{ what: 'sales', query: filter }} />}
         {showsAllFilters && (
-          <div className="sales-filters sales-extra" data-open="true">
+          <div className="sales-filters strip sales-extra" data-open="true">
             {renderPicker('clerk', clerkOptions)}
             {renderPicker('kiosk', kioskOptions)}
             {renderPicker('payment', toOptions(PAYMENT_KINDS, messages.payment.kinds))}
@@ -226,12 +226,12 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
   return (
     <li>
       <button type="button" className={`row-button sale-row row-${status}`} aria-pressed={selected} onClick={onChoose}>
-        <span className="sale-line semibold">
+        <span className="sale-line strip semibold">
           <span className="sale-key">{formatDeadline(sale.at, view.site.timeZone, siteTime())}</span>
           <span className="sale-what fill clamp">{soldCategoriesText(items)}</span>
           <strong className="sale-what bold numeric">{formatMoney(sale.total, view.site.currency)}</strong>
         </span>
-        <span className="sale-line note">
+        <span className="sale-line strip note">
           <span className="sale-key">{messages.result.sale(sale.sale)}</span>
           {!spansSeveralEvents(items) && (
             <span className="sale-numbers truncate">{messages.result.numbers(formatTicketRanges(numbers))}</span>

@@ -75,7 +75,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
       `× ${n}`,
       <>
         <span className="count-face">{formatNarrowMoney(faceValue, currency, true)}</span>
-        <span className="count-entry">{counts[faceValue]}</span>
+        <span className="count-entry flex-row">{counts[faceValue]}</span>
         <span className="count-amount note">{n > 0 && `= ${formatNarrowMoney(faceValue * n, currency, true)}`}</span>
       </>,
     );
@@ -106,7 +106,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
               {otherLabel}
               {notes.length > 0 && <span className="quiet">{texts.otherHint}</span>}
             </span>
-            <span className="count-entry">
+            <span className="count-entry flex-row">
               <TypedAmount typed={otherTyped} currency={currency} />
             </span>
           </>,

@@ -64,7 +64,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
       {shift.closed === null && <UnreportedWarning shift={shift} view={view} />}
       {shift.totals === null ? (
         <>
-          <dl className="shift-results">
+          <dl className="shift-results cluster">
             <Sum label={messages.shift.float} cents={shift.float} currency={currency} />
           </dl>
           <p className="shift-blind flex-row">
@@ -86,7 +86,7 @@ function Figures({ shift, currency }: { shift: ShiftView; currency: string }) {
   const total = (sums: typeof sold, field: 'tickets' | 'cents') => SHIFT_PAYMENT_KINDS.reduce((sum, kind) => sum + sums[kind][field], 0);
   return (
     <>
-      <dl className="shift-results">
+      <dl className="shift-results cluster">
         <Sum label={messages.shift.expected} cents={shift.expected} currency={currency} />
         {shift.closed !== null && (
           <>
@@ -96,7 +96,7 @@ function Figures({ shift, currency }: { shift: ShiftView; currency: string }) {
         )}
       </dl>
       <Lines lines={listChangesSinceClosing(shift, messages)} currency={currency} />
-      <div className="shift-figures">
+      <div className="shift-figures cluster">
         <div>
           <h4>{messages.shift.drawer}</h4>
           <Lines lines={listCashFlow(shift, messages)} currency={currency} />

@@ -88,7 +88,7 @@ function Code({ invitation: { code, addresses, expiresAt }, name }: { invitation
   return (
     <>
       <p>{add.enter}</p>
-      <p className="flow-code" data-testid="invitation-code">
+      <p className="flow-code cluster" data-testid="invitation-code">
         {code.split('-').map((group, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two groups can be equal
           <span key={index}>{group} </span>
@@ -128,7 +128,7 @@ function Newcomer({ id, name, old, onNewCode }: { id: number; name: string; old:
         </>
       )}
       <MajorityWarning />
-      <div className="flow-buttons">
+      <div className="flow-buttons cluster">
         {progress !== null && <Button onClick={onNewCode}>{add.newCode}</Button>}
         <Button onClick={() => onFlow({ kind: 'stolen', kiosk: id })}>{add.stranger}</Button>
       </div>

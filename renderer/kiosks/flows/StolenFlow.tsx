@@ -89,7 +89,7 @@ function NextSteps({ id, isLost }: { id: number; isLost: boolean }) {
         {hasClerks && <li>{texts.shift}</li>}
       </ol>
       {hasClerks && hasAccess(view.session, ['clerks']) && (
-        <div className="flow-buttons">
+        <div className="flow-buttons cluster">
           <Button onClick={() => onScreen('clerks')}>{texts.changePins}</Button>
           {hasAccess(view.session, ['reports']) && <Button onClick={() => onScreen('shift')}>{texts.showShifts}</Button>}
         </div>
