@@ -261,7 +261,7 @@ test('S33: adding a dead kiosk can be withdrawn, also after a reload', async ({ 
   await page.getByRole('button', { name: 'Add kiosk 4' }).click();
   await expect(changeResult).toContainText('Contacting');
   await changeResult.getByRole('button', { name: 'Withdraw' }).click();
-  await expect(changeResult).toHaveAttribute('data-state', 'taken_back');
+  await expect(changeResult).toHaveAttribute('data-state', 'withdrawn');
   await page.getByRole('button', { name: 'Add kiosk 5' }).click();
   await expect(changeResult).toContainText('Adding kiosk 5');
   await page.reload();

@@ -1,7 +1,7 @@
 import type { Connection, KioskSummary, KioskView, NotSelling } from '../../shared/api/service';
 import { formatBallot, type KioskId } from '../../shared/ballot';
 import type { KioskSpec } from '../../shared/domain/site';
-import { type LocalizedMessage, notSellingText, toEnglish } from '../../shared/i18n/messages';
+import { formatNotSelling, type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
 import type { EngineView } from '../engine';
 import type { Member } from '../log/values';
 import type { AddressBook } from '../mesh/addresses';
@@ -42,7 +42,7 @@ export function buildClusterView(sources: ViewSources) {
   return {
     kiosk: { id: self.id, name: self.name },
     connection,
-    reason: why === null ? null : notSellingText(why, self.id),
+    reason: why === null ? null : formatNotSelling(why, self.id),
     why,
     role: problem !== null ? 'faulty' : reportedRemovedFrom !== null ? 'removed' : replica.role,
     leader: problem === null ? replica.leader : null,

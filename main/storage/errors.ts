@@ -1,4 +1,4 @@
-import { AppError, type FileWork, type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { AppError, type FileOperation, type LocalizedMessage, localized } from '../../shared/i18n/messages';
 
 export type StorageFault = 'locked' | 'foreign' | 'damaged' | 'newer' | 'io';
 
@@ -20,7 +20,7 @@ export function newerFormatError(file: string): StorageError {
 }
 
 /** Wraps a system error in a StorageError whose message names the error code, the file and a remedy. */
-export function ioError(work: FileWork, file: string, error: unknown): StorageError {
+export function ioError(work: FileOperation, file: string, error: unknown): StorageError {
   if (error instanceof StorageError) return error;
   const { code, message } = error as NodeJS.ErrnoException;
   return new StorageError('io', localized('file_failed', work, file, code ?? message));

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { chmod, readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { compareBallots, type Incarnation, type Slot, ZERO_BALLOT } from '../../shared/ballot';
-import type { FileWork } from '../../shared/i18n/messages';
+import type { FileOperation } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { canonicalJson } from '../hash';
 import { tryParseJson } from '../json';
@@ -163,7 +163,7 @@ export class Store {
   }
 
   /** Runs a write, unless an earlier one has failed. `work` selects the error message. @throws the first StorageError of this store */
-  private async write(work: FileWork, action: () => Promise<void>): Promise<void> {
+  private async write(work: FileOperation, action: () => Promise<void>): Promise<void> {
     if (this.firstError !== null) throw this.firstError;
     try {
       await action();

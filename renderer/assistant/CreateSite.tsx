@@ -13,12 +13,12 @@ import { Button } from '../ui/Button';
 import { inputError } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { formatFullDate } from '../ui/format';
-import { CounterStep, useCounter } from './CounterStep';
 import { guessCurrency, listCurrencies, listTimeZones, makeSiteId } from './locality';
-import { Picker } from './Picker';
+import { MachineStep, useMachineSetup } from './MachineStep';
+import { SearchableSelect } from './SearchableSelect';
 import { type FlowProps, Step, useSteps } from './Step';
 
-const STEPS = ['site', 'manager', 'event', 'counter'] as const;
+const STEPS = ['site', 'manager', 'event', 'machine'] as const;
 
 /** Asks for everything that a new site needs. Nothing is saved until the last step. */
 export function CreateSite({ template, onBack, onDone }: FlowProps) {
@@ -33,7 +33,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
   const [event, setEvent] = useState({ name: '', starts: '', capacity: '100', price: '' });
   const [eventError, setEventError] = useState<FormError | null>(null);
   const [events, setEvents] = useState<EventSpec[]>([]);
-  const counter = useCounter(template, locality);
+  const machine = useMachineSetup(template, locality);
   const create = useCall('createSite');
   const { place, currency, timeZone } = locality;
   // Use the template's events only if its currency is the chosen one. In any other currency their prices would be wrong.
@@ -63,7 +63,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
       manager: { id: makeSlug(manager.name, [OPERATOR], 'manager'), name: manager.name.trim(), pin: manager.pin },
       events,
     };
-    create.mutate({ site, choices: counter.choices }, { onSuccess: onDone });
+    create.mutate({ site, choices: machine.choices }, { onSuccess: onDone });
   };
 
   switch (step) {
@@ -78,13 +78,13 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
             onValue={(value) => setLocality({ ...locality, place: value })}
           />
           <div className="form-pair">
-            <Picker
+            <SearchableSelect
               label={texts.currency}
               value={currency}
               options={listCurrencies(currency, messages.locale)}
               onChange={(value) => setLocality({ ...locality, currency: value })}
             />
-            <Picker
+            <SearchableSelect
               label={texts.timeZone}
               value={timeZone}
               options={listTimeZones(timeZone)}
@@ -148,11 +148,11 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
           <p className="hint">{texts.eventHint}</p>
         </Step>
       );
-    case 'counter':
+    case 'machine':
       return (
-        <CounterStep
+        <MachineStep
           {...navigation}
-          counter={counter}
+          machine={machine}
           next={texts.create}
           busy={create.isPending || create.isSuccess}
           error={create.error}

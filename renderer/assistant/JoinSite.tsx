@@ -5,7 +5,7 @@ import { useCall } from '../api/queries';
 import { messages } from '../messages';
 import { TextField } from '../ui/fields';
 import { CodeField } from './CodeField';
-import { CounterStep, useCounter } from './CounterStep';
+import { MachineStep, useMachineSetup } from './MachineStep';
 import { type FlowProps, Step, useSteps } from './Step';
 
 /** The errors that mean that no inviting kiosk was discovered. After one of them, the form also asks for that kiosk's address. */
@@ -14,16 +14,16 @@ const NOT_FOUND_CODES: readonly string[] = ['join_nobody_found', 'join_nobody_in
 /** Joins a site. The invitation code is asked for last, so that no questions remain once the site has enrolled this machine. */
 export function JoinSite({ template, onBack }: FlowProps) {
   const texts = messages.assistant;
-  const { step, navigation, goToNext } = useSteps(texts.flows.join.title, ['counter', 'code'], onBack);
+  const { step, navigation, goToNext } = useSteps(texts.flows.join.title, ['machine', 'code'], onBack);
   const [code, setCode] = useState('');
   const [name, setName] = useState('');
   const [address, setAddress] = useState<string | null>(null);
-  const counter = useCounter(template);
+  const machine = useMachineSetup(template);
   const join = useCall('joinSite');
-  if (step === 'counter') return <CounterStep {...navigation} counter={counter} onNext={goToNext} />;
+  if (step === 'machine') return <MachineStep {...navigation} machine={machine} onNext={goToNext} />;
   const submit = () =>
     join.mutate(
-      { code, name, address: address?.trim() || null, choices: counter.choices },
+      { code, name, address: address?.trim() || null, choices: machine.choices },
       { onError: (error) => NOT_FOUND_CODES.includes(describeError(error).code) && setAddress(address ?? '') },
     );
   return (

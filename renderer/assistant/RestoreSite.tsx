@@ -8,11 +8,11 @@ import { Button } from '../ui/Button';
 import { Checkbox, TextField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { CodeField } from './CodeField';
-import { CounterStep, useCounter } from './CounterStep';
+import { MachineStep, useMachineSetup } from './MachineStep';
 import { type FlowProps, Step, type StepProps, useSteps } from './Step';
 
 const POLL_MS = 2_000;
-const STEPS = ['backup', 'check', 'numbers', 'counter'] as const;
+const STEPS = ['backup', 'check', 'numbers', 'machine'] as const;
 
 type Navigation = Pick<StepProps, 'progress' | 'onBack'>;
 type SoldUpTo = [event: string, number: number][];
@@ -23,7 +23,7 @@ export function RestoreSite({ template, onBack, onDone }: FlowProps) {
   const { step, navigation, goToNext } = useSteps(texts.flows.restore.title, STEPS, onBack);
   const [summary, setSummary] = useState<BackupSummary | null>(null);
   const [soldUpTo, setSoldUpTo] = useState<SoldUpTo>([]);
-  const counter = useCounter(template, summary);
+  const machine = useMachineSetup(template, summary);
   const restore = useCall('restoreSite');
   const onOpened = (opened: BackupSummary) => {
     setSummary(opened);
@@ -38,13 +38,13 @@ export function RestoreSite({ template, onBack, onDone }: FlowProps) {
   if (step === 'check') return <CheckStep {...navigation} summary={summary} onNext={goToNext} />;
   if (step === 'numbers') return <NumbersStep {...navigation} summary={summary} initial={soldUpTo} onNumbers={onNumbers} />;
   return (
-    <CounterStep
+    <MachineStep
       {...navigation}
-      counter={counter}
+      machine={machine}
       next={texts.restore}
       busy={restore.isPending || restore.isSuccess}
       error={restore.error}
-      onNext={() => restore.mutate({ soldUpTo, choices: counter.choices }, { onSuccess: onDone })}
+      onNext={() => restore.mutate({ soldUpTo, choices: machine.choices }, { onSuccess: onDone })}
     />
   );
 }

@@ -7,8 +7,8 @@ import { Button } from '../ui/Button';
 import { Step } from './Step';
 
 /**
- * The last step of creating or restoring a site. The site exists by now, so there is no way back. Keeping the sheet can be put off, because
- * it is of no use without a backup, and the Backups dialog asks for it before the first one.
+ * The last step of creating or restoring a site. The site exists by now, so there is no way back. The user may skip printing the
+ * recovery sheet, because it is only needed for backups, and the Backups dialog shows it again before the first backup.
  */
 export function SheetStep({ sheet, choices }: NonNullable<AssistantState['finished']>) {
   const [print, save, start] = [useCall('printFirstSheet'), useCall('saveFirstSheet'), useCall('startSelling')];

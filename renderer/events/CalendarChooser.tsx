@@ -13,7 +13,7 @@ import { ErrorLine } from '../ui/errors';
 import { formatDate } from '../ui/format';
 import { StatusLine } from '../ui/layout';
 
-/** How often the drives are searched, so that a stick shows up once it is plugged in. */
+/** How often the drives are searched, so that a USB stick appears when it is plugged in. */
 const POLL_MS = 2_000;
 
 /** The first step of an import: choosing a file. In kiosk mode there is no file dialog, because it would give access to the desktop. */
@@ -26,7 +26,7 @@ export function CalendarChooser({ timeZone, onRead }: { timeZone: string; onRead
       const bytes =
         typeof file === 'string'
           ? Uint8Array.from(atob(await call('calendar', file)), (character) => character.charCodeAt(0))
-          : // One byte more than the limit shows that the file is too large.
+          : // Read one byte more than the limit, so that an oversized file is detected.
             new Uint8Array(await file.slice(0, CALENDAR_BYTES_MAX + 1).arrayBuffer());
       return readInWorker(bytes, timeZone);
     },

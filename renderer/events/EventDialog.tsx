@@ -15,7 +15,7 @@ import { formatTimeZone } from '../ui/format';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
 /** The default start time when "Time to be announced" is turned off. */
-const USUAL_START = '19:00';
+const DEFAULT_START_TIME = '19:00';
 
 interface EventDialogProps {
   /** The latest state of the event being edited, or null when creating a new event. */
@@ -102,7 +102,11 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
               label={texts.allDay}
               checked={form.allDay === true}
               onChecked={(allDay) =>
-                update({ allDay, starts: day && `${day}T${allDay ? '00:00' : USUAL_START}`, ...(allDay ? { ends: '', salesEnd: '' } : {}) })
+                update({
+                  allDay,
+                  starts: day && `${day}T${allDay ? '00:00' : DEFAULT_START_TIME}`,
+                  ...(allDay ? { ends: '', salesEnd: '' } : {}),
+                })
               }
             />
           </div>

@@ -22,7 +22,7 @@ import { EventDialog } from './EventDialog';
 import { ImportDialog } from './ImportDialog';
 
 const MS_PER_MINUTE = 60_000;
-/** A list of more events than this has a search field. */
+/** The search field is shown only if there are more events than this. */
 const SHORT_LIST_MAX = 6;
 
 export function EventsScreen({ view }: { view: KioskView }) {

@@ -9,7 +9,7 @@ interface GameRowProps {
   readonly onChecked: (checked: boolean) => void;
 }
 
-/** An entry of the calendar in the checklist, with what importing it would do. */
+/** One row of the import checklist. It shows a calendar entry, and what importing it would do. */
 export function GameRow({ game, timeZone, checked, onChecked }: GameRowProps) {
   const { entry, status, venue } = game;
   const texts = messages.calendar;

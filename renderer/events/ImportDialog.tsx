@@ -29,7 +29,7 @@ import { CalendarChooser } from './CalendarChooser';
 import { GameRow } from './GameRow';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
-/** Imports events from a calendar: choose a file, tick the games, and give the capacity and prices once. */
+/** Imports events from a calendar: choose a file, select the games, and enter the capacity and prices once. */
 export function ImportDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
   const [source, setSource] = useState<Source | null>(null);
   if (source !== null) return <ImportSteps {...source} view={view} onClose={onClose} />;
@@ -45,11 +45,12 @@ interface Source {
   readonly fileName: string;
 }
 
-/** An import that has begun. */
+/** The state of a running import. */
 interface Progress {
   readonly games: readonly Game[];
-  /** How many of `games` have been dealt with, and which of those this import has changed. */
+  /** The number of games processed so far. */
   readonly position: number;
+  /** The processed games, without those that another kiosk imported first. */
   readonly imported: readonly Game[];
 }
 
@@ -58,8 +59,8 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
   const texts = messages.calendar;
   const plan = useMemo(() => planImport(calendar.entries, events, site, siteTime()), [calendar, events, site]);
   const [filter, setFilter] = useState({ text: '', place: ALL });
-  /** The ticks that the manager has set or removed, by UID. */
-  const [ticks, setTicks] = useState<ReadonlyMap<string, boolean>>(new Map());
+  /** The games that the manager has selected (true) or deselected (false) by hand, by UID. */
+  const [selections, setSelections] = useState<ReadonlyMap<string, boolean>>(new Map());
   const [isConfirming, setIsConfirming] = useState(false);
   const [form, setForm] = useState(() => createNewEventForm(events, site));
   const [progress, setProgress] = useState<Progress | null>(null);
@@ -69,12 +70,14 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
   const passesFilter = (game: Game) =>
     matchesFilter(game, { text: filter.text, place: '' }) && (filter.place === ALL || game.entry.place === filter.place);
   // A game that was selected by hand stays in the list under any filter, so that nothing is imported unseen.
-  const listed = upcoming.filter((game) => ticks.get(game.entry.uid) || passesFilter(game)).sort((a, b) => rank(a) - rank(b));
-  const isChosen = (game: Game) => canImport(game) && (ticks.get(game.entry.uid) ?? isSuggested(game, filter));
+  const listed = upcoming
+    .filter((game) => selections.get(game.entry.uid) || passesFilter(game))
+    .sort((a, b) => getSortRank(a) - getSortRank(b));
+  const isChosen = (game: Game) => canImport(game) && (selections.get(game.entry.uid) ?? isSuggested(game, filter));
   const chosen = listed.filter(isChosen);
   const hasNew = chosen.some(({ status }) => status === 'new');
-  const tick = (games: readonly Game[], checked: boolean) =>
-    setTicks(new Map([...ticks, ...games.map(({ entry }) => [entry.uid, checked] as const)]));
+  const select = (games: readonly Game[], checked: boolean) =>
+    setSelections(new Map([...selections, ...games.map(({ entry }) => [entry.uid, checked] as const)]));
 
   const startImport = async () => {
     const result = toEventAction({ ...form, name: texts.title }, null, [], site);
@@ -139,7 +142,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
 
   const placeCounts = countTexts(upcoming.map(({ entry }) => entry.place).filter(Boolean));
   const newGames = listed.filter(({ status }) => status === 'new');
-  const areAllTicked = newGames.every(isChosen);
+  const areAllSelected = newGames.every(isChosen);
   const notes = [
     plan.games.length > upcoming.length && texts.pastLeftOut(plan.games.length - upcoming.length),
     calendar.unreadable.length > 0 && texts.unreadable(calendar.unreadable.join(', ')),
@@ -163,8 +166,8 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
           ]}
           onChange={(place) => setFilter({ ...filter, place })}
         />
-        <Button disabled={newGames.length === 0} onClick={() => tick(newGames, !areAllTicked)}>
-          {areAllTicked && newGames.length > 0 ? texts.tickNone : texts.tickAll(newGames.length)}
+        <Button disabled={newGames.length === 0} onClick={() => select(newGames, !areAllSelected)}>
+          {areAllSelected && newGames.length > 0 ? texts.tickNone : texts.tickAll(newGames.length)}
         </Button>
       </div>
       <ScrollRegion className="scroll stack import-games" aria-label={texts.games}>
@@ -175,7 +178,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
               game={game}
               timeZone={site.timeZone}
               checked={isChosen(game)}
-              onChecked={(checked) => tick([game], checked)}
+              onChecked={(checked) => select([game], checked)}
             />
           ))}
         </ul>
@@ -191,8 +194,8 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
   );
 }
 
-/** Sorts the checklist: changes to existing events first, then new games, then entries that need no action. */
-function rank(game: Game): number {
+/** Returns a game's sort key in the checklist: changes to existing events first, then new games, then entries that need no action. */
+function getSortRank(game: Game): number {
   if (game.status === 'moved' || (game.status === 'cancelled' && game.event !== undefined && !game.event.cancelled)) return 0;
   if (isListedElsewhere(game)) return game.venue === 'away' ? 0 : 1;
   return game.status === 'unchanged' ? 2 : 1;

@@ -14,8 +14,8 @@ import { countTickets, findPrintProgress } from '../features/printStage';
 import { Toast, toast } from '../features/Toast';
 import { useTouchInput } from '../input/touch';
 import type { Flow } from '../kiosks/flows/flow';
-import { type KioskActivity, useKioskActivity } from '../kiosks/news';
-import { findBlockedReason, useMembershipChange } from '../kiosks/useChange';
+import { type KioskActivity, useKioskActivity } from '../kiosks/useKioskActivity';
+import { findBlockedReason, useMembershipChange } from '../kiosks/useMembershipChange';
 import { useFreshness } from '../log/useFreshness';
 import { messages, useLanguage } from '../messages';
 import { OpenSalesDialog } from '../open-sales/OpenSalesDialog';
@@ -82,7 +82,7 @@ function Kiosk({ view }: { view: KioskView }) {
   const [screen, setScreen] = useState<Page>(initialScreen(view.kiosk.id));
   const [setUpOpen, setSetUpOpen] = useState(false);
   const [{ lockMinutes }] = useSettings();
-  const news = useKioskActivity(view);
+  const activity = useKioskActivity(view);
   const reportNotices = [...useGateNotices(view), ...useReportNotices(view.reserve?.reported ?? null)];
   const till = useQuery({ ...routeQuery('till'), enabled: hasAccess(view.session, ['sell']) });
   // The screen never locks automatically on a site without clerks or in the demo, because nobody would know a PIN to unlock it.
@@ -96,7 +96,7 @@ function Kiosk({ view }: { view: KioskView }) {
             key={sessionKey(view)}
             view={view}
             requestedScreen={screen}
-            news={news}
+            activity={activity}
             reports={reportNotices}
             setScreen={setScreen}
             onSetUp={() => setSetUpOpen(true)}
@@ -136,7 +136,7 @@ interface SignedInProps {
   readonly view: KioskView;
   /** The screen to show, if this clerk may use it. */
   readonly requestedScreen: Page;
-  readonly news: readonly KioskActivity[];
+  readonly activity: readonly KioskActivity[];
   readonly reports: readonly Notice[];
   readonly setScreen: (screen: Page) => void;
   readonly onSetUp: () => void;
@@ -146,7 +146,7 @@ interface SignedInProps {
  * The window for a signed-in clerk. The current sale and any membership change are held here, so that they survive a change of
  * screen.
  */
-function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: SignedInProps) {
+function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp }: SignedInProps) {
   const screens = screensFor(view.session);
   const requestedTab = requestedScreen === 'ready' ? 'kiosks' : requestedScreen;
   const screen = screens.includes(requestedTab) ? requestedTab : screens[0];
@@ -267,7 +267,7 @@ function SignedIn({ view, requestedScreen, news, reports, setScreen, onSetUp }: 
                   open={openSales}
                   onPrint={onPrint}
                   change={membershipChange}
-                  news={news}
+                  activity={activity}
                   onFlow={setFlow}
                   consoleLog={consoleLog}
                   onSell={(event, hold) => {

@@ -8,8 +8,8 @@ import { GateScreen } from '../gate/GateScreen';
 import { HoldsScreen } from '../holds/HoldsScreen';
 import type { Flow } from '../kiosks/flows/flow';
 import { KiosksScreen } from '../kiosks/KiosksScreen';
-import type { KioskActivity } from '../kiosks/news';
-import type { ChangeController } from '../kiosks/useChange';
+import type { KioskActivity } from '../kiosks/useKioskActivity';
+import type { ChangeController } from '../kiosks/useMembershipChange';
 import { LogScreen } from '../log/LogScreen';
 import type { Freshness } from '../log/useFreshness';
 import type { OpenSales } from '../open-sales/useOpenSales';
@@ -31,7 +31,7 @@ interface OtherScreenProps {
   readonly queue: PrintQueueView | null;
   readonly open: OpenSales;
   readonly change: ChangeController;
-  readonly news: readonly KioskActivity[];
+  readonly activity: readonly KioskActivity[];
   readonly consoleLog: ConsoleLog;
   readonly onFlow: (flow: Flow) => void;
   readonly onPrint: (sale: string) => void;
@@ -39,7 +39,7 @@ interface OtherScreenProps {
 }
 
 export function OtherScreen(props: OtherScreenProps) {
-  const { screen, onScreen, view, freshness, queue, open, change, news, consoleLog, onPrint, onSell, onFlow } = props;
+  const { screen, onScreen, view, freshness, queue, open, change, activity, consoleLog, onPrint, onSell, onFlow } = props;
   switch (screen) {
     case 'ready':
       return <ReadyScreen view={view} onBack={() => onScreen('kiosks')} onPrinters={() => onScreen('printing')} />;
@@ -62,7 +62,7 @@ export function OtherScreen(props: OtherScreenProps) {
     case 'clerks':
       return <ClerksScreen view={view} />;
     case 'kiosks':
-      return <KiosksScreen view={view} change={change} news={news} onFlow={onFlow} onReady={() => onScreen('ready')} />;
+      return <KiosksScreen view={view} change={change} activity={activity} onFlow={onFlow} onReady={() => onScreen('ready')} />;
     case 'log':
       return <LogScreen view={view} freshness={freshness} onPrint={onPrint} />;
     case 'console':

@@ -11,7 +11,7 @@ import { groupBy } from '../features/groupBy';
 import { notesToShow } from '../features/notes';
 import { isGateConflict, isOffline, lacksReserve, localTicketsLeft } from '../features/offline';
 import { describeRemedy } from '../features/printStage';
-import { type Flow, findFlowFor, findRemedy, offerText } from '../kiosks/flows/flow';
+import { type Flow, findFlowFor, findRemedy, formatFlowButton } from '../kiosks/flows/flow';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
 import type { OpenSales } from '../open-sales/useOpenSales';
@@ -49,7 +49,7 @@ export function listStateNotices(
   onFlow: ((flow: Flow) => void) | null,
 ): readonly Notice[] {
   const offer = (flow: Flow | null) =>
-    flow === null || onFlow === null ? {} : { action: { label: offerText(flow), run: () => onFlow(flow) } };
+    flow === null || onFlow === null ? {} : { action: { label: formatFlowButton(flow), run: () => onFlow(flow) } };
   const remedy = offer(findRemedy(view));
   const reason = view.why === null ? null : messages.notSelling(view.why, view.kiosk.id);
   const isStarting = view.connection === 'starting';
@@ -100,7 +100,7 @@ export function listBackupNotices(view: KioskView, now: number, onFlow: (flow: F
   const { alone, aloneText, none, noneText, old, failed, seeWhy } = messages.backups;
   const flow = { kind: 'backups' } as const;
   const warn = (title: string, text: string): readonly Notice[] => [
-    { id: 'backup', kind: 'note', title, text, action: { label: offerText(flow), run: () => onFlow(flow) } },
+    { id: 'backup', kind: 'note', title, text, action: { label: formatFlowButton(flow), run: () => onFlow(flow) } },
   ];
   if (ageMs !== null && ageMs >= BACKUP_OLD_MS) return warn(old(formatDate(now - ageMs, site.timeZone)), seeWhy);
   if (view.backup.error !== null) return warn(failed, seeWhy);

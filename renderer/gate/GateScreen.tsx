@@ -26,12 +26,12 @@ import { SearchBox, SegmentedControl, toOptions } from '../ui/fields';
 import { capitalize, formatTime, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { GateEvents, useGateEvents } from './GateEvents';
-import { ManualEntry, type Mode, parseNumber, type TicketInput } from './ManualEntry';
-import { findIdPrompt, findTicket, isUndoable, ResponseVerdict, Verdict, verdictTitle, verdictTone } from './Verdict';
+import { ManualEntry, type Mode, parseTicketNumber, type TicketInput } from './ManualEntry';
+import { findIdPrompt, findTicket, formatVerdictTitle, getVerdictTone, isUndoable, ResponseVerdict, Verdict } from './Verdict';
 
 const SOUNDS = { good: 'good', warn: 'refused', bad: 'wrongTicket' } as const;
 const HISTORY_LENGTH = 12;
-/** How long a result is shown. One that asks something of the clerk, such as a refusal or an ID check, stays longer. */
+/** How long a result is shown. A result that needs the clerk's attention, such as a refusal or an ID check, stays longer. */
 const RESULT_MS = { plain: 5_000, other: 10_000 };
 
 interface Scan {
@@ -81,8 +81,8 @@ export function GateScreen({ view }: { view: KioskView }) {
     return () => clearTimeout(timer);
   }, [result]);
 
-  /** Clears the result, and shows either the keypad with this text or, given null, the empty screen. */
-  const startOver = (number: string | null) => {
+  /** Clears the result and the input. If `number` is not null, the keypad opens with it as the text. */
+  const resetInput = (number: string | null) => {
     clearResult();
     setText(number ?? '');
     setManual(number !== null);
@@ -93,30 +93,30 @@ export function GateScreen({ view }: { view: KioskView }) {
     const sequence = scanSequence.current;
     sequence.started += 1;
     const key = sequence.started;
-    startOver(null);
+    resetInput(null);
     const response = await outcome;
     if (response === null) return;
     sequence.shown = Math.max(sequence.shown, key);
-    const tone = verdictTone(response);
+    const tone = getVerdictTone(response);
     if (tone !== 'wait' && key === sequence.shown) playSound(SOUNDS[tone]);
     setScans((old) => [{ key, at: siteTime(), ticket, isEntry, response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY_LENGTH));
   };
-  const scan = (ticket: TicketInput, as = mode) => {
-    if (as === 'verify') action.detach();
+  const scan = (ticket: TicketInput, scanMode = mode) => {
+    if (scanMode === 'verify') action.detach();
     const fields = { ...ticket, ...gateField };
-    const outcome = as === 'verify' ? send({ op: as, ...fields }) : action.run({ op: 'admit', action: as, ...fields });
-    void showOutcome(ticket, as !== 'out', outcome);
+    const outcome = scanMode === 'verify' ? send({ op: scanMode, ...fields }) : action.run({ op: 'admit', action: scanMode, ...fields });
+    void showOutcome(ticket, scanMode !== 'out', outcome);
   };
   const submit = (event: SyntheticEvent) => {
     event.preventDefault();
-    if (parseNumber(text) !== null) startOver(text);
+    if (parseTicketNumber(text) !== null) resetInput(text);
     else if (text.trim() !== '') scan({ code: text.trim() });
   };
   useScan((code) => scan({ code }), {
     numbersOnly: true,
     onReading(isNowReading) {
       setReading(isNowReading);
-      if (isNowReading) startOver(null);
+      if (isNowReading) resetInput(null);
     },
     onIgnored() {
       playSound(SOUNDS.warn);
@@ -152,18 +152,18 @@ export function GateScreen({ view }: { view: KioskView }) {
             clearResult();
           }}
           onKeyDown={(keyEvent) => {
-            if (keyEvent.key === 'Escape') startOver(null);
+            if (keyEvent.key === 'Escape') resetInput(null);
             // A scanner that types as slowly as a person is not detected, so treat its final Tab as Enter.
-            if (keyEvent.key === 'Tab' && text.trim() !== '' && parseNumber(text) === null) submit(keyEvent);
+            if (keyEvent.key === 'Tab' && text.trim() !== '' && parseTicketNumber(text) === null) submit(keyEvent);
           }}
         />
 
         {isManual ? (
-          <Button icon={X} onClick={ignoreDoubleTap(() => startOver(null))}>
+          <Button icon={X} onClick={ignoreDoubleTap(() => resetInput(null))}>
             {messages.common.cancel}
           </Button>
         ) : text.trim() === '' ? (
-          <Button icon={Hash} onClick={ignoreDoubleTap(() => startOver(''))}>
+          <Button icon={Hash} onClick={ignoreDoubleTap(() => resetInput(''))}>
             {messages.gate.byNumber}
           </Button>
         ) : (
@@ -216,7 +216,7 @@ export function GateScreen({ view }: { view: KioskView }) {
             <div className="gate-actions">
               <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={undo} />
               {lastManualSale !== undefined && (
-                <Button icon={Users} onClick={ignoreDoubleTap(() => startOver(lastManualSale))}>
+                <Button icon={Users} onClick={ignoreDoubleTap(() => resetInput(lastManualSale))}>
                   {messages.gate.restOfSale(lastManualSale)}
                 </Button>
               )}
@@ -233,10 +233,10 @@ export function GateScreen({ view }: { view: KioskView }) {
                 const number = findTicket(response)?.number ?? ticket.ticket?.number;
                 const idPrompt = findIdPrompt(response);
                 return (
-                  <li key={key} className={`gate-row flex-row semibold gate-row-${idPrompt === null ? verdictTone(response) : 'warn'}`}>
+                  <li key={key} className={`gate-row flex-row semibold gate-row-${idPrompt === null ? getVerdictTone(response) : 'warn'}`}>
                     {number !== undefined && <span className="gate-number numeric">{messages.result.numbers(String(number))}</span>}
                     <span className="gate-outcome fill">
-                      {messages.gate.marked(verdictTitle(response), !response.ok && ticket.ticket !== undefined)}
+                      {messages.gate.marked(formatVerdictTitle(response), !response.ok && ticket.ticket !== undefined)}
                       {idPrompt !== null && <span className="gate-row-check">{idPrompt}</span>}
                     </span>
                     <span className="gate-time quiet">{formatTime(new Date(at), view.site.timeZone)}</span>
@@ -343,9 +343,9 @@ function DelayedScans() {
       <h3>{messages.gate.delayed}</h3>
       <ul data-testid="delayed-scans">
         {scans.map(({ command: { requestId, number }, response }) => (
-          <li key={requestId} className={`gate-row flex-row semibold gate-row-${response === null ? 'warn' : verdictTone(response)}`}>
+          <li key={requestId} className={`gate-row flex-row semibold gate-row-${response === null ? 'warn' : getVerdictTone(response)}`}>
             <span>
-              {response === null ? messages.actions.checking : verdictTitle(response)} · {messages.result.numbers(String(number))}
+              {response === null ? messages.actions.checking : formatVerdictTitle(response)} · {messages.result.numbers(String(number))}
               {response?.ok && response.op === 'admit' && response.check !== null && ` · ${messages.gate.checkId(response.check)}`}
             </span>
             {response !== null && <Button onClick={ignoreDoubleTap(() => void acknowledge(requestId))}>{messages.common.ok}</Button>}

@@ -9,14 +9,14 @@ import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { EmptyState, ScrollRegion } from '../ui/layout';
-import { refusalTitle } from './Verdict';
+import { findRefusalTitle } from './Verdict';
 
 export type Mode = 'in' | 'out' | 'verify';
-/** A scanned code, or the numbers of a ticket. */
+/** Identifies a ticket, either by its scanned code or by its sale and ticket number. */
 export type TicketInput = Pick<AdmitRequest, 'code' | 'ticket'>;
 
-/** Reads a ticket number such as 12, or a sale number such as 34.1, also with a comma. Returns null for any other text. */
-export function parseNumber(text: string): TicketNumber | null {
+/** Parses a ticket number such as 12, or a sale number such as 34.1 or 34,1. Returns null for any other text. */
+export function parseTicketNumber(text: string): TicketNumber | null {
   const [, first, second] = /^0*([1-9]\d{0,6})(?:[.,]([1-9]\d{0,6}))?$/.exec(text.trim()) ?? [];
   if (first === undefined) return null;
   return second === undefined ? { number: Number(first) } : { sale: `${first}.${second}` };
@@ -38,7 +38,7 @@ interface ManualEntryProps {
  */
 export function ManualEntry({ text, onText, mode, gate, view, onChoose }: ManualEntryProps) {
   const texts = messages.gate.manual;
-  const ticket = parseNumber(text);
+  const ticket = parseTicketNumber(text);
   const { data: tickets } = useQuery({
     ...routeQuery('gateTickets', { ticket: ticket ?? {}, action: mode === 'out' ? mode : 'in', ...(gate === null ? {} : { gate }) }),
     enabled: ticket !== null,
@@ -88,7 +88,7 @@ function TicketRow({ found, mode, view, onChoose }: { readonly found: GateTicket
         {replacement !== undefined && (
           <strong className="gate-ticket-mark">{replacement === 0 ? texts.original : texts.replacement(replacement)}</strong>
         )}
-        {refusal !== null && <strong className="gate-ticket-refused">{refusalTitle(refusal) ?? messages.gate.refused}</strong>}
+        {refusal !== null && <strong className="gate-ticket-refused">{findRefusalTitle(refusal) ?? messages.gate.refused}</strong>}
         {needsId && <strong className="gate-ticket-mark">{texts.needsId}</strong>}
         {refusal === null && replacement === undefined && !needsId && <strong className="gate-ticket-valid">{messages.gate.good}</strong>}
       </div>

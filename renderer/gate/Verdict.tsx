@@ -15,7 +15,7 @@ const ICONS = { good: CircleCheckBig, bad: CircleX, warn: TriangleAlert, wait: S
 interface VerdictProps {
   readonly tone: Tone;
   readonly title: string;
-  /** Set if the ticket is good, but the guest must show an ID. The verdict is then amber, so that nobody takes it for "go". */
+  /** True if the ticket is valid, but the guest must show an ID. The verdict is then amber, so that the check is not overlooked. */
   readonly needsId?: boolean;
   readonly children: ReactNode;
 }
@@ -41,35 +41,35 @@ function isUnconfirmed({ reason, said }: Refusal): boolean {
 }
 
 /** Returns `good` for admitted, `warn` for an unknown outcome, `bad` for refused, and `wait` for an undone scan. */
-export function verdictTone(response: Response): Tone {
+export function getVerdictTone(response: Response): Tone {
   if (response.ok && response.op === 'admit' && response.action === 'undo') return 'wait';
   if (response.ok) return response.op === 'verify' && response.checked === 'signature' ? 'warn' : 'good';
   return isUnconfirmed(response) ? 'warn' : 'bad';
 }
 
-export function verdictTitle(response: Response): string {
+export function formatVerdictTitle(response: Response): string {
   if (response.ok) {
     if (response.op === 'admit') return messages.gate.marked(messages.gate.done[response.action], response.manual);
     return response.op === 'verify' && response.checked === 'signature' ? messages.gate.signatureOnly : messages.gate.good;
   }
-  return isUnconfirmed(response) ? messages.gate.unknown : (refusalTitle(response.reason) ?? messages.gate.refused);
+  return isUnconfirmed(response) ? messages.gate.unknown : (findRefusalTitle(response.reason) ?? messages.gate.refused);
 }
 
-/** Returns the ticket that a response is about, unless it could not be read. */
+/** Returns the ticket that a response refers to, or undefined if its code could not be read. */
 export function findTicket(response: Response): Refusal['ticket'] {
   if (!response.ok) return response.ticket;
   if (response.op !== 'admit' && response.op !== 'verify') return undefined;
   return { sale: response.sale, event: response.event, number: response.number };
 }
 
-/** Returns the prompt to check the ID of a guest who comes in, or null if none is due. */
+/** Returns the prompt to check an entering guest's ID, or null if no check is needed. */
 export function findIdPrompt(response: Response): string | null {
   const isEntry = response.ok && (response.op === 'verify' || (response.op === 'admit' && response.action === 'in'));
   return isEntry && response.check !== null ? messages.gate.checkId(response.check) : null;
 }
 
-/** Returns the title of a verdict on the ticket, or null if the reason is an error that says nothing about the ticket. */
-export function refusalTitle(reason: Refusal['reason']): string | null {
+/** Returns the title for a refused ticket, or null if `reason` is a technical error that says nothing about the ticket. */
+export function findRefusalTitle(reason: Refusal['reason']): string | null {
   const titles: Partial<Record<Refusal['reason'], string>> = messages.gate.refusals;
   return titles[reason === 'unknown_sale' ? 'bad_code' : reason] ?? null;
 }
@@ -92,13 +92,13 @@ interface ResponseVerdictProps {
 
 /** Shows the outcome of a scan, what to do, which ticket it was, and the details, in this order. */
 export function ResponseVerdict({ response, view, hasEvents, isEntry, category }: ResponseVerdictProps) {
-  const title = verdictTitle(response);
+  const title = formatVerdictTitle(response);
   const idPrompt = findIdPrompt(response);
   const ticket = findTicket(response);
-  const isTurnedAway = isEntry && !response.ok && refusalTitle(response.reason) !== null;
+  const isDenied = isEntry && !response.ok && findRefusalTitle(response.reason) !== null;
   return (
-    <Verdict tone={verdictTone(response)} title={idPrompt ?? title} needsId={idPrompt !== null}>
-      {isTurnedAway && <p className="verdict-order">{messages.gate.doNotAdmit}</p>}
+    <Verdict tone={getVerdictTone(response)} title={idPrompt ?? title} needsId={idPrompt !== null}>
+      {isDenied && <p className="verdict-order">{messages.gate.doNotAdmit}</p>}
       {ticket !== undefined && (
         <p className="verdict-ticket">
           {messages.result.numbers(String(ticket.number))}
@@ -143,7 +143,7 @@ function RefusalDetails({ response, view, hasEvents }: { readonly response: Refu
     // A verdict on a ticket is not an error, so it has no error code.
     return (
       <p>
-        <ErrorText error={refusalTitle(response.reason) === null ? error : { ...error, code: null }} />
+        <ErrorText error={findRefusalTitle(response.reason) === null ? error : { ...error, code: null }} />
       </p>
     );
   }

@@ -137,7 +137,7 @@ interface HoldRowProps extends Row {
   readonly onSell: (() => void) | undefined;
 }
 
-/** The buttons ignore the second tap of a double tap, because another button may have moved under the finger by then. */
+/** One hold. Its buttons ignore the second tap of a double tap, because another button may have moved under the finger by then. */
 function HoldRow({ hold, isReleased, timeZone, now, error, onRelease, onUndo, onSell }: HoldRowProps) {
   const texts = messages.holds;
   const until = parseTime(hold.until);
@@ -184,7 +184,7 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
   const events = sortByDate(view.events, siteTime()).filter((other) => canBeSold(other) || other.id === eventId);
   if (eventId === '' && events[0] !== undefined) setEventId(events[0].id);
   // The end of the hold follows the event's times until the clerk edits it.
-  const defaultUntil = toDateTimeInput(defaultHoldEnd(events.find(({ id }) => id === eventId) ?? {}, siteTime()), timeZone);
+  const defaultUntil = toDateTimeInput(getDefaultHoldEnd(events.find(({ id }) => id === eventId) ?? {}, siteTime()), timeZone);
   const [until = defaultUntil, setUntil] = useState<string>();
   const { run, busy, error, dialog } = useAction(onClose);
   const count = /^\d+$/.test(quantity) ? Number(quantity) : 0;
@@ -226,7 +226,7 @@ const MS_PER_HOUR = 60 * 60 * 1_000;
  * Returns the default end of a hold in ISO 8601: half an hour before the event starts, but at least an hour from `now` (ms since 1970), and
  * not after sales end. If the event's time is to be announced, the hold lasts until sales end.
  */
-export function defaultHoldEnd(event: EventTimes, now: number): string {
+export function getDefaultHoldEnd(event: EventTimes, now: number): string {
   const beforeStart = event.starts === undefined ? 0 : parseTime(event.starts) - MS_PER_HOUR / 2;
   const salesEnd = salesEndTime(event) ?? 0;
   const end = Math.max(event.allDay ? salesEnd : beforeStart, now + MS_PER_HOUR);

@@ -7,7 +7,7 @@ import { isMember, isOnline } from '../features/members';
 import { startKiosk } from '../features/startKiosk';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import type { ChangeRequest } from './useChange';
+import type { ChangeRequest } from './useMembershipChange';
 
 const MS_PER_SECOND = 1_000;
 
@@ -28,7 +28,7 @@ export function KioskCard(props: KioskCardProps) {
   const isNonMember = !isMember(kiosk);
   return (
     <li className={`card kiosk-card ${isNonMember ? 'card-quiet' : ''}`} data-testid={`kiosk-${kiosk.id}`} data-standing={kiosk.standing}>
-      <strong className="kiosk-card-id" aria-hidden="true" data-lit={!isNonMember && isOnline(kiosk)}>
+      <strong className="kiosk-card-id" aria-hidden="true" data-online={!isNonMember && isOnline(kiosk)}>
         {kiosk.id}
       </strong>
       <div className="kiosk-card-head flex-row">
@@ -141,12 +141,12 @@ function PrinterStatus({ kiosk: { report, linked } }: { kiosk: KioskSummary }) {
   return (
     <li className={isHealthy ? '' : 'kiosk-card-warning'} data-testid="kiosk-printer" data-state={printer?.state}>
       <Printer aria-hidden="true" />
-      <span>{printer !== null ? printerText(printer) : report ? messages.kiosks.needsNoPrinter : messages.kiosks.noPrinter}</span>
+      <span>{printer !== null ? describePrinter(printer) : report ? messages.kiosks.needsNoPrinter : messages.kiosks.noPrinter}</span>
     </li>
   );
 }
 
-/** Returns a printer's label and state. A printer without a label stands for the PDF folder, which has no state. */
-function printerText({ label, state }: ChosenPrinter): string {
+/** Returns a printer's label and state. A printer without a label represents the PDF folder, which has no state. */
+function describePrinter({ label, state }: ChosenPrinter): string {
   return label === null ? messages.print.folder : `${label}: ${messages.print.printerStates[state]}`;
 }

@@ -10,22 +10,22 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 import { formatTime, formatTimestamp } from '../ui/format';
-import { ChangeStatus, OtherChanges } from './ChangeLine';
-import { canWriteOff, describeFailureCost, type Flow, findSuccessor, lacksMajority } from './flows/flow';
+import { ChangeStatus, OtherChanges } from './ChangeStatus';
+import { canWriteOff, describeFailureRisk, type Flow, findSuccessor, lacksMajority } from './flows/flow';
 import { KioskCard } from './KioskCard';
-import { MeshDiagram } from './MeshPicture';
-import type { KioskActivity } from './news';
-import { type ChangeController, findBlockedReason, useIsRetired } from './useChange';
+import { MeshDiagram } from './MeshDiagram';
+import type { KioskActivity } from './useKioskActivity';
+import { type ChangeController, findBlockedReason, useIsRetired } from './useMembershipChange';
 
 interface KiosksScreenProps {
   readonly view: KioskView;
   readonly change: ChangeController;
-  readonly news: readonly KioskActivity[];
+  readonly activity: readonly KioskActivity[];
   readonly onFlow: (flow: Flow) => void;
   readonly onReady: () => void;
 }
 
-export function KiosksScreen({ view, change, news, onFlow: openFlow, onReady }: KiosksScreenProps) {
+export function KiosksScreen({ view, change, activity, onFlow: openFlow, onReady }: KiosksScreenProps) {
   const onFlow = (flow: Flow) => {
     change.dismiss();
     openFlow(flow);
@@ -47,7 +47,7 @@ export function KiosksScreen({ view, change, news, onFlow: openFlow, onReady }: 
       <div className="kiosks-site" data-demo={view.session.demo}>
         <div className="card kiosks-live">
           <MeshDiagram kiosks={view.kiosks} />
-          <NewsList news={news} timeZone={view.site.timeZone} />
+          <ActivityList activity={activity} timeZone={view.site.timeZone} />
         </div>
         <div className="kiosk-cards">
           {/* In the demo, the site's buttons go below the kiosk cards, because the cards matter most there. */}
@@ -78,12 +78,12 @@ export function KiosksScreen({ view, change, news, onFlow: openFlow, onReady }: 
   );
 }
 
-function NewsList({ news, timeZone }: { news: readonly KioskActivity[]; timeZone: string }) {
+function ActivityList({ activity, timeZone }: { activity: readonly KioskActivity[]; timeZone: string }) {
   return (
-    <section className="news" aria-label={messages.kiosks.latest} aria-live="polite">
+    <section className="activity" aria-label={messages.kiosks.latest} aria-live="polite">
       <h3 className="label">{messages.kiosks.latest}</h3>
       <ol>
-        {news.map(({ kind, kiosk, at }) => (
+        {activity.map(({ kind, kiosk, at }) => (
           <li key={`${at} ${kind} ${kiosk}`} data-kind={kind}>
             {messages.kiosks.news[kind](kiosk)} <span className="quiet">{formatTime(new Date(at), timeZone)}</span>
           </li>
@@ -97,10 +97,10 @@ function NewsList({ news, timeZone }: { news: readonly KioskActivity[]; timeZone
 function SiteActions({ view, onFlow, onReady }: Pick<KiosksScreenProps, 'view' | 'onFlow' | 'onReady'>) {
   const machine = useRoute('machine').data;
   const { flows } = messages;
-  const failureCost = describeFailureCost(view.memberCount);
+  const failureRisk = describeFailureRisk(view.memberCount);
   return (
     <section className="card site-actions cluster" aria-label={flows.site}>
-      {failureCost !== null && <p className="dialog-warning">{failureCost}</p>}
+      {failureRisk !== null && <p className="dialog-warning">{failureRisk}</p>}
       {lacksMajority(view) ? (
         <Button onClick={() => onFlow({ kind: 'recover' })}>{flows.recover.offer}</Button>
       ) : (

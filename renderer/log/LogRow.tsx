@@ -20,21 +20,21 @@ const GENERATED_ID = /^(w|k|qk-|auto:k)\d+-|^offline:\d+:|^[\da-f-]{36}$/;
 interface LogRowProps {
   readonly slot: number;
   readonly entry: LogEntryView | null;
-  readonly terms: SiteContext;
+  readonly site: SiteContext;
   readonly onPrint: (sale: string) => void;
   readonly onDetails: (entries: readonly LogEntryView[]) => void;
 }
 
 /** The row for one log slot. For a batch, it shows the first command and a button that lists all of them. */
-export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) {
+export function LogRow({ slot, entry, site, onPrint, onDetails }: LogRowProps) {
   const [first, ...rest] = entry?.commands ?? [];
   return (
     <>
       <span className="log-slot numeric" title={entry === null ? undefined : messages.log.ballot(entry.ballot)}>
         {slot}
       </span>
-      {entry === null ? <EntryLabel quiet>{messages.log.loading}</EntryLabel> : <EntryText entry={entry} terms={terms} />}
-      {first !== undefined && <Origin command={first} terms={terms} />}
+      {entry === null ? <EntryLabel quiet>{messages.log.loading}</EntryLabel> : <EntryText entry={entry} site={site} />}
+      {first !== undefined && <Origin command={first} site={site} />}
       <span className="log-actions flex-row">
         {entry !== null && rest.length > 0 ? (
           <Button
@@ -53,14 +53,14 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
   );
 }
 
-function Origin({ command: { requestId, at, kiosk, clerk }, terms }: { command: LoggedCommand; terms: SiteContext }) {
+function Origin({ command: { requestId, at, kiosk, clerk }, site }: { command: LoggedCommand; site: SiteContext }) {
   return (
     <span className="log-origin quiet" title={requestId}>
-      <span className="log-time numeric">{formatTimestamp(at, terms.timeZone)}</span>
+      <span className="log-time numeric">{formatTimestamp(at, site.timeZone)}</span>
       <span className="log-who truncate">
         {messages.common.kiosk(kiosk)}
         <span>
-          {clerk !== AUTO_CLERK && ` · ${findName(terms.clerks, clerk)}`}
+          {clerk !== AUTO_CLERK && ` · ${findName(site.clerks, clerk)}`}
           {!GENERATED_ID.test(requestId) && ` · ${requestId}`}
         </span>
       </span>
@@ -68,15 +68,15 @@ function Origin({ command: { requestId, at, kiosk, clerk }, terms }: { command: 
   );
 }
 
-interface PrintsRowProps extends Pick<LogRowProps, 'terms' | 'onDetails'> {
+interface PrintRunRowProps extends Pick<LogRowProps, 'site' | 'onDetails'> {
   readonly from: number;
   readonly to: number;
   /** The entries in these slots that have been loaded, oldest first. */
   readonly entries: readonly LogEntryView[];
 }
 
-/** The row that sums up the first print of a sale. Its button lists the slots. */
-export function PrintsRow({ from, to, entries, terms, onDetails }: PrintsRowProps) {
+/** The row that summarizes the consecutive slots in which a sale was first printed. Its button lists them. */
+export function PrintRunRow({ from, to, entries, site, onDetails }: PrintRunRowProps) {
   const slots = <span className="log-slot numeric">{`${from}–${to}`}</span>;
   if (entries.length <= to - from)
     return (
@@ -87,7 +87,7 @@ export function PrintsRow({ from, to, entries, terms, onDetails }: PrintsRowProp
     );
   const commands = entries.flatMap((entry) => entry.commands);
   const slotCount = messages.log.slotCount(entries.length);
-  const { text, outcome } = describePrintRun(commands, terms);
+  const { text, outcome } = describePrintRun(commands, site);
   return (
     <>
       {slots}
@@ -98,7 +98,7 @@ export function PrintsRow({ from, to, entries, terms, onDetails }: PrintsRowProp
         <span className="log-arrow"> → </span>
         {outcome}
       </span>
-      <Origin command={commands.at(-1)!} terms={terms} />
+      <Origin command={commands.at(-1)!} site={site} />
       <span className="log-actions flex-row">
         <Button className="log-button" icon={List} aria-label={`${slotCount}: ${from}–${to}`} onClick={() => onDetails(entries)}>
           {slotCount}
@@ -118,7 +118,7 @@ function PrintButton({ command: { op, result }, onPrint }: { command: LoggedComm
   );
 }
 
-function EntryText({ entry, terms }: { entry: LogEntryView; terms: SiteContext }): ReactNode {
+function EntryText({ entry, site }: { entry: LogEntryView; site: SiteContext }): ReactNode {
   const texts = messages.log;
   const members = (entry.members ?? []).join(' ');
   const [first] = entry.commands;
@@ -126,7 +126,7 @@ function EntryText({ entry, terms }: { entry: LogEntryView; terms: SiteContext }
     case 'no-op':
       return <EntryLabel quiet>{texts.noOp}</EntryLabel>;
     case 'founding':
-      return <EntryLabel>{texts.founding(members, (entry.events ?? []).map(({ id }) => eventName(id, terms)).join(', '))}</EntryLabel>;
+      return <EntryLabel>{texts.founding(members, (entry.events ?? []).map(({ id }) => eventName(id, site)).join(', '))}</EntryLabel>;
     case 'configuration':
       return (
         <EntryLabel>
@@ -138,7 +138,7 @@ function EntryText({ entry, terms }: { entry: LogEntryView; terms: SiteContext }
     case 'version':
       return <EntryLabel quiet>{texts.version(entry.version ?? 0)}</EntryLabel>;
     case 'batch':
-      return first === undefined ? <EntryLabel quiet>{texts.time}</EntryLabel> : <CommandText command={first} terms={terms} />;
+      return first === undefined ? <EntryLabel quiet>{texts.time}</EntryLabel> : <CommandText command={first} site={site} />;
   }
 }
 
@@ -151,16 +151,16 @@ function EntryLabel({ quiet = false, bad = false, children }: { quiet?: boolean;
 }
 
 /** Displays a logged command and its result, as the console's `show` command does. */
-function CommandText({ command, terms }: { command: LoggedCommand; terms: SiteContext }) {
+function CommandText({ command, site }: { command: LoggedCommand; site: SiteContext }) {
   const { op, result } = command;
   // Show a refused offline admission as a conflict, because the gate had already let the guest in.
   const describeRefusal =
     op === 'admit' && command.change === 'in' && command.offline !== undefined ? messages.log.conflict : messages.log.refused;
   const isWaiting = !result.ok && result.reason === 'lent';
   const isGood = result.ok && !('notes' in result && result.notes.some(isAlarm));
-  const text = describeCommand(command, terms);
+  const text = describeCommand(command, site);
   const outcome = result.ok
-    ? describeResult(command, result, terms)
+    ? describeResult(command, result, site)
     : isWaiting
       ? messages.log.reasons.lent
       : describeRefusal(messages.log.reasons[result.reason]);
@@ -178,13 +178,13 @@ function CommandText({ command, terms }: { command: LoggedCommand; terms: SiteCo
   );
 }
 
-interface LogDetailsProps extends Pick<LogRowProps, 'terms' | 'onPrint'> {
-  /** One entry, or those of consecutive slots, oldest first. */
+interface LogDetailsProps extends Pick<LogRowProps, 'site' | 'onPrint'> {
+  /** The entries of one or more consecutive slots, oldest first. */
   readonly entries: readonly LogEntryView[];
   readonly onClose: () => void;
 }
 
-export function LogDetails({ entries, terms, onPrint, onClose }: LogDetailsProps) {
+export function LogDetails({ entries, site, onPrint, onClose }: LogDetailsProps) {
   const { slot: from } = entries[0]!;
   const isRun = entries.length > 1;
   const title = isRun ? messages.log.runTitle(from, entries.at(-1)!.slot) : messages.log.detailsTitle(from);
@@ -199,9 +199,9 @@ export function LogDetails({ entries, terms, onPrint, onClose }: LogDetailsProps
             <li key={index} className="details-row flex-row">
               {isRun && <span className="quiet numeric">{slot}</span>}
               <span className="log-text flex-column fill">
-                <CommandText command={command} terms={terms} />
+                <CommandText command={command} site={site} />
                 <span className="quiet request">
-                  {messages.common.kiosk(command.kiosk)} · {formatTimestamp(command.at, terms.timeZone)} · {command.requestId} ·{' '}
+                  {messages.common.kiosk(command.kiosk)} · {formatTimestamp(command.at, site.timeZone)} · {command.requestId} ·{' '}
                   {command.clerk}
                 </span>
               </span>

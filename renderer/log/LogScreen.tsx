@@ -17,11 +17,11 @@ import { ErrorText, toDisplayError } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { ScrollRegion, StatusLine } from '../ui/layout';
-import { findAnchor, foldedRows, listedRows, listNeededSlots, logWindow, NO_OPS, type RowSlots } from './folds';
-import { LogDetails, LogRow, PrintsRow } from './LogRow';
+import { LogDetails, LogRow, PrintRunRow } from './LogRow';
+import { createFilteredRows, createFoldedRows, findAnchor, findLogWindow, listNeededSlots, NO_OPS, type RowSlots } from './rows';
 import type { Freshness } from './useFreshness';
-import { type LogShape, useLog } from './useLog';
-import { kindFilter, LOG_KINDS, useLogFilter } from './useLogFilter';
+import { LOG_KINDS, toKindFilter, useLogFilter } from './useLogFilter';
+import { type LogLayout, useLogPages } from './useLogPages';
 
 const OVERSCAN_ROWS = 4;
 const PREFETCH_MATCH_COUNT = 100;
@@ -44,19 +44,19 @@ interface LogScreenProps {
 /** The Log screen: the state of the site, followed by the committed log, newest first. Only the visible rows are rendered. */
 export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const list = useRef<HTMLElement>(null);
-  const [choice, setChoice] = useState<string | null>(null);
+  const [filter, setFilter] = useState<string | null>(null);
   const [anchor, setAnchor] = useState<Slot | null>(null);
   const [targetSlot, setTargetSlot] = useState<Slot | null>(null);
   const [missingSlot, setMissingSlot] = useState<Slot | null>(null);
   const [matchLimit, setMatchLimit] = useState(PREFETCH_MATCH_COUNT);
   const [details, setDetails] = useState<readonly LogEntryView[] | null>(null);
-  const [logShape, setLogShape] = useState<LogShape>({ firstSlot: 1, folds: [] });
-  const section = logWindow(logShape.firstSlot, view.applied, anchor);
-  const filter = useLogFilter(choice, view.applied, logShape.firstSlot, matchLimit, targetSlot ?? view.applied);
-  const matches = choice === null ? null : (filter.scan?.matches ?? []);
-  const layout = matches === null ? foldedRows(section, logShape.folds) : listedRows(matches);
-  const { count } = layout;
-  const terms = { ...view.site, events: view.events, clerks: view.session.clerks };
+  const [logLayout, setLogLayout] = useState<LogLayout>({ firstSlot: 1, folds: [] });
+  const section = findLogWindow(logLayout.firstSlot, view.applied, anchor);
+  const search = useLogFilter(filter, view.applied, logLayout.firstSlot, matchLimit, targetSlot ?? view.applied);
+  const matches = filter === null ? null : (search.scan?.matches ?? []);
+  const rows = matches === null ? createFoldedRows(section, logLayout.folds) : createFilteredRows(matches);
+  const { count } = rows;
+  const site = { ...view.site, events: view.events, clerks: view.session.clerks };
 
   const rowPx = useSyncExternalStore(watchCompactWindow, () => (compactWindow.matches ? 40 : 68));
   const virtualizer = useVirtualizer({
@@ -76,13 +76,13 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const [lastScroll, setLastScroll] = useState({ to: 0, by: 0 });
   if (scrollTop !== lastScroll.to) setLastScroll({ to: scrollTop, by: Math.abs(scrollTop - lastScroll.to) });
   const isScrollingFast = virtualizer.isScrolling && lastScroll.by > items.length * rowPx;
-  const neededSlots = isScrollingFast ? [] : items.flatMap(({ index }) => listNeededSlots(layout.slotsAt(index)));
-  const pages = useLog(neededSlots, logShape, setLogShape);
+  const neededSlots = isScrollingFast ? [] : items.flatMap(({ index }) => listNeededSlots(rows.slotsAt(index)));
+  const pages = useLogPages(neededSlots, logLayout, setLogLayout);
   const lastRow = items.at(-1)?.index ?? 0;
   const isAtNewest = missingSlot === null && anchor === null && scrollTop === 0;
   const isAtOldest =
     missingSlot === null &&
-    section.oldest === logShape.firstSlot &&
+    section.oldest === logLayout.firstSlot &&
     scrollTop + (virtualizer.scrollRect?.height ?? 0) >= virtualizer.getTotalSize();
 
   useEffect(() => {
@@ -92,28 +92,28 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   // Keep the rows that the clerk is reading in place when entries are added or runs are collapsed. The scroll offset is read during
   // rendering, before the browser can clamp it to a shorter list.
   const offset = list.current?.scrollTop ?? 0;
-  const lastRender = useRef({ choice, layout });
+  const lastRender = useRef({ filter, rows });
   useLayoutEffect(() => {
     const previous = lastRender.current;
-    lastRender.current = { choice, layout };
-    if (list.current === null || previous.choice !== choice || offset < rowPx / 2) return;
+    lastRender.current = { filter, rows };
+    if (list.current === null || previous.filter !== filter || offset < rowPx / 2) return;
     const row = Math.floor(offset / rowPx);
-    const rowShift = layout.rowAt(previous.layout.slotsAt(row).to) - row;
+    const rowShift = rows.rowAt(previous.rows.slotsAt(row).to) - row;
     if (rowShift !== 0) list.current.scrollTop = offset + rowShift * rowPx;
   });
 
   // Scroll to the target slot once its row exists. Before that, the list may have to show another section of the log, or the filter
   // may have to load more entries.
   useEffect(() => {
-    if (targetSlot === null || filter.searching) return;
-    virtualizer.scrollToIndex(layout.rowAt(targetSlot), { align: 'start' });
+    if (targetSlot === null || search.searching) return;
+    virtualizer.scrollToIndex(rows.rowAt(targetSlot), { align: 'start' });
     setTargetSlot(null);
-  }, [targetSlot, filter.searching, layout, virtualizer]);
+  }, [targetSlot, search.searching, rows, virtualizer]);
 
   const jump = (slot: Slot) => {
-    const nearestSlot = Math.max(logShape.firstSlot, Math.min(slot, view.applied));
+    const nearestSlot = Math.max(logLayout.firstSlot, Math.min(slot, view.applied));
     setMissingSlot(nearestSlot === slot ? null : slot);
-    setAnchor(findAnchor(nearestSlot, logShape.firstSlot, view.applied, anchor));
+    setAnchor(findAnchor(nearestSlot, logLayout.firstSlot, view.applied, anchor));
     setTargetSlot(nearestSlot);
   };
   const jumpToNewest = () => {
@@ -123,38 +123,38 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   };
   const renderRow = (slots: RowSlots) => {
     const { from, to, group } = slots;
-    if (group === undefined) return <LogRow slot={to} entry={pages.entryAt(to)} terms={terms} onPrint={onPrint} onDetails={setDetails} />;
+    if (group === undefined) return <LogRow slot={to} entry={pages.entryAt(to)} site={site} onPrint={onPrint} onDetails={setDetails} />;
     if (group === NO_OPS) return <span className="log-fold flex-row quiet">{messages.log.noOps(from, to)}</span>;
     const entries = listNeededSlots(slots).flatMap((slot) => pages.entryAt(slot) ?? []);
-    return <PrintsRow from={from} to={to} entries={entries} terms={terms} onDetails={setDetails} />;
+    return <PrintRunRow from={from} to={to} entries={entries} site={site} onDetails={setDetails} />;
   };
-  const failure = pages.error ?? filter.error;
+  const failure = pages.error ?? search.error;
   const error = failure && toDisplayError(failure);
 
   return (
     <div className="log pane stack-wide">
-      <LogState view={view} freshness={freshness} event={choice} />
-      <LogTools
+      <SiteStatus view={view} freshness={freshness} event={filter} />
+      <LogToolbar
         events={view.events}
-        choice={choice}
-        onChoice={(next) => {
-          setChoice(next);
+        filter={filter}
+        onFilter={(next) => {
+          setFilter(next);
           setMatchLimit(PREFETCH_MATCH_COUNT);
           jumpToNewest();
         }}
         onNewest={isAtNewest ? null : jumpToNewest}
-        onOldest={isAtOldest ? null : () => jump(logShape.firstSlot)}
+        onOldest={isAtOldest ? null : () => jump(logLayout.firstSlot)}
         onJump={jump}
       />
       {missingSlot !== null && (
         <StatusLine data-testid="slot-missed">
-          <span>{messages.log.noSlot(missingSlot, logShape.firstSlot, view.applied)}</span>
+          <span>{messages.log.noSlot(missingSlot, logLayout.firstSlot, view.applied)}</span>
         </StatusLine>
       )}
       {error !== null && (
         <StatusLine tone="bad" icon={CircleAlert}>
           <ErrorText error={{ ...error, format: () => `${messages.log.failed}: ${error.format()}` }} />
-          <Button onClick={pages.error === null ? filter.retry : pages.retry}>{messages.log.retry}</Button>
+          <Button onClick={pages.error === null ? search.retry : pages.retry}>{messages.log.retry}</Button>
         </StatusLine>
       )}
       <div className="log-table flex-column" style={{ '--digits': String(view.applied).length } as CSSProperties}>
@@ -170,25 +170,25 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
           <ol className="log-rows" style={{ height: virtualizer.getTotalSize() }}>
             {items.map(({ index, start }) => (
               <li
-                key={layout.slotsAt(index).to}
+                key={rows.slotsAt(index).to}
                 className="log-row"
                 aria-posinset={index + 1}
                 aria-setsize={count}
                 style={{ height: rowPx, transform: `translateY(${start}px)` }}
               >
-                {renderRow(layout.slotsAt(index))}
+                {renderRow(rows.slotsAt(index))}
               </li>
             ))}
           </ol>
         </ScrollRegion>
-        {choice !== null && filter.searching && (
+        {filter !== null && search.searching && (
           <p className="log-foot" role="status">
-            {messages.log.searching(filter.scan?.low ?? view.applied)}
+            {messages.log.searching(search.scan?.low ?? view.applied)}
           </p>
         )}
-        {count === 0 && !filter.searching && <p className="log-foot">{choice === null ? messages.log.empty : messages.log.emptyFilter}</p>}
+        {count === 0 && !search.searching && <p className="log-foot">{filter === null ? messages.log.empty : messages.log.emptyFilter}</p>}
       </div>
-      {details !== null && <LogDetails entries={details} terms={terms} onPrint={onPrint} onClose={() => setDetails(null)} />}
+      {details !== null && <LogDetails entries={details} site={site} onPrint={onPrint} onClose={() => setDetails(null)} />}
     </div>
   );
 }
@@ -197,7 +197,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
  * Shows the last applied slot, the members, the leader, and the remaining tickets of `event` or else of the next event on sale. A tap on
  * the tickets lists those of all events.
  */
-function LogState({ view, freshness, event }: { view: KioskView; freshness: Freshness | null; event: string | null }) {
+function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Freshness | null; event: string | null }) {
   const [isStockOpen, setStockOpen] = useState(false);
   const members = view.kiosks.filter(isMember).map(({ id }) => id);
   const onSaleEvents = eventsOnSale(view.events, siteTime());
@@ -251,18 +251,18 @@ function LogState({ view, freshness, event }: { view: KioskView; freshness: Fres
   );
 }
 
-interface LogToolsProps {
+interface LogToolbarProps {
   readonly events: readonly EventState[];
-  /** An event's id, a `kindFilter`, or null for all entries. */
-  readonly choice: string | null;
-  readonly onChoice: (choice: string | null) => void;
+  /** An event's id, a result of `toKindFilter`, or null for all entries. */
+  readonly filter: string | null;
+  readonly onFilter: (filter: string | null) => void;
   /** Jumps to the newest entry. Null if that entry is already visible. */
   readonly onNewest: (() => void) | null;
   readonly onOldest: (() => void) | null;
   readonly onJump: (slot: number) => void;
 }
 
-function LogTools({ events, choice, onChoice, onNewest, onOldest, onJump }: LogToolsProps) {
+function LogToolbar({ events, filter, onFilter, onNewest, onOldest, onJump }: LogToolbarProps) {
   const [slotText, setSlotText] = useState('');
   const slot = Number(slotText);
   const isValid = slotText !== '' && Number.isSafeInteger(slot) && slot >= 1;
@@ -274,10 +274,10 @@ function LogTools({ events, choice, onChoice, onNewest, onOldest, onJump }: LogT
     <form className="log-tools cluster" onSubmit={jump}>
       <Picker
         label={messages.log.filter}
-        value={choice ?? ALL}
+        value={filter ?? ALL}
         all={messages.log.allEntries}
-        onChange={(id) => onChoice(id === ALL ? null : id)}
-        options={[...LOG_KINDS.map((kind) => ({ value: kindFilter(kind), label: messages.log.kinds[kind] })), ...eventOptions(events)]}
+        onChange={(id) => onFilter(id === ALL ? null : id)}
+        options={[...LOG_KINDS.map((kind) => ({ value: toKindFilter(kind), label: messages.log.kinds[kind] })), ...eventOptions(events)]}
       />
       <Button icon={ArrowUpToLine} disabled={onNewest === null} onClick={() => onNewest?.()}>
         {messages.log.newest}

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import {
   advanceScan,
-  kindFilter,
+  findNextRange,
   LOG_KINDS,
   type LogScan,
   matchesFilter,
   mentionsEvent,
-  nextRange,
-  type Range,
+  type SlotRange,
   startScan,
+  toKindFilter,
 } from './useLogFilter';
 
 /** Returns a fake log entry. Slot 1 founds the site with two events. After that, odd slots buy `match` and even slots buy `final`. */
@@ -31,17 +31,17 @@ function refund(event: string): LoggedCommand {
   return { requestId: 'c', kiosk: 1, clerk: 'operator', at: 0, op: 'void', sale: '3.1', result };
 }
 
-function entries({ from, to }: Range): LogEntryView[] {
+function entries({ from, to }: SlotRange): LogEntryView[] {
   return Array.from({ length: to - from + 1 }, (_, index) => entry(from + index));
 }
 
 /** Reads pages of the fake log until the search is complete. Returns the final scan and the number of pages that were read. */
 function readAll(scan: LogScan, applied: number, firstSlot: number, pageSize: number, minMatches: number, untilSlot: number) {
   let pageCount = 0;
-  for (let range = nextRange(scan, applied, firstSlot, pageSize, minMatches, untilSlot); range !== null; pageCount += 1) {
+  for (let range = findNextRange(scan, applied, firstSlot, pageSize, minMatches, untilSlot); range !== null; pageCount += 1) {
     expect(range.to - range.from + 1).toBeLessThanOrEqual(pageSize);
     scan = advanceScan(scan, range, entries(range));
-    range = nextRange(scan, applied, firstSlot, pageSize, minMatches, untilSlot);
+    range = findNextRange(scan, applied, firstSlot, pageSize, minMatches, untilSlot);
   }
   return [scan, pageCount] as const;
 }
@@ -73,14 +73,14 @@ describe('the log filtered by event', () => {
 
   it('ignores a repeated page', () => {
     const scan = startScan('match', 20);
-    const range = nextRange(scan, 20, 1, 10, 3, 20)!;
+    const range = findNextRange(scan, 20, 1, 10, 3, 20)!;
     const updatedScan = advanceScan(scan, range, entries(range));
     expect(advanceScan(updatedScan, range, entries(range))).toEqual(updatedScan);
   });
 
   it('reads nothing in an empty log', () => {
     const scan = startScan('match', 0);
-    expect(nextRange(scan, 0, 1, 10, 3, 0)).toBeNull();
+    expect(findNextRange(scan, 0, 1, 10, 3, 0)).toBeNull();
     expect(readAll(scan, 1, 1, 10, 3, 1)[0].matches).toEqual([1]);
   });
 
@@ -98,7 +98,7 @@ describe('the log filtered by event', () => {
 });
 
 describe('the log filtered by kind', () => {
-  const listKinds = (logged: LogEntryView) => LOG_KINDS.filter((kind) => matchesFilter(logged, kindFilter(kind)));
+  const listKinds = (logged: LogEntryView) => LOG_KINDS.filter((kind) => matchesFilter(logged, toKindFilter(kind)));
 
   it('tells kinds and results apart, in any command of a batch', () => {
     expect(listKinds(entry(1))).toEqual(['kiosks']);
@@ -108,6 +108,6 @@ describe('the log filtered by kind', () => {
   });
 
   it('searches the whole log for a rare kind', () => {
-    expect(readAll(startScan(kindFilter('kiosks'), 100), 100, 1, 10, 7, 100)[0].matches).toEqual([1]);
+    expect(readAll(startScan(toKindFilter('kiosks'), 100), 100, 1, 10, 7, 100)[0].matches).toEqual([1]);
   });
 });

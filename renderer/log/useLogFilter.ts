@@ -4,13 +4,13 @@ import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import type { Slot } from '../../shared/ballot';
 import { call } from '../api/call';
 
-type EntryTest = (entry: LogEntryView) => boolean;
+type EntryPredicate = (entry: LogEntryView) => boolean;
 
-function hasOp(...ops: LoggedCommand['op'][]): EntryTest {
+function hasOp(...ops: LoggedCommand['op'][]): EntryPredicate {
   return ({ commands }) => commands.some(({ op }) => ops.includes(op));
 }
 
-const KIND_TESTS = {
+const KIND_PREDICATES = {
   refused: ({ commands }) => commands.some(({ result }) => !result.ok && result.reason !== 'lent'),
   sales: hasOp('buy', 'hold', 'payment', 'import'),
   refunds: hasOp('void', 'cancel'),
@@ -19,19 +19,19 @@ const KIND_TESTS = {
   shifts: hasOp('shift'),
   setup: hasOp('event', 'clerk'),
   kiosks: (entry) => !['batch', 'no-op'].includes(entry.kind) || hasOp('change', 'enrol', 'stolen', 'lend', 'settle', 'write-off')(entry),
-} satisfies Record<string, EntryTest>;
+} satisfies Record<string, EntryPredicate>;
 
-export type LogKind = keyof typeof KIND_TESTS;
-export const LOG_KINDS = Object.keys(KIND_TESTS) as LogKind[];
+export type LogKind = keyof typeof KIND_PREDICATES;
+export const LOG_KINDS = Object.keys(KIND_PREDICATES) as LogKind[];
 
-/** Returns the filter for a kind of entry. Any other filter is an event's id, which has no colon. */
-export function kindFilter(kind: LogKind): string {
+/** Returns the filter value for a kind of entry. The only other filter values are event ids, which never contain a colon. */
+export function toKindFilter(kind: LogKind): string {
   return `kind:${kind}`;
 }
 
 export function matchesFilter(entry: LogEntryView, filter: string): boolean {
-  const kind = LOG_KINDS.find((other) => kindFilter(other) === filter);
-  return kind === undefined ? mentionsEvent(entry, filter) : KIND_TESTS[kind](entry);
+  const kind = LOG_KINDS.find((other) => toKindFilter(other) === filter);
+  return kind === undefined ? mentionsEvent(entry, filter) : KIND_PREDICATES[kind](entry);
 }
 
 /** The progress of a search through the committed log for the entries that match a filter. */
@@ -44,8 +44,8 @@ export interface LogScan {
   readonly high: Slot;
 }
 
-/** Slots to read next, inclusive. */
-export interface Range {
+/** A range of slots, including both ends. */
+export interface SlotRange {
   readonly from: Slot;
   readonly to: Slot;
 }
@@ -58,14 +58,14 @@ export function startScan(filter: string, applied: Slot): LogScan {
  * Returns the next range of slots to read, or null if the search is complete. Newly added entries are read first. Older entries follow,
  * until there are `minMatches` matches and the search has reached slot `untilSlot`.
  */
-export function nextRange(
+export function findNextRange(
   scan: LogScan,
   applied: Slot,
   firstSlot: Slot,
   pageSize: number,
   minMatches: number,
   untilSlot: Slot,
-): Range | null {
+): SlotRange | null {
   if (applied > scan.high) return { from: scan.high + 1, to: Math.min(applied, scan.high + pageSize) };
   const isComplete = scan.matches.length >= minMatches && scan.low <= untilSlot;
   if (isComplete || scan.low <= firstSlot) return null;
@@ -73,7 +73,7 @@ export function nextRange(
 }
 
 /** Returns the scan updated with the matches in `range`. `entries` are that range's log entries, oldest first. */
-export function advanceScan(scan: LogScan, range: Range, entries: readonly LogEntryView[]): LogScan {
+export function advanceScan(scan: LogScan, range: SlotRange, entries: readonly LogEntryView[]): LogScan {
   const newMatches = entries
     .filter((entry) => matchesFilter(entry, scan.filter))
     .map(({ slot }) => slot)
@@ -87,11 +87,11 @@ export function advanceScan(scan: LogScan, range: Range, entries: readonly LogEn
 
 export function mentionsEvent(entry: LogEntryView, event: string): boolean {
   if (entry.events?.some(({ id }) => id === event)) return true;
-  return entry.commands.some((command) => eventReferences(command).some((part) => part.event === event));
+  return entry.commands.some((command) => listEventReferences(command).some((part) => part.event === event));
 }
 
 /** Returns the parts of a command and its result that name an event. */
-function eventReferences(command: LoggedCommand): readonly { readonly event: string }[] {
+function listEventReferences(command: LoggedCommand): readonly { readonly event: string }[] {
   const { op, result } = command;
   if (op === 'buy') return command.items;
   if (op === 'admit' || op === 'event') return [command];
@@ -107,7 +107,7 @@ const PAGE_SIZE = 500;
 export function useLogFilter(filter: string | null, applied: Slot, firstSlot: Slot, minMatches: number, untilSlot: Slot) {
   const [scan, setScan] = useState<LogScan | null>(null);
   const currentScan = filter === null ? null : scan?.filter === filter ? scan : startScan(filter, applied);
-  const range = currentScan && nextRange(currentScan, applied, firstSlot, PAGE_SIZE, minMatches, untilSlot);
+  const range = currentScan && findNextRange(currentScan, applied, firstSlot, PAGE_SIZE, minMatches, untilSlot);
   // The query key leaves out `applied`, so that a fetch in flight is not restarted each time the log grows.
   const { data, error, refetch } = useQuery({
     queryKey: ['log', filter, currentScan?.low, currentScan?.high],

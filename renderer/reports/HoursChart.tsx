@@ -6,7 +6,7 @@ import { currentSettings } from '../api/useSettings';
 import { messages, useLanguage } from '../messages';
 import { useEffect } from '../ui/effects';
 import { formatMoney, formatNumber } from '../ui/format';
-import { type Bars, tickLabels, toBars } from './hours';
+import { type Bars, formatTickLabels, toBars } from './bars';
 
 const HEIGHT_PX = 240;
 /** The width of the printed chart, which fits an A4 page. */
@@ -19,7 +19,7 @@ const TICK_STEPS_HOURS = { hour: [1, 2, 3, 6, 12, 24], day: [24, 48, 168, 336, 7
 const AXIS_HEIGHT_PX = 42;
 /** Space before the first bar and after the last one, as a fraction of the hour or day that one bar covers. */
 const MARGIN_RATIO = 0.5;
-/** The height of a line of the figures above a bar. */
+/** The line height of the labels above a bar. */
 const LINE_HEIGHT_PX = 18;
 
 interface HoursChartProps {
@@ -39,7 +39,7 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
     const element = container.current;
     if (element === null) return undefined;
     const style = getComputedStyle(document.documentElement);
-    const chart = new uPlot(chartOptions(bars.unit, element.clientWidth, timeZone, currency, style), [[], [], []], element);
+    const chart = new uPlot(createChartOptions(bars.unit, element.clientWidth, timeZone, currency, style), [[], [], []], element);
     plot.current = chart;
     const observer = new ResizeObserver(() => chart.setSize({ width: element.clientWidth, height: HEIGHT_PX }));
     observer.observe(element);
@@ -87,7 +87,13 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
 }
 
 /** Returns the chart's options. The colours are read on each redraw, because the theme can change. */
-function chartOptions(unit: Bars['unit'], width: number, timeZone: string, currency: string, style: CSSStyleDeclaration): uPlot.Options {
+function createChartOptions(
+  unit: Bars['unit'],
+  width: number,
+  timeZone: string,
+  currency: string,
+  style: CSSStyleDeclaration,
+): uPlot.Options {
   const colorGetter = (name: string) => () => resolveColor(style.getPropertyValue(name));
   const font = `14px ${style.getPropertyValue('--font')}`;
   const axis = {
@@ -103,7 +109,7 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
     width,
     height: HEIGHT_PX,
     padding: [2 * LINE_HEIGHT_PX, 0, 0, 0],
-    hooks: { draw: [(chart) => drawFigures(chart, currency, style)] },
+    hooks: { draw: [(chart) => drawBarLabels(chart, currency, style)] },
     tzDate: (seconds) => uPlot.tzDate(new Date(seconds * 1_000), timeZone),
     cursor: { show: false },
     legend: { show: false },
@@ -122,7 +128,7 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
         paths: barPaths,
         points: { show: false },
       },
-      // The revenue is only written above the bars.
+      // The revenue is not plotted. `drawBarLabels` shows it as a label above each bar.
       { scale: 'money', show: false },
     ],
     axes: [
@@ -132,7 +138,7 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
         border: { show: true, stroke: colorGetter('--line-strong'), width: 1 },
         space: 64,
         incrs: TICK_STEPS_HOURS[unit].map((hours) => hours * SECONDS_PER_HOUR),
-        values: (_chart, ticks) => tickLabels(ticks, unit, timeZone, messages.locale),
+        values: (_chart, ticks) => formatTickLabels(ticks, unit, timeZone, messages.locale),
       },
       {
         ...axis,
@@ -145,7 +151,7 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
 }
 
 /** Writes the tickets and the revenue above each bar, unless the bars are too close together for that. */
-function drawFigures(chart: uPlot, currency: string, style: CSSStyleDeclaration): void {
+function drawBarLabels(chart: uPlot, currency: string, style: CSSStyleDeclaration): void {
   const { ctx, bbox } = chart;
   const [times, tickets, cents] = chart.data as [number[], number[], number[]];
   const amounts = cents.map((amount) => formatMoney(amount, currency, true));

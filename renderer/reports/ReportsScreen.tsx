@@ -70,28 +70,28 @@ export function ReportsScreen({ view }: { view: KioskView }) {
             <div className="reports-tables">
               <div className="stack-wide">
                 <HoursChart hours={report.hours} timeZone={timeZone} currency={currency} />
-                <Breakdown title={texts.perEvent} currency={currency} rows={report.events.filter(hasTickets)} showsRemaining />
-                <Breakdown
+                <BreakdownTable title={texts.perEvent} currency={currency} rows={report.events.filter(hasTickets)} showsRemaining />
+                <BreakdownTable
                   title={texts.perHour}
                   currency={currency}
                   rows={report.hours.map((row) => ({ ...row, name: formatHour(row.from, timeZone) }))}
                 />
               </div>
               <div className="stack-wide">
-                <Breakdown
+                <BreakdownTable
                   title={texts.perPayment}
                   currency={currency}
                   rows={report.payments
                     .filter(({ tickets, cents, refundedCents, refundedTickets }) => tickets + cents + refundedTickets + refundedCents > 0)
                     .map((row) => ({ ...row, name: messages.payment.kinds[row.payment] }))}
                 />
-                <Breakdown title={texts.perCategory} currency={currency} rows={sumCategories(report.events)} />
-                <Breakdown
+                <BreakdownTable title={texts.perCategory} currency={currency} rows={sumCategories(report.events)} />
+                <BreakdownTable
                   title={texts.perKiosk}
                   currency={currency}
                   rows={report.kiosks.map((row) => ({ ...row, name: messages.flows.named(row.kiosk, row.name) }))}
                 />
-                <Breakdown title={texts.perClerk} currency={currency} rows={report.clerks} />
+                <BreakdownTable title={texts.perClerk} currency={currency} rows={report.clerks} />
               </div>
             </div>
           )}
@@ -135,7 +135,7 @@ function sumCategories(events: readonly EventFigures[]): Row[] {
   });
 }
 
-interface BreakdownProps {
+interface BreakdownTableProps {
   readonly title: string;
   readonly currency: string;
   readonly rows: readonly Row[];
@@ -144,7 +144,7 @@ interface BreakdownProps {
 }
 
 /** A table of tickets and revenue, after refunds. */
-function Breakdown({ title, currency, rows, showsRemaining }: BreakdownProps) {
+function BreakdownTable({ title, currency, rows, showsRemaining }: BreakdownTableProps) {
   return (
     <section className="card breakdown">
       <table className="figures numeric">

@@ -10,7 +10,7 @@ import { messages } from '../messages';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 
-/** Gives lost tickets new codes, and prints them. A scan selects nothing here, because a ticket that can be scanned is not the lost one. */
+/** Issues new codes for lost tickets, and prints them. Scans are ignored here, because a ticket that can be scanned is not lost. */
 export function ReplaceDialog({ sale, view, onClose }: { sale: SaleView; view: KioskView; onClose: () => void }) {
   const tickets = listValidTickets(sale);
   const [selection, setSelection] = useState<TicketSelection>(tickets.length === 1 ? 'all' : []);

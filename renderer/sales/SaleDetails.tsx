@@ -146,7 +146,7 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   const isReplaced = (number: number) => findReplacements(sale, { event, number }).length > 0;
   const isScanned = (number: number) =>
     scans.some((scan) => scan.event === event && scan.number === number && !findInvalidation(sale, scan));
-  // Show no print count for a replaced ticket: its claims cover several codes, and an original that may never have been printed.
+  // Show no print count for a replaced ticket, because the count includes its old codes, which may never have been printed.
   const claims = Math.max(...item.printed);
   const isUnfinished = claims > 0 && item.confirmed.some((isIssued, index) => !isIssued && item.states[index] !== 'void');
   const printText = tickets.some(isReplaced) ? '' : ` · ${isUnfinished ? messages.sales.unfinished : messages.sales.printed(claims)}`;
@@ -178,7 +178,7 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   );
 }
 
-/** A line below the tickets. `children` says who did it, when and why. */
+/** A row below the tickets, for a total, a refund or a replacement. `children` is a note with the reason, time and clerk. */
 function SumRow({ label, amount, children }: { label: string; amount?: string; children?: ReactNode }) {
   return (
     <li className={children ? undefined : 'bold'}>

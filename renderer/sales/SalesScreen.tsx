@@ -30,7 +30,7 @@ import { formatDeadline, formatMoney } from '../ui/format';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 import { Refunds } from './Refunds';
 import { SaleDetails } from './SaleDetails';
-import { type SaleSelection, type SearchFilter, saleToShow, singleMatch, useSearch } from './useSearch';
+import { findSaleToShow, findSingleMatch, type SaleSelection, type SearchFilter, useSearch } from './useSearch';
 
 const STATUSES: readonly SaleStatus[] = ['live', 'void', 'cancelled'];
 
@@ -64,8 +64,8 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   /** True if any of the extra filters is set, in which case they stay expanded. */
   const hasExtraFilters = [filters.clerk, filters.kiosk, filters.payment, filters.status].some((value) => value !== ALL);
   const search = useSearch(filter);
-  const results = search.settled ? search.sales : null;
-  const listedSale = saleToShow(selection, results, filters.text);
+  const results = search.isSettled ? search.sales : null;
+  const listedSale = findSaleToShow(selection, results, filters.text);
   // The selected sale has its own query, so that it stays up to date after it has left the list.
   const selectedSale = useSaleView(listedSale?.sale ?? null) ?? listedSale;
   const update = (patch: Partial<Filters>) => setFilters((old) => ({ ...old, ...patch }));
@@ -80,7 +80,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   );
   useScan((text) => update({ text }));
   const { scanned } = search;
-  const onlyMatch = singleMatch(results, filters.text);
+  const onlyMatch = findSingleMatch(results, filters.text);
   useEffect(() => {
     if (onlyMatch === null) return;
     // Once a code has found its sale, the search field shows the sale's number instead.
@@ -171,7 +171,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
               />
             ))}
           </ul>
-          {search.more && (
+          {search.hasMore && (
             <Button className="sales-more" onClick={search.loadMore}>
               {messages.sales.more}
             </Button>

@@ -47,10 +47,10 @@ export function useSearch(filter: SearchFilter) {
     /** The matching sales, or null before the first response. While a new search is loading, these are the previous results. */
     sales: data?.sales ?? null,
     /** True once the results are those of the current filter. */
-    settled: currentResult !== null,
+    isSettled: currentResult !== null,
     /** The ticket whose code is the search text, or null. */
     scanned: currentResult?.scanned ?? null,
-    more: data?.next != null,
+    hasMore: data?.next != null,
     error: error ?? olderPage.error,
     loadMore: () =>
       currentResult?.next != null &&
@@ -78,7 +78,7 @@ export interface SaleSelection {
 }
 
 /** Returns the only result of a text search, which is selected automatically, or null. `results` is null while searching. */
-export function singleMatch(results: readonly SaleView[] | null, text: string): SaleView | null {
+export function findSingleMatch(results: readonly SaleView[] | null, text: string): SaleView | null {
   return results?.length === 1 && text !== '' ? results[0]! : null;
 }
 
@@ -86,7 +86,7 @@ export function singleMatch(results: readonly SaleView[] | null, text: string): 
  * Returns the sale whose details are shown. After a new scan, the previous ticket's sale is never shown. A sale that no longer matches the
  * filters, for example because it was just voided, stays visible until the search text changes.
  */
-export function saleToShow(selection: SaleSelection | null, results: readonly SaleView[] | null, text: string): SaleView | null {
+export function findSaleToShow(selection: SaleSelection | null, results: readonly SaleView[] | null, text: string): SaleView | null {
   // Prefer the sale from the latest results, which reflects recent prints and refunds.
   const latestSale = results?.find(({ sale }) => sale === selection?.sale.sale);
   if (latestSale !== undefined) return latestSale;

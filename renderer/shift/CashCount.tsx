@@ -14,7 +14,7 @@ export type Counts = Readonly<Record<number, string>>;
 const OTHER = 0;
 const PIECES_PATTERN = /^\d{0,4}$/;
 
-/** Adds up a count in cents. Returns null if nothing has been typed, or if the other amount is invalid. */
+/** Returns the counted total in cents. Returns null if nothing has been typed, or if the other amount is invalid. */
 export function sumCounts(counts: Counts, currency: string): number | null {
   const other = readAmount(counts[OTHER] ?? '', currency);
   if (other === null || Object.values(counts).every((typed) => typed === '')) return null;

@@ -1,6 +1,6 @@
 import type { KioskView } from '../../shared/api/service';
 import type { ShiftHeader, ShiftView } from '../../shared/domain/shifts';
-import { cashSinceClosing } from '../../shared/i18n/shiftText';
+import { sumCashSinceClosing } from '../../shared/i18n/shiftText';
 import { CsvButton } from '../features/ExportButton';
 import { Picker } from '../features/filters';
 import { findName } from '../features/orderText';
@@ -34,7 +34,7 @@ function StateChip({ shift: { closed } }: Pick<ShiftProps, 'shift'>) {
   return <span className={`chip ${closed ? 'chip-closed' : 'job-good'}`}>{messages.shift.states[closed ? 'closed' : 'open']}</span>;
 }
 
-/** Says whose shift is shown, where and when. */
+/** Shows the clerk, state, kiosk and hours of a shift. */
 export function ShiftOwner(props: ShiftProps) {
   return (
     <div className="shift-owner">
@@ -55,7 +55,7 @@ interface ShiftListProps {
   readonly onSelect: (shift: number) => void;
 }
 
-/** Takes the place of the list in a narrow window. */
+/** A drop-down list of the shifts. It replaces `ShiftList` in a narrow window. */
 export function ShiftPicker({ shifts, shown, view, onSelect }: ShiftListProps) {
   if (!shifts?.length) return null;
   const options = shifts.map((shift) => ({
@@ -113,12 +113,12 @@ export function ShiftList({ shifts, shown, view, onSelect }: ShiftListProps) {
 }
 
 function Difference({ closed, currency }: { readonly closed: NonNullable<ShiftView['closed']>; readonly currency: string }) {
-  const cents = closed.difference - cashSinceClosing(closed);
+  const cents = closed.difference - sumCashSinceClosing(closed);
   const amount = formatMoney(Math.abs(cents), currency);
   return (
     <>
       {cents === 0 ? messages.shift.balanced : <span className="shift-off">{messages.shift[cents < 0 ? 'short' : 'over'](amount)}</span>}
-      {cashSinceClosing(closed) !== 0 && <span className="quiet">{messages.reserve.corrected}</span>}
+      {sumCashSinceClosing(closed) !== 0 && <span className="quiet">{messages.reserve.corrected}</span>}
     </>
   );
 }

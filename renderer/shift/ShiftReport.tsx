@@ -65,7 +65,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
       {shift.totals === null ? (
         <>
           <dl className="shift-results cluster">
-            <Sum label={messages.shift.float} cents={shift.float} currency={currency} />
+            <Amount label={messages.shift.float} cents={shift.float} currency={currency} />
           </dl>
           <p className="shift-blind flex-row">
             <EyeOff aria-hidden="true" />
@@ -75,7 +75,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
       ) : (
         <Figures shift={shift} currency={currency} />
       )}
-      {(shift.movements.length > 0 || !shift.hasAllMovements) && <Movements shift={shift} view={view} />}
+      {(shift.movements.length > 0 || !shift.hasAllMovements) && <CashMovements shift={shift} view={view} />}
     </section>
   );
 }
@@ -87,19 +87,19 @@ function Figures({ shift, currency }: { shift: ShiftView; currency: string }) {
   return (
     <>
       <dl className="shift-results cluster">
-        <Sum label={messages.shift.expected} cents={shift.expected} currency={currency} />
+        <Amount label={messages.shift.expected} cents={shift.expected} currency={currency} />
         {shift.closed !== null && (
           <>
-            <Sum label={messages.shift.counted} cents={shift.closed.counted} currency={currency} />
-            <Sum label={messages.shift.difference} cents={shift.closed.difference} currency={currency} isDifference />
+            <Amount label={messages.shift.counted} cents={shift.closed.counted} currency={currency} />
+            <Amount label={messages.shift.difference} cents={shift.closed.difference} currency={currency} isDifference />
           </>
         )}
       </dl>
-      <Lines lines={listChangesSinceClosing(shift, messages)} currency={currency} />
+      <AmountList lines={listChangesSinceClosing(shift, messages)} currency={currency} />
       <div className="shift-figures cluster">
         <div>
           <h4>{messages.shift.drawer}</h4>
-          <Lines lines={listCashFlow(shift, messages)} currency={currency} />
+          <AmountList lines={listCashFlow(shift, messages)} currency={currency} />
         </div>
         <table className="figures numeric">
           <thead>
@@ -140,7 +140,7 @@ function Figures({ shift, currency }: { shift: ShiftView; currency: string }) {
 }
 
 /** Lists each pay-in and pay-out with its reason, time, clerk and approver. */
-function Movements({ shift, view: { site, session } }: ShiftReportProps) {
+function CashMovements({ shift, view: { site, session } }: ShiftReportProps) {
   return (
     <div>
       <h4>{messages.shift.movements}</h4>
@@ -173,19 +173,19 @@ function UnreportedWarning({ shift, view }: ShiftReportProps) {
   return warning !== null && <p className="dialog-warning">{warning}</p>;
 }
 
-function Lines({ lines, currency }: { lines: readonly ReportLine[]; currency: string }) {
+function AmountList({ lines, currency }: { lines: readonly ReportLine[]; currency: string }) {
   if (lines.length === 0) return null;
   return (
     <dl className="flex-column">
       {lines.map((line) => (
-        <Sum key={line.label} {...line} currency={currency} className={line.isDifference ? 'sum-strong' : ''} />
+        <Amount key={line.label} {...line} currency={currency} className={line.isDifference ? 'sum-strong' : ''} />
       ))}
     </dl>
   );
 }
 
 /** An amount with its label. A difference is green if it is zero, and red otherwise. */
-function Sum({ label, cents, isDifference, currency, className = '' }: ReportLine & { currency: string; className?: string }) {
+function Amount({ label, cents, isDifference, currency, className = '' }: ReportLine & { currency: string; className?: string }) {
   const tone = cents === 0 ? 'sum-good' : 'sum-bad';
   return (
     <div className={`sum ${className} ${isDifference ? tone : ''}`}>

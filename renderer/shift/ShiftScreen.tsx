@@ -55,7 +55,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
       {mayListShifts && <ShiftPicker {...listProps} />}
       <div className="shift-columns">
         <div className="card shift-shown stack-wide scroll printable">
-          {/* The buttons stand beside the name of the clerk whose drawer they act on. */}
+          {/* The buttons are next to the clerk's name, so that it is clear whose drawer they affect. */}
           <div className="shift-head">
             {shown === null ? <h3>{messages.shift.title}</h3> : <ShiftOwner shift={shown} view={view} />}
             <div className="cluster not-printed">

@@ -1,8 +1,8 @@
+// This file imports no schemas, because the page loads it at start-up.
+
 import type { Note, ReserveView, TicketNumbers } from '../domain/reserves';
 import { type LocalizedMessage, localized } from './messages';
 import { formatTicketRanges } from './ticketText';
-
-// This file imports no schemas, because the page loads it at start-up.
 
 /** Converts a note about an offline sale or scan to a message. Scan times are shown in `timeZone`. */
 export function describeNote(note: Note, timeZone = 'UTC'): LocalizedMessage {

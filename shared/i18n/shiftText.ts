@@ -44,7 +44,7 @@ export function listChangesSinceClosing({ expected, closed }: ShiftView, { shift
     ...(cancelled ? listSums(cancelled, shift.cancelledSince, -1) : []),
     ...(reported ? listSums(reported, reserve.reportedSince, 1) : []),
   ];
-  const adjustment = cashSinceClosing(closed);
+  const adjustment = sumCashSinceClosing(closed);
   if (adjustment === 0) return changes;
   return [
     ...changes,
@@ -54,7 +54,7 @@ export function listChangesSinceClosing({ expected, closed }: ShiftView, { shift
 }
 
 /** Returns the change in a closed shift's expected cash, in cents, that results from sales reported or cancelled after the closing. */
-export function cashSinceClosing({ reportedSince, cancelledSince }: NonNullable<ShiftView['closed']>): number {
+export function sumCashSinceClosing({ reportedSince, cancelledSince }: NonNullable<ShiftView['closed']>): number {
   return (reportedSince?.cash.cents ?? 0) - (cancelledSince?.cash.cents ?? 0);
 }
 

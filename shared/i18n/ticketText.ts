@@ -18,9 +18,9 @@ export function formatTickets(tickets: readonly number[]): string {
 }
 
 /** The singular and plural for each kind of print. */
-type PrintWords = Readonly<Record<'original' | 'replacement' | 'copy', readonly [one: string, many: string]>>;
+type PrintKindNames = Readonly<Record<'original' | 'replacement' | 'copy', readonly [one: string, many: string]>>;
 
-export const PRINT_WORDS: PrintWords = {
+export const PRINT_KIND_NAMES: PrintKindNames = {
   original: ['original', 'originals'],
   replacement: ['replacement', 'replacements'],
   copy: ['copy', 'copies'],
@@ -29,13 +29,13 @@ export const PRINT_WORDS: PrintWords = {
 /** Says what kinds of pages were claimed, for example "originals" or "1 replacement, 2 copies". See `PrintResult` for the fields. */
 export function formatPrints(
   { copies, replacements = 0 }: { readonly copies: readonly number[]; readonly replacements?: number },
-  words = PRINT_WORDS,
+  names = PRINT_KIND_NAMES,
 ): string {
   const originals = copies.filter((copy) => copy === 0).length;
   const counts = [
-    [originals, words.original],
-    [replacements, words.replacement],
-    [copies.length - originals - replacements, words.copy],
+    [originals, names.original],
+    [replacements, names.replacement],
+    [copies.length - originals - replacements, names.copy],
   ] as const;
   return counts
     .filter(([count]) => count > 0)

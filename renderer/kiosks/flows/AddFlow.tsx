@@ -11,9 +11,9 @@ import { Button } from '../../ui/Button';
 import { useEffect } from '../../ui/effects';
 import { type DisplayError, refusalError } from '../../ui/errors';
 import { StatusLine } from '../../ui/layout';
-import { JoinSteps } from '../ChangeLine';
+import { JoinSteps } from '../ChangeStatus';
 import { FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
-import { describeKiosk, findInheritedName, findInvited, findJoinProgress, findSuccessor } from './flow';
+import { describeKiosk, findInheritedName, findInvitedKiosk, findJoinProgress, findSuccessor } from './flow';
 import { RetireFlow } from './RetireFlow';
 
 const POLL_MS = 500;
@@ -30,7 +30,7 @@ export function ReplaceFlow({ kiosk }: { kiosk: KioskSummary }) {
   const { view } = useFlow();
   const [earlierKiosks] = useState(view.kiosks);
   // A successor that does not inherit the name can be recognised only while this dialog stays open.
-  const successor = findSuccessor(view, kiosk) ?? findInvited(view, earlierKiosks);
+  const successor = findSuccessor(view, kiosk) ?? findInvitedKiosk(view, earlierKiosks);
   // Remember that the successor has joined, because it may briefly show as joining again while the old kiosk is being retired.
   const [hasJoined, setHasJoined] = useState(false);
   const [isInviting, setIsInviting] = useState(successor === undefined);
@@ -38,7 +38,7 @@ export function ReplaceFlow({ kiosk }: { kiosk: KioskSummary }) {
   if (hasJoined)
     return <RetireFlow kiosk={kiosk} intro={successor && isMember(kiosk) ? messages.flows.replace.joined(successor.id) : null} />;
   if (isInviting || successor === undefined) return <AddFlow old={kiosk} />;
-  return <Newcomer id={successor.id} name={successor.name} old={kiosk} onNewCode={() => setIsInviting(true)} />;
+  return <JoiningKiosk id={successor.id} name={successor.name} old={kiosk} onNewCode={() => setIsInviting(true)} />;
 }
 
 /** Opens an invitation when this component mounts, shows its state, and cancels it when the component unmounts. */
@@ -57,7 +57,7 @@ function Invitation({ old, onNewCode }: { old: KioskSummary | undefined; onNewCo
   const query = { ...routeQuery('invitation'), queryKey: ['invitation', opened?.expiresAt] };
   const invitation = useQuery({ ...query, enabled: opened !== null, refetchInterval: POLL_MS, refetchIntervalInBackground: true }).data;
   const { add } = messages.flows;
-  if (invitation?.state === 'used') return <Newcomer id={invitation.kiosk} name={invitation.name} old={old} onNewCode={onNewCode} />;
+  if (invitation?.state === 'used') return <JoiningKiosk id={invitation.kiosk} name={invitation.name} old={old} onNewCode={onNewCode} />;
   if (error !== null || (invitation !== undefined && invitation.state !== 'open'))
     return (
       <FlowDialog action={{ label: add.newCode, run: onNewCode }} error={error}>
@@ -65,7 +65,11 @@ function Invitation({ old, onNewCode }: { old: KioskSummary | undefined; onNewCo
         <MajorityWarning />
       </FlowDialog>
     );
-  return <FlowDialog>{invitation === undefined ? <p>{messages.common.wait}</p> : <Code invitation={invitation} name={name} />}</FlowDialog>;
+  return (
+    <FlowDialog>
+      {invitation === undefined ? <p>{messages.common.wait}</p> : <InvitationCode invitation={invitation} name={name} />}
+    </FlowDialog>
+  );
 }
 
 let lastRequest: Promise<unknown> = Promise.resolve();
@@ -80,7 +84,7 @@ const enqueue: typeof send = (...request) => {
   return response;
 };
 
-function Code({ invitation: { code, addresses, expiresAt }, name }: { invitation: OpenInvitation; name: string | undefined }) {
+function InvitationCode({ invitation: { code, addresses, expiresAt }, name }: { invitation: OpenInvitation; name: string | undefined }) {
   const { add } = messages.flows;
   // Convert the site's time to this machine's clock, on which `expiresAt` is based.
   const now = useNow(MS_PER_SECOND) + useFlow().view.clockOffMs;
@@ -107,7 +111,7 @@ function Code({ invitation: { code, addresses, expiresAt }, name }: { invitation
 }
 
 /** Shows which machine has used the invitation code, and its progress towards becoming a voting member. */
-function Newcomer({ id, name, old, onNewCode }: { id: number; name: string; old: KioskSummary | undefined; onNewCode: () => void }) {
+function JoiningKiosk({ id, name, old, onNewCode }: { id: number; name: string; old: KioskSummary | undefined; onNewCode: () => void }) {
   const { view, onFlow } = useFlow();
   const { add } = messages.flows;
   const kiosk = describeKiosk({ id, name });

@@ -122,12 +122,12 @@ export function useTicketNumbers(events: readonly { readonly event: string; read
   return { fields, numbers: numbers.every(({ upTo }) => upTo <= MAX_CAPACITY) ? numbers : null };
 }
 
-/** Returns the ids of the ticked kiosks, and a function that returns the props for a kiosk's checkbox. */
-export function useTickedKiosks() {
-  const [ticked, setTicked] = useState<readonly number[]>([]);
+/** Returns the ids of the checked kiosks, and a function that returns the props for a kiosk's checkbox. */
+export function useCheckedKiosks() {
+  const [checkedIds, setCheckedIds] = useState<readonly number[]>([]);
   const checkbox = (id: number) => ({
-    checked: ticked.includes(id),
-    onChecked: (checked: boolean) => setTicked(checked ? [...ticked, id] : ticked.filter((other) => other !== id)),
+    checked: checkedIds.includes(id),
+    onChecked: (checked: boolean) => setCheckedIds(checked ? [...checkedIds, id] : checkedIds.filter((other) => other !== id)),
   });
-  return [ticked, checkbox] as const;
+  return [checkedIds, checkbox] as const;
 }

@@ -5,7 +5,7 @@ import { isMember } from '../../features/members';
 import { useAction } from '../../features/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
-import { BackupsDialog } from '../Backups';
+import { BackupsDialog } from '../BackupsDialog';
 import { AddFlow, ReplaceFlow } from './AddFlow';
 import { AddressFlow } from './AddressFlow';
 import { FlowContext, FlowDialog, type FlowScreen, useFlow } from './FlowDialog';
@@ -15,7 +15,7 @@ import { LeaveFlow, RejoinFlow } from './RestartFlows';
 import { RetireFlow, WriteOffFlow } from './RetireFlow';
 import { StolenFlow } from './StolenFlow';
 
-type GatedFlow = Exclude<Flow, { kind: 'backups' }>;
+type PinProtectedFlow = Exclude<Flow, { kind: 'backups' }>;
 
 interface FlowHostProps {
   readonly flow: Flow;
@@ -45,7 +45,7 @@ export function FlowHost({ flow, view, onFlow, onScreen: showScreen }: FlowHostP
   );
 }
 
-function CurrentFlow({ flow }: { flow: GatedFlow }) {
+function CurrentFlow({ flow }: { flow: PinProtectedFlow }) {
   const { view } = useFlow();
   switch (flow.kind) {
     case 'add':
@@ -97,7 +97,7 @@ function Menu({ kiosk }: { kiosk: KioskSummary }) {
   );
 }
 
-function findTitle(flow: GatedFlow, view: KioskView): string {
+function findTitle(flow: PinProtectedFlow, view: KioskView): string {
   switch (flow.kind) {
     case 'add':
     case 'recover':

@@ -7,7 +7,7 @@ import { isMember, isOnline } from '../../features/members';
 import { messages } from '../../messages';
 import { refusalError } from '../../ui/errors';
 import { Checkbox } from '../../ui/fields';
-import { BlockedStep, FlowDialog, Success, useFlow, useTickedKiosks, useTicketNumbers, Warning } from './FlowDialog';
+import { BlockedStep, FlowDialog, Success, useCheckedKiosks, useFlow, useTicketNumbers, Warning } from './FlowDialog';
 import { describeKiosk, findKioskAhead } from './flow';
 
 /**
@@ -17,7 +17,7 @@ import { describeKiosk, findKioskAhead } from './flow';
 export function RecoverFlow() {
   const { view, approval } = useFlow();
   const texts = messages.flows.recover;
-  const [ticked, checkbox] = useTickedKiosks();
+  const [checkedIds, checkbox] = useCheckedKiosks();
   const [hasContinued, setHasContinued] = useState(false);
   const { fields, numbers } = useTicketNumbers(
     view.events
@@ -33,7 +33,7 @@ export function RecoverFlow() {
 
   // Don't ask the manager to check stolen kiosks, because they are out of reach and already locked out.
   const missing = view.kiosks.filter((kiosk) => isMember(kiosk) && !isOnline(kiosk) && kiosk.stolen === null);
-  const areAllOff = missing.every(({ id }) => ticked.includes(id));
+  const areAllOff = missing.every(({ id }) => checkedIds.includes(id));
   if (!hasContinued || !areAllOff)
     return (
       <FlowDialog action={{ label: messages.flows.next, run: () => setHasContinued(true), disabled: !areAllOff }}>

@@ -10,7 +10,7 @@ import { messages } from '../../messages';
 import { messageError } from '../../ui/errors';
 import { Checkbox, SegmentedControl, toOptions } from '../../ui/fields';
 import { BlockedStep, FlowDialog, useFlow, Warning } from './FlowDialog';
-import { findRemedy, holdsMajority } from './flow';
+import { findRemedy, isMajorityDependentOn } from './flow';
 
 const DATA_CHOICES = ['keep', 'erase'] as const;
 
@@ -21,7 +21,7 @@ export function RejoinFlow() {
   const [isConfirmed, setIsConfirmed] = useState(false);
   if (isPending || isSuccess) return <Restarting />;
   if (isOnlyMember(view)) return <FlowDialog done error={messageError(localized('only_member_rejoins'))} />;
-  if (holdsMajority(view, [view.kiosk.id])) return <BlockedStep reason={texts.needed} />;
+  if (isMajorityDependentOn(view, [view.kiosk.id])) return <BlockedStep reason={texts.needed} />;
   return (
     <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval }), disabled: !isConfirmed, danger: true }} error={error}>
       <ol className="flow-list">

@@ -12,10 +12,10 @@ import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { messageError } from '../../ui/errors';
 import { Checkbox } from '../../ui/fields';
-import { ChangeStatus } from '../ChangeLine';
-import { useMembershipChange } from '../useChange';
+import { ChangeStatus } from '../ChangeStatus';
+import { useMembershipChange } from '../useMembershipChange';
 import { BlockedStep, FlowDialog, MajorityWarning, Success, useFlow, useTicketNumbers, Warning } from './FlowDialog';
-import { describeFailureCost, describeKiosk } from './flow';
+import { describeFailureRisk, describeKiosk } from './flow';
 
 /** How often the connected drives are searched for the lost kiosk's ledger of offline sales. */
 const LEDGER_POLL_MS = 2_000;
@@ -34,7 +34,7 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlow
   const { view, approval, onFlow } = useFlow();
   const { retire, writeOff } = messages.flows;
   const change = useMembershipChange(true);
-  const [isInOurHands, setIsInOurHands] = useState(false);
+  const [isInPossession, setIsInPossession] = useState(false);
   const name = describeKiosk(kiosk);
   if (change.state.kind === 'working')
     return (
@@ -61,22 +61,22 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlow
     );
   }
   if (view.memberCount === 1) return <BlockedStep reason={retire.last} />;
-  const failureCost = describeFailureCost(view.memberCount - 1);
+  const failureRisk = describeFailureRisk(view.memberCount - 1);
   const holdsReserve = view.reserves.some(({ kiosk: holder, state }) => holder === kiosk.id && state === 'open');
   const away = holdsReserve ? retire.awayWithReserve : retire.away;
   const run = () => change.run({ op: 'change', change: 'remove', kiosk: kiosk.id }, approval);
-  const disabled = view.connection !== 'selling' || !(isOnline(kiosk) || isInOurHands);
+  const disabled = view.connection !== 'selling' || !(isOnline(kiosk) || isInPossession);
   return (
     <FlowDialog action={{ label: retire.open, run, disabled, danger: true }}>
       {intro !== null && <p>{intro}</p>}
       <p>{isOnline(kiosk) ? retire.connected(name) : away(name)}</p>
       {!isOnline(kiosk) && (
         <>
-          <Checkbox label={retire.inOurHands} checked={isInOurHands} onChecked={setIsInOurHands} />
+          <Checkbox label={retire.inOurHands} checked={isInPossession} onChecked={setIsInPossession} />
           <Button onClick={() => onFlow({ kind: 'stolen', kiosk: kiosk.id })}>{retire.missing}</Button>
         </>
       )}
-      <Warning text={failureCost && retire.afterwards(failureCost)} />
+      <Warning text={failureRisk && retire.afterwards(failureRisk)} />
       <MajorityWarning />
       {change.state.kind === 'refused' && <ChangeStatus change={change} />}
     </FlowDialog>

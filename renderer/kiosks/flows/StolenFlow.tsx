@@ -6,9 +6,9 @@ import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { Checkbox } from '../../ui/fields';
 import { formatTimestamp } from '../../ui/format';
-import { useIsRetired } from '../useChange';
-import { FlowDialog, MajorityWarning, Success, useFlow, useTickedKiosks, Warning } from './FlowDialog';
-import { describeKiosk, holdsMajority } from './flow';
+import { useIsRetired } from '../useMembershipChange';
+import { FlowDialog, MajorityWarning, Success, useCheckedKiosks, useFlow, Warning } from './FlowDialog';
+import { describeKiosk, isMajorityDependentOn } from './flow';
 
 /**
  * Locks out a stolen kiosk, and offers to lock out the kiosks that joined through it too. If more such kiosks turn up afterwards, perhaps
@@ -17,22 +17,22 @@ import { describeKiosk, holdsMajority } from './flow';
 export function StolenFlow({ id }: { id: number }) {
   const { view, approval, action, onFlow } = useFlow();
   const texts = messages.flows.stolen;
-  const [ticked, checkbox] = useTickedKiosks();
-  const [wasEntered, setWasEntered] = useState(false);
-  const [isGone, setIsGone] = useState(false);
+  const [checkedIds, checkbox] = useCheckedKiosks();
+  const [wasLogged, setWasLogged] = useState(false);
+  const [isMissing, setIsMissing] = useState(false);
   /** The ids of the enrolled kiosks that the manager had already seen when confirming. They are not offered again. */
   const [reviewed, setReviewed] = useState<readonly number[]>([]);
   const isRetired = useIsRetired();
   const isLost = view.lostKiosks.includes(id);
   // This may be undefined, because a kiosk from before the site was restored need not be in the list.
   const kiosk = view.kiosks.find((other) => other.id === id);
-  const stolen = kiosk?.stolen ?? (wasEntered ? 'logged' : null);
+  const stolen = kiosk?.stolen ?? (wasLogged ? 'logged' : null);
   const name = kiosk === undefined ? messages.common.kiosk(id) : describeKiosk(kiosk);
   const enrolled = view.kiosks.filter((other) => kiosk?.enrolled.includes(other.id) && (stolen === null || !reviewed.includes(other.id)));
-  const kiosks = [...(stolen === null ? [id] : []), ...enrolled.map((other) => other.id).filter((other) => ticked.includes(other))];
+  const kiosks = [...(stolen === null ? [id] : []), ...enrolled.map((other) => other.id).filter((other) => checkedIds.includes(other))];
   const run = async () => {
     if (stolen === null) setReviewed(enrolled.map((other) => other.id));
-    if ((await action.run({ op: 'stolen', kiosks }, approval))?.ok) setWasEntered(true);
+    if ((await action.run({ op: 'stolen', kiosks }, approval))?.ok) setWasLogged(true);
   };
   const describeEnrolled = (other: KioskSummary) => {
     const at = other.enrolment?.at ?? null;
@@ -40,9 +40,9 @@ export function StolenFlow({ id }: { id: number }) {
     return isRetired(other) ? texts.retired(text) : text;
   };
   const members = view.kiosks.filter((other) => kiosks.includes(other.id) && isMember(other));
-  const stopsSales = members.length > 0 && holdsMajority(view, kiosks);
+  const stopsSales = members.length > 0 && isMajorityDependentOn(view, kiosks);
   const toRetire = stopsSales ? members.find(isOnline) : undefined;
-  const disabled = kiosks.length === 0 || (isLost && stolen === null && !isGone);
+  const disabled = kiosks.length === 0 || (isLost && stolen === null && !isMissing);
   const doneText = isLost ? texts.lostDone : stolen === 'logged' ? texts.done : texts.onlyHere;
   const label = stolen === null ? texts.confirm : texts.confirmMore;
   return (
@@ -55,7 +55,7 @@ export function StolenFlow({ id }: { id: number }) {
         <>
           {isLost ? <Warning text={texts.lost(name)} /> : <p>{texts.text(name)}</p>}
           <Warning text={texts.final} />
-          {isLost && <Checkbox label={texts.notInOurHands} checked={isGone} onChecked={setIsGone} />}
+          {isLost && <Checkbox label={texts.notInOurHands} checked={isMissing} onChecked={setIsMissing} />}
         </>
       ) : (
         <>

@@ -4,12 +4,12 @@ import { localized } from '../../../shared/i18n/messages';
 import {
   canWriteOff,
   findInheritedName,
-  findInvited,
+  findInvitedKiosk,
   findJoinProgress,
   findKioskAhead,
   findRemedy,
   findSuccessor,
-  holdsMajority,
+  isMajorityDependentOn,
 } from './flow';
 
 function kiosk(id: number, fields: Partial<KioskSummary> = {}): KioskSummary {
@@ -46,18 +46,18 @@ it('sends a recovery to the member with the longest log', () => {
 });
 
 it('keeps a kiosk from rejoining while the majority depends on it', () => {
-  expect(holdsMajority(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3)] }), [1])).toBe(false);
-  expect(holdsMajority(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { commitIndex: null })] }), [1])).toBe(true);
-  expect(holdsMajority(view({ kiosks: [kiosk(1)], memberCount: 1 }), [1])).toBe(true);
-  expect(holdsMajority(view({ kiosks: [kiosk(1)], memberCount: 1, connection: 'cut_off' }), [1])).toBe(false);
+  expect(isMajorityDependentOn(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3)] }), [1])).toBe(false);
+  expect(isMajorityDependentOn(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { commitIndex: null })] }), [1])).toBe(true);
+  expect(isMajorityDependentOn(view({ kiosks: [kiosk(1)], memberCount: 1 }), [1])).toBe(true);
+  expect(isMajorityDependentOn(view({ kiosks: [kiosk(1)], memberCount: 1, connection: 'cut_off' }), [1])).toBe(false);
 });
 
 it('knows when locking kiosks out would take the majority away', () => {
   const three = view({ kiosks: [kiosk(1), kiosk(2), kiosk(3), kiosk(4, { standing: 'learner' })] });
-  expect([[2], [4], [2, 3]].map((ids) => holdsMajority(three, ids))).toEqual([false, false, true]);
+  expect([[2], [4], [2, 3]].map((ids) => isMajorityDependentOn(three, ids))).toEqual([false, false, true]);
   const oneOff = view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { commitIndex: null })] });
-  expect([[2], [3]].map((ids) => holdsMajority(oneOff, ids))).toEqual([true, false]);
-  expect(holdsMajority(view({ kiosks: [kiosk(1), kiosk(2, { standing: 'joining' })], memberCount: 2 }), [2])).toBe(true);
+  expect([[2], [3]].map((ids) => isMajorityDependentOn(oneOff, ids))).toEqual([true, false]);
+  expect(isMajorityDependentOn(view({ kiosks: [kiosk(1), kiosk(2, { standing: 'joining' })], memberCount: 2 }), [2])).toBe(true);
 });
 
 it('finds the machine that replaces a kiosk by its name, so that a replacement can be resumed', () => {
@@ -75,11 +75,11 @@ it('passes a chosen name on to a replacement, but not a default name', () => {
 it('recognises a kiosk that has just joined with a code of this kiosk', () => {
   const joined = (id: number, by: number) => kiosk(id, { enrolment: { by, clerk: null, at: 0 } });
   const earlier = [kiosk(1), joined(2, 1)];
-  const invited = (...added: KioskSummary[]) => findInvited(view({ kiosk: kiosk(1), kiosks: [...earlier, ...added] }), earlier)?.id;
+  const invited = (...added: KioskSummary[]) => findInvitedKiosk(view({ kiosk: kiosk(1), kiosks: [...earlier, ...added] }), earlier)?.id;
   expect([invited(), invited(joined(3, 2)), invited(joined(3, 1), joined(4, 2))]).toEqual([undefined, undefined, 3]);
 });
 
-it('follows a newcomer until it votes', () => {
+it('follows a new kiosk until it votes', () => {
   const stages = [kiosk(1), kiosk(4, { standing: 'learner', commitIndex: 5 }), kiosk(4, { standing: 'joining' }), kiosk(4)];
   expect(stages.map((stage) => findJoinProgress(view({ kiosks: [stage] }), 4))).toEqual([
     { progress: 'contacting', percent: 0 },

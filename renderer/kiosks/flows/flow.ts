@@ -4,7 +4,7 @@ import type { ReserveView } from '../../../shared/domain/reserves';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import { isMember, isOnline } from '../../features/members';
 import { messages } from '../../messages';
-import type { Progress } from '../useChange';
+import type { Progress } from '../useMembershipChange';
 
 /**
  * A guided flow, which `FlowHost` shows as a dialog. The kind `menu` lists the flows for one kiosk. Wherever possible, a flow derives its
@@ -49,7 +49,7 @@ export function findRemedy(view: KioskView): Flow | null {
 }
 
 /** Returns the label of the button that opens a flow from a notice. */
-export function offerText({ kind }: Flow): string {
+export function formatFlowButton({ kind }: Flow): string {
   if (kind === 'recover') return messages.flows.recover.offer;
   if (kind === 'backups') return messages.backups.title;
   return kind === 'add' || kind === 'menu' ? messages.common.open : messages.flows[kind].open;
@@ -61,8 +61,8 @@ export function lacksMajority({ connection, problem, role, reached, memberCount 
   return memberCount > 0 && !isMajority(reached, memberCount);
 }
 
-/** Reports whether the site sells, but would stop if these kiosks lost their votes. */
-export function holdsMajority({ connection, kiosks, memberCount }: KioskView, ids: readonly KioskId[]): boolean {
+/** Reports whether the site is selling now, but would lose its majority without the kiosks in `ids`. */
+export function isMajorityDependentOn({ connection, kiosks, memberCount }: KioskView, ids: readonly KioskId[]): boolean {
   const otherVoters = kiosks.filter((kiosk) => !ids.includes(kiosk.id) && kiosk.standing === 'member' && isOnline(kiosk));
   return connection === 'selling' && !isMajority(otherVoters.length, memberCount);
 }
@@ -79,8 +79,8 @@ export function findSuccessor({ kiosks }: KioskView, old: KioskSummary): KioskSu
   return kiosks.findLast((kiosk) => kiosk.id > old.id && kiosk.name === old.name && !kiosk.stolen && (isMember(kiosk) || kiosk.joining));
 }
 
-/** Returns the newest kiosk that has joined with a code of this kiosk, and is not among the `earlier` kiosks. */
-export function findInvited({ kiosk: self, kiosks }: KioskView, earlier: readonly KioskSummary[]): KioskSummary | undefined {
+/** Returns the newest kiosk that has joined with this kiosk's invitation code and is not in `earlier`. */
+export function findInvitedKiosk({ kiosk: self, kiosks }: KioskView, earlier: readonly KioskSummary[]): KioskSummary | undefined {
   return kiosks.findLast((kiosk) => kiosk.enrolment?.by === self.id && !kiosk.stolen && !earlier.some(({ id }) => id === kiosk.id));
 }
 
@@ -109,7 +109,7 @@ export function canWriteOff({ warnings }: KioskView, { id, state }: Pick<Reserve
 }
 
 /** Returns a warning about what would happen if one kiosk failed, or null if the site has enough members to survive that. */
-export function describeFailureCost(memberCount: number): string | null {
+export function describeFailureRisk(memberCount: number): string | null {
   if (memberCount === 1) return messages.flows.failureCost.one;
   return memberCount === 2 ? messages.flows.failureCost.two : null;
 }

@@ -3,7 +3,7 @@
 import { formatPlainAmount } from '../../domain/money';
 import type { Catalogue } from '../catalogue';
 import type { Time } from '../en/errors';
-import type { FileWork, LocalizedMessage, NotDone, NotSelling } from '../messages';
+import type { FileOperation, LocalizedMessage, NotDone, NotSelling } from '../messages';
 
 const formatTime = ({ at, timeZone }: Time) => new Date(at).toLocaleTimeString('de-DE', { timeZone });
 
@@ -24,7 +24,7 @@ const NOT_DONE: Readonly<Record<NotDone, string>> = {
   changed: 'nichts wurde geändert',
 };
 
-const FILE_WORK: Readonly<Record<FileWork, (file: string) => string>> = {
+const FILE_OPERATIONS: Readonly<Record<FileOperation, (file: string) => string>> = {
   load: (file) => `${file} lässt sich nicht lesen`,
   write: (file) => `${file} lässt sich nicht schreiben`,
   journal: (file) => `das Journal in ${file} lässt sich nicht schreiben`,
@@ -405,7 +405,7 @@ export const errors: Catalogue['errors'] = {
   restore_failed: (detail) =>
     `der Standort wurde nicht wiederhergestellt: prüfen, ob auf diesem Gerät Platz ist, und erneut versuchen; ${systemMessage(detail)}`,
   file_failed: (work, file, code) =>
-    `${FILE_WORK[work](file)} (${code}); ${REMEDIES[code] ?? 'die Festplatte prüfen und diesen Kiosk neu starten'}`,
+    `${FILE_OPERATIONS[work](file)} (${code}); ${REMEDIES[code] ?? 'die Festplatte prüfen und diesen Kiosk neu starten'}`,
   write_stalled: (file) =>
     `die Festplatte antwortet nicht, Verkauf oder Druck können hängen; einen anderen Kiosk benutzen und die Festplatte mit ${file} prüfen`,
   disk_silent: (folder) =>

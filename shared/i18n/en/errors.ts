@@ -60,9 +60,9 @@ export const NOT_DONE: Readonly<Record<NotDone, string>> = {
   changed: 'nothing was changed',
 };
 
-export type FileWork = 'load' | 'write' | 'journal' | 'snapshot' | 'folder' | 'history';
+export type FileOperation = 'load' | 'write' | 'journal' | 'snapshot' | 'folder' | 'history';
 
-const FILE_WORK: Readonly<Record<FileWork, string>> = {
+const FILE_OPERATIONS: Readonly<Record<FileOperation, string>> = {
   load: 'load',
   write: 'write',
   journal: 'write the journal in',
@@ -406,8 +406,8 @@ export const errors = {
   restore_failed: (detail: string) => `the site was not restored: check that this machine's disk has room, and try again (${detail})`,
 
   // Failures that stop a kiosk.
-  file_failed: (work: FileWork, file: string, code: string) =>
-    `could not ${FILE_WORK[work]} ${file} (${code}); ${REMEDIES[code] ?? 'check the disk, then restart this kiosk'}`,
+  file_failed: (work: FileOperation, file: string, code: string) =>
+    `could not ${FILE_OPERATIONS[work]} ${file} (${code}); ${REMEDIES[code] ?? 'check the disk, then restart this kiosk'}`,
   write_stalled: (file: string) =>
     `the disk does not answer, so sales or printing may be stuck; use another kiosk, and check the disk with ${file}`,
   disk_silent: (folder: string) =>

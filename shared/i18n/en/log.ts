@@ -1,7 +1,7 @@
 // Texts for the Log screen and the Console.
 
 import { formatAge } from '../age';
-import { PRINT_WORDS } from '../ticketText';
+import { PRINT_KIND_NAMES } from '../ticketText';
 import { ticketCount } from './plurals';
 
 /** Turns a membership change in command syntax, such as `add 4`, into a readable phrase. */
@@ -130,7 +130,7 @@ export const commands = {
   original: 'original',
   cleared: (prints: string) => `${prints} cleared for printing`,
   issued: (prints: string) => `${prints} issued`,
-  prints: PRINT_WORDS,
+  prints: PRINT_KIND_NAMES,
   printed: (what: string, sale: string) => `${what} of sale ${sale} issued`,
   notPrinted: (what: string, sale: string) => `${what} of sale ${sale} not printed`,
   scanKinds: { in: 'Check-in', out: 'Check-out', undo: 'Scan undone' },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { KioskSummary } from '../../shared/api/service';
-import { layOutKiosks, listLinks } from './MeshPicture';
+import { layOutKiosks, listLinks } from './MeshDiagram';
 
 const kiosk = (id: number, reaches: readonly number[] | null) => ({ id, reaches }) as KioskSummary;
 

@@ -6,7 +6,7 @@ import { isMember, isOnline } from '../features/members';
 import { useEffect } from '../ui/effects';
 
 /** How many changes are kept. This many fit beside the connection diagram. */
-const NEWS_MAX = 5;
+const ACTIVITY_ITEMS_MAX = 5;
 
 /** A change in a kiosk's connection, membership or leadership, as seen by this kiosk. */
 export interface KioskActivity {
@@ -34,12 +34,12 @@ export function diffKiosks(before: readonly KioskSummary[], after: readonly Kios
 
 /** Returns the latest changes, newest first. On page load, the online kiosks and the leader are reported as changes. */
 export function useKioskActivity({ kiosks }: KioskView): readonly KioskActivity[] {
-  const [news, setNews] = useState<readonly KioskActivity[]>([]);
+  const [activity, setActivity] = useState<readonly KioskActivity[]>([]);
   const previousKiosks = useRef<readonly KioskSummary[]>([]);
   useEffect(() => {
     const changes = diffKiosks(previousKiosks.current, kiosks, siteTime()).toReversed();
     previousKiosks.current = kiosks;
-    if (changes.length > 0) setNews((old) => [...changes, ...old].slice(0, NEWS_MAX));
+    if (changes.length > 0) setActivity((old) => [...changes, ...old].slice(0, ACTIVITY_ITEMS_MAX));
   }, [kiosks]);
-  return news;
+  return activity;
 }

@@ -118,7 +118,7 @@ function TargetDialog({ approval, onClose }: ApprovedDialogProps) {
 
 interface SheetDialogProps extends ApprovedDialogProps {
   readonly view: KioskView;
-  /** If this is set, the dialog asks the user to confirm that the sheet is kept, and then calls it. */
+  /** If this is set, the dialog asks the user to confirm that they have a copy of the sheet, and then calls it. */
   readonly onKept?: () => void;
 }
 

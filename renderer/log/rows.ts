@@ -2,7 +2,7 @@
 
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import type { Slot } from '../../shared/ballot';
-import type { Range } from './useLogFilter';
+import type { SlotRange } from './useLogFilter';
 
 /** Browsers limit a scrolling area to 2^25 px, so a long log is shown in sections of this many rows. */
 export const ROWS_MAX = 400_000;
@@ -17,14 +17,14 @@ interface LogWindow {
  * Returns the section of the log to list. Its newest slot is `anchor`, or the last applied slot if `anchor` is null. For an empty log,
  * `newest` is 0 and `oldest` is 1.
  */
-export function logWindow(firstSlot: Slot, applied: Slot, anchor: Slot | null): LogWindow {
+export function findLogWindow(firstSlot: Slot, applied: Slot, anchor: Slot | null): LogWindow {
   const newest = Math.min(anchor ?? applied, applied);
   return { newest, oldest: Math.max(firstSlot, newest - ROWS_MAX + 1) };
 }
 
-/** Returns an anchor for `logWindow` such that the listed section contains `slot`. The current anchor is kept if possible. */
+/** Returns an anchor for `findLogWindow` such that the listed section contains `slot`. The current anchor is kept if possible. */
 export function findAnchor(slot: Slot, firstSlot: Slot, applied: Slot, anchor: Slot | null): Slot | null {
-  const { newest, oldest } = logWindow(firstSlot, applied, anchor);
+  const { newest, oldest } = findLogWindow(firstSlot, applied, anchor);
   if (slot >= oldest && slot <= newest) return anchor;
   const next = slot + ROWS_MAX / 2;
   return next >= applied ? null : next;
@@ -32,8 +32,8 @@ export function findAnchor(slot: Slot, firstSlot: Slot, applied: Slot, anchor: S
 
 export const NO_OPS = 'no-ops';
 
-/** Consecutive slots that share a row. `group` is `NO_OPS`, or else it names the sale, the kiosk and the clerk of a print. */
-interface Fold extends Range {
+/** Consecutive slots that share a row. `group` is either `NO_OPS`, or a key made of the sale, kiosk and clerk of a print. */
+interface Fold extends SlotRange {
   readonly group: string;
 }
 
@@ -74,13 +74,13 @@ export function addFolds(folds: Folds, entries: readonly FoldableEntry[]): Folds
   return merged;
 }
 
-/** Returns the slots whose entries a row needs: all of them for a run of prints, and otherwise the newest. */
+/** Returns the slots that must be loaded to show a row: all of them for a run of prints, and otherwise only the newest. */
 export function listNeededSlots({ from, to, group = NO_OPS }: RowSlots): readonly Slot[] {
   return group === NO_OPS ? [to] : Array.from({ length: to - from + 1 }, (_, index) => from + index);
 }
 
 /** The slots of one row. Only a row of several slots has a `group`. */
-export type RowSlots = Range & Partial<Fold>;
+export type RowSlots = SlotRange & Partial<Fold>;
 
 /** A mapping between log slots and the rows of a list, newest first. */
 export interface Rows {
@@ -91,7 +91,7 @@ export interface Rows {
 }
 
 /** Returns the rows for a section of the log, with each fold collapsed into one row. */
-export function foldedRows({ newest, oldest }: LogWindow, folds: Folds): Rows {
+export function createFoldedRows({ newest, oldest }: LogWindow, folds: Folds): Rows {
   const visibleFolds = folds
     .map(({ from, to, group }) => ({ from: Math.max(from, oldest), to: Math.min(to, newest), group }))
     .filter(({ from, to }) => from < to);
@@ -108,7 +108,7 @@ export function foldedRows({ newest, oldest }: LogWindow, folds: Folds): Rows {
 }
 
 /** Returns one row per slot. `slots` must be in descending order. */
-export function listedRows(slots: readonly Slot[]): Rows {
+export function createFilteredRows(slots: readonly Slot[]): Rows {
   return {
     count: slots.length,
     slotsAt: (row) => ({ from: slots[row] ?? 0, to: slots[row] ?? 0 }),

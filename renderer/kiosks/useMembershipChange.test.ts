@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ProgressResponse, Reason, Response } from '../../shared/api/responses';
-import { type ChangeRequest, changeKind, listSteps, stateAfterResponse } from './useChange';
+import { type ChangeRequest, getChangeKind, listSteps, stateAfterResponse } from './useMembershipChange';
 
 const ADD_REQUEST: ChangeRequest = { op: 'add_kiosk', kiosk: 4, id: 'w1-a' };
 const REMOVE_REQUEST: ChangeRequest = { op: 'change', change: 'remove', kiosk: 2, id: 'w1-b' };
@@ -17,9 +17,9 @@ const DONE_RESPONSE = { ok: true, op: 'add_kiosk', requestId: 'w1-a', members: [
 
 describe('a membership change', () => {
   it('is the same as add_kiosk or change add', () => {
-    expect(changeKind(ADD_REQUEST)).toBe('add');
-    expect(changeKind({ op: 'change', change: 'add', kiosk: 4 })).toBe('add');
-    expect(changeKind(REMOVE_REQUEST)).toBe('remove');
+    expect(getChangeKind(ADD_REQUEST)).toBe('add');
+    expect(getChangeKind({ op: 'change', change: 'add', kiosk: 4 })).toBe('add');
+    expect(getChangeKind(REMOVE_REQUEST)).toBe('remove');
   });
 
   it('shows contacting, catching up with a percentage, voting, then member', () => {
@@ -33,7 +33,7 @@ describe('a membership change', () => {
   it('ends as done, withdrawn or refused', () => {
     expect(stateAfterResponse(ADD_REQUEST, DONE_RESPONSE)).toEqual({ kind: 'done', request: ADD_REQUEST, members: [1, 2, 3, 4] });
     for (const reason of ['withdrawn', 'cancelled'] as const)
-      expect(stateAfterResponse(ADD_REQUEST, refusal(reason))).toEqual({ kind: 'taken_back', kiosk: 4 });
+      expect(stateAfterResponse(ADD_REQUEST, refusal(reason))).toEqual({ kind: 'withdrawn', kiosk: 4 });
     expect(stateAfterResponse(ADD_REQUEST, refusal('unknown_kiosk'))).toMatchObject({ kind: 'refused' });
   });
 });

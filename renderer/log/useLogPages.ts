@@ -2,22 +2,22 @@ import { queryOptions, replaceEqualDeep, useQueries } from '@tanstack/react-quer
 import type { Slot } from '../../shared/ballot';
 import { queryClient, routeQuery } from '../api/queries';
 import { useEffect } from '../ui/effects';
-import { addFolds, type Folds } from './folds';
+import { addFolds, type Folds } from './rows';
 
 /** Log entries per page, about two screenfuls. Pages are small because a busy site fetches the newest page on every update. */
 const PAGE_SIZE = 25;
 const PAGE_CACHE_MS = 10_000;
 
 /** The layout of the list, as far as it is known from the pages loaded so far. */
-export interface LogShape {
+export interface LogLayout {
   readonly firstSlot: Slot;
   readonly folds: Folds;
 }
 
 /**
- * Loads the pages of the committed log that contain `slots`. It also records in `shape` the log's first slot and the folds on those pages.
+ * Loads the pages of the committed log that contain `slots`. It also records in `layout` the log's first slot and the folds on those pages.
  */
-export function useLog(slots: readonly Slot[], shape: LogShape, setShape: (shape: LogShape) => void) {
+export function useLogPages(slots: readonly Slot[], layout: LogLayout, setLayout: (layout: LogLayout) => void) {
   const pageStarts = new Set(slots.map((slot) => slot - ((slot - 1) % PAGE_SIZE)));
   const results = useQueries({
     queries: [...pageStarts].map((from) =>
@@ -31,13 +31,13 @@ export function useLog(slots: readonly Slot[], shape: LogShape, setShape: (shape
   });
   const entries = results.flatMap(({ data }) => data?.entries ?? []);
   const error = results.find(({ isError }) => isError)?.error ?? null;
-  const nextShape = replaceEqualDeep(shape, {
-    firstSlot: results.toSorted((a, b) => b.dataUpdatedAt - a.dataUpdatedAt)[0]?.data?.firstSlot ?? shape.firstSlot,
-    folds: addFolds(shape.folds, entries),
+  const nextLayout = replaceEqualDeep(layout, {
+    firstSlot: results.toSorted((a, b) => b.dataUpdatedAt - a.dataUpdatedAt)[0]?.data?.firstSlot ?? layout.firstSlot,
+    folds: addFolds(layout.folds, entries),
   });
   useEffect(() => {
-    setShape(nextShape);
-  }, [nextShape, setShape]);
+    setLayout(nextLayout);
+  }, [nextLayout, setLayout]);
   const entriesBySlot = new Map(entries.map((entry) => [entry.slot, entry]));
   return {
     entryAt: (slot: Slot) => entriesBySlot.get(slot) ?? null,

@@ -6,7 +6,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorText, refusalError } from '../ui/errors';
 import { StatusLine } from '../ui/layout';
-import { type ChangeController, type ChangeRequest, changeKind, listSteps, type Progress } from './useChange';
+import { type ChangeController, type ChangeRequest, getChangeKind, listSteps, type Progress } from './useMembershipChange';
 
 const STAGE_CLASSES = { done: 'step-done', now: 'step-now', later: '' } as const;
 const OTHER_CHANGE_DELAY_MS = 2_000;
@@ -23,7 +23,7 @@ export function ChangeStatus({ change }: { change: ChangeController }) {
           {state.withdrawing ? (
             <span>{messages.kiosks.withdrawing}</span>
           ) : (
-            changeKind(state.request) !== 'leader' && (
+            getChangeKind(state.request) !== 'leader' && (
               <Button onClick={ignoreDoubleTap(() => change.withdraw(state.id))}>{messages.kiosks.withdraw}</Button>
             )
           )}
@@ -32,12 +32,12 @@ export function ChangeStatus({ change }: { change: ChangeController }) {
     case 'done':
       return (
         <StatusLine tone="good" icon={CircleCheckBig} data-testid="change-result" data-state="done">
-          <span>{messages.kiosks.done[changeKind(state.request)](state.request.kiosk, state.members.join(' '))}</span>
+          <span>{messages.kiosks.done[getChangeKind(state.request)](state.request.kiosk, state.members.join(' '))}</span>
         </StatusLine>
       );
-    case 'taken_back':
+    case 'withdrawn':
       return (
-        <StatusLine icon={Undo2} data-testid="change-result" data-state="taken_back">
+        <StatusLine icon={Undo2} data-testid="change-result" data-state="withdrawn">
           <span>{messages.kiosks.withdrawn(state.kiosk)}</span>
         </StatusLine>
       );
@@ -71,7 +71,7 @@ export function OtherChanges({ pending, change }: { pending: readonly PendingReq
 }
 
 function ChangeProgress({ request, progress }: { request: ChangeRequest; progress: Progress | null }) {
-  const kind = changeKind(request);
+  const kind = getChangeKind(request);
   const title = <strong className="job-title">{messages.kiosks.working[kind](request.kiosk)}</strong>;
   if (kind === 'remove' && progress?.progress === 'catching_up')
     return (

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LoggedCommand } from '../../shared/api/log';
-import { addFolds, findAnchor, foldedRows, listedRows, listNeededSlots, logWindow, NO_OPS, ROWS_MAX } from './folds';
+import { addFolds, createFilteredRows, createFoldedRows, findAnchor, findLogWindow, listNeededSlots, NO_OPS, ROWS_MAX } from './rows';
 
 const noOps = (...slots: number[]) => slots.map((slot) => ({ slot, kind: 'no-op', commands: [] }) as const);
 
@@ -17,7 +17,7 @@ it('folds the first print of a sale, but nothing that went wrong and no other sa
   const confirm = { ...print, op: 'confirm' };
   const listRows = (...batches: object[][]) => {
     const entries = batches.map((commands, index) => ({ slot: index + 1, kind: 'batch' as const, commands: commands as LoggedCommand[] }));
-    const rows = foldedRows({ newest: entries.length, oldest: 1 }, addFolds([], entries));
+    const rows = createFoldedRows({ newest: entries.length, oldest: 1 }, addFolds([], entries));
     return Array.from({ length: rows.count }, (_, row) => listNeededSlots(rows.slotsAt(row)));
   };
   expect(listRows([print], [print, print], [confirm])).toEqual([[1, 2, 3]]);
@@ -35,15 +35,15 @@ it('folds the first print of a sale, but nothing that went wrong and no other sa
 });
 
 it('puts every slot of a section into exactly one row', () => {
-  const rows = foldedRows({ newest: 11, oldest: 2 }, addFolds([], noOps(1, 2, 3, 5, 6, 7, 10, 11, 12, 14, 15)));
+  const rows = createFoldedRows({ newest: 11, oldest: 2 }, addFolds([], noOps(1, 2, 3, 5, 6, 7, 10, 11, 12, 14, 15)));
   const ranges = Array.from({ length: rows.count }, (_, row) => rows.slotsAt(row));
   expect(ranges.map(({ from, to }) => `${from}-${to}`)).toEqual(['10-11', '9-9', '8-8', '5-7', '4-4', '2-3']);
   expect([11, 10, 9, 8, 7, 6, 5, 4, 3, 2].map(rows.rowAt)).toEqual([0, 0, 1, 2, 3, 3, 3, 4, 5, 5]);
-  expect(foldedRows({ newest: 0, oldest: 1 }, []).count).toBe(0);
+  expect(createFoldedRows({ newest: 0, oldest: 1 }, []).count).toBe(0);
 });
 
 it('finds the next older match of a filter', () => {
-  expect([10, 9, 8, 4].map(listedRows([9, 6, 4]).rowAt)).toEqual([0, 0, 1, 2]);
+  expect([10, 9, 8, 4].map(createFilteredRows([9, 6, 4]).rowAt)).toEqual([0, 0, 1, 2]);
 });
 
 const ROW_PX = 72;
@@ -51,14 +51,14 @@ const BROWSER_MAX_PX = 2 ** 25;
 
 describe('the listed section of the log', () => {
   it('is the whole log if a browser can scroll that far', () => {
-    expect(logWindow(1, 100_000, null)).toEqual({ newest: 100_000, oldest: 1 });
-    expect(logWindow(500, 1_000, null)).toEqual({ newest: 1_000, oldest: 500 });
-    expect(logWindow(1, 0, null)).toEqual({ newest: 0, oldest: 1 });
+    expect(findLogWindow(1, 100_000, null)).toEqual({ newest: 100_000, oldest: 1 });
+    expect(findLogWindow(500, 1_000, null)).toEqual({ newest: 1_000, oldest: 500 });
+    expect(findLogWindow(1, 0, null)).toEqual({ newest: 0, oldest: 1 });
     expect(ROWS_MAX * ROW_PX).toBeLessThan(BROWSER_MAX_PX);
   });
 
   it('leaves out the oldest of a million entries', () => {
-    const { newest, oldest } = logWindow(1, 1_000_000, null);
+    const { newest, oldest } = findLogWindow(1, 1_000_000, null);
     expect(newest).toBe(1_000_000);
     expect(newest - oldest + 1).toBe(ROWS_MAX);
   });
@@ -67,7 +67,7 @@ describe('the listed section of the log', () => {
     expect(findAnchor(999_000, 1, 1_000_000, null)).toBeNull();
     for (const slot of [1, 2, 300_000, 500_000]) {
       const anchor = findAnchor(slot, 1, 1_000_000, null);
-      const { newest, oldest } = logWindow(1, 1_000_000, anchor);
+      const { newest, oldest } = findLogWindow(1, 1_000_000, anchor);
       expect(slot >= oldest && slot <= newest).toBe(true);
     }
     const oldestAnchor = findAnchor(1, 1, 1_000_000, null);

@@ -17,7 +17,7 @@ import { Step, type StepProps } from './Step';
 const POLL_MS = 2_000;
 const SETTINGS = ['printsAtOnce', 'kioskMode', 'startAtLogin'] as const;
 
-interface Counter {
+interface MachineSetup {
   readonly choices: MachineChoices;
   readonly printers: readonly PrinterView[];
   readonly sheet: Sheet;
@@ -28,9 +28,9 @@ interface Counter {
 /**
  * Holds the settings that the user chooses for this machine during set-up. Until a printer is chosen, the system's default printer is used.
  * The printers are polled, because one may be plugged in later.
- * @param site where the site is, if that is known yet. Otherwise it is taken to be in this machine's time zone
+ * @param site the site's time zone, which determines the sheet size. If it is null, this machine's time zone is used
  */
-export function useCounter(template: SiteTemplate | null, site: { readonly timeZone: string } | null = template): Counter {
+export function useMachineSetup(template: SiteTemplate | null, site: { readonly timeZone: string } | null = template): MachineSetup {
   const language = useLanguage();
   const { data: printers = [], refetch } = useQuery({ ...routeQuery('setupPrinters'), refetchInterval: POLL_MS });
   const [changes, setChanges] = useState<Partial<MachineChoices>>({});
@@ -48,10 +48,10 @@ export function useCounter(template: SiteTemplate | null, site: { readonly timeZ
   };
 }
 
-/** Asks for the printer and the counter settings. */
-export function CounterStep({ counter, error, ...step }: Omit<StepProps, 'title' | 'children'> & { counter: Counter }) {
-  const { choices, printers, sheet, refresh, update } = counter;
-  /** The receipt printer whose dialog is open. Null stands for a new one. */
+/** Asks for this machine's printer, and for how the kiosk runs on it. */
+export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title' | 'children'> & { machine: MachineSetup }) {
+  const { choices, printers, sheet, refresh, update } = machine;
+  /** The receipt printer being edited, null for a new one, or undefined while the dialog is closed. */
   const [edited, setEdited] = useState<ReceiptPrinterSettings | null>();
   const selected = printers.find(({ name }) => name === choices.printer);
   const testPrint = useCall('testPrint');

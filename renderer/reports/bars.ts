@@ -56,7 +56,7 @@ function emptyBar(at: number): Bar {
  * Returns the axis labels for `ticks`, which are in seconds since 1970. If the ticks span several days, the first label of each day also
  * shows the date.
  */
-export function tickLabels(ticks: readonly number[], unit: Bars['unit'], timeZone: string, locale: string): string[] {
+export function formatTickLabels(ticks: readonly number[], unit: Bars['unit'], timeZone: string, locale: string): string[] {
   const dayFormat = getDateFormat(locale, { timeZone, day: 'numeric', month: 'short' });
   const hourFormat = getDateFormat(locale, { timeZone, hour: 'numeric' });
   const dates = ticks.map((tick) => dayFormat.format(tick * MS_PER_SECOND));

@@ -7,7 +7,7 @@ import { type ChoiceProps, TextField } from '../ui/fields';
 import { matchesSearch } from '../ui/search';
 
 /** A searchable picker for a long list. The native drop-down list is too small for a finger, and can't be searched. */
-export function Picker({ label, value, options, onChange }: ChoiceProps<string>) {
+export function SearchableSelect({ label, value, options, onChange }: ChoiceProps<string>) {
   const [search, setSearch] = useState<string | null>(null);
   const matches = options.filter((option) => matchesSearch(option.label, search ?? ''));
   const choose = (next: string) => {

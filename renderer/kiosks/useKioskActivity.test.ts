@@ -1,14 +1,15 @@
 import { expect, it } from 'vitest';
 import type { KioskSummary } from '../../shared/api/service';
 import { replicationState } from '../features/members';
-import { diffKiosks } from './news';
+import { diffKiosks } from './useKioskActivity';
 
 const kiosk = (id: number, overrides: Partial<KioskSummary> = {}) =>
   ({ id, standing: 'member', linked: true, commitIndex: 7, ...overrides }) as KioskSummary;
-const news = (before: KioskSummary[], after: KioskSummary[]) => diffKiosks(before, after, 0).map((item) => `${item.kiosk} ${item.kind}`);
+const listChanges = (before: KioskSummary[], after: KioskSummary[]) =>
+  diffKiosks(before, after, 0).map((item) => `${item.kiosk} ${item.kind}`);
 
 it('tells of a dead leader, and then of the next one', () => {
-  expect(news([kiosk(1), kiosk(2, { leader: true })], [kiosk(1, { leader: true }), kiosk(2, { commitIndex: null })])).toEqual([
+  expect(listChanges([kiosk(1), kiosk(2, { leader: true })], [kiosk(1, { leader: true }), kiosk(2, { commitIndex: null })])).toEqual([
     '2 offline',
     '1 leader',
   ]);
@@ -17,11 +18,11 @@ it('tells of a dead leader, and then of the next one', () => {
 it('tells once of a kiosk that joins or leaves, and not of the other members', () => {
   const withLearner = [kiosk(1), kiosk(4, { standing: 'learner' })];
   const withJoiner = [1, 4].map((id) => kiosk(id, { standing: 'joining' }));
-  expect(news([kiosk(1)], withLearner)).toEqual(['4 online']);
-  expect(news(withLearner, withJoiner)).toEqual(['4 joined']);
-  expect(news(withJoiner, [kiosk(1), kiosk(4)])).toEqual([]);
-  expect(news([kiosk(1), kiosk(4)], withLearner)).toEqual(['4 removed']);
-  expect(news([], [kiosk(1)])).toEqual(['1 online']);
+  expect(listChanges([kiosk(1)], withLearner)).toEqual(['4 online']);
+  expect(listChanges(withLearner, withJoiner)).toEqual(['4 joined']);
+  expect(listChanges(withJoiner, [kiosk(1), kiosk(4)])).toEqual([]);
+  expect(listChanges([kiosk(1), kiosk(4)], withLearner)).toEqual(['4 removed']);
+  expect(listChanges([], [kiosk(1)])).toEqual(['1 online']);
 });
 
 it('a kiosk agrees once it has the slot, and is away if it is linked but silent', () => {

@@ -25,19 +25,19 @@ type ChangeState =
       readonly withdrawing: boolean;
     }
   | { readonly kind: 'done'; readonly request: ChangeRequest; readonly members: readonly KioskId[] }
-  | { readonly kind: 'taken_back'; readonly kiosk: KioskId }
+  | { readonly kind: 'withdrawn'; readonly kiosk: KioskId }
   | { readonly kind: 'refused'; readonly refusal: Pick<Refusal, 'message' | 'said'> };
 
 const NO_CHANGE: ChangeState = { kind: 'none' };
 
 /** Returns the kind of membership change that a request asks for. The `add_kiosk` command counts as `change add`. */
-export function changeKind(request: ChangeRequest): Change['kind'] {
+export function getChangeKind(request: ChangeRequest): Change['kind'] {
   return request.op === 'add_kiosk' ? 'add' : request.change;
 }
 
 export function stateAfterResponse(request: ChangeRequest, response: Response): ChangeState {
   if (response.ok) return { kind: 'done', request, members: 'members' in response ? response.members : [] };
-  if (response.reason === 'withdrawn' || response.reason === 'cancelled') return { kind: 'taken_back', kiosk: request.kiosk };
+  if (response.reason === 'withdrawn' || response.reason === 'cancelled') return { kind: 'withdrawn', kiosk: request.kiosk };
   return { kind: 'refused', refusal: response };
 }
 
@@ -72,7 +72,7 @@ export function useMembershipChange(visible: boolean) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a later change of `visible` must not show the toast again
   useEffect(() => {
     if (visible) return;
-    if (state.kind === 'done') toast(messages.kiosks.done[changeKind(state.request)](state.request.kiosk, state.members.join(' ')));
+    if (state.kind === 'done') toast(messages.kiosks.done[getChangeKind(state.request)](state.request.kiosk, state.members.join(' ')));
     if (state.kind === 'refused') toast(refusalError(state.refusal));
   }, [state]);
   const { progress = null, cancelling = false } = change.delayed ?? {};

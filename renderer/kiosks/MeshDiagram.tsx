@@ -58,11 +58,11 @@ export function MeshDiagram({ kiosks }: { kiosks: readonly KioskSummary[] }) {
           );
         })}
       </svg>
-      <figcaption className="mesh-key cluster">
-        <span className="mesh-key-both">{messages.mesh.keyBoth}</span>
-        <span className="mesh-key-one">{messages.mesh.keyOne}</span>
-        <span className="mesh-key-none">{messages.kiosks.notLinked}</span>
-        <span className="mesh-key-leader">{messages.kiosks.leads}</span>
+      <figcaption className="mesh-legend cluster">
+        <span>{messages.mesh.keyBoth}</span>
+        <span className="mesh-legend-one">{messages.mesh.keyOne}</span>
+        <span className="mesh-legend-none">{messages.kiosks.notLinked}</span>
+        <span className="mesh-legend-leader">{messages.kiosks.leads}</span>
       </figcaption>
     </figure>
   );
