@@ -19,6 +19,30 @@ function flattenTexts(node: unknown, prefix = ''): Map<string, Leaf> {
   );
 }
 
+/** Values that are easy to find in a text. */
+const MARKERS = [7001, 7002, 7003, 7004, 7005, 7006, 7007];
+
+/** Renders a text with `MARKERS` as its values. */
+function render(text: Leaf): string {
+  return typeof text === 'string' ? text : String(text(...(MARKERS.slice(0, text.length) as never[])));
+}
+
+/** The source files of the product, without tests. Each name is relative to the repository's root, with forward slashes. */
+const SOURCES = ['main', 'renderer', 'shared'].flatMap((folder) => {
+  const root = path.resolve(import.meta.dirname, '../..', folder);
+  return readdirSync(root, { recursive: true, encoding: 'utf8' })
+    .filter((name) => /(?<!\.test)\.tsx?$/.test(name))
+    .map((name) => ({ name: `${folder}/${withSlashes(name)}`, source: readFileSync(path.join(root, name), 'utf8') }));
+});
+
+function findSources(namePattern: RegExp) {
+  return SOURCES.filter(({ name }) => namePattern.test(name));
+}
+
+function stripComments(source: string): string {
+  return source.replace(/\/\*[\s\S]*?\*\//g, '').replace(/\/\/.*$/gm, '');
+}
+
 const englishTexts = flattenTexts(CATALOGUES.en);
 
 /** Texts whose parameters are not plain numbers or strings. They are tested with real values below. */
@@ -50,9 +74,7 @@ const STRUCTURED_KEYS = new Set([
 
 /** The codes of messages that quote untranslated text. By convention, that text is their last parameter and is named `detail`. */
 const CODES_WITH_DETAIL = [
-  ...readFileSync(path.resolve(import.meta.dirname, 'en/errors.ts'), 'utf8').matchAll(
-    /^ {2}(\w+): \([^)]*\bdetail: (?:LocalizedMessage \| )?string\)/gm,
-  ),
+  ...findSources(/i18n\/en\/errors/)[0]!.source.matchAll(/^ {2}(\w+): \([^)]*\bdetail: (?:LocalizedMessage \| )?string\)/gm),
 ].map(([, code]) => code as MessageCode);
 
 describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s', (language) => {
@@ -64,26 +86,19 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
   });
 
   it('show the same values as in English', () => {
+    const findMarkers = (text: Leaf) => MARKERS.filter((marker) => render(text).includes(String(marker)));
     for (const [key, text] of englishTexts) {
       if (typeof text !== 'function' || STRUCTURED_KEYS.has(key)) continue;
       const translation = texts.get(key) as typeof text;
       expect(translation.length, key).toBe(text.length);
-      const markers = Array.from({ length: text.length }, (_, index) => 7001 + index);
-      const render = (template: typeof text) => {
-        const output = String(template(...(markers as never[])));
-        return markers.filter((marker) => output.includes(String(marker)));
-      };
-      expect(render(translation), key).toEqual(render(text));
+      expect(findMarkers(translation), key).toEqual(findMarkers(text));
     }
   });
 
   it('are translated if they are the kiosk’s messages', () => {
-    const markers = Array.from({ length: 5 }, (_, index) => 7001 + index);
-    const untranslated = [...texts].filter(([key, text]) => {
-      if (!key.startsWith('errors.') || STRUCTURED_KEYS.has(key) || typeof text !== 'function') return false;
-      const render = (template: Leaf) => (template as (...values: unknown[]) => string)(...markers);
-      return render(text) === render(englishTexts.get(key)!);
-    });
+    const untranslated = [...texts].filter(
+      ([key, text]) => key.startsWith('errors.') && !STRUCTURED_KEYS.has(key) && render(text) === render(englishTexts.get(key)!),
+    );
     expect(untranslated.map(([key]) => key)).toEqual([]);
   });
 
@@ -153,7 +168,7 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
 });
 
 function findHardCodedTexts(source: string): readonly string[] {
-  const code = source.replace(/\/\*[\s\S]*?\*\//g, '').replace(/\/\/.*$/gm, '');
+  const code = stripComments(source);
   const attributes = [...code.matchAll(/\b(?:aria-label|title|placeholder|alt|label|text)="([^"]*[A-Za-z]{2}[^"]*)"/g)];
   const textPattern = `([^<>{}()=;:]*[A-Za-z]{2,}[^<>{}()=;:]*)`;
   const children = [...code.matchAll(new RegExp(`(?<!=)>${textPattern}(?=</|\\{)|\\}${textPattern}(?=</)`, 'g'))];
@@ -163,14 +178,11 @@ function findHardCodedTexts(source: string): readonly string[] {
 }
 
 describe('refusals', () => {
-  /** The codes that are exempt from the rule that a message gives both a reason and a remedy. */
-  const EXEMPT_CODES = new Set<string>(['unexpected']);
   it.each(LANGUAGES)('say what to do, in %s, after the reason', (language) => {
-    const errors = CATALOGUES[language].errors as unknown as Readonly<Record<string, (...values: unknown[]) => string>>;
-    const withoutRemedy = Object.entries(errors).filter(([code, text]) => {
-      if (EXEMPT_CODES.has(code) || STRUCTURED_KEYS.has(`errors.${code}`)) return false;
-      return !/[;:] \S/.test(text(...Array.from({ length: text.length }, (_, index) => 7001 + index)));
-    });
+    // The message `unexpected` only quotes another text, so it has no remedy.
+    const withoutRemedy = Object.entries(CATALOGUES[language].errors).filter(
+      ([code, text]) => code !== 'unexpected' && !STRUCTURED_KEYS.has(`errors.${code}`) && !/[;:] \S/.test(render(text)),
+    );
     expect(withoutRemedy.map(([code]) => code)).toEqual([]);
     for (const kind of ['add', 'remove', 'readmit', 'leader', 'address'])
       expect(CATALOGUES[language].formatMessage(localized('change_not_allowed', kind as 'add', 4))).toMatch(/; \S|\(\S/);
@@ -212,10 +224,7 @@ describe.each(LANGUAGES)('the window’s messages in %s', (language) => {
 });
 
 describe('components', () => {
-  const folder = path.resolve(import.meta.dirname, '../../renderer');
-  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .map(withSlashes)
-    .filter((name) => name.endsWith('.tsx'));
+  const components = findSources(/^renderer\/.*\.tsx$/);
 
   it('the check finds texts between tags and in attributes', () => {
     expect(findHardCodedTexts('<p>Sold out</p>')).toEqual(['Sold out']);
@@ -224,49 +233,31 @@ describe('components', () => {
     expect(findHardCodedTexts('<p className="x">{messages.sell.left(3)}</p> // Sold out')).toEqual([]);
   });
 
-  it.each(files)('%s has no refusals of its own, which would lack a code', (name) => {
-    const source = readFileSync(path.join(folder, name), 'utf8');
-    if (!name.endsWith('/errors.tsx')) expect(source).not.toMatch(/messages\.errorCode\(/);
-    // A component that renders an alert must also show the error's code.
-    const hasAlert = /role=(?:"alert"|\{[^}]*'alert')|<StatusLine tone="bad"/.test(source);
-    if (hasAlert && !/\/(Notice|layout)\.tsx$/.test(name)) expect(source).toMatch(/<Error(Text|Code) /);
+  it('have no refusals of their own, which would lack a code', () => {
+    for (const { name, source } of components) {
+      if (!name.endsWith('/errors.tsx')) expect(source, name).not.toMatch(/messages\.errorCode\(/);
+      // A component that renders an alert must also show the error's code.
+      const hasAlert = /role=(?:"alert"|\{[^}]*'alert')|<StatusLine tone="bad"/.test(source);
+      if (hasAlert && !/\/(Notice|layout)\.tsx$/.test(name)) expect(source, name).toMatch(/<Error(Text|Code) /);
+    }
   });
 
-  it.each(files)('%s has no texts of its own', (name) => {
-    expect(findHardCodedTexts(readFileSync(path.join(folder, name), 'utf8'))).toEqual([]);
+  it('have no texts of their own', () => {
+    expect(components.length).toBeGreaterThan(40);
+    expect(components.flatMap(({ name, source }) => findHardCodedTexts(source).map((text) => `${name}: ${text}`))).toEqual([]);
   });
 });
 
 describe('main', () => {
   /** The folders whose errors can reach the window. Errors on the command line or at start-up are for the operator, and stay in English. */
-  const folders = [
-    'tickets',
-    'kiosk',
-    'requests',
-    'reports',
-    'history',
-    'status',
-    'printing',
-    'window',
-    'window/ipc',
-    'window/print',
-    'window/setup',
-    'signing',
-  ].map((folder) => path.resolve(import.meta.dirname, '../../main', folder));
+  const folderPattern = /^main\/(tickets|kiosk|requests|reports|history|status|printing|window|window\/(ipc|print|setup)|signing)\/[^/]+$/;
   /** The files whose messages never reach a window, because they are for the operator, a developer or the command-line client. */
   const operatorFilePattern =
     /^(index|headless|arguments|installation|failStop|media|kioskMode|startAtLogin|metrics|program|pages|(page|thread)Watchdog)\.ts$/;
-  const files = folders.flatMap((folder) =>
-    readdirSync(folder)
-      .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && !operatorFilePattern.test(name))
-      .map((name) => path.join(folder, name)),
-  );
+  const files = findSources(folderPattern).filter(({ name }) => !operatorFilePattern.test(path.basename(name)));
 
   function findMessages(source: string): readonly string[] {
-    const code = source
-      .replace(/\/\*[\s\S]*?\*\//g, '')
-      .replace(/\/\/.*$/gm, '')
-      .replace(/\$\{[^}]*\}/g, '…');
+    const code = stripComments(source).replace(/\$\{[^}]*\}/g, '…');
     return [...code.matchAll(/(?:new Error\(|\bmessage: |\bdetail: )\s*(['"`][^'"`]*[a-z]{2,} [^'"`]*)/g)].map(([, text]) => text!);
   }
 
@@ -277,23 +268,15 @@ describe('main', () => {
   });
 
   it('uses every message', () => {
-    const sources = ['main', 'renderer', 'shared'].flatMap((folder) =>
-      readdirSync(path.resolve(import.meta.dirname, '../..', folder), { recursive: true, encoding: 'utf8' })
-        .filter((name) => /\.tsx?$/.test(name) && !/\.test\.ts$|i18n.\w+.errors\.ts$/.test(name))
-        .map((name) => readFileSync(path.resolve(import.meta.dirname, '../..', folder, name), 'utf8')),
-    );
-    const allSources = sources.join('\n');
+    const allSources = SOURCES.flatMap(({ name, source }) => (/i18n\/\w+\/errors\.ts$/.test(name) ? [] : source)).join('\n');
     expect(Object.keys(CATALOGUES.en.errors).filter((code) => !allSources.includes(`'${code}'`))).toEqual([]);
   });
 
   it('only quotes other texts in these messages', () => {
     const callPattern = new RegExp(`\\b(?:localized|messageFields|appError)\\(\\s*'(${CODES_WITH_DETAIL.join('|')})'`, 'g');
-    const mainFolder = path.resolve(import.meta.dirname, '../../main');
-    const matches = readdirSync(mainFolder, { recursive: true, encoding: 'utf8' })
-      .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts'))
-      .flatMap((name) =>
-        [...readFileSync(path.join(mainFolder, name), 'utf8').matchAll(callPattern)].map(([, code]) => `${withSlashes(name)}: ${code}`),
-      );
+    const matches = findSources(/^main\//).flatMap(({ name, source }) =>
+      [...source.matchAll(callPattern)].map(([, code]) => `${name.replace('main/', '')}: ${code}`),
+    );
     expect(matches.sort()).toEqual([
       'operator/backup.ts: backup_failed',
       'operator/newSite.ts: backup_not_verified',
@@ -310,19 +293,13 @@ describe('main', () => {
 
   it('only stops a running kiosk with messages from the list', () => {
     // Only these files may throw plain-text errors. They do so only at start-up, when the kiosk refuses to start or skips damaged data.
-    const storageFolder = path.resolve(import.meta.dirname, '../../main/storage');
-    const matches = readdirSync(storageFolder).filter(
-      (name) =>
-        name.endsWith('.ts') &&
-        !name.endsWith('.test.ts') &&
-        /new StorageError\(\s*'\w+',\s*['`]/.test(readFileSync(path.join(storageFolder, name), 'utf8')),
-    );
-    expect(matches).toEqual(['journal.ts', 'ledgerFile.ts', 'lock.ts', 'store.ts']);
+    const matches = findSources(/^main\/storage\/[^/]+$/).filter(({ source }) => /new StorageError\(\s*'\w+',\s*['`]/.test(source));
+    expect(matches.map(({ name }) => path.basename(name))).toEqual(['journal.ts', 'ledgerFile.ts', 'lock.ts', 'store.ts']);
   });
 
   it('uses codes for all messages on the screen', () => {
     expect(files.length).toBeGreaterThan(40);
-    const matches = files.flatMap((file) => findMessages(readFileSync(file, 'utf8')).map((text) => `${path.basename(file)}: ${text}`));
+    const matches = files.flatMap(({ name, source }) => findMessages(source).map((text) => `${name}: ${text}`));
     expect(matches).toEqual([]);
   });
 });
