@@ -8,18 +8,19 @@ export interface TicketKey {
   readonly ticketIndex: number;
 }
 
-/** Whether the holder of a ticket is inside, or has left and may re-enter. */
-type Presence = 'in' | 'out';
-
-/** The most recent admission with a ticket. */
-export interface LastAdmission {
-  readonly row: number;
-  readonly presence: Presence;
+/** The most recent admission with a ticket, and what has become of it. */
+export interface AdmissionState {
+  /** Whether the holder of the ticket is inside, or has left and may re-enter. */
+  readonly presence: 'in' | 'out';
   /** True if this was a re-entry. */
   readonly isReentry: boolean;
   readonly admission: Admission;
   /** When the holder was checked out, in ms since 1970. It is absent while the holder is inside, and if the time is not known. */
   readonly leftAt?: number;
+}
+
+export interface LastAdmission extends AdmissionState {
+  readonly row: number;
 }
 
 /** The table of admissions at the gates, in log order. */
@@ -37,27 +38,24 @@ export class Admissions {
   /** Records that a ticket's holder has entered, for the first time or again. */
   add(key: TicketKey, admission: Admission): void {
     const previous = this.find(key);
-    if (previous !== null) this.rows.setByte(previous.row, STATE_OFFSET, PAST);
-    this.write(key, { presence: 'in', isReentry: previous !== null, admission });
+    this.supersede(previous, key, { presence: 'in', isReentry: previous !== null, admission });
   }
 
   /** Moves the last admission of a ticket to another key. Does nothing if the ticket has no admission. */
   move(from: TicketKey, to: TicketKey): void {
     const last = this.find(from);
-    if (last === null) return;
-    this.rows.setByte(last.row, STATE_OFFSET, PAST);
-    this.write(to, last);
+    if (last !== null) this.supersede(last, to, last);
   }
 
-  private write(key: TicketKey, { presence, isReentry, admission, leftAt }: Omit<LastAdmission, 'row'>): void {
+  /** Appends a row for a ticket, and marks the row of its previous admission, if any, as superseded. */
+  private supersede(previous: LastAdmission | null, key: TicketKey, { presence, isReentry, admission, leftAt }: AdmissionState): void {
+    if (previous !== null) this.rows.setByte(previous.row, STATE_OFFSET, PAST);
     const state = presence === 'in' ? IN : leftAt === undefined ? OUT : OUT_WITH_TIME;
     const flags = (isReentry ? REENTRY : 0) | (admission.manual ? MANUAL : 0);
     const writer = this.writer.begin().u32(key.sale).u8(key.ticketIndex).u8(state).u8(flags);
     writer.u53(admission.slot).u53(admission.at).u8(admission.kiosk).text(admission.clerk);
     if (leftAt !== undefined) writer.u53(leftAt);
-    const row = writer.addTo(this.rows);
-    const { view, at: start } = this.rows.read(row);
-    this.index.addBytes(view, start, KEY_BYTES, row);
+    this.index.add(formatKey(key), writer.addTo(this.rows));
   }
 
   /** Returns the last admission of a ticket, or null if there was none or it was undone. */
@@ -76,17 +74,12 @@ export class Admissions {
 
   /** Checks the holder of a ticket out. `leftAt` is in ms since 1970. */
   leave(key: TicketKey, last: LastAdmission, leftAt: number): void {
-    this.rows.setByte(last.row, STATE_OFFSET, PAST);
-    this.write(key, { ...last, presence: 'out', leftAt });
+    this.supersede(last, key, { ...last, presence: 'out', leftAt });
   }
 
   /** Undoes an admission, which returns the ticket to its previous state. */
   undo({ row, isReentry }: LastAdmission): void {
     this.rows.setByte(row, STATE_OFFSET, isReentry ? OUT : PAST);
-  }
-
-  freeze(): readonly Uint8Array[] {
-    return this.rows.freeze();
   }
 }
 

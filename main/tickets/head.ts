@@ -1,7 +1,7 @@
 import { describeIssue, type Locality } from '../../shared/domain/site';
 import { InvariantError, invariant } from '../../shared/invariant';
 import { type MembershipEntry, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart, snapshotHeadSchema } from '../log/snapshot';
-import type { SnapshotPartKind } from '../log/values';
+import { SNAPSHOT_PART_KINDS } from '../log/values';
 
 /** The command version that applies to a log until an entry sets a higher one. */
 export const FIRST_VERSION = 1;
@@ -13,9 +13,16 @@ export type SnapshotHead = Omit<ReturnType<typeof snapshotHeadSchema.parse>, 'fo
   readonly membership: readonly MembershipEntry[];
 };
 
-/** A table whose rows are stored in the parts of a snapshot. */
-export type TableKind = Exclude<SnapshotPartKind, 'head'>;
+/** The tables whose rows are stored in the parts of a snapshot. */
+export const TABLE_KINDS = SNAPSHOT_PART_KINDS.filter((kind) => kind !== 'head');
+export type TableKind = (typeof TABLE_KINDS)[number];
 
+/** Returns an object with one value for each table. */
+export function mapTables<T>(create: (kind: TableKind) => T): Record<TableKind, T> {
+  return Object.fromEntries(TABLE_KINDS.map((kind) => [kind, create(kind)])) as Record<TableKind, T>;
+}
+
+/** Encodes the head as JSON, and splits it into parts of at most SNAPSHOT_PART_BYTES. */
 export function packHead(head: SnapshotHead): SnapshotPart[] {
   const bytes = new TextEncoder().encode(JSON.stringify({ format: SNAPSHOT_VERSION, ...head }));
   const parts: SnapshotPart[] = [];
@@ -24,7 +31,7 @@ export function packHead(head: SnapshotHead): SnapshotPart[] {
   return parts;
 }
 
-/** @throws InvariantError if the head is invalid */
+/** Decodes the head of a snapshot. @throws InvariantError if it is invalid, or has a format that this version does not know */
 export function unpackHead(snapshot: Snapshot): SnapshotHead {
   const pieces = snapshot.parts.filter(({ kind }) => kind === 'head').map(({ bytes }) => bytes);
   const decoder = new TextDecoder();

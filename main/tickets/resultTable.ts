@@ -43,15 +43,6 @@ export class ResultTable {
     if (this.rows.dropWhile((last) => new RowReader(this.rows.read(last)).u53() + this.keptSlots < slot)) this.fillIndex();
   }
 
-  /** The number of the oldest row that is kept. */
-  get first(): number {
-    return this.rows.first;
-  }
-
-  freeze(): readonly Uint8Array[] {
-    return this.rows.freeze();
-  }
-
   private fillIndex(): void {
     this.index = new RequestIndex();
     for (let row = this.rows.first; row < this.rows.count; row += 1) {

@@ -83,10 +83,6 @@ export class Reversals {
     return { sale, ticketIndexes, status, afterClose, slot, at, kiosk, clerk, approver, reason };
   }
 
-  freeze(): readonly Uint8Array[] {
-    return this.rows.freeze();
-  }
-
   private index(sale: number, row: number): void {
     this.bySale.set(sale, [...(this.bySale.get(sale) ?? []), row]);
   }

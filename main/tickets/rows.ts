@@ -1,4 +1,3 @@
-import type { Slot } from '../../shared/ballot';
 import { InvariantError, invariant } from '../../shared/invariant';
 import { SNAPSHOT_PART_BYTES } from '../log/snapshot';
 
@@ -25,7 +24,6 @@ export interface Row {
   readonly view: DataView;
   /** The byte offset of the row in `view`. */
   readonly at: number;
-  readonly length: number;
 }
 
 /**
@@ -64,8 +62,7 @@ export class Rows {
   /** Returns a view of a row. It throws InvariantError if there is no such row. */
   read(row: number): Row {
     const chunk = this.findChunk(row);
-    const at = chunk.starts[row - chunk.first]!;
-    return { view: chunk.view, at, length: chunk.view.getUint16(at - LENGTH_BYTES) };
+    return { view: chunk.view, at: chunk.starts[row - chunk.first]! };
   }
 
   /** Sets one byte of a row, copying its chunk first if a snapshot shares it. */
@@ -113,31 +110,21 @@ export class Rows {
     for (const [index, bytes] of chunks.entries()) {
       const isLast = index === chunks.length - 1;
       // The last chunk will grow, so it needs memory of its own.
-      const buffer = isLast ? enlarge(bytes) : bytes;
-      const chunk: Chunk = {
-        first: rows.nextRow,
-        bytes: buffer,
-        view: toDataView(buffer),
-        usedBytes: bytes.length,
-        starts: NO_STARTS,
-        rows: 0,
-        shared: !isLast,
-      };
+      const chunk = rows.addChunk(isLast ? enlarge(bytes) : bytes);
+      chunk.usedBytes = bytes.length;
+      chunk.shared = !isLast;
       let at = 0;
       for (; at + LENGTH_BYTES <= chunk.usedBytes; at += LENGTH_BYTES + chunk.view.getUint16(at)) addRowStart(chunk, at + LENGTH_BYTES);
       invariant(at === chunk.usedBytes, 'a table of the snapshot ends within a row');
       invariant(chunk.rows > 0, 'a table of the snapshot has an empty part');
-      if (!isLast) chunk.starts = chunk.starts.slice(0, chunk.rows);
       rows.nextRow += chunk.rows;
-      rows.chunks.push(chunk);
     }
     return rows;
   }
 
-  private addChunk(): Chunk {
+  private addChunk(bytes: Uint8Array = new Uint8Array(SNAPSHOT_PART_BYTES)): Chunk {
     const previous = this.chunks.at(-1);
     if (previous !== undefined) previous.starts = previous.starts.slice(0, previous.rows);
-    const bytes = new Uint8Array(SNAPSHOT_PART_BYTES);
     const chunk: Chunk = { first: this.nextRow, bytes, view: toDataView(bytes), usedBytes: 0, starts: NO_STARTS, rows: 0, shared: false };
     this.chunks.push(chunk);
     return chunk;
@@ -211,7 +198,7 @@ export class RowWriter {
   }
 
   /** Writes an integer of up to 53 bits, such as a slot or a time in ms, in 8 bytes. */
-  u53(value: Slot): this {
+  u53(value: number): this {
     this.view.setFloat64(this.at, value);
     this.at += 8;
     return this;

@@ -292,10 +292,6 @@ export class Sales {
     return this.rows.first;
   }
 
-  freeze(): readonly Uint8Array[] {
-    return this.rows.freeze();
-  }
-
   private mark(sale: Sale, ticketIndex: number, bit: number, claims = sale.claims[ticketIndex]!): void {
     const bits = (sale.confirmed[ticketIndex] ? CONFIRMED : 0) | (sale.returned[ticketIndex] ? RETURNED : 0) | bit;
     this.rows.setByte(sale.row, sale.claimsOffset + ticketIndex, bits | claims);

@@ -60,10 +60,6 @@ export class Shifts {
     return [...this.open.values()];
   }
 
-  freeze(): readonly Uint8Array[] {
-    return this.closed.freeze();
-  }
-
   isOpen(shift: number): boolean {
     return this.open.has(shift);
   }

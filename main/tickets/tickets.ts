@@ -29,7 +29,7 @@ import { importSale, lend, settle, writeOff } from './commands/reserve';
 import { cancel, removeFromShift, voidSale } from './commands/reversal';
 import { enrol, stolen } from './commands/roster';
 import { FIRST_HASH, HashChain } from './hashChain';
-import { FIRST_VERSION, packHead, type SnapshotHead, type TableKind, unpackHead } from './head';
+import { FIRST_VERSION, mapTables, packHead, type SnapshotHead, TABLE_KINDS, type TableKind, unpackHead } from './head';
 import { Inventory, Pool, type PoolSpec } from './pool';
 import { refuseCancelled, refuseExpired, refuseReusedId, refuseWithdrawn, unknownCategoryMessage, unknownEventMessage } from './refusals';
 import { Reserves } from './reserves';
@@ -112,6 +112,8 @@ export class Tickets implements State {
   private readonly permanentResults: ResultTable;
   /** The results of all other requests, except those recorded in `sales`. Each is kept for RESULTS_KEPT_SLOTS slots. */
   readonly recentResults: ResultTable;
+  /** The rows of all tables, by the name that they have in a snapshot. */
+  private readonly tables: Readonly<Record<TableKind, Rows>>;
   private readonly membership: MembershipEntry[];
   private slot: Slot;
   private time: number;
@@ -122,11 +124,11 @@ export class Tickets implements State {
   /** Starts empty or from a snapshot. It throws InvariantError if the snapshot is invalid. */
   constructor(snapshot: Snapshot | null = null) {
     const head: SnapshotHead = snapshot === null ? EMPTY_HEAD : unpackHead(snapshot);
-    const restoreRows = (kind: TableKind) =>
-      Rows.restore(
-        (snapshot?.parts ?? []).filter((part) => part.kind === kind).map(({ bytes }) => bytes),
-        head.firstRows[kind],
-      );
+    const restoreRows = (kind: TableKind) => {
+      const chunks = (snapshot?.parts ?? []).filter((part) => part.kind === kind).map(({ bytes }) => bytes);
+      return Rows.restore(chunks, head.firstRows[kind]);
+    };
+    this.tables = mapTables(restoreRows);
     this.slot = head.slot;
     this.time = head.time;
     this.chain = new HashChain(head.hash);
@@ -135,30 +137,20 @@ export class Tickets implements State {
     this.membership = [...head.membership];
     this.inventory = new Inventory(head.pools.map((state) => Pool.restore(state)));
     this.clerks = new Clerks(head.clerks);
-    this.shifts = new Shifts(head.openShifts, head.lastShift, restoreRows('shifts'), new Map(head.reportedSince));
+    this.shifts = new Shifts(head.openShifts, head.lastShift, this.tables.shifts, new Map(head.reportedSince));
     this.reserves = new Reserves(this.inventory, head.reserves);
     this.roster = new Roster(head.roster);
-    this.sales = new Sales(this.inventory.pools, () => this.siteLocality!.currency, restoreRows('sales'), head.replacements);
-    this.reversals = new Reversals(restoreRows('undone'));
+    this.sales = new Sales(this.inventory.pools, () => this.siteLocality!.currency, this.tables.sales, head.replacements);
+    this.reversals = new Reversals(this.tables.undone);
     for (const row of this.reversals.listCancelledAfterClose()) removeFromShift(this, this.sales.read(row));
-    this.admissions = new Admissions(restoreRows('admissions'));
-    this.permanentResults = new ResultTable(Number.POSITIVE_INFINITY, restoreRows('lasting'));
-    this.recentResults = new ResultTable(RESULTS_KEPT_SLOTS, restoreRows('refusals'));
+    this.admissions = new Admissions(this.tables.admissions);
+    this.permanentResults = new ResultTable(Number.POSITIVE_INFINITY, this.tables.lasting);
+    this.recentResults = new ResultTable(RESULTS_KEPT_SLOTS, this.tables.refusals);
   }
 
   /** Returns a snapshot of the state after the last applied slot. Applying more slots does not affect it. */
   snapshot(): Snapshot {
-    const { permanentResults: permanent, recentResults: recent } = this;
-    const tables: Readonly<Record<TableKind, { freeze(): readonly Uint8Array[] }>> = {
-      sales: this.sales,
-      undone: this.reversals,
-      admissions: this.admissions,
-      shifts: this.shifts,
-      lasting: permanent,
-      refusals: recent,
-    };
-    const kinds = Object.keys(tables) as TableKind[];
-    const tableParts = kinds.flatMap((kind) => tables[kind].freeze().map((bytes): SnapshotPart => ({ kind, bytes })));
+    const tableParts = TABLE_KINDS.flatMap((kind) => this.tables[kind].freeze().map((bytes): SnapshotPart => ({ kind, bytes })));
     const reserves = this.reserves.state();
     const roster = this.roster.state();
     const reportedSince = [...this.shifts.reportedSince];
@@ -177,7 +169,7 @@ export class Tickets implements State {
       ...(reportedSince.length === 0 ? {} : { reportedSince }),
       ...(roster === null ? {} : { roster }),
       ...(this.sales.replacements.length === 0 ? {} : { replacements: this.sales.replacements }),
-      firstRows: { ...EMPTY_HEAD.firstRows, sales: this.sales.first, lasting: permanent.first, refusals: recent.first },
+      firstRows: mapTables((kind) => this.tables[kind].first),
     };
     return { slot: this.slot, hash: this.hash, parts: [...packHead(head), ...tableParts] };
   }
@@ -502,5 +494,5 @@ const EMPTY_HEAD: SnapshotHead = {
   clerks: [],
   openShifts: [],
   lastShift: 0,
-  firstRows: { sales: 0, undone: 0, admissions: 0, shifts: 0, lasting: 0, refusals: 0 },
+  firstRows: mapTables(() => 0),
 };

@@ -3,7 +3,7 @@ import { COUNTER_VERSION, MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/c
 import type { TicketCode } from '../../../shared/domain/codes';
 import { isAdmittedAt } from '../../../shared/domain/eventTimes';
 import type { Note } from '../../../shared/domain/reserves';
-import type { LastAdmission, TicketKey } from '../admissions';
+import type { AdmissionState, LastAdmission, TicketKey } from '../admissions';
 import type { Pool } from '../pool';
 import { type Refused, refuse, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
 import { deriveReserveId, listEventNumbers, parseSaleSlot } from '../reserves';
@@ -12,8 +12,6 @@ import { findTicketIndex, listReplacements, listSecrets } from '../sales';
 import type { CommandHandler, State } from './handler';
 
 export type Scan = Pick<AdmitCommand, 'action' | 'sale' | 'event' | 'number' | 'secret' | 'gate' | 'at' | 'clerk' | 'manager' | 'manual'>;
-
-type KnownAdmission = Omit<LastAdmission, 'row'>;
 
 interface FoundTicket<L = LastAdmission> {
   readonly ok: true;
@@ -86,7 +84,7 @@ export function checkAtGate(state: State, scan: Scan, earlierScans: readonly Adm
   const isOlderScan = ({ secret }: AdmitCommand) =>
     secret !== undefined && secret !== scan.secret && (isUnknownCode || secrets.slice(0, -1).includes(secret));
   const scans = earlierScans.filter((other) => !isOlderScan(other));
-  const ticket = checkScan<KnownAdmission>(state, lookup.ok ? { ...lookup, last: scans.reduce(applyScan, lookup.last) } : lookup, scan);
+  const ticket = checkScan<AdmissionState>(state, lookup.ok ? { ...lookup, last: scans.reduce(applyScan, lookup.last) } : lookup, scan);
   if (!ticket.ok) return ticket;
   return {
     ok: true,
@@ -120,7 +118,7 @@ function rewindToScan(ticket: FoundTicket | Refused, { kiosk, issued, at }: Admi
 }
 
 /** Returns what a ticket's last admission becomes after this scan has succeeded. */
-function applyScan(last: KnownAdmission | null, scan: AdmitCommand): KnownAdmission | null {
+function applyScan(last: AdmissionState | null, scan: AdmitCommand): AdmissionState | null {
   const { action, issued: slot, at, kiosk, clerk } = scan;
   if (action === 'in') return { presence: 'in', isReentry: last !== null, admission: { slot, at, kiosk, clerk, ...manualField(scan) } };
   return last !== null && (action === 'out' || last.isReentry) ? { ...last, presence: 'out' } : null;
@@ -131,7 +129,7 @@ function manualField({ manual }: Scan): { manual?: true } {
 }
 
 /** Returns the ticket if the scan is allowed, and otherwise the refusal. */
-function checkScan<L extends KnownAdmission>(state: State, ticket: FoundTicket<L> | Refused, scan: Scan): FoundTicket<L> | Refused {
+function checkScan<L extends AdmissionState>(state: State, ticket: FoundTicket<L> | Refused, scan: Scan): FoundTicket<L> | Refused {
   if (!ticket.ok) return ticket;
   const { action, event, number, clerk, at, manager } = scan;
   const { pool, reversalRefusal, last } = ticket;
@@ -227,7 +225,7 @@ export function wasAdmittedUnreported(state: State, event: string, number: numbe
 }
 
 /** Returns the reason to refuse this ticket at the gate, or null if its holder may enter. */
-function checkEntry(state: State, ticket: FoundTicket<KnownAdmission>, { event, number, gate, at }: Scan): Refused | null {
+function checkEntry(state: State, ticket: FoundTicket<AdmissionState>, { event, number, gate, at }: Scan): Refused | null {
   const { pool, reversalRefusal, last } = ticket;
   if (reversalRefusal !== null) return reversalRefusal;
   const { spec, cancelled } = pool;
