@@ -3,11 +3,12 @@ import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import type { PaymentKind } from '../../shared/domain/money';
-import type { DrawerCount, ShiftTotals, ShiftView, Sums, SumsByKind } from '../../shared/domain/shifts';
-import type { Takings } from '../../shared/domain/takings';
+import type { ShiftTotals, ShiftView, Sums, SumsByKind } from '../../shared/domain/shifts';
+import { computeTakings, type Takings } from '../../shared/domain/takings';
 import type { OpenShift } from '../log/snapshot';
-import { refuse } from './refusals';
+import { type Refused, refuse } from './refusals';
 import { RowReader, type Rows, RowWriter } from './rows';
+import { computeTotal, countTickets, type NewSale } from './sales';
 
 const ZERO_SUMS: Sums = { sales: 0, tickets: 0, cents: 0 };
 const NO_SUMS: SumsByKind = { cash: ZERO_SUMS, card: ZERO_SUMS, free: ZERO_SUMS };
@@ -21,6 +22,10 @@ export interface Transaction {
   readonly takings: Takings;
 }
 
+export function toTransaction(sale: Pick<NewSale, 'payment' | 'items'>, currency: string): Transaction {
+  return { kind: sale.payment.kind, tickets: countTickets(sale), takings: computeTakings(sale.payment, computeTotal(sale), currency) };
+}
+
 /** A closed shift as it is stored. Later cancellations are not part of it. */
 type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<NonNullable<ShiftView['closed']>, 'cancelledSince'> };
 
@@ -28,9 +33,11 @@ type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<NonNullab
  * The shifts with their cash drawers. A clerk has at most one open shift per kiosk, and the shift's totals are updated as sales are
  * applied. A closed shift never changes: later sales are refused, and later cancellations are listed separately. Each closed shift has a Z
  * report (closing report), whose number is derived from the shift's row so that the numbering has no gaps.
+ *
+ * A sale need not have a shift. For the shift `null`, every check passes and no totals change.
  */
 export class Shifts {
-  private readonly open: Map<number, OpenShift>;
+  private readonly open: Map<number | null, OpenShift>;
   private readonly writer = new RowWriter();
   private readonly closedRows = new Map<number, number>();
   /** For each closed shift, the totals of its sales that were cancelled after it closed. */
@@ -64,6 +71,16 @@ export class Shifts {
     return this.open.has(shift);
   }
 
+  /** Returns a refusal if a shift is closed or does not exist, and null otherwise. */
+  checkOpen(op: Command['op'], shift: number | null): Refused | null {
+    return shift === null || this.isOpen(shift) ? null : this.refuseNotOpen(op, shift);
+  }
+
+  private refuseNotOpen(op: Command['op'], shift: number): Refused {
+    const closed = this.view(shift)?.closed;
+    return closed ? refuse(op, 'no_shift', 'shift_closed', shift, closed.z) : refuse(op, 'no_shift', 'unknown_shift', shift);
+  }
+
   findOpen(kiosk: KioskId, clerk: string): ShiftView | null {
     for (const shift of this.open.values()) if (shift.kiosk === kiosk && shift.clerk === clerk) return toShiftView(shift);
     return null;
@@ -85,40 +102,40 @@ export class Shifts {
   }
 
   /** Reports whether a drawer holds at least `cents`. It is always true for a closed shift. */
-  hasCash(shift: number, cents: number): boolean {
+  hasCash(shift: number | null, cents: number): boolean {
     const open = this.open.get(shift);
     return open === undefined || toShiftView(open).expected >= cents;
   }
 
-  /** Adds a sale or a refund to the totals of an open shift. */
-  addTransaction(shift: number, side: 'sold' | 'back', transaction: Transaction): void {
-    this.add(shift, side, transaction, 1);
-  }
-
-  /** Adds an offline sale to a shift. If the shift is closed, its report can't change, so the sale is listed as an adjustment instead. */
-  addReportedSale(shift: number, sale: Transaction): void {
-    if (this.open.has(shift)) this.add(shift, 'sold', sale, 1);
-    else addAdjustment(this.reportedSince, shift, sale);
+  /** Adds a sale to a shift. An offline sale may be reported after its shift was closed, and is then listed as an adjustment instead. */
+  addSale(shift: number | null, sale: Transaction): void {
+    if (this.open.has(shift)) this.addToTotals(shift, 'sold', sale, 1);
+    else if (shift !== null) addAdjustment(this.reportedSince, shift, sale);
   }
 
   /** Removes a cancelled sale from a shift. If the shift is closed, its report can't change, so an adjustment is listed instead. */
-  subtractSale(shift: number, sale: Transaction): void {
-    if (this.open.has(shift)) this.add(shift, 'sold', sale, -1);
-    else addAdjustment(this.cancelledSince, shift, sale);
+  subtractSale(shift: number | null, sale: Transaction): void {
+    if (this.open.has(shift)) this.addToTotals(shift, 'sold', sale, -1);
+    else if (shift !== null) addAdjustment(this.cancelledSince, shift, sale);
   }
 
-  private add(shift: number, side: 'sold' | 'back', transaction: Transaction, sign: 1 | -1): void {
+  addRefund(shift: number | null, refund: Transaction): void {
+    this.addToTotals(shift, 'back', refund, 1);
+  }
+
+  private addToTotals(shift: number | null, side: 'sold' | 'back', transaction: Transaction, sign: 1 | -1): void {
     const open = this.open.get(shift);
     if (open === undefined) return;
     const rounding = open.totals.rounding + (side === 'sold' ? sign : -sign) * transaction.takings.rounding;
     this.open.set(shift, { ...open, totals: { ...open.totals, [side]: addToSums(open.totals[side], transaction, sign), rounding } });
   }
 
+  /** Applies a `shift` command, which opens or closes a shift, or moves cash into or out of its drawer. */
   apply(slot: Slot, { action, kiosk, clerk, at }: ShiftCommand): CommandResult {
     if (action.kind === 'open') return this.begin(slot, kiosk, clerk, at, action.float);
     const shift = this.open.get(action.shift);
-    if (shift === undefined) return refuseShiftNotOpen('shift', action.shift, this.view(action.shift));
-    if (action.kind === 'close') return this.close(slot, shift, { clerk, at, counted: action.counted });
+    if (shift === undefined) return this.refuseNotOpen('shift', action.shift);
+    if (action.kind === 'close') return this.close(slot, shift, clerk, at, action.counted);
     if (action.kind === 'out' && !this.hasCash(action.shift, action.cents)) return refuse('shift', 'not_allowed', 'drawer_short');
     const side = action.kind === 'in' ? 'cashIn' : 'cashOut';
     const updated = { ...shift, totals: { ...shift.totals, [side]: shift.totals[side] + action.cents } };
@@ -134,18 +151,13 @@ export class Shifts {
     return { ok: true, op: 'shift', shift: this.lastShift, expected: float, slot };
   }
 
-  private close(
-    slot: Slot,
-    shift: OpenShift,
-    closing: { readonly clerk: string; readonly at: number; readonly counted: number },
-  ): CommandResult {
+  private close(slot: Slot, shift: OpenShift, clerk: string, at: number, counted: number): CommandResult {
     const { expected, ...view } = toShiftView(shift);
-    const closed: DrawerCount = { z: this.closed.count + 1, expected, counted: closing.counted, difference: closing.counted - expected };
-    const { z, counted, difference } = closed;
-    const stored: StoredShift = { ...view, expected, closed: { z, at: closing.at, slot, clerk: closing.clerk, counted, difference } };
+    const [z, difference] = [this.closed.count + 1, counted - expected];
+    const stored: StoredShift = { ...view, expected, closed: { z, at, slot, clerk, counted, difference } };
     this.closedRows.set(shift.shift, this.writer.begin().text(JSON.stringify(stored)).addTo(this.closed));
     this.open.delete(shift.shift);
-    return { ok: true, op: 'shift', shift: shift.shift, expected, closed, slot };
+    return { ok: true, op: 'shift', shift: shift.shift, expected, closed: { z, expected, counted, difference }, slot };
   }
 
   private readClosed(row: number): ShiftView {
@@ -170,11 +182,6 @@ function addToSums(sums: SumsByKind, { kind, tickets, takings }: Transaction, si
     cents: sums[paymentKind].cents + sign * cents[paymentKind],
   });
   return { cash: updateSums('cash'), card: updateSums('card'), free: updateSums('free') };
-}
-
-/** Refuses a command because its shift is closed or does not exist. */
-export function refuseShiftNotOpen(op: Command['op'], shift: number, view: ShiftView | null): CommandResult {
-  return view?.closed ? refuse(op, 'no_shift', 'shift_closed', shift, view.closed.z) : refuse(op, 'no_shift', 'unknown_shift', shift);
 }
 
 /** Returns a shift that has just been opened, with `float` cents in its drawer. */

@@ -26,7 +26,7 @@ import { payment } from './commands/payment';
 import { confirm, print } from './commands/print';
 import { replace } from './commands/replace';
 import { importSale, lend, settle, writeOff } from './commands/reserve';
-import { cancel, removeFromShift, voidSale } from './commands/reversal';
+import { cancel, voidSale } from './commands/reversal';
 import { enrol, stolen } from './commands/roster';
 import { FIRST_HASH, HashChain } from './hashChain';
 import { FIRST_VERSION, mapTables, packHead, type SnapshotHead, TABLE_KINDS, type TableKind, unpackHead } from './head';
@@ -38,7 +38,7 @@ import { Reversals } from './reversals';
 import { Roster } from './roster';
 import { Rows } from './rows';
 import { findTicketIndex, hasSameItems, listSecrets, type Sale, Sales, toBuyResult, toSaleView, toSoldItems } from './sales';
-import { Shifts } from './shifts';
+import { Shifts, toTransaction } from './shifts';
 
 /** For how many slots the result of a command is kept. Sales and membership changes are kept permanently. */
 export const RESULTS_KEPT_SLOTS = 100_000;
@@ -142,7 +142,10 @@ export class Tickets implements State {
     this.roster = new Roster(head.roster);
     this.sales = new Sales(this.inventory.pools, () => this.siteLocality!.currency, this.tables.sales, head.replacements);
     this.reversals = new Reversals(this.tables.undone);
-    for (const row of this.reversals.listCancelledAfterClose()) removeFromShift(this, this.sales.read(row));
+    for (const row of this.reversals.listCancelledAfterClose()) {
+      const sale = this.sales.read(row);
+      this.shifts.subtractSale(sale.shift, toTransaction(sale, head.locality!.currency));
+    }
     this.admissions = new Admissions(this.tables.admissions);
     this.permanentResults = new ResultTable(Number.POSITIVE_INFINITY, this.tables.lasting);
     this.recentResults = new ResultTable(RESULTS_KEPT_SLOTS, this.tables.refusals);

@@ -2,11 +2,11 @@ import type { Command } from '../../../shared/commands';
 import type { BuyCommand } from '../../../shared/commands/buy';
 import { roundToCoins } from '../../../shared/domain/money';
 import type { Payment, PaymentDetails } from '../../../shared/domain/payment';
-import { computePaymentDetails, computeTakings } from '../../../shared/domain/takings';
+import { computePaymentDetails } from '../../../shared/domain/takings';
 import type { Pool } from '../pool';
 import { checkOnSale, type Refused, refuse, refuseUnknownCategory, refuseUnknownEvent, refuseUnknownHold } from '../refusals';
-import { countTickets, type NewSale, type SaleItem, toBuyResult } from '../sales';
-import { refuseShiftNotOpen } from '../shifts';
+import { type NewSale, type SaleItem, toBuyResult } from '../sales';
+import { toTransaction } from '../shifts';
 import type { CommandHandler, State } from './handler';
 import { checkAvailability, recallIfNeeded } from './recall';
 
@@ -36,10 +36,7 @@ export const buy: CommandHandler<BuyCommand> = {
       const quotaRemaining = pool.remainingQuota(categoryIndex);
       if (quotaRemaining === null) continue;
       const { name } = pool.spec.categories[categoryIndex]!;
-      const n = command.items.reduce((sum, item, position) => {
-        const line = lines[position]!;
-        return line.pool === pool && line.categoryIndex === categoryIndex ? sum + item.n : sum;
-      }, 0);
+      const n = lines.reduce((sum, line) => (line.pool === pool && line.categoryIndex === categoryIndex ? sum + line.n : sum), 0);
       if (quotaRemaining === 0) return refuse('buy', 'sold_out', 'category_sold_out', name, pool.spec.name);
       if (n > quotaRemaining) return refuse('buy', 'not_enough', 'category_not_enough', name, pool.spec.name, quotaRemaining, n);
     }
@@ -47,32 +44,28 @@ export const buy: CommandHandler<BuyCommand> = {
     const payment = resolveBuyPayment(command, total, currency);
     if ('ok' in payment) return payment;
     const { requestId, kiosk, clerk, at, shift = null, secret = 0, own } = command;
-    if (shift !== null && !shifts.isOpen(shift)) return refuseShiftNotOpen('buy', shift, shifts.view(shift));
-    const recallResult = recallIfNeeded(state, command, demands);
-    if (recallResult !== null) return recallResult;
+    const refusal = shifts.checkOpen('buy', shift) ?? recallIfNeeded(state, command, demands);
+    if (refusal !== null) return refusal;
     if (heldTickets !== null) {
       heldTickets.pool.holds.take(heldTickets.hold, quantities.get(heldTickets.pool));
       inventory.updateDeadline();
     }
-    const items = lines.map((line, i): SaleItem => ({ ...line, tickets: line.pool.take(command.items[i]!.n, line.categoryIndex) }));
+    const items = lines.map(({ n, ...line }): SaleItem => ({ ...line, tickets: line.pool.take(n, line.categoryIndex) }));
     const remaining = items[0]!.pool.remaining;
     const sale: NewSale = { requestId, slot, index, kiosk, clerk, at, payment, shift, secret, own, remaining, items };
     sales.add(sale);
-    if (shift !== null)
-      shifts.addTransaction(shift, 'sold', {
-        kind: payment.kind,
-        tickets: countTickets(sale),
-        takings: computeTakings(payment, total, currency),
-      });
+    shifts.addSale(shift, toTransaction(sale, currency));
     return toBuyResult(sale);
   },
 };
+
+type OrderLine = Omit<SaleItem, 'tickets'> & { readonly n: number };
 
 /** The items of a buy, resolved to pools and current prices. */
 interface Order {
   readonly quantities: ReadonlyMap<Pool, number>;
   /** One line for each item of the buy. */
-  readonly lines: readonly Omit<SaleItem, 'tickets'>[];
+  readonly lines: readonly OrderLine[];
   /** The total price in cents. */
   readonly total: number;
 }
@@ -80,7 +73,7 @@ interface Order {
 /** Resolves the items of a buy, and refuses it if an event or a category is not on sale. */
 export function resolveOrder({ inventory }: State, command: BuyCommand): Order | Refused {
   const quantities = new Map<Pool, number>();
-  const lines: Omit<SaleItem, 'tickets'>[] = [];
+  const lines: OrderLine[] = [];
   let total = 0;
   for (const { event, category, n } of command.items) {
     const pool = inventory.get(event);
@@ -91,7 +84,7 @@ export function resolveOrder({ inventory }: State, command: BuyCommand): Order |
     if (categoryIndex === -1) return refuseUnknownCategory('buy', pool, category);
     const { price } = pool.spec.categories[categoryIndex]!;
     quantities.set(pool, (quantities.get(pool) ?? 0) + n);
-    lines.push({ pool, categoryIndex, price });
+    lines.push({ pool, categoryIndex, price, n });
     total += price * n;
   }
   return { quantities, lines, total };

@@ -1,9 +1,7 @@
 import type { PaymentCommand } from '../../../shared/commands/payment';
-import type { PaymentDetails } from '../../../shared/domain/payment';
-import { computeTakings } from '../../../shared/domain/takings';
 import { refuse, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
-import { computeTotal, countTickets, formatSaleId } from '../sales';
-import { refuseShiftNotOpen } from '../shifts';
+import { computeTotal, formatSaleId } from '../sales';
+import { toTransaction } from '../shifts';
 import { resolvePayment } from './buy';
 import type { CommandHandler } from './handler';
 
@@ -20,20 +18,14 @@ export const payment: CommandHandler<PaymentCommand> = {
     if (sale.status !== 'live') return refuseNotLive('payment', sale);
     if (sale.returned.includes(true)) return refuseRefunded('payment', sale);
     const { shift } = sale;
-    if (shift !== null && !shifts.isOpen(shift)) return refuseShiftNotOpen('payment', shift, shifts.view(shift));
     const { currency } = locality!;
     const total = computeTotal(sale);
-    const paid = resolvePayment('payment', command.payment, total, currency);
+    const paid = shifts.checkOpen('payment', shift) ?? resolvePayment('payment', command.payment, total, currency);
     if ('ok' in paid) return paid;
-    const tickets = countTickets(sale);
-    const toTransaction = (method: PaymentDetails) => ({ kind: method.kind, tickets, takings: computeTakings(method, total, currency) });
-    const [before, after] = [toTransaction(sale.payment), toTransaction(paid)];
-    if (shift !== null && !shifts.hasCash(shift, before.takings.cash - after.takings.cash))
-      return refuse('payment', 'not_allowed', 'drawer_short');
-    if (shift !== null) {
-      shifts.subtractSale(shift, before);
-      shifts.addTransaction(shift, 'sold', after);
-    }
+    const [before, after] = [toTransaction(sale, currency), toTransaction({ ...sale, payment: paid }, currency)];
+    if (!shifts.hasCash(shift, before.takings.cash - after.takings.cash)) return refuse('payment', 'not_allowed', 'drawer_short');
+    shifts.subtractSale(shift, before);
+    shifts.addSale(shift, after);
     sales.correctPayment(sale, paid);
     return { ok: true, op: 'payment', sale: formatSaleId(sale), total, payment: paid, slot };
   },

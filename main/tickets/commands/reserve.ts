@@ -6,12 +6,12 @@ import type { WriteOffCommand } from '../../../shared/commands/writeOff';
 import { OFFLINE_VERSION } from '../../../shared/constants';
 import { salesEndTime } from '../../../shared/domain/eventTimes';
 import { type Note, type ReserveSale, toBuyItems } from '../../../shared/domain/reserves';
-import { computeTakings } from '../../../shared/domain/takings';
 import type { Pool } from '../pool';
 import { refuse } from '../refusals';
 import { deriveReserveId, listReserveNumbers, markAsPrinted } from '../reserves';
 import { SaleMatcher } from '../saleRow';
-import { computeTotal, countTickets, findTicketIndex, formatSaleId, hasSameItems, type Sale, toSoldItems } from '../sales';
+import { computeTotal, findTicketIndex, formatSaleId, hasSameItems, type Sale, toSoldItems } from '../sales';
+import { toTransaction } from '../shifts';
 import { deriveUnreportedKey, wasAdmittedUnreported } from './admit';
 import type { CommandHandler, State } from './handler';
 import { cancel, isUsed } from './reversal';
@@ -128,10 +128,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
   const total = computeTotal(sale);
 
   for (const [ticketIndex, key] of admissionKeys.entries()) if (key !== null) state.admissions.move(key, { sale: sale.row, ticketIndex });
-  if (shift !== null) {
-    const takings = computeTakings(sale.payment, total, state.locality!.currency);
-    shifts.addReportedSale(shift, { kind: sale.payment.kind, tickets: countTickets(sale), takings });
-  }
+  shifts.addSale(shift, toTransaction(sale, state.locality!.currency));
   notes.push(...describeChanges(state, sale));
   for (const note of notes) if (ALARM_KINDS.has(note.kind)) reserves.alarms.push({ note, at: state.now });
   return { sales: [{ sale: recordedId, requestId: offlineSale.requestId, items: toSoldItems(sale), total }], notes };

@@ -2,11 +2,10 @@ import type { Slot } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import type { CancelCommand } from '../../../shared/commands/cancel';
 import type { ReplaceCommand } from '../../../shared/commands/replace';
-import type { CommandResult } from '../../../shared/commands/results';
 import type { VoidCommand } from '../../../shared/commands/void';
 import { UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { RequestId } from '../../../shared/domain/ids';
-import { computeRefund, computeTakings } from '../../../shared/domain/takings';
+import { computeRefund } from '../../../shared/domain/takings';
 import { type Refused, refuse, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
 import { deriveReserveId } from '../reserves';
 import {
@@ -19,7 +18,7 @@ import {
   selectTickets,
   toSoldItems,
 } from '../sales';
-import { refuseShiftNotOpen } from '../shifts';
+import { toTransaction } from '../shifts';
 import type { CommandHandler, State } from './handler';
 
 /**
@@ -31,25 +30,18 @@ export const cancel: CommandHandler<CancelCommand> = {
   fingerprint: ({ target }) => [target],
 
   apply(state, command, slot, index) {
-    const { sales, locality } = state;
+    const { sales, shifts, locality } = state;
     const { requestId, target, kiosk, clerk, at } = command;
-    const succeed = (cancelledSale: Sale | null): CommandResult => ({
-      ok: true,
-      op: 'cancel',
-      target,
-      sale: cancelledSale === null ? null : formatSaleId(cancelledSale),
-      items: cancelledSale === null ? [] : toSoldItems(cancelledSale),
-      slot,
-    });
-    if (target === requestId) return refuseNotCancellable(target);
+    const nothingSold = { ok: true, op: 'cancel', target, sale: null, items: [], slot } as const;
+    if (target === requestId) return refuse('cancel', 'not_allowed', 'not_cancellable', target);
     const sale = sales.findByRequest(target);
     if (sale === null) {
       const storedResult = state.findStoredResult(target);
-      if (storedResult?.result.ok) return refuseNotCancellable(target);
+      if (storedResult?.result.ok) return refuse('cancel', 'not_allowed', 'not_cancellable', target);
       if (storedResult === null) sales.addCancelled(target, slot, index, kiosk, clerk, at);
-      return succeed(null);
+      return nothingSold;
     }
-    if (sale.status === 'cancelled' || sale.status === 'never') return succeed(null);
+    if (sale.status === 'cancelled' || sale.status === 'never') return nothingSold;
     if (sale.status === 'void') return refuseNotLive('cancel', sale);
     if (sale.returned.includes(true)) return refuse('cancel', 'already_void', 'refunded_in_part', formatSaleId(sale));
     const ticketIndexes = listValidIndexes(sale);
@@ -58,21 +50,17 @@ export const cancel: CommandHandler<CancelCommand> = {
     const owner = state.findOwner(sale);
     if (owner !== null && owner !== command.incarnation)
       return refuse('cancel', 'printed', 'may_be_printed', formatSaleId(sale), sale.kiosk);
-    const { cash } = computeTakings(sale.payment, computeTotal(sale), locality!.currency);
-    if (sale.shift !== null && !state.shifts.hasCash(sale.shift, cash)) return refuse('cancel', 'not_allowed', 'refund_short');
+    const transaction = toTransaction(sale, locality!.currency);
+    if (!shifts.hasCash(sale.shift, transaction.takings.cash)) return refuse('cancel', 'not_allowed', 'refund_short');
     reverseTickets(state, slot, sale, ticketIndexes, command);
-    removeFromShift(state, sale);
-    return succeed(sale);
+    shifts.subtractSale(sale.shift, transaction);
+    return { ok: true, op: 'cancel', target, sale: formatSaleId(sale), items: toSoldItems(sale), slot };
   },
 };
 
 /** Returns the id of the request that a command cancels, or null if it is not a `cancel`. */
 export function findCancelTarget(command: Command): RequestId | null {
   return command.op === 'cancel' ? command.target : null;
-}
-
-function refuseNotCancellable(target: string): CommandResult {
-  return refuse('cancel', 'not_allowed', 'not_cancellable', target);
 }
 
 /** Refunds tickets. Cash is paid from the drawer of the clerk who makes the refund, even if the sale was paid into another drawer. */
@@ -93,24 +81,16 @@ export const voidSale: CommandHandler<VoidCommand> = {
     const part = selectTickets(sale, ticketIndexes);
     const [validTotal, total] = [computeTotal(selectTickets(sale, listValidIndexes(sale))), computeTotal(part)];
     const refund = computeRefund(sale.payment, validTotal, validTotal - total, locality!.currency);
-    const { expects, shift } = command;
+    const { expects, shift = null } = command;
     if (expects !== undefined && (expects.cash !== refund.cash || expects.card !== refund.card))
       return refuse('void', 'price_changed', 'refund_changed', command.sale);
-    if (shift !== undefined && !shifts.isOpen(shift)) return refuseShiftNotOpen('void', shift, shifts.view(shift));
-    if (shift !== undefined && !shifts.hasCash(shift, refund.cash)) return refuse('void', 'not_allowed', 'refund_short');
+    const shiftRefusal = shifts.checkOpen('void', shift);
+    if (shiftRefusal !== null) return shiftRefusal;
+    if (!shifts.hasCash(shift, refund.cash)) return refuse('void', 'not_allowed', 'refund_short');
     reverseTickets(state, slot, sale, ticketIndexes, command);
-    if (shift !== undefined)
-      shifts.addTransaction(shift, 'back', { kind: sale.payment.kind, tickets: countTickets(part), takings: refund });
-    return {
-      ok: true,
-      op: 'void',
-      sale: formatSaleId(sale),
-      items: toSoldItems(part),
-      used: toSoldItems(selectTickets(sale, usedIndexes)),
-      total,
-      refund,
-      slot,
-    };
+    shifts.addRefund(shift, { kind: sale.payment.kind, tickets: countTickets(part), takings: refund });
+    const used = toSoldItems(selectTickets(sale, usedIndexes));
+    return { ok: true, op: 'void', sale: formatSaleId(sale), items: toSoldItems(part), used, total, refund, slot };
   },
 };
 
@@ -152,11 +132,4 @@ function reverseTickets(
   const reason = command.op === 'void' ? (command.reason ?? null) : null;
   const afterClose = status === 'cancelled' && sale.shift !== null && !shifts.isOpen(sale.shift);
   reversals.add({ sale: sale.row, ticketIndexes, status, afterClose, slot, at, kiosk, clerk, approver, reason });
-}
-
-/** Removes a cancelled sale from the totals of its shift. */
-export function removeFromShift({ shifts, locality }: Pick<State, 'shifts' | 'locality'>, sale: Sale): void {
-  const { kind } = sale.payment;
-  const takings = computeTakings(sale.payment, computeTotal(sale), locality!.currency);
-  if (sale.shift !== null) shifts.subtractSale(sale.shift, { kind, tickets: countTickets(sale), takings });
 }
