@@ -175,7 +175,7 @@ export class SalesTotals {
       totals: { ...totals },
       events: eventStates.flatMap(({ id, name, capacity, remaining }, index) => {
         if (onlyEvent !== undefined && index !== onlyEvent) return [];
-        const categoryRows = tickets.eventAt(index).categories.map((category, categoryIndex) => ({
+        const categoryRows = tickets.inventory.pools[index]!.spec.categories.map((category, categoryIndex) => ({
           category: category.id,
           name: category.name,
           ...(categories.get(`${index} ${categoryIndex}`) ?? zeroFigures()),

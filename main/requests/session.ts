@@ -221,7 +221,7 @@ export class ClerkSession {
   }
 
   private get clerks(): readonly Clerk[] {
-    return this.deps.engine.tickets.clerks.all();
+    return [...this.deps.engine.tickets.clerks.values()];
   }
 
   /** Returns a clerk's open shift at this kiosk with all its figures, or null. */

@@ -224,7 +224,7 @@ describe('clerks', () => {
       ok: false,
       message: expect.stringContaining('sign in'),
     });
-    expect(restore(tickets).clerks.all()).toEqual(tickets.clerks.all());
+    expect([...restore(tickets).clerks.values()]).toEqual([...tickets.clerks.values()]);
   });
 });
 

@@ -22,7 +22,7 @@ const LEGACY_RECALL_MS = 60_000;
 export type Range = readonly [first: number, count: number];
 
 /** An event with its current settings, including its retired categories. */
-export type PoolSpec = PoolState['spec'];
+type PoolSpec = PoolState['spec'];
 type Category = PoolSpec['categories'][number];
 
 /** Changes to an event's times. A null value removes that time. */
@@ -52,18 +52,20 @@ export class Pool {
   holds = new Holds();
   /** The number of ticket holders who are currently inside the venue. */
   inside = 0;
-  private isOpen = true;
+  /** Whether the event is on sale. */
+  open = true;
   private salesEndState: PoolState['past'];
   /** Whether the event was cancelled: it is never on sale again. */
   cancelled = false;
 
-  constructor(private currentSpec: PoolSpec) {
-    this.free = [[1, currentSpec.capacity]];
-    this.freeCount = currentSpec.capacity;
+  constructor(public spec: PoolSpec) {
+    this.free = [[1, spec.capacity]];
+    this.freeCount = spec.capacity;
   }
 
-  get spec(): PoolSpec {
-    return this.currentSpec;
+  /** Changes settings that no other state depends on. The times, capacity, categories and `keep` have methods of their own. */
+  configure(settings: Partial<Pick<PoolSpec, 'name' | 'uid' | 'reentry'>>): void {
+    this.spec = { ...this.spec, ...settings };
   }
 
   /** The number of tickets for sale, including those that are lent to reserves. */
@@ -114,7 +116,7 @@ export class Pool {
 
   /** Sets the maximum size of each kiosk's reserve. This ends any recall. */
   setKeep(keep: number): void {
-    this.currentSpec = { ...this.currentSpec, keep };
+    this.spec = { ...this.spec, keep };
     this.recalled = null;
   }
 
@@ -155,18 +157,6 @@ export class Pool {
     return Math.min(this.highestNumber, first === 1 ? count + 1 : 1);
   }
 
-  rename(name: string): void {
-    this.currentSpec = { ...this.currentSpec, name };
-  }
-
-  setUid(uid: string): void {
-    this.currentSpec = { ...this.currentSpec, uid };
-  }
-
-  get open(): boolean {
-    return this.isOpen;
-  }
-
   /** Whether sales have ended automatically. */
   get ended(): boolean {
     return this.salesEndState === 'ended';
@@ -174,7 +164,7 @@ export class Pool {
 
   /** When sales will end automatically, in ms since 1970. It is null if the event is not on sale or has no such end. */
   get salesEnd(): number | null {
-    return this.open && this.salesEndState === undefined ? salesEndTime(this.currentSpec) : null;
+    return this.open && this.salesEndState === undefined ? salesEndTime(this.spec) : null;
   }
 
   /** When sales, a hold or a recall will next end automatically, in ms since 1970, or infinity if never. */
@@ -187,7 +177,7 @@ export class Pool {
     if (now >= this.recallEnd) this.recalled = null;
     this.holds.expire(now);
     if (this.salesEnd === null || now < this.salesEnd) return;
-    this.isOpen = false;
+    this.open = false;
     this.salesEndState = 'ended';
   }
 
@@ -196,13 +186,13 @@ export class Pool {
    * they continue until somebody closes them. `now` is the log's time.
    */
   reopen(now: number): void {
-    this.isOpen = true;
-    if (this.isPastSalesEnd(now) && !isOver(this.currentSpec, now)) this.currentSpec = { ...this.currentSpec, salesEnd: undefined };
+    this.open = true;
+    if (this.isPastSalesEnd(now) && !isOver(this.spec, now)) this.spec = { ...this.spec, salesEnd: undefined };
     this.salesEndState = this.isPastSalesEnd(now) ? 'reopened' : undefined;
   }
 
   close(): void {
-    this.isOpen = false;
+    this.open = false;
     this.salesEndState = undefined;
   }
 
@@ -215,19 +205,15 @@ export class Pool {
 
   /** Changes the event's times; null removes a time. Sales that had ended resume if the event is postponed. `now` is the log's time. */
   setTimes(times: ChangedTimes, now: number): void {
-    const retained = Object.entries({ ...this.currentSpec, ...times }).filter(([, value]) => value !== null && value !== undefined);
-    this.currentSpec = Object.fromEntries(retained) as unknown as PoolSpec;
+    const retained = Object.entries({ ...this.spec, ...times }).filter(([, value]) => value !== null && value !== undefined);
+    this.spec = Object.fromEntries(retained) as unknown as PoolSpec;
     if (this.salesEndState === 'reopened' && !this.isPastSalesEnd(now)) this.salesEndState = undefined;
     if (this.ended && !this.isPastSalesEnd(now)) this.reopen(now);
   }
 
   private isPastSalesEnd(now: number): boolean {
-    const end = salesEndTime(this.currentSpec);
+    const end = salesEndTime(this.spec);
     return end !== null && now >= end;
-  }
-
-  setReentry(reentry: boolean): void {
-    this.currentSpec = { ...this.currentSpec, reentry };
   }
 
   /** Changes the capacity. Lowering it removes the highest free numbers, and throws InvariantError if too few are free. */
@@ -241,11 +227,11 @@ export class Pool {
       const [first, count] = this.gaps[0] ?? [highest + 1, toAdd];
       const chunkSize = Math.min(count, toAdd);
       this.gaps = subtractRange(this.gaps, first, first + chunkSize - 1);
-      this.currentSpec = { ...this.currentSpec, capacity: this.spec.capacity + chunkSize };
+      this.spec = { ...this.spec, capacity: this.spec.capacity + chunkSize };
       this.add([first, chunkSize]);
       toAdd -= chunkSize;
     }
-    this.currentSpec = { ...this.currentSpec, capacity };
+    this.spec = { ...this.spec, capacity };
   }
 
   /** Replaces the categories that are on sale. Those that are omitted are retired, because old sales refer to them by index. */
@@ -257,7 +243,7 @@ export class Pool {
       const { quota: _, ...rest } = category;
       return replacement ?? { ...rest, retired: true };
     });
-    this.currentSpec = { ...this.currentSpec, categories: [...retained, ...byId.values()] };
+    this.spec = { ...this.spec, categories: [...retained, ...byId.values()] };
   }
 
   /** Reports whether the gate checked IDs for this category before version 5, when it checked all categories on sale except the first. */
@@ -270,7 +256,7 @@ export class Pool {
     const categories = this.spec.categories.map((category, index) =>
       this.hasLegacyIdCheck(index) ? { ...category, checkId: true } : category,
     );
-    this.currentSpec = { ...this.currentSpec, categories };
+    this.spec = { ...this.spec, categories };
   }
 
   /**
@@ -279,9 +265,8 @@ export class Pool {
    * @throws InvariantError if fewer than n are free: the caller has to check
    */
   take(n: number, categoryIndex: number): number[] {
-    const numbers = this.takeNext(n);
     this.addSoldCount(categoryIndex, n);
-    return numbers;
+    return this.takeNext(n);
   }
 
   lend(n: number): number[] {
@@ -299,7 +284,7 @@ export class Pool {
     const excess = number - this.highestNumber;
     if (excess > 0 || this.gaps.some(([first, count]) => number >= first && number < first + count)) {
       // The capacity was reduced in the meantime. Raise it to cover this number, but hold back the numbers in between.
-      this.currentSpec = { ...this.currentSpec, capacity: this.spec.capacity + Math.max(1, excess) };
+      this.spec = { ...this.spec, capacity: this.spec.capacity + Math.max(1, excess) };
       this.heldBack += Math.max(0, excess - 1);
       this.gaps = subtractRange(this.gaps, number, number);
       return true;
@@ -322,7 +307,7 @@ export class Pool {
     const { categories } = this.spec;
     const index = categories.findIndex((category) => category.id === id);
     if (index !== -1) return index;
-    this.currentSpec = { ...this.currentSpec, categories: [...categories, { id, name: id, price, retired: true }] };
+    this.spec = { ...this.spec, categories: [...categories, { id, name: id, price, retired: true }] };
     return categories.length;
   }
 
@@ -415,7 +400,7 @@ export class Pool {
 
   static restore({ spec, open, past, cancelled, free, taken, inside = 0, heldBack = 0, downward, holds, ...reserves }: PoolState): Pool {
     const pool = new Pool(spec);
-    pool.isOpen = open;
+    pool.open = open;
     pool.salesEndState = past;
     pool.cancelled = cancelled === true;
     pool.free = [...free];

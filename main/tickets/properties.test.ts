@@ -188,7 +188,7 @@ function readState(tickets: Tickets) {
     tickets.memberships,
     tickets.roster.state(),
     tickets.sales.replacements,
-    tickets.clerks.all(),
+    [...tickets.clerks.values()],
     tickets.shifts.list(null, 99),
   ];
 }

@@ -37,8 +37,8 @@ export function markAsPrinted({ own: _, ...sale }: ReserveSale): ReserveSale {
 }
 
 /** Returns a reserve's ticket numbers for one event, in ascending order. */
-export function listEventNumbers(reserve: Reserve | undefined, event: string): readonly number[] {
-  return reserve?.items.find((item) => item.event === event)?.tickets ?? [];
+export function listEventNumbers(reserve: Reserve, event: string): readonly number[] {
+  return reserve.items.find((item) => item.event === event)?.tickets ?? [];
 }
 
 export function listReserveNumbers({ items }: Reserve): TicketNumbers[] {

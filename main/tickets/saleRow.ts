@@ -6,7 +6,7 @@ import type { Row, Rows } from './rows';
 
 /** The status of a row. `never` marks a request that was cancelled before it made a sale. */
 export type Status = SaleStatus | 'never';
-export const STATUSES: readonly Status[] = ['live', 'cancelled', 'void', 'never'];
+const STATUSES: readonly Status[] = ['live', 'cancelled', 'void', 'never'];
 /** How many low bits of the status byte hold the status. The remaining bits count the receipt's print claims. */
 const STATUS_BITS = 2;
 export const RECEIPTS_MAX = 63;
@@ -55,20 +55,18 @@ const RANGE_BYTES = 6;
 
 /** Matches sales against the raw bytes of their rows, without allocating. Scanning 100,000 sales takes about 10 ms. */
 export class SaleMatcher {
-  private readonly status: Status | null;
   private readonly payment: number;
   private readonly clerk: Uint8Array | null;
 
   constructor(private readonly criteria: SaleCriteria) {
-    this.status = criteria.status ?? null;
     this.payment = criteria.payment === undefined ? -1 : PAYMENT_KINDS.indexOf(criteria.payment);
     this.clerk = criteria.clerk === undefined ? null : encoder.encode(criteria.clerk);
   }
 
   matches({ view, at }: Row): boolean {
-    const { kiosk, shift, from, to, event, ticket } = this.criteria;
+    const { status: wantedStatus, kiosk, shift, from, to, event, ticket } = this.criteria;
     const status = unpackStatus(view.getUint8(at + ROW_OFFSETS.status));
-    if (status === 'never' || (this.status !== null && status !== this.status)) return false;
+    if (status === 'never' || (wantedStatus !== undefined && status !== wantedStatus)) return false;
     if (kiosk !== undefined && view.getUint8(at + ROW_OFFSETS.kiosk) !== kiosk) return false;
     if (this.payment !== -1 && view.getUint8(at + ROW_OFFSETS.payment) !== this.payment) return false;
     if (shift !== undefined && view.getUint32(at + ROW_OFFSETS.shift) !== shift) return false;

@@ -4,6 +4,7 @@ import { type Command, findLoggedDefinition } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
 import { COUNTER_VERSION, OFFLINE_VERSION, PERMISSIONS } from '../../shared/constants';
+import type { Clerk } from '../../shared/domain/clerks';
 import type { TicketCode } from '../../shared/domain/codes';
 import type { EventState } from '../../shared/domain/events';
 import type { RequestId } from '../../shared/domain/ids';
@@ -14,7 +15,6 @@ import { canonicalJson } from '../hash';
 import { governsFrom, type MembershipEntry, type Snapshot, type SnapshotPart, toMembershipEntry } from '../log/snapshot';
 import type { Bootstrap, ConfigurationEntry, Member, Value } from '../log/values';
 import { Admissions } from './admissions';
-import { Clerks } from './clerks';
 import { admit } from './commands/admit';
 import { buy } from './commands/buy';
 import { change } from './commands/change';
@@ -30,7 +30,7 @@ import { cancel, voidSale } from './commands/reversal';
 import { enrol, stolen } from './commands/roster';
 import { FIRST_HASH, HashChain } from './hashChain';
 import { FIRST_VERSION, mapTables, packHead, type SnapshotHead, TABLE_KINDS, type TableKind, unpackHead } from './head';
-import { Inventory, Pool, type PoolSpec } from './pool';
+import { Inventory, Pool } from './pool';
 import { refuseCancelled, refuseExpired, refuseReusedId, refuseWithdrawn, unknownCategoryMessage, unknownEventMessage } from './refusals';
 import { Reserves } from './reserves';
 import { ResultTable, type StoredResult } from './resultTable';
@@ -100,7 +100,7 @@ export type ResolvedItems =
  * Each request takes effect at most once (Ongaro's dissertation, section 6.3), because the state includes the results of earlier ones.
  */
 export class Tickets implements State {
-  readonly clerks: Clerks;
+  readonly clerks: Map<string, Clerk>;
   readonly shifts: Shifts;
   readonly sales: Sales;
   readonly reversals: Reversals;
@@ -136,7 +136,7 @@ export class Tickets implements State {
     this.siteLocality = head.locality;
     this.membership = [...head.membership];
     this.inventory = new Inventory(head.pools.map((state) => Pool.restore(state)));
-    this.clerks = new Clerks(head.clerks);
+    this.clerks = new Map(head.clerks.map((record) => [record.id, record]));
     this.shifts = new Shifts(head.openShifts, head.lastShift, this.tables.shifts, new Map(head.reportedSince));
     this.reserves = new Reserves(this.inventory, head.reserves);
     this.roster = new Roster(head.roster);
@@ -165,7 +165,7 @@ export class Tickets implements State {
       locality: this.siteLocality,
       pools: this.inventory.pools.map((pool) => pool.state()),
       membership: this.membership,
-      clerks: this.clerks.all(),
+      clerks: [...this.clerks.values()],
       openShifts: this.shifts.openShifts,
       lastShift: this.shifts.lastShiftNumber,
       ...(reserves === null ? {} : { reserves }),
@@ -301,11 +301,6 @@ export class Tickets implements State {
     return index === -1 ? undefined : index;
   }
 
-  /** The event with this index, including its retired categories. */
-  eventAt(index: number): PoolSpec {
-    return this.inventory.pools[index]!.spec;
-  }
-
   /** Returns the sale that a request made, or null if it made none. */
   findSaleByRequest(id: RequestId): SaleView | null {
     const sale = this.sales.findByRequest(id);
@@ -391,7 +386,7 @@ export class Tickets implements State {
   private bootstrap({ events, locality, manager, version = FIRST_VERSION }: Bootstrap): void {
     this.version = version;
     this.siteLocality = locality;
-    if (manager !== undefined) this.clerks.set({ ...manager, permissions: [...PERMISSIONS], active: true });
+    if (manager !== undefined) this.clerks.set(manager.id, { ...manager, permissions: [...PERMISSIONS], active: true });
     for (const event of events) {
       invariant(this.inventory.get(event.id) === undefined, `event ${event.id} is founded twice`);
       this.inventory.add(new Pool(event));

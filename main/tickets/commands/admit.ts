@@ -1,3 +1,4 @@
+import type { Slot } from '../../../shared/ballot';
 import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
 import { COUNTER_VERSION, MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { TicketCode } from '../../../shared/domain/codes';
@@ -7,8 +8,7 @@ import type { AdmissionState, LastAdmission, TicketKey } from '../admissions';
 import type { Pool } from '../pool';
 import { type Refused, refuse, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
 import { deriveReserveId, listEventNumbers, parseSaleSlot } from '../reserves';
-import type { SaleItem } from '../sales';
-import { findTicketIndex, listReplacements, listSecrets } from '../sales';
+import { findTicketIndex, listReplacements, listSecrets, type SaleItem } from '../sales';
 import type { CommandHandler, State } from './handler';
 
 export type Scan = Pick<AdmitCommand, 'action' | 'sale' | 'event' | 'number' | 'secret' | 'gate' | 'at' | 'clerk' | 'manager' | 'manual'>;
@@ -40,7 +40,7 @@ export const admit: CommandHandler<AdmitCommand> = {
   ],
 
   apply(state, command, slot) {
-    const { action, sale, event, number, kiosk, clerk, at } = command;
+    const { action, event, number, kiosk, clerk, at } = command;
     const isReport = command.offline !== undefined;
     const lookup = findTicket(state, command);
     const admission = lookup.ok ? lookup.last?.admission : undefined;
@@ -57,12 +57,12 @@ export const admit: CommandHandler<AdmitCommand> = {
       if (isReport && action === 'in') raiseAlarm(state, command, ticket);
       return ticket;
     }
-    const { pool, key, details, last } = ticket;
+    const { pool, key, last } = ticket;
     if (action === 'in') state.admissions.add(key, { slot, at, kiosk, clerk, ...manualField(command) });
     else if (action === 'out') state.admissions.leave(key, last!, at);
     else state.admissions.undo(last!);
     pool.inside += action === 'in' ? 1 : -1;
-    return { ok: true, op: 'admit', action, sale, event, number, ...details, ...manualField(command), inside: pool.inside, slot };
+    return toAdmitResult(ticket, command, slot);
   },
 };
 
@@ -72,7 +72,7 @@ export const admit: CommandHandler<AdmitCommand> = {
  * @param earlierScans the scans of this ticket that the applied log does not have, oldest first
  */
 export function checkAtGate(state: State, scan: Scan, earlierScans: readonly AdmitCommand[]): AdmitResult | Refused {
-  const { action, sale, event, number } = scan;
+  const { sale, event, number } = scan;
   const isNewer = parseSaleSlot(sale) > state.applied && state.inventory.get(event) !== undefined;
   const secrets = state.ticketSecrets(scan);
   const isUnknownCode = hasUnknownSecret(state, scan);
@@ -85,19 +85,12 @@ export function checkAtGate(state: State, scan: Scan, earlierScans: readonly Adm
     secret !== undefined && secret !== scan.secret && (isUnknownCode || secrets.slice(0, -1).includes(secret));
   const scans = earlierScans.filter((other) => !isOlderScan(other));
   const ticket = checkScan<AdmissionState>(state, lookup.ok ? { ...lookup, last: scans.reduce(applyScan, lookup.last) } : lookup, scan);
-  if (!ticket.ok) return ticket;
-  return {
-    ok: true,
-    op: 'admit',
-    action,
-    sale,
-    event,
-    number,
-    ...ticket.details,
-    ...manualField(scan),
-    inside: ticket.pool.inside,
-    slot: state.applied,
-  };
+  return ticket.ok ? toAdmitResult(ticket, scan, state.applied) : ticket;
+}
+
+function toAdmitResult({ pool, details }: FoundTicket<AdmissionState>, scan: Scan, slot: Slot): AdmitResult {
+  const { action, sale, event, number } = scan;
+  return { ok: true, op: 'admit', action, sale, event, number, ...details, ...manualField(scan), inside: pool.inside, slot };
 }
 
 /** Reports whether a code has a secret that the applied log does not know. The code is then either newer than that log, or forged. */
@@ -183,14 +176,8 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   const key = { sale: sale.row, ticketIndex };
   const reversalRefusal =
     sale.status !== 'live' ? refuseNotLive('admit', sale) : sale.returned[ticketIndex] ? refuseRefunded('admit', sale) : null;
-  return {
-    ok: true,
-    pool: item.pool,
-    key,
-    reversalRefusal,
-    details: { check: findCategoryToCheck(state, item) },
-    last: state.admissions.find(key),
-  };
+  const details = { check: findCategoryToCheck(state, item) };
+  return { ok: true, pool: item.pool, key, reversalRefusal, details, last: state.admissions.find(key) };
 }
 
 /**

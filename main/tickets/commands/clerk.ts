@@ -13,12 +13,11 @@ export const clerk: CommandHandler<ClerkCommand> = {
     const before = clerks.get(target);
     if (action.kind === 'add') {
       const { name, permissions, pin, first } = action;
-      const { length } = clerks.all();
-      if (first && length > 0) return refuse('clerk', 'not_allowed', 'clerks_exist');
-      if (length === 0 && !permissions.includes('clerks')) return refuse('clerk', 'not_allowed', 'first_is_manager');
+      if (first && clerks.size > 0) return refuse('clerk', 'not_allowed', 'clerks_exist');
+      if (clerks.size === 0 && !permissions.includes('clerks')) return refuse('clerk', 'not_allowed', 'first_is_manager');
       if (before !== undefined) return refuse('clerk', 'not_allowed', 'clerk_exists', target);
-      if (length >= MAX_CLERKS) return refuse('clerk', 'not_allowed', 'clerks_full', MAX_CLERKS);
-      clerks.set({ id: target, name, permissions, active: true, pin });
+      if (clerks.size >= MAX_CLERKS) return refuse('clerk', 'not_allowed', 'clerks_full', MAX_CLERKS);
+      clerks.set(target, { id: target, name, permissions, active: true, pin });
       return { ok: true, op: 'clerk', clerk: target, slot };
     }
     if (before === undefined) return refuse('clerk', 'unknown_clerk', 'unknown_clerk', target);
@@ -29,9 +28,9 @@ export const clerk: CommandHandler<ClerkCommand> = {
       active: action.active ?? before.active,
       pin: action.pin ?? before.pin,
     };
-    if (!isManager(after) && !clerks.all().some((other) => other !== before && isManager(other)))
+    if (!isManager(after) && ![...clerks.values()].some((other) => other !== before && isManager(other)))
       return refuse('clerk', 'not_allowed', 'last_manager', target);
-    clerks.set(after);
+    clerks.set(target, after);
     return { ok: true, op: 'clerk', clerk: target, slot };
   },
 };

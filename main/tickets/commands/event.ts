@@ -43,7 +43,7 @@ export const event: CommandHandler<EventCommand> = {
         pool.close();
         break;
       case 'change': {
-        const refusal = checkCapacity(state, command, pool, action.capacity) ?? change(pool, action, now);
+        const refusal = checkCapacity(state, command, pool, action.capacity) ?? applyChange(pool, action, now);
         if (refusal !== null) return refusal;
         break;
       }
@@ -74,8 +74,8 @@ function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity
 }
 
 /** Applies all changes to an event and returns null, or changes nothing and returns the refusal. */
-function change(pool: Pool, action: EventChange, now: number): CommandResult | null {
-  const { name, starts, ends, salesEnd, capacity, categories, prices, quotas, idChecks } = action;
+function applyChange(pool: Pool, action: EventChange, now: number): CommandResult | null {
+  const { name, starts, ends, salesEnd, capacity, categories, prices = [], quotas = [], idChecks } = action;
   const duplicate = findDuplicateId(categories ?? []);
   if (duplicate !== null) return refuse('event', 'not_allowed', 'category_twice', duplicate);
   const times = Object.entries({ starts, ends, salesEnd }).filter(([, time]) => time !== undefined);
@@ -84,31 +84,25 @@ function change(pool: Pool, action: EventChange, now: number): CommandResult | n
   const categoryIds = new Set([...pool.spec.categories, ...(categories ?? [])].map(({ id }) => id));
   if (categoryIds.size > MAX_CATEGORIES) return refuse('event', 'not_allowed', 'categories_full', pool.spec.id, MAX_CATEGORIES);
   const categoriesById = new Map((categories ?? pool.categories).map((category) => [category.id, category]));
-  for (const { category: id, price } of prices ?? []) {
-    const category = categoriesById.get(id);
-    if (category === undefined) return refuseUnknownCategory('event', pool, id);
-    categoriesById.set(id, { ...category, price });
-  }
-  for (const { category: id, quota } of quotas ?? []) {
-    const category = categoriesById.get(id);
-    if (category === undefined) return refuseUnknownCategory('event', pool, id);
-    const { quota: _, ...rest } = category;
+  const namedIds = [...prices, ...quotas].map(({ category }) => category).concat(idChecks ?? []);
+  const unknownId = namedIds.find((id) => !categoriesById.has(id));
+  if (unknownId !== undefined) return refuseUnknownCategory('event', pool, unknownId);
+  for (const { category: id, price } of prices) categoriesById.set(id, { ...categoriesById.get(id)!, price });
+  for (const { category: id, quota } of quotas) {
+    const { quota: _, ...rest } = categoriesById.get(id)!;
     categoriesById.set(id, quota === null ? rest : { ...rest, quota });
   }
-  if (idChecks !== undefined) {
-    const unknown = idChecks.find((id) => !categoriesById.has(id));
-    if (unknown !== undefined) return refuseUnknownCategory('event', pool, unknown);
+  if (idChecks !== undefined)
     for (const [id, { checkId: _, ...rest }] of categoriesById)
       categoriesById.set(id, idChecks.includes(id) ? { ...rest, checkId: true } : rest);
-  }
-  if (name !== undefined) pool.rename(name);
-  if (action.uid !== undefined) pool.setUid(action.uid);
+  if (name !== undefined) pool.configure({ name });
+  if (action.uid !== undefined) pool.configure({ uid: action.uid });
   const allDay = starts === undefined ? {} : { allDay: starts === null ? null : (action.allDay ?? null) };
   if (times.length > 0) pool.setTimes({ ...Object.fromEntries(times), ...allDay }, now);
-  if (action.reentry !== undefined) pool.setReentry(action.reentry);
+  if (action.reentry !== undefined) pool.configure({ reentry: action.reentry });
   if (action.keep !== undefined) pool.setKeep(action.keep);
   if (capacity !== undefined) pool.resize(capacity);
-  if ((categories ?? prices ?? quotas ?? idChecks) !== undefined) pool.setCategories([...categoriesById.values()]);
+  if ((categories ?? action.prices ?? action.quotas ?? idChecks) !== undefined) pool.setCategories([...categoriesById.values()]);
   return null;
 }
 

@@ -1,11 +1,11 @@
 import type { KioskId, Slot } from '../../../shared/ballot';
 import type { CommandResult } from '../../../shared/commands/results';
+import type { Clerk } from '../../../shared/domain/clerks';
 import type { TicketCode } from '../../../shared/domain/codes';
 import type { RequestId } from '../../../shared/domain/ids';
 import type { Locality } from '../../../shared/domain/site';
 import type { Member } from '../../log/values';
 import type { Admissions } from '../admissions';
-import type { Clerks } from '../clerks';
 import type { Inventory } from '../pool';
 import type { Reserves } from '../reserves';
 import type { StoredResult } from '../resultTable';
@@ -28,7 +28,11 @@ export interface State {
   readonly reversals: Reversals;
   readonly admissions: Admissions;
   readonly inventory: Inventory;
-  readonly clerks: Clerks;
+  /**
+   * The clerks by id. PINs are checked at the kiosk where they are typed. The list is replicated so that a disabled clerk is refused
+   * everywhere, and so that at least one manager always remains.
+   */
+  readonly clerks: Map<string, Clerk>;
   readonly shifts: Shifts;
   readonly reserves: Reserves;
   readonly roster: Roster;

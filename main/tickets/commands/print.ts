@@ -2,8 +2,7 @@ import type { ConfirmCommand } from '../../../shared/commands/confirm';
 import type { PrintCommand } from '../../../shared/commands/print';
 import type { CommandResult } from '../../../shared/commands/results';
 import { refuse, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
-import type { PrintTable } from '../sales';
-import { findTicketIndex, listReplacements } from '../sales';
+import { findTicketIndex, listReplacements, type PrintTable } from '../sales';
 import type { CommandHandler, State } from './handler';
 
 /** The part of the state that printing uses. The ledger supplies its own implementation for printing offline. */

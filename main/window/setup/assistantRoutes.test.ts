@@ -35,7 +35,9 @@ it('a new site has its manager from the first entry of its log, and the PIN is i
   const complete = createBootstrapCompleter(events, pickLocality(loaded.value), manager);
   const tickets = new Tickets();
   tickets.apply(1, bootstrapSchema.parse(complete({ kind: 'founding', uid, members: bootstrap().members })));
-  expect(tickets.clerks.all()).toMatchObject([{ id: 'mia', active: true, permissions: expect.arrayContaining(['clerks', 'kiosks']) }]);
+  expect([...tickets.clerks.values()]).toMatchObject([
+    { id: 'mia', active: true, permissions: expect.arrayContaining(['clerks', 'kiosks']) },
+  ]);
   const { pin } = NEW_SITE.site.manager;
   expect(await verifyPin(pin, tickets.clerks.get('mia')!.pin)).toBe(true);
   for (const entry of await readdir(home, { recursive: true, withFileTypes: true }))
