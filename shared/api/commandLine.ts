@@ -43,7 +43,8 @@ export function parseLine(line: string, currency: string | null): ParsedLine | n
   try {
     const command = PARSEABLE_COMMANDS.find((definition) => definition.op === op);
     if (command?.parse === undefined) throw new ParseError(unknownCommandText(op));
-    return { ok: true, request: command.parse(words, currency) as Request };
+    // The round trip through JSON drops the fields that are undefined, so that an option that was not given is absent.
+    return { ok: true, request: JSON.parse(JSON.stringify(command.parse(words, currency))) as Request };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     const id = changesState(op) ? findRequestId(words) : undefined;

@@ -1,20 +1,21 @@
 import { z } from 'zod';
-import { COUNTER_VERSION } from '../constants';
+import { CODE_LENGTH_MAX, COUNTER_VERSION } from '../constants';
 import type { Gate } from '../domain/eventTimes';
 import { saleIdSchema, saleSecretSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
-import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { codeSchema, commandFields, offlineFields, requestFields } from './fields';
 import {
+  type Options,
   ParseError,
-  parseGateOption,
-  parseInteger,
+  parseEventId,
+  parseIntegerOption,
+  parseOptional,
   parseRequestOptions,
   parseSaleId,
   parseTicket,
-  parseTicketCode,
   REQUEST_OPTIONS,
+  requireOneArgument,
   splitOptions,
 } from './parsing';
 
@@ -115,14 +116,9 @@ export const admit = {
     if (isCheckOut && isUndo) throw new ParseError('--out lets somebody out, and --undo undoes a scan; give one of them');
     const rest = words.filter((word) => !FLAGS.includes(word));
     const { positional, options } = splitOptions(rest, [...REQUEST_OPTIONS, ...GATE_OPTIONS]);
-    return {
-      op: 'admit',
-      ...parseCodeOrNumber(positional, options, 'admit'),
-      ...(isCheckOut ? { action: 'out' } : isUndo ? { action: 'undo' } : {}),
-      ...(isManagerApproved ? { manager: true } : {}),
-      ...parseGateOption(options),
-      ...parseRequestOptions(options),
-    };
+    const action = isCheckOut ? 'out' : isUndo ? 'undo' : undefined;
+    const manager = isManagerApproved || undefined;
+    return { op: 'admit', ...parseGateArguments(positional, options, 'admit'), action, manager, ...parseRequestOptions(options) };
   },
   formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported, offline, manual }: ResponseTo<AdmitResult>) =>
     `${ACTION_TEXTS[action]}${manual ? ' (manual)' : ''}${action === 'in' ? formatIdCheck(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`} (${requestId})`,
@@ -144,22 +140,26 @@ export function hasCodeOrTicket({ code, ticket }: { readonly code?: unknown; rea
   return (code === undefined) !== (ticket === undefined);
 }
 
-/** Parses a ticket's code, or else `--ticket` and `--sale`. @throws ParseError if there is neither, or both */
-export function parseCodeOrNumber(
-  positional: readonly string[],
-  options: ReadonlyMap<string, string>,
-  op: string,
-): { code: string } | { ticket: TicketNumber } {
+/** Parses the gate's event, and a ticket's code or else `--ticket` and `--sale`. @throws ParseError if there is neither, or both */
+export function parseGateArguments(positional: readonly string[], options: Options, op: string) {
   const [ticket, sale, replacement] = ['ticket', 'sale', 'replacement'].map((option) => options.get(option));
   if (positional.length > 0 && (ticket ?? sale ?? replacement) !== undefined)
     throw new ParseError('--ticket, --sale and --replacement stand in for the code; give either them or the code');
-  if (ticket === undefined && sale === undefined) return { code: parseTicketCode(positional, op) };
+  const target = (ticket ?? sale) === undefined ? { code: parseCode(positional, op) } : { ticket: parseTicketNumber(options) };
+  return { ...target, gate: parseOptional(options.get('event'), parseEventId) };
+}
+
+function parseCode(positional: readonly string[], op: string): string {
+  const code = requireOneArgument(positional, `say which code: ${op} <code>, as it is printed on the ticket`);
+  if (code.length > CODE_LENGTH_MAX) throw new ParseError(`a code has at most ${CODE_LENGTH_MAX} letters`);
+  return code;
+}
+
+function parseTicketNumber(options: Options): TicketNumber {
   return {
-    ticket: {
-      ...(ticket === undefined ? {} : parseTicket(ticket)),
-      ...(sale === undefined ? {} : { sale: parseSaleId(sale) }),
-      ...(replacement === undefined ? {} : { replacement: parseInteger(replacement, '--replacement', 0, REPLACEMENT_MAX) }),
-    },
+    ...parseOptional(options.get('ticket'), parseTicket),
+    sale: parseOptional(options.get('sale'), parseSaleId),
+    replacement: parseIntegerOption(options, 'replacement', 0, REPLACEMENT_MAX),
   };
 }
 

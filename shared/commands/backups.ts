@@ -23,10 +23,7 @@ export const backups = {
   permission: 'kiosks',
   request: requestSchema,
   help: [{ usage: 'backups [folder]', description: "this kiosk's automatic backups; a folder's full path makes it their target" }],
-  parse: (words): z.infer<typeof requestSchema> => ({
-    op: 'backups',
-    ...(words.length === 0 ? {} : { target: words.join(' ') }),
-  }),
+  parse: (words): z.infer<typeof requestSchema> => ({ op: 'backups', target: words.join(' ') || undefined }),
   formatResponse({ target, lastGoodAt, error, isRunning }: { readonly ok: true; readonly op: 'backups' } & BackupState): string {
     if (target === null) return 'this kiosk makes no backups: give the full path of a folder or a stick';
     const lastGood = lastGoodAt === null ? 'none' : new Date(lastGoodAt).toISOString();

@@ -3,21 +3,23 @@ import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
 import { saleIdSchema, saleSecretSchema, shiftNumberSchema } from '../domain/ids';
 import { formatPlainAmount } from '../domain/money';
 import { centsSchema, type Payment, type PaymentDetails, paymentSchema } from '../domain/payment';
-import type { SoldItem } from '../domain/sales';
-import { withTickets } from '../domain/sales';
+import { type SoldItem, withTickets } from '../domain/sales';
 import { nameIdSchema } from '../domain/site';
 import { formatTickets } from '../i18n/ticketText';
-import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import {
+  type Options,
   ParseError,
   parseAmount,
+  parseCategoryId,
+  parseEventId,
   parseHoldId,
-  parseNameId,
+  parseOptional,
   parsePaymentKind,
   parseRequestOptions,
   REQUEST_OPTIONS,
+  rejectExtraWords,
   splitOptions,
 } from './parsing';
 import { parseDigits, quote } from './typedText';
@@ -33,23 +35,15 @@ const optionalFields = {
   hold: saleIdSchema.optional(),
 };
 
+/** The default event is the next one that has tickets on sale. The default category is the event's first. */
+const requestedItemSchema = z.strictObject({ n: quantitySchema, event: nameIdSchema.optional(), category: nameIdSchema.optional() });
 const requestSchema = z.strictObject({
   op: opSchema,
   items: z
-    .array(
-      z.strictObject({
-        n: quantitySchema,
-        /** The default event is the next one that has tickets on sale. The default category is the event's first. */
-        event: nameIdSchema.optional(),
-        category: nameIdSchema.optional(),
-      }),
-    )
+    .array(requestedItemSchema)
     .min(1)
     .max(MAX_ITEMS_PER_BUY)
-    .refine(
-      (items) => items.reduce((ticketCount, item) => ticketCount + item.n, 0) <= MAX_TICKETS_PER_BUY,
-      `take at most ${MAX_TICKETS_PER_BUY} tickets in all`,
-    ),
+    .refine((items) => countTickets(items) <= MAX_TICKETS_PER_BUY, `take at most ${MAX_TICKETS_PER_BUY} tickets in all`),
   ...optionalFields,
   ...requestFields,
 });
@@ -119,21 +113,18 @@ export const buy = {
     }
     if (lines.length > MAX_ITEMS_PER_BUY) throw new ParseError(`one buy takes at most ${MAX_ITEMS_PER_BUY} lines, not ${lines.length}`);
     const items = lines.map(parseItem);
-    const ticketCount = items.reduce((total, item) => total + item.n, 0);
+    const ticketCount = countTickets(items);
     if (ticketCount > MAX_TICKETS_PER_BUY) throw new ParseError(formatTooManyTickets(String(ticketCount)));
-    return { op: 'buy', items, ...parsePayment(options, currency), ...parseHold(options), ...parseRequestOptions(options) };
+    const payment = parsePayment(options, currency);
+    const expects = parseOptional(options.get('expects'), (text) => parseAmount(text, '--expects', currency));
+    return { op: 'buy', items, payment, expects, hold: parseOptional(options.get('hold'), parseHoldId), ...parseRequestOptions(options) };
   },
   formatResponse({ items, sale, total, payment, remaining, event, requestId, unreported }: BuyResponse, currency): string {
     const itemsText = items.map((item) => `${formatTickets(item.tickets)} ${item.event}/${item.category}`).join(' + ');
     return `sold ${itemsText} -> sale ${sale}, total ${formatPlainAmount(total, currency)}${formatPayment(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
   },
   view: defineLogView({
-    command: ({ items, own }: BuyCommand) => ({
-      n: items.reduce((ticketCount, item) => ticketCount + item.n, 0),
-      event: items[0]!.event,
-      items,
-      ...(own && { own }),
-    }),
+    command: ({ items, own }: BuyCommand) => ({ n: countTickets(items), event: items[0]!.event, items, ...(own && { own }) }),
     result: ({ sale, items, total, payment, shift }: BuyResult) => ({ sale, ...withTickets(items), total, payment, shift }),
     commandText: ({ items }) => `buy ${items.map((item) => `${item.n} ${item.event}`).join(' + ')}`,
     resultText({ sale, tickets, items }) {
@@ -144,6 +135,10 @@ export const buy = {
   }),
 } as const satisfies LoggedDefinition;
 
+function countTickets(items: readonly { readonly n: number }[]): number {
+  return items.reduce((sum, { n }) => sum + n, 0);
+}
+
 function parseItem([countText, target, ...extra]: readonly string[], index: number): BuyRequest['items'][number] {
   if (countText === undefined)
     throw new ParseError(
@@ -151,7 +146,7 @@ function parseItem([countText, target, ...extra]: readonly string[], index: numb
         ? `say how many: buy <n>, a whole number from 1 to ${MAX_TICKETS_PER_BUY}`
         : 'after + comes a number and event/category, for example + 2 match/child',
     );
-  if (extra.length > 0) throw new ParseError(`buy takes a number and event/category; what is ${quote(extra.join(' '))}?`);
+  rejectExtraWords(extra, 'buy takes a number and event/category');
   const quantity = parseDigits(countText);
   if (Number.isNaN(quantity) || quantity < 1)
     throw new ParseError(`the number of tickets is a whole number from 1 to ${MAX_TICKETS_PER_BUY}, not ${quote(countText)}`);
@@ -165,29 +160,19 @@ function formatTooManyTickets(countText: string): string {
   return `one buy takes at most ${MAX_TICKETS_PER_BUY} tickets, not ${countText}`;
 }
 
-function parseEventCategory(text: string): { event: string; category?: string } {
+function parseEventCategory(text: string) {
   const [event = '', category, ...extra] = text.split('/');
   if (extra.length > 0) throw new ParseError(`say event/category, not ${quote(text)}`);
-  parseNameId(event, 'event');
-  return category === undefined ? { event } : { event, category: parseNameId(category, 'category') };
+  return { event: parseEventId(event), category: parseOptional(category, parseCategoryId) };
 }
 
-function parseHold(options: ReadonlyMap<string, string>): { hold?: string } {
-  const hold = options.get('hold');
-  return hold === undefined ? {} : { hold: parseHoldId(hold) };
-}
-
-function parsePayment(options: ReadonlyMap<string, string>, currency: string | null): { payment?: Payment; expects?: number } {
-  const payOption = options.get('pay');
+function parsePayment(options: Options, currency: string | null): Payment | undefined {
+  const payment = parseOptional(options.get('pay'), (text) => parsePaymentKind(text, currency));
   const given = options.get('given');
-  const expects = options.get('expects');
-  const payment = parsePaymentKind(payOption ?? 'cash', currency);
-  if (given !== undefined && payment.kind !== 'cash') throw new ParseError(`--given is for cash; leave it out, or --pay ${payOption}`);
-  const givenField = given === undefined ? {} : { given: parseAmount(given, '--given', currency) };
-  return {
-    ...(payOption === undefined && given === undefined ? {} : { payment: { ...payment, ...givenField } }),
-    ...(expects === undefined ? {} : { expects: parseAmount(expects, '--expects', currency) }),
-  };
+  if (given === undefined) return payment;
+  if (payment !== undefined && payment.kind !== 'cash')
+    throw new ParseError(`--given is for cash; leave it out, or --pay ${options.get('pay')}`);
+  return { kind: 'cash', given: parseAmount(given, '--given', currency) };
 }
 
 /** Describes a payment as a suffix for a line of text. Returns an empty string if the exact amount was paid in cash. */

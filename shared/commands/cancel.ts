@@ -1,12 +1,10 @@
 import { z } from 'zod';
 import { type RequestId, requestIdSchema } from '../domain/ids';
-import type { SoldItem } from '../domain/sales';
-import { withTickets } from '../domain/sales';
+import { type SoldItem, withTickets } from '../domain/sales';
 import { formatTickets } from '../i18n/ticketText';
-import type { AppliedResult, LoggedDefinition, RequiredPermission, ResponseTo } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type RequiredPermission, type ResponseTo } from './definition';
 import { commandFields, ownerFields, requestFields } from './fields';
-import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
+import { ParseError, parseRequestOptions, REQUEST_OPTIONS, rejectExtraWords, splitOptions } from './parsing';
 import { quote } from './typedText';
 
 const fields = { op: z.literal('cancel'), target: requestIdSchema };
@@ -48,7 +46,7 @@ export const cancel = {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
     const [target, ...extra] = positional;
     if (target === undefined) throw new ParseError('say which request: cancel <requestId>, the id that its answer had');
-    if (extra.length > 0) throw new ParseError(`cancel takes one request id; what is ${quote(extra.join(' '))}?`);
+    rejectExtraWords(extra, 'cancel takes one request id');
     if (!requestIdSchema.safeParse(target).success)
       throw new ParseError(`${quote(target)} is not a valid request id: 1 to 64 of A-Z a-z 0-9 . _ : -`);
     const requestOptions = parseRequestOptions(options);

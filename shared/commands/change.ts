@@ -4,8 +4,15 @@ import type { RequestId } from '../domain/ids';
 import { hostSchema, portSchema } from '../domain/site';
 import { type AppliedResult, type Definition, defineLogView, type LoggedDefinition } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
-import { formatUnexpectedWord, ParseError, parseKioskAndAddress, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
-import { quote } from './typedText';
+import {
+  formatUnexpectedWord,
+  ParseError,
+  parseKioskAndAddress,
+  parseRequestOptions,
+  REQUEST_OPTIONS,
+  rejectExtraWords,
+  splitOptions,
+} from './parsing';
 
 const CHANGES = ['add', 'remove', 'readmit', 'leader', 'address'] as const;
 
@@ -68,8 +75,7 @@ export const change = {
     const kind = CHANGES.find((candidate) => candidate === word);
     if (kind === undefined) throw new ParseError(`say which change: change ${CHANGES.join('|')} <kiosk_id>${formatUnexpectedWord(word)}`);
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
-    if (kind !== 'add' && kind !== 'address' && positional.length > 1)
-      throw new ParseError(`change ${kind} takes a kiosk id alone; what is ${quote(positional.slice(1).join(' '))}?`);
+    if (kind !== 'add' && kind !== 'address') rejectExtraWords(positional.slice(1), `change ${kind} takes a kiosk id alone`);
     if (kind === 'address' && positional.length === 1) throw new ParseError('say where: change address <kiosk_id> <host:port>');
     return { op: 'change', change: kind, ...parseKioskAndAddress(`change ${kind}`, positional), ...parseRequestOptions(options) };
   },

@@ -2,14 +2,14 @@ import { z } from 'zod';
 import { PERMISSIONS, type Permission } from '../constants';
 import { clerkIdSchema, clerkNameSchema, permissionsSchema, pinSchema } from '../domain/clerks';
 import { pinHashSchema } from '../domain/pinHash';
-import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import {
   formatUnexpectedWord,
   idToDisplayName,
   NAME_LENGTH_MAX,
   ParseError,
+  parseOptional,
   parseRequestOptions,
   REQUEST_OPTIONS,
   requireOneArgument,
@@ -90,12 +90,8 @@ export const clerk = {
         const target = parseClerkId(positional, kind);
         if (pin === undefined && permissionList === undefined && text === undefined)
           throw new ParseError('say what is to be changed: --pin, --may or --name');
-        const changes = {
-          ...(text === undefined ? {} : { name: text }),
-          ...(permissionList === undefined ? {} : { permissions: parsePermissions(permissionList) }),
-          ...(pin === undefined ? {} : { pin }),
-        };
-        return { op: 'clerk', action: { kind, target, ...changes }, ...requestOptions };
+        const permissions = parseOptional(permissionList, parsePermissions);
+        return { op: 'clerk', action: { kind, target, name: text, permissions, pin }, ...requestOptions };
       }
       case 'disable':
       case 'enable': {

@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { MAX_TICKETS_PER_BUY } from '../constants';
 import { saleIdSchema } from '../domain/ids';
-import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, offlineFields, printTargetFields, requestFields, ticketsOrReceipt } from './fields';
 
 const fields = {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Definition } from './definition';
-import { parseWithoutArguments } from './parsing';
+import { rejectExtraWords } from './parsing';
 
 export const stop = {
   op: 'stop',
@@ -28,3 +28,8 @@ export const help = {
   parse: (words) => parseWithoutArguments('help', words),
   formatResponse: ({ text }: { readonly ok: true; readonly op: 'help'; readonly text: string }) => text,
 } as const satisfies Definition;
+
+function parseWithoutArguments<Op extends string>(op: Op, words: readonly string[]): { op: Op } {
+  rejectExtraWords(words, `${op} stands alone`);
+  return { op };
+}

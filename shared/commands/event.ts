@@ -2,17 +2,20 @@ import { z } from 'zod';
 import { COUNTER_VERSION, MAX_CAPACITY, MAX_RESERVE_PER_EVENT, RESERVES_VERSION } from '../constants';
 import { formatPlainAmount } from '../domain/money';
 import { type CategorySpec, categorySchema, eventSchema, nameIdSchema } from '../domain/site';
-import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import {
   formatUnexpectedWord,
   idToDisplayName,
   NAME_LENGTH_MAX,
+  type Options,
   ParseError,
   parseAmount,
+  parseCategoryId,
+  parseEventId,
   parseInteger,
-  parseNameId,
+  parseIntegerOption,
+  parseOptional,
   parseRequestOptions,
   REQUEST_OPTIONS,
   requireOneArgument,
@@ -115,11 +118,8 @@ export const event = {
     if (!hasDetails && kind !== 'open' && kind !== 'close' && kind !== 'cancel')
       throw new ParseError(`say what to do with which event: event create|open|close|cancel|change <id>${formatUnexpectedWord(kind)}`);
     const { before, text } = hasDetails ? splitFreeText(words, 'name', NAME_LENGTH_MAX) : { before: words, text: undefined };
-    const { positional, options } = splitOptions(before, [
-      ...REQUEST_OPTIONS,
-      ...(hasDetails ? ['capacity', 'price', 'quota', 'check-id', 'reentry', 'keep', ...TIME_OPTIONS.keys()] : []),
-    ]);
-    const id = parseNameId(requireOneArgument(positional, `say which event: event ${kind} <id>`), 'event');
+    const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, ...(hasDetails ? DETAIL_OPTIONS : [])]);
+    const id = parseEventId(requireOneArgument(positional, `say which event: event ${kind} <id>`));
     const action = hasDetails ? parseEventDetails(kind, id, text, options, currency) : { kind, event: id };
     return { op: 'event', action, ...parseRequestOptions(options) };
   },
@@ -134,90 +134,55 @@ export const event = {
   }),
 } as const satisfies LoggedDefinition;
 
-/** Maps each time option to its field of the event. */
-const TIME_OPTIONS = new Map([
-  ['starts', 'starts'],
-  ['ends', 'ends'],
-  ['sales-end', 'salesEnd'],
-]);
+const DETAIL_OPTIONS = ['capacity', 'price', 'quota', 'check-id', 'reentry', 'keep', 'starts', 'ends', 'sales-end'];
 
 function parseEventDetails(
   kind: 'create' | 'change',
   id: string,
   name: string | undefined,
-  options: ReadonlyMap<string, string>,
+  options: Options,
   currency: string | null,
 ): EventAction {
-  const capacityText = options.get('capacity');
+  const quotas = options.get('quota')?.split(',').map(parseQuota);
+  const idChecks = parseOptional(options.get('check-id'), (text) => (text === 'none' ? [] : text.split(',').map(parseCategoryId)));
+  const reentry = parseOptional(options.get('reentry'), parseReentry);
+  const keep = parseIntegerOption(options, 'keep', 0, MAX_RESERVE_PER_EVENT);
+  const timeChanges = parseTimes(options, (text, option) => (text === 'none' ? null : parseEventTime(text, option)));
+  const capacity = parseIntegerOption(options, 'capacity', 1, MAX_CAPACITY);
   const pricesText = options.get('price');
-  const quotas = parseQuotas(options.get('quota'));
-  const idChecks = parseIdChecks(options.get('check-id'));
-  const parseTimes = <T>(parse: (text: string, option: string) => T) =>
-    Object.fromEntries(
-      [...TIME_OPTIONS].flatMap(([option, field]) => {
-        const value = options.get(option);
-        return value === undefined ? [] : [[field, parse(value, option)]];
-      }),
-    );
-  const keepText = options.get('keep');
-  const settings = {
-    ...parseReentry(options),
-    ...(keepText === undefined ? {} : { keep: parseInteger(keepText, '--keep', 0, MAX_RESERVE_PER_EVENT) }),
-  };
-  const timeChanges = parseTimes((value, option) => (value === 'none' ? null : parseEventTime(value, option)));
-  const capacity = capacityText === undefined ? undefined : parseInteger(capacityText, '--capacity', 1, MAX_CAPACITY);
-  if (kind === 'create') {
-    if (capacity === undefined) throw new ParseError('say how many tickets there are: --capacity N');
-    const prices = pricesText === undefined ? [{ category: 'adult', price: 0 }] : parsePrices(pricesText, currency);
-    for (const [option, ids = []] of [
-      ['--quota', quotas.map(({ category }) => category)],
-      ['--check-id', idChecks],
-    ] as const) {
-      const unpriced = ids.find((category) => !prices.some((entry) => entry.category === category));
-      if (unpriced !== undefined) throw new ParseError(`${option} names the category ${unpriced}, but --price does not`);
-    }
-    const categories = prices.map((entry) => {
-      const quota = quotas.find(({ category }) => category === entry.category)?.quota ?? null;
-      return {
-        id: entry.category,
-        name: idToDisplayName(entry.category),
-        price: entry.price,
-        ...(quota === null ? {} : { quota }),
-        ...(idChecks?.includes(entry.category) ? { checkId: true } : {}),
-      };
-    });
-    const spec = { id, name: name ?? idToDisplayName(id), capacity, categories };
-    return { kind, event: { ...spec, ...settings, ...parseTimes(parseEventTime) } };
+  if (kind === 'change') {
+    if (name === undefined && !DETAIL_OPTIONS.some((option) => options.has(option)))
+      throw new ParseError(
+        'say what is to be changed: --capacity, --price, --quota, --check-id, --starts, --ends, --sales-end, --reentry, --keep or --name',
+      );
+    const prices = parseOptional(pricesText, (text) => parsePrices(text, currency));
+    return { kind, event: id, name, capacity, prices, quotas, idChecks, ...timeChanges, reentry, keep };
   }
-  if (
-    name === undefined &&
-    capacity === undefined &&
-    pricesText === undefined &&
-    quotas.length === 0 &&
-    idChecks === undefined &&
-    Object.keys({ ...timeChanges, ...settings }).length === 0
-  )
-    throw new ParseError(
-      'say what is to be changed: --capacity, --price, --quota, --check-id, --starts, --ends, --sales-end, --reentry, --keep or --name',
-    );
-  return {
-    kind,
-    event: id,
-    ...(name === undefined ? {} : { name }),
-    ...(capacity === undefined ? {} : { capacity }),
-    ...(pricesText === undefined ? {} : { prices: parsePrices(pricesText, currency) }),
-    ...(quotas.length === 0 ? {} : { quotas }),
-    ...(idChecks === undefined ? {} : { idChecks }),
-    ...timeChanges,
-    ...settings,
-  };
+  if (capacity === undefined) throw new ParseError('say how many tickets there are: --capacity N');
+  const prices = pricesText === undefined ? [{ category: 'adult', price: 0 }] : parsePrices(pricesText, currency);
+  for (const [option, ids = []] of Object.entries({ quota: quotas?.map(({ category }) => category), 'check-id': idChecks })) {
+    const unpriced = ids.find((category) => !prices.some((entry) => entry.category === category));
+    if (unpriced !== undefined) throw new ParseError(`--${option} names the category ${unpriced}, but --price does not`);
+  }
+  const categories = prices.map(({ category, price }) => ({
+    id: category,
+    name: idToDisplayName(category),
+    price,
+    quota: quotas?.find((entry) => entry.category === category)?.quota ?? undefined,
+    checkId: idChecks?.includes(category) || undefined,
+  }));
+  const times = parseTimes(options, parseEventTime);
+  return { kind, event: { id, name: name ?? idToDisplayName(id), capacity, categories, reentry, keep, ...times } };
 }
 
-function parseReentry(options: ReadonlyMap<string, string>): { reentry?: boolean } {
-  const value = options.get('reentry');
-  if (value === undefined) return {};
-  if (value !== 'yes' && value !== 'no') throw new ParseError(`--reentry is yes or no, not ${quote(value)}`);
-  return { reentry: value === 'yes' };
+function parseTimes<T>(options: Options, parse: (text: string, option: string) => T) {
+  const parseTime = (option: string) => parseOptional(options.get(option), (text) => parse(text, option));
+  return { starts: parseTime('starts'), ends: parseTime('ends'), salesEnd: parseTime('sales-end') };
+}
+
+function parseReentry(text: string): boolean {
+  if (text !== 'yes' && text !== 'no') throw new ParseError(`--reentry is yes or no, not ${quote(text)}`);
+  return text === 'yes';
 }
 
 function parsePrices(text: string, currency: string | null): { category: string; price: number }[] {
@@ -226,30 +191,20 @@ function parsePrices(text: string, currency: string | null): { category: string;
     const [category = '', price, ...extra] = pair.split('=');
     if (price === undefined || extra.length > 0)
       throw new ParseError(`--price is CATEGORY=MONEY, for example adult=12,child=5, not ${quote(pair)}`);
-    return { category: parseNameId(category, 'category'), price: parseAmount(price, `the price of ${category}`, currency) };
+    return { category: parseCategoryId(category), price: parseAmount(price, `the price of ${category}`, currency) };
   });
 }
 
-function parseQuotas(text: string | undefined): { category: string; quota: number | null }[] {
-  return (text?.split(',') ?? []).map((pair) => {
-    const [category = '', quota, ...extra] = pair.split('=');
-    if (quota === undefined || extra.length > 0) throw new ParseError(`--quota is CATEGORY=N, for example child=20, not ${quote(pair)}`);
-    return {
-      category: parseNameId(category, 'category'),
-      quota: quota === 'none' ? null : parseInteger(quota, '--quota', 1, MAX_CAPACITY),
-    };
-  });
-}
-
-function parseIdChecks(text: string | undefined): string[] | undefined {
-  return text === 'none' ? [] : text?.split(',').map((category) => parseNameId(category, 'category'));
+function parseQuota(pair: string): { category: string; quota: number | null } {
+  const [category = '', quota, ...extra] = pair.split('=');
+  if (quota === undefined || extra.length > 0) throw new ParseError(`--quota is CATEGORY=N, for example child=20, not ${quote(pair)}`);
+  return { category: parseCategoryId(category), quota: quota === 'none' ? null : parseInteger(quota, '--quota', 1, MAX_CAPACITY) };
 }
 
 function parseEventTime(text: string, option: string): string {
-  const parsed = eventSchema.shape.starts.safeParse(text);
-  if (!parsed.success || parsed.data === undefined)
+  if (!timeChangeSchema.safeParse(text).success)
     throw new ParseError(`--${option} is a time with its offset, for example 2026-11-28T19:00:00-08:00, not ${quote(text)}`);
-  return parsed.data;
+  return text;
 }
 
 function formatEventDetails(action: EventAction, currency: string): string {
@@ -268,10 +223,7 @@ function formatEventDetails(action: EventAction, currency: string): string {
     action.reentry === undefined ? '' : action.reentry ? 'people may come back' : 'nobody comes back',
     action.keep === undefined ? '' : `keep ${action.keep} at each kiosk`,
     formatPriceList(action.categories ?? [], currency),
-    formatPriceList(
-      (action.prices ?? []).map(({ category, price }) => ({ id: category, price })),
-      currency,
-    ),
+    (action.prices ?? []).map(({ category, price }) => `${category} ${formatPlainAmount(price, currency)}`).join(', '),
     (action.quotas ?? []).map(({ category, quota }) => `${category} ${formatQuota(quota)}`).join(', '),
     action.idChecks === undefined ? '' : `check ID for ${action.idChecks.join(' and ') || 'nobody'}`,
   ];
@@ -287,7 +239,7 @@ function formatQuota(quota: number | null): string {
   return quota === null ? 'without a quota' : `at most ${quota}`;
 }
 
-function formatPriceList(categories: readonly Omit<CategorySpec, 'name'>[], currency: string): string {
+function formatPriceList(categories: readonly CategorySpec[], currency: string): string {
   return categories
     .map(
       ({ id, price, quota, checkId }) =>

@@ -3,14 +3,14 @@ import { HOLDER_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../constants';
 import { holdSchema } from '../domain/events';
 import { saleIdSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
-import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import {
   ParseError,
+  parseEventId,
   parseHoldId,
   parseInteger,
-  parseNameId,
+  parseOptional,
   parseRequestOptions,
   REQUEST_OPTIONS,
   requireOneArgument,
@@ -96,8 +96,8 @@ export const hold = {
     if (!requestSchema.shape.action.options[0].shape.until.safeParse(time).success)
       throw new ParseError(`--until is a time such as 18:30 or 2026-11-28T18:30:00-08:00, not ${quote(time)}`);
     const quantity = parseInteger(countText, 'the number of tickets', 1, MAX_TICKETS_PER_BUY);
-    const eventField = event === undefined ? {} : { event: parseNameId(event, 'event') };
-    return { op: 'hold', action: { kind: 'make', ...eventField, n: quantity, for: text, until: time }, ...parseRequestOptions(options) };
+    const action = { kind: 'make', event: parseOptional(event, parseEventId), n: quantity, for: text, until: time } as const;
+    return { op: 'hold', action, ...parseRequestOptions(options) };
   },
   formatResponse: ({ hold: id, event, n: quantity, until: time, remaining, requestId }: ResponseTo<HoldResult>) =>
     `hold ${id}: ${quantity} of ${event} until ${time}, ${remaining} left for others (${requestId})`,

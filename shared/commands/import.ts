@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { RESERVES_VERSION } from '../constants';
 import { reserveSaleSchema } from '../domain/reserves';
-import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 import { formatSalesReport, type OfflineSalesReport } from './settle';

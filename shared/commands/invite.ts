@@ -3,8 +3,7 @@ import type { KioskId } from '../ballot';
 import { KIOSK_NAME_LENGTH_MAX } from '../constants';
 import type { Definition } from './definition';
 import { requestFields } from './fields';
-import { ParseError, splitFreeText } from './parsing';
-import { quote } from './typedText';
+import { rejectExtraWords, splitFreeText } from './parsing';
 
 /** The name of a kiosk that joins. It is written to log files, so it must not contain control characters. */
 export const joinerNameSchema = z
@@ -56,8 +55,8 @@ export const invite = {
   parse(words): InviteRequest {
     if (words.join() === 'cancel') return { op: 'invite', cancel: true };
     const { before, text: name } = splitFreeText(words, 'name', KIOSK_NAME_LENGTH_MAX);
-    if (before.length > 0) throw new ParseError(`use invite [--name NAME] or invite cancel; what is ${quote(before.join(' '))}?`);
-    return name === undefined ? { op: 'invite' } : { op: 'invite', name };
+    rejectExtraWords(before, 'use invite [--name NAME] or invite cancel');
+    return { op: 'invite', name };
   },
   formatResponse: (response: InviteResponse) =>
     'cancelled' in response

@@ -4,8 +4,7 @@ import { reserveIdSchema } from '../domain/ids';
 import { reserveSchema, type TicketNumbers } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import { formatTicketNumbers } from '../i18n/reserveText';
-import type { AppliedResult, EntryDefinition } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type EntryDefinition } from './definition';
 import { commandFields } from './fields';
 
 const commandSchema = z.strictObject({

@@ -1,5 +1,5 @@
 import { kioskIdSchema } from '../ballot';
-import { CODE_LENGTH_MAX, MAX_CAPACITY } from '../constants';
+import { MAX_CAPACITY } from '../constants';
 import { CLERK_LENGTH_MAX, requestIdSchema, saleIdSchema } from '../domain/ids';
 import { formatPlainAmount, parseMoney } from '../domain/money';
 import { centsSchema, MAX_AMOUNT_CENTS, type Payment } from '../domain/payment';
@@ -11,11 +11,14 @@ import { parseDigits, quote } from './typedText';
 export const REQUEST_OPTIONS = ['id', 'timeout', 'clerk'];
 export const NAME_LENGTH_MAX = 120;
 
+/** The values of a command line's options, by their names without the dashes. */
+export type Options = ReadonlyMap<string, string>;
+
 /** The error for an invalid command line. `parseLine` catches it and returns its message. */
 export class ParseError extends Error {}
 
 /** Parses `--id`, `--timeout` (in ms) and `--clerk`. @throws ParseError if one of them is invalid */
-export function parseRequestOptions(options: ReadonlyMap<string, string>): { id?: string; timeoutMs?: number; clerk?: string } {
+export function parseRequestOptions(options: Options): { id?: string; timeoutMs?: number; clerk?: string } {
   const id = options.get('id');
   const timeout = options.get('timeout');
   const clerk = options.get('clerk');
@@ -51,6 +54,16 @@ export function splitOptions(words: readonly string[], allowed: readonly string[
   return { positional, options };
 }
 
+/** Parses an argument that may be absent, in which case the result is undefined. */
+export function parseOptional<T>(text: string | undefined, parse: (text: string) => T): T | undefined {
+  return text === undefined ? undefined : parse(text);
+}
+
+/** Parses the value of an option as an integer in [min, max]. Returns undefined if it is absent. @throws ParseError if it is invalid */
+export function parseIntegerOption(options: Options, option: string, min: number, max: number): number | undefined {
+  return parseOptional(options.get(option), (text) => parseInteger(text, `--${option}`, min, max));
+}
+
 /** Parses an integer in [min, max]. `option` and `unit` are used in the error message. @throws ParseError for any other text */
 export function parseInteger(text: string, option: string, min: number, max: number, unit = ''): number {
   const value = parseDigits(text);
@@ -67,6 +80,9 @@ export function parseNameId(text: string, label: string): string {
     throw new ParseError(`${quote(text)} is not a valid ${label} id: 1 to 64 letters, digits, dots, dashes and underscores`);
   return text;
 }
+
+export const parseEventId = (text: string) => parseNameId(text, 'event');
+export const parseCategoryId = (text: string) => parseNameId(text, 'category');
 
 /** Returns `text` if it is the id of a sale, such as 12.1. @throws ParseError if it is not */
 export function parseSaleId(text: string): string {
@@ -123,24 +139,17 @@ export function splitFreeText(
   return { before: words.slice(0, index), text };
 }
 
+/** @throws ParseError if there are any `extra` words. Its message begins with `usage` and quotes them. */
+export function rejectExtraWords(extra: readonly string[], usage: string): void {
+  if (extra.length > 0) throw new ParseError(`${usage}; what is ${quote(extra.join(' '))}?`);
+}
+
 /** Returns the only positional word. It throws a `ParseError` with `usage` if there is not exactly one. */
 export function requireOneArgument(positional: readonly string[], usage: string): string {
   const [word, ...extra] = positional;
   if (word === undefined) throw new ParseError(usage);
-  if (extra.length > 0) throw new ParseError(`${usage}; what is ${quote(extra.join(' '))}?`);
+  rejectExtraWords(extra, usage);
   return word;
-}
-
-/** Returns the only positional word as a ticket code, without verifying it. @throws ParseError if there is no such word or it is too long */
-export function parseTicketCode(positional: readonly string[], op: string): string {
-  const text = requireOneArgument(positional, `say which code: ${op} <code>, as it is printed on the ticket`);
-  if (text.length > CODE_LENGTH_MAX) throw new ParseError(`a code has at most ${CODE_LENGTH_MAX} letters`);
-  return text;
-}
-
-export function parseGateOption(options: ReadonlyMap<string, string>): { gate?: string } {
-  const event = options.get('event');
-  return event === undefined ? {} : { gate: parseNameId(event, 'event') };
 }
 
 /** Derives a display name from an id: `first-night` becomes "First night". */
@@ -149,21 +158,16 @@ export function idToDisplayName(id: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
+/** Returns the end of an error message, which quotes the word that was found in place of the expected one, if there was any. */
 export function formatUnexpectedWord(word: string | undefined): string {
   return word === undefined ? '' : `, not ${quote(word)}`;
-}
-
-/** Returns the request of a command that takes no arguments. @throws ParseError if there are any */
-export function parseWithoutArguments<Op extends string>(op: Op, words: readonly string[]): { op: Op } {
-  if (words.length > 0) throw new ParseError(`${op} stands alone; what is ${quote(words.join(' '))}?`);
-  return { op };
 }
 
 /** Parses a kiosk id and an optional host:port. `command` is used in error messages. @throws ParseError if either is invalid */
 export function parseKioskAndAddress(command: string, positional: readonly string[]): { kiosk: number; host?: string; port?: number } {
   const [id, address, ...extra] = positional;
   if (id === undefined) throw new ParseError(`say which kiosk: ${command} <kiosk_id>, a whole number from 1 to 255`);
-  if (extra.length > 0) throw new ParseError(`${command} takes a kiosk id and host:port; what is ${quote(extra.join(' '))}?`);
+  rejectExtraWords(extra, `${command} takes a kiosk id and host:port`);
   const kiosk = kioskIdSchema.safeParse(parseDigits(id));
   if (!kiosk.success) throw new ParseError(`a kiosk id is a whole number from 1 to 255, not ${quote(id)}`);
   return address === undefined ? { kiosk: kiosk.data } : { kiosk: kiosk.data, ...parseAddress(address) };
@@ -185,18 +189,18 @@ function parseAddress(text: string): { host: string; port: number } {
 /** Parses `event=N`, where N is a ticket number. @throws ParseError if either part is invalid */
 export function parseEventUpTo(word: string): { event: string; upTo: number } {
   const [event = '', upTo = ''] = word.split(/=(.*)/s);
-  return { event: parseNameId(event, 'event'), upTo: parseInteger(upTo, `${event}=N`, 0, MAX_CAPACITY) };
+  return { event: parseEventId(event), upTo: parseInteger(upTo, `${event}=N`, 0, MAX_CAPACITY) };
 }
 
-/** Parses `--ticket 3,gala/4` into the `tickets` field of a request. Returns no field if the option is absent. */
-export function parseTicketOption(options: ReadonlyMap<string, string>): { tickets?: { event?: string; number: number }[] } {
-  const text = options.get('ticket');
-  return text === undefined ? {} : { tickets: text.split(',').map(parseTicket) };
+/** Parses `--ticket 3,gala/4`. Returns undefined if the option is absent. @throws ParseError if it is invalid */
+export function parseTicketOption(options: Options): ReturnType<typeof parseTicket>[] | undefined {
+  return options.get('ticket')?.split(',').map(parseTicket);
 }
 
+/** Parses a ticket number, which may be preceded by an event, as in `gala/4`. @throws ParseError if either part is invalid */
 export function parseTicket(text: string): { event?: string; number: number } {
   const [digits = '', event, ...extra] = text.split('/').reverse();
   if (extra.length > 0) throw new ParseError(`--ticket is a number or event/number, not ${quote(text)}`);
   const number = parseInteger(digits, '--ticket', 1, MAX_CAPACITY);
-  return event === undefined ? { number } : { event: parseNameId(event, 'event'), number };
+  return event === undefined ? { number } : { event: parseEventId(event), number };
 }

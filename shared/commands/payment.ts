@@ -3,8 +3,7 @@ import { saleIdSchema } from '../domain/ids';
 import { formatPlainAmount } from '../domain/money';
 import { type PaymentDetails, paymentSchema } from '../domain/payment';
 import { formatPayment } from './buy';
-import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import { ParseError, parsePaymentKind, parseRequestOptions, parseSaleId, REQUEST_OPTIONS, splitOptions } from './parsing';
 

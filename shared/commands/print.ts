@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../domain/ids';
 import { formatPrints } from '../i18n/ticketText';
-import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, offlineFields, ownerFields, printTargetFields, requestFields, ticketsOrReceipt } from './fields';
 
 const fields = { op: z.literal('print'), sale: saleIdSchema, ...printTargetFields };

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { formatPlainAmount, type PaymentKind } from '../domain/money';
 import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
-import { parseNameId, requireOneArgument, splitOptions } from './parsing';
+import { parseEventId, parseOptional, rejectExtraWords, splitOptions } from './parsing';
 
 const requestSchema = z.strictObject({ op: z.literal('refunds'), event: nameIdSchema.optional() });
 
@@ -38,11 +38,9 @@ export const refunds = {
   request: requestSchema,
   help: [{ usage: 'refunds [event]', description: 'what is left to refund of cancelled events; void refunds it' }],
   parse(words): RefundsRequest {
-    const { positional } = splitOptions(words, []);
-    return {
-      op: 'refunds',
-      ...(positional.length === 0 ? {} : { event: parseNameId(requireOneArgument(positional, 'refunds takes one event'), 'event') }),
-    };
+    const [event, ...extra] = splitOptions(words, []).positional;
+    rejectExtraWords(extra, 'refunds takes one event');
+    return { op: 'refunds', event: parseOptional(event, parseEventId) };
   },
   formatResponse({ due, sales, tickets, total, cash }: RefundsResponse, currency: string): string {
     if (sales === 0) return 'nothing is left to refund';

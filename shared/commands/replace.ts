@@ -3,8 +3,7 @@ import { COUNTER_VERSION } from '../constants';
 import { saleIdSchema } from '../domain/ids';
 import { type SoldItem, withTickets } from '../domain/sales';
 import { formatTickets } from '../i18n/ticketText';
-import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestedTicketsSchema, requestFields, ticketsSchema } from './fields';
 import { parseRequestOptions, parseSaleId, parseTicketOption, REQUEST_OPTIONS, requireOneArgument, splitOptions } from './parsing';
 
@@ -49,7 +48,7 @@ export const replace = {
   parse(words): ReplaceRequest {
     const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'ticket']);
     const sale = parseSaleId(requireOneArgument(positional, 'say which sale: replace <sale>, for example replace 12.1 --ticket 7'));
-    return { op: 'replace', sale, ...parseTicketOption(options), ...parseRequestOptions(options) };
+    return { op: 'replace', sale, tickets: parseTicketOption(options), ...parseRequestOptions(options) };
   },
   formatResponse: ({ sale, tickets, notQueued, requestId }: ReplaceResponse) =>
     `sale ${sale}: replaced ${formatTickets(tickets)}; ${notQueued ? 'not printed here, so use Print in a window' : 'passed to the print queue'} (${requestId})`,

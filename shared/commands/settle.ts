@@ -7,8 +7,7 @@ import type { SoldItem } from '../domain/sales';
 import { toEnglish } from '../i18n/messages';
 import { describeNote, formatTicketNumbers } from '../i18n/reserveText';
 import { formatTicketRanges } from '../i18n/ticketText';
-import type { AppliedResult, EntryDefinition } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type EntryDefinition } from './definition';
 import { commandFields } from './fields';
 
 const commandSchema = z.strictObject({

@@ -1,17 +1,17 @@
 import { z } from 'zod';
 import { REASON_LENGTH_MAX } from '../constants';
-import { shiftNumberSchema } from '../domain/ids';
+import { SHIFT_NUMBER_MAX, shiftNumberSchema } from '../domain/ids';
 import { formatPlainAmount } from '../domain/money';
 import { centsSchema } from '../domain/payment';
 import type { DrawerCount } from '../domain/shifts';
-import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, offlineFields, requestFields } from './fields';
 import {
   formatUnexpectedWord,
+  type Options,
   ParseError,
   parseAmount,
-  parseInteger,
+  parseIntegerOption,
   parseRequestOptions,
   REQUEST_OPTIONS,
   requireOneArgument,
@@ -75,7 +75,7 @@ export const shift = {
       case 'close': {
         const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'shift']);
         const counted = parseCash(positional, 'say how much cash was counted: shift close <money>', currency);
-        return { op: 'shift', action: { kind, ...parseShiftNumber(options), counted }, ...parseRequestOptions(options) };
+        return { op: 'shift', action: { kind, shift: parseShiftNumber(options), counted }, ...parseRequestOptions(options) };
       }
       case 'in':
       case 'out': {
@@ -83,7 +83,7 @@ export const shift = {
         const cents = parseCash(positional, `say how much: shift ${kind} <money> --reason TEXT`, currency);
         if (cents === 0) throw new ParseError('the amount must not be 0');
         if (reason === undefined) throw new ParseError('say why: --reason TEXT');
-        return { op: 'shift', action: { kind, ...parseShiftNumber(options), cents, reason }, ...parseRequestOptions(options) };
+        return { op: 'shift', action: { kind, shift: parseShiftNumber(options), cents, reason }, ...parseRequestOptions(options) };
       }
       default:
         throw new ParseError(`say what to do with the drawer: shift open|close|in|out <money>${formatUnexpectedWord(kind)}`);
@@ -109,9 +109,8 @@ function parseCash(positional: readonly string[], usage: string, currency: strin
   return parseAmount(requireOneArgument(positional, usage), 'that', currency);
 }
 
-function parseShiftNumber(options: ReadonlyMap<string, string>): { shift?: number } {
-  const number = options.get('shift');
-  return number === undefined ? {} : { shift: parseInteger(number, '--shift', 1, 0xffff_ffff) };
+function parseShiftNumber(options: Options): number | undefined {
+  return parseIntegerOption(options, 'shift', 1, SHIFT_NUMBER_MAX);
 }
 
 function formatDrawerCount({ z: reportNumber, expected, counted, difference }: DrawerCount, currency: string): string {

@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { shiftNumberSchema } from '../domain/ids';
+import { SHIFT_NUMBER_MAX, shiftNumberSchema } from '../domain/ids';
 import { formatPlainAmount } from '../domain/money';
 import type { ShiftReport } from '../domain/shifts';
 import type { Definition } from './definition';
-import { parseInteger, requireOneArgument, splitOptions } from './parsing';
+import { parseInteger, parseOptional, rejectExtraWords, splitOptions } from './parsing';
 
 /** How many of the latest shifts are listed if the request names none. */
 export const SHIFTS_LISTED = 10;
@@ -25,9 +25,9 @@ export const shifts = {
   request: requestSchema,
   help: [{ usage: 'shifts [N]', description: `the X or Z report of shift N, or of the latest ${SHIFTS_LISTED}` }],
   parse(words): ShiftsRequest {
-    const { positional } = splitOptions(words, []);
-    if (positional.length === 0) return { op: 'shifts' };
-    return { op: 'shifts', shift: parseInteger(requireOneArgument(positional, 'shifts takes one number'), 'the shift', 1, 0xffff_ffff) };
+    const [shift, ...extra] = splitOptions(words, []).positional;
+    rejectExtraWords(extra, 'shifts takes one number');
+    return { op: 'shifts', shift: parseOptional(shift, (text) => parseInteger(text, 'the shift', 1, SHIFT_NUMBER_MAX)) };
   },
   formatResponse: (response: ShiftsResponse, currency: string) =>
     response.shifts.flatMap((report) => formatReport(report, currency)).join('\n') || 'no shifts yet',

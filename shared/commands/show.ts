@@ -4,8 +4,7 @@ import type { EventState } from '../domain/events';
 import type { ReserveView } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
-import { ParseError, parseInteger, parseNameId, splitOptions } from './parsing';
-import { quote } from './typedText';
+import { parseEventId, parseIntegerOption, parseOptional, rejectExtraWords, splitOptions } from './parsing';
 
 export const SHOW_ENTRIES_MAX = 10_000;
 
@@ -50,14 +49,12 @@ export const show = {
   parse(words): ShowRequest {
     const { positional, options } = splitOptions(words, ['from', 'last']);
     const [event, ...extra] = positional;
-    if (extra.length > 0) throw new ParseError(`show takes one event; what is ${quote(extra.join(' '))}?`);
-    const from = options.get('from');
-    const last = options.get('last');
+    rejectExtraWords(extra, 'show takes one event');
     return {
       op: 'show',
-      ...(event === undefined ? {} : { event: parseNameId(event, 'event') }),
-      ...(from === undefined ? {} : { from: parseInteger(from, '--from', 1, Number.MAX_SAFE_INTEGER) }),
-      ...(last === undefined ? {} : { last: parseInteger(last, '--last', 1, SHOW_ENTRIES_MAX) }),
+      event: parseOptional(event, parseEventId),
+      from: parseIntegerOption(options, 'from', 1, Number.MAX_SAFE_INTEGER),
+      last: parseIntegerOption(options, 'last', 1, SHOW_ENTRIES_MAX),
     };
   },
   /** Formats only the first line. `showLines` adds the log entries. */

@@ -4,8 +4,7 @@ import type { Check } from '../domain/findings';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
 import { formatReserve } from '../i18n/reserveText';
 import type { Definition } from './definition';
-import { ParseError } from './parsing';
-import { quote } from './typedText';
+import { rejectExtraWords } from './parsing';
 
 const requestSchema = z.strictObject({
   op: z.literal('status'),
@@ -64,7 +63,7 @@ export const status = {
   ],
   parse(words): StatusRequest {
     if (words.length === 1 && words[0] === '--watch') return { op: 'status', watch: true };
-    if (words.length > 0) throw new ParseError(`status stands alone, or with --watch; what is ${quote(words.join(' '))}?`);
+    rejectExtraWords(words, 'status stands alone, or with --watch');
     return { op: 'status' };
   },
   formatResponse(response: StatusResponse): string {

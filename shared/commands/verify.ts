@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { nameIdSchema } from '../domain/site';
-import { formatIdCheck, GATE_OPTIONS, hasCodeOrTicket, parseCodeOrNumber, ticketFields } from './admit';
+import { formatIdCheck, GATE_OPTIONS, hasCodeOrTicket, parseGateArguments, ticketFields } from './admit';
 import type { Definition } from './definition';
-import { parseGateOption, splitOptions } from './parsing';
+import { splitOptions } from './parsing';
 
 const requestSchema = z
   .strictObject({ op: z.literal('verify'), ...ticketFields, gate: nameIdSchema.optional() })
@@ -34,7 +34,7 @@ export const verify = {
   ],
   parse(words): VerifyRequest {
     const { positional, options } = splitOptions(words, GATE_OPTIONS);
-    return { op: 'verify', ...parseCodeOrNumber(positional, options, 'verify'), ...parseGateOption(options) };
+    return { op: 'verify', ...parseGateArguments(positional, options, 'verify') };
   },
   formatResponse: ({ number, event, sale, check, checked, unreported }: VerifyResponse) =>
     `good${formatIdCheck(check)}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; this kiosk has no record of this code yet'}`,

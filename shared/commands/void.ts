@@ -3,15 +3,21 @@ import { REASON_LENGTH_MAX } from '../constants';
 import { saleIdSchema, shiftNumberSchema } from '../domain/ids';
 import { formatPlainAmount } from '../domain/money';
 import { centsSchema } from '../domain/payment';
-import type { SoldItem } from '../domain/sales';
-import { withTickets } from '../domain/sales';
+import { type SoldItem, withTickets } from '../domain/sales';
 import type { Takings } from '../domain/takings';
 import { formatTickets } from '../i18n/ticketText';
-import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestedTicketsSchema, requestFields, ticketsSchema } from './fields';
-import { ParseError, parseRequestOptions, parseSaleId, parseTicketOption, REQUEST_OPTIONS, splitFreeText, splitOptions } from './parsing';
-import { quote } from './typedText';
+import {
+  ParseError,
+  parseRequestOptions,
+  parseSaleId,
+  parseTicketOption,
+  REQUEST_OPTIONS,
+  rejectExtraWords,
+  splitFreeText,
+  splitOptions,
+} from './parsing';
 
 const fields = {
   op: z.literal('void'),
@@ -69,21 +75,13 @@ export const voidSale = {
   ],
   parse(words): VoidRequest {
     const { before, text: reason } = splitFreeText(words, 'reason', REASON_LENGTH_MAX);
-    const { positional, options } = splitOptions(
-      before.filter((word) => word !== '--manager'),
-      [...REQUEST_OPTIONS, 'ticket'],
-    );
+    const rest = before.filter((word) => word !== '--manager');
+    const { positional, options } = splitOptions(rest, [...REQUEST_OPTIONS, 'ticket']);
     const [sale, ...extra] = positional;
     if (sale === undefined) throw new ParseError('say which sale: void <sale>, for example void 12.1');
-    if (extra.length > 0) throw new ParseError(`void takes one sale; what is ${quote(extra.join(' '))}?`);
-    return {
-      op: 'void',
-      sale: parseSaleId(sale),
-      ...parseTicketOption(options),
-      ...(before.includes('--manager') ? { manager: true } : {}),
-      ...(reason === undefined ? {} : { reason }),
-      ...parseRequestOptions(options),
-    };
+    rejectExtraWords(extra, 'void takes one sale');
+    const manager = before.includes('--manager') || undefined;
+    return { op: 'void', sale: parseSaleId(sale), tickets: parseTicketOption(options), manager, reason, ...parseRequestOptions(options) };
   },
   formatResponse: ({ sale, tickets, used, refund, requestId }: VoidResponse, currency) =>
     `sale ${sale}: refunded ${formatRefund(refund, currency)} for ${formatTickets(tickets)}${formatUsedTickets(used)} (${requestId})`,

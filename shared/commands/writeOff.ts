@@ -4,8 +4,7 @@ import { reserveIdSchema } from '../domain/ids';
 import type { TicketNumbers } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import { formatTicketNumbers } from '../i18n/reserveText';
-import type { AppliedResult, LoggedDefinition, ResponseTo } from './definition';
-import { defineLogView } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import { ParseError, parseEventUpTo, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 
