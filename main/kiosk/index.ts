@@ -14,9 +14,7 @@ import { commandsIn } from '../log/values';
 import { Links } from '../mesh/links';
 import { AutomaticBackups, createJobRunner } from '../operator/automaticBackups';
 import { listAddresses } from '../pairing/invitations';
-import { HourBuckets } from '../reports/hours';
 import { Reports } from '../reports/reports';
-import { SalesTotals } from '../reports/salesTotals';
 import { readCode, signCode } from '../requests/codes';
 import type { EnqueueReprint } from '../requests/handlers/reprint';
 import { learnRoster } from '../requests/handlers/roster';
@@ -422,16 +420,13 @@ class Kiosk implements DriverListener {
 }
 
 function createReports(files: SiteFiles, history: History, engine: Engine, links: Links): Reports {
-  const tickets = () => engine.tickets;
-  const locality = () => currentLocality({ engine, files });
-  const kioskName = (id: KioskId) => links.addresses.get(id)?.name ?? `Kiosk ${id}`;
   return new Reports({
-    tickets,
+    tickets: () => engine.tickets,
     unreported: () => engine.escrow.ledger.unreportedSales().flatMap(({ sale }) => engine.sale(sale) ?? []),
     history,
-    salesTotals: new SalesTotals({ tickets, hours: new HourBuckets(() => locality().timeZone), kioskName }),
+    kioskName: (id) => links.addresses.get(id)?.name ?? `Kiosk ${id}`,
     readCode: (text) => readCode(text, files),
     site: files.site.site,
-    locality,
+    locality: () => currentLocality({ engine, files }),
   });
 }

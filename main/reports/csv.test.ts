@@ -48,6 +48,6 @@ describe('a CSV file', () => {
     const table = new CsvTable(['a', 'b', 'c', 'd'], { decimalComma: true, currency: 'EUR', timeZone: 'Europe/Berlin' });
     table.add([[{ id: '12.10' }, { at: Date.UTC(2026, 10, 28, 18, 50, 3) }, { cents: 123_405 }, 'one; two']]);
     expect(table.toText()).toBe('\uFEFFa;b;c;d\r\n\t12.10;2026-11-28 19:50:03;1234,05;"one; two"\r\n');
-    expect(table.rows).toBe(1);
+    expect(table.rowCount).toBe(1);
   });
 });

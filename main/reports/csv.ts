@@ -17,18 +17,14 @@ export interface CsvFormat {
 /** Builds a CSV file (RFC 4180) for spreadsheets. Text that a spreadsheet would evaluate as a formula is escaped. */
 export class CsvTable {
   private readonly parts: string[] = [BYTE_ORDER_MARK];
-  private rowCount = -1;
+  /** The number of rows, not counting the header. */
+  rowCount = -1;
 
   constructor(
     header: readonly string[],
     private readonly format: CsvFormat,
   ) {
     this.add([header]);
-  }
-
-  /** Number of lines without the header. */
-  get rows(): number {
-    return this.rowCount;
   }
 
   add(rows: readonly (readonly CsvCell[])[]): this {

@@ -1,88 +1,62 @@
 import { setImmediate } from 'node:timers/promises';
-import type { CsvFile, ExportQuery, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
+import type { ExportQuery, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { SaleView } from '../../shared/api/service';
 import { findReplacements } from '../../shared/domain/sales';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import type { Locality } from '../../shared/domain/site';
-import { CATALOGUES } from '../../shared/i18n';
 import type { Catalogue } from '../../shared/i18n/catalogue';
-import type { Language } from '../../shared/i18n/languages';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { type CsvCell, CsvTable } from './csv';
 
 type CsvTexts = Catalogue['csv'];
 
-const SALE_COLUMNS = [
-  ...(['sale', 'time', 'kiosk', 'clerk', 'shift', 'status', 'payment', 'event', 'eventName', 'category', 'tickets', 'numbers'] as const),
-  ...(['price', 'amount', 'requestId', 'undoneAt', 'undoneBy', 'allowedBy', 'reason', 'replaced', 'manual'] as const),
-] as const;
-
-const REPORT_COLUMNS = [
-  ...(['by', 'of', 'name', 'sales', 'tickets', 'amount'] as const),
-  ...(['refundedSales', 'refundedTickets', 'refundedAmount'] as const),
-] as const;
-
-const SHIFT_COLUMNS = [
-  ...(['shift', 'z', 'kiosk', 'clerk', 'opened', 'closed', 'float', 'cashSales', 'cardSales', 'freeTickets'] as const),
-  ...(['cashBack', 'cardBack', 'rounding', 'cashIn', 'cashOut', 'expected', 'counted', 'difference'] as const),
-  ...(['cashGivenUp', 'cardGivenUp', 'cashReported', 'cardReported'] as const),
-] as const;
-
-const MOVEMENT_COLUMNS = ['shift', 'z', 'kiosk', 'time', 'amount', 'reason', 'clerk', 'allowedBy'] as const;
+const COLUMNS: Readonly<Record<ExportQuery['what'], readonly (keyof CsvTexts['columns'])[]>> = {
+  sales: [
+    ...(['sale', 'time', 'kiosk', 'clerk', 'shift', 'status', 'payment', 'event', 'eventName', 'category', 'tickets', 'numbers'] as const),
+    ...(['price', 'amount', 'requestId', 'undoneAt', 'undoneBy', 'allowedBy', 'reason', 'replaced', 'manual'] as const),
+  ],
+  report: ['by', 'of', 'name', 'sales', 'tickets', 'amount', 'refundedSales', 'refundedTickets', 'refundedAmount'],
+  shifts: [
+    ...(['shift', 'z', 'kiosk', 'clerk', 'opened', 'closed', 'float', 'cashSales', 'cardSales', 'freeTickets'] as const),
+    ...(['cashBack', 'cardBack', 'rounding', 'cashIn', 'cashOut', 'expected', 'counted', 'difference'] as const),
+    ...(['cashGivenUp', 'cardGivenUp', 'cashReported', 'cardReported'] as const),
+  ],
+  'pay-ins-and-outs': ['shift', 'z', 'kiosk', 'time', 'amount', 'reason', 'clerk', 'allowedBy'],
+};
 
 const SALES_PER_PAGE = 200;
 /** The maximum number of shifts in one file, which is enough for several seasons. */
 const SHIFTS_MAX = 100_000;
 
-export interface ExportDeps {
-  readonly site: string;
-  readonly locality: Pick<Locality, 'currency' | 'timeZone'>;
-  readonly search: (query: SearchQuery) => Promise<SearchPage>;
-  readonly report: (query: ReportQuery) => Promise<SalesReport>;
-  readonly shifts: (before: number | null, limit: number) => readonly ShiftView[];
-  readonly shiftReport: (shift: ShiftView) => Promise<ShiftReport>;
+/** The methods of `Reports` from which exports are read. */
+interface ExportSource {
+  search(query: SearchQuery): Promise<SearchPage>;
+  report(query: ReportQuery): Promise<SalesReport>;
+  shifts(before: number | null, limit: number): readonly ShiftView[];
+  shiftReport(shift: ShiftView): Promise<ShiftReport>;
 }
 
-/** Builds a CSV export with the column names and number format of a language. Times are in the site's time zone. */
-export async function exportCsv(query: ExportQuery, language: Language, deps: ExportDeps): Promise<CsvFile> {
-  const table = await buildTable(query, CATALOGUES[language].csv, deps);
-  return { name: `${deps.site}-${query.what}.csv`, text: table.toText(), rows: table.rows };
-}
-
-async function buildTable(query: ExportQuery, texts: CsvTexts, deps: ExportDeps): Promise<CsvTable> {
+export async function buildExport(query: ExportQuery, texts: CsvTexts, locality: Locality, source: ExportSource): Promise<CsvTable> {
+  const header = COLUMNS[query.what].map((column) => texts.columns[column]);
+  const table = new CsvTable(header, { ...locality, decimalComma: texts.decimalComma });
   switch (query.what) {
     case 'sales':
-      return salesTable(query.query, texts, deps);
-    case 'report':
-      return createTable(REPORT_COLUMNS, texts, deps).add(toReportRows(await deps.report(query.query), texts));
-    case 'shifts':
-      return createTable(SHIFT_COLUMNS, texts, deps).add(deps.shifts(null, SHIFTS_MAX).map(toShiftRow));
-    case 'pay-ins-and-outs': {
-      const table = createTable(MOVEMENT_COLUMNS, texts, deps);
-      for (const shift of deps.shifts(null, SHIFTS_MAX)) table.add(toMovementRows(await deps.shiftReport(shift), texts));
+      for (let before: number | null | undefined; before !== null; ) {
+        const page: SearchPage = await source.search({ ...query.query, limit: SALES_PER_PAGE, before });
+        table.add(page.sales.flatMap((sale) => toSaleRows(sale, texts)));
+        before = page.next;
+        // Let other work run between pages.
+        await setImmediate();
+      }
       return table;
-    }
+    case 'report':
+      return table.add(toReportRows(await source.report(query.query), texts));
+    case 'shifts':
+      return table.add(source.shifts(null, SHIFTS_MAX).map(toShiftRow));
+    case 'pay-ins-and-outs':
+      for (const shift of source.shifts(null, SHIFTS_MAX)) table.add(toMovementRows(await source.shiftReport(shift), texts));
+      return table;
   }
-}
-
-function createTable(columns: readonly (keyof CsvTexts['columns'])[], texts: CsvTexts, { locality }: ExportDeps): CsvTable {
-  return new CsvTable(
-    columns.map((column) => texts.columns[column]),
-    { ...locality, decimalComma: texts.decimalComma },
-  );
-}
-
-async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, texts: CsvTexts, deps: ExportDeps): Promise<CsvTable> {
-  const table = createTable(SALE_COLUMNS, texts, deps);
-  let before: number | null = null;
-  do {
-    const page: SearchPage = await deps.search({ ...query, limit: SALES_PER_PAGE, ...(before === null ? {} : { before }) });
-    table.add(page.sales.flatMap((sale) => toSaleRows(sale, texts)));
-    before = page.next;
-    // Let other work run between pages.
-    await setImmediate();
-  } while (before !== null);
-  return table;
 }
 
 /** Returns a sale's rows. Each item gets one row for its unrefunded tickets, and one more for each refund of its tickets. */

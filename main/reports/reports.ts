@@ -2,33 +2,32 @@ import type { LoggedCommand } from '../../shared/api/log';
 import type { CsvFile, ExportQuery, MembershipChange, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { Slot } from '../../shared/ballot';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
-import type { Locality } from '../../shared/domain/site';
+import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import type { History } from '../history/history';
 import { CashMovements } from './cashMovements';
-import { exportCsv } from './exports';
-import type { SalesTotals } from './salesTotals';
+import { buildExport } from './exports';
+import { SalesTotals, type TotalsDeps } from './salesTotals';
 import { type SearchDeps, searchSales } from './search';
 
 /** The maximum number of membership changes to list. A site has only a handful per season. */
 const CHANGES_MAX = 100;
 
-export interface ReportsDeps extends SearchDeps {
+export interface ReportsDeps extends SearchDeps, TotalsDeps {
   readonly history: Pick<History, 'range'>;
-  readonly salesTotals: SalesTotals;
   readonly site: string;
-  readonly locality: () => Locality;
 }
 
 /** Looks up sales, reports, shifts and membership changes. Permissions are not checked here but in `requests/routes.ts`. */
 export class Reports {
   /** The commands that changed the membership, by slot. They are kept because reading the archive is slow. */
   private readonly changeCommands = new Map<Slot, LoggedCommand | undefined>();
-
   private readonly cashMovements: CashMovements;
+  private readonly salesTotals: SalesTotals;
 
   constructor(private readonly deps: ReportsDeps) {
     this.cashMovements = new CashMovements(deps.history);
+    this.salesTotals = new SalesTotals(deps);
   }
 
   async search(query: SearchQuery): Promise<SearchPage> {
@@ -36,18 +35,13 @@ export class Reports {
   }
 
   async report(query: ReportQuery): Promise<SalesReport> {
-    return this.deps.salesTotals.report(query);
+    return this.salesTotals.report(query);
   }
 
+  /** Builds a CSV export with the column names and number format of a language. Times are in the site's time zone. */
   async exportCsv(query: ExportQuery, language: Language): Promise<CsvFile> {
-    return exportCsv(query, language, {
-      site: this.deps.site,
-      locality: this.deps.locality(),
-      search: (subquery) => this.search(subquery),
-      report: (subquery) => this.deps.salesTotals.report(subquery),
-      shifts: (before, limit) => this.deps.tickets().shifts.list(before, limit),
-      shiftReport: (shift) => this.shiftReport(shift),
-    });
+    const table = await buildExport(query, CATALOGUES[language].csv, this.deps.locality(), this);
+    return { name: `${this.deps.site}-${query.what}.csv`, text: table.toText(), rows: table.rowCount };
   }
 
   /** Returns the shifts, open or closed, whose number is less than `before`, newest first. */
@@ -66,16 +60,9 @@ export class Reports {
     return Promise.all(
       entries.map(async ({ slot, kind, members, generation }): Promise<MembershipChange> => {
         const command = await this.findCommandAt(slot);
-        return {
-          slot,
-          kind,
-          change: command?.op === 'change' ? command.change : null,
-          members: members.map(({ kiosk }) => kiosk),
-          generation,
-          clerk: command?.clerk ?? null,
-          kiosk: command?.kiosk ?? null,
-          at: command?.at ?? null,
-        };
+        const change = command?.op === 'change' ? command.change : null;
+        const { clerk = null, kiosk = null, at = null } = command ?? {};
+        return { slot, kind, change, members: members.map((member) => member.kiosk), generation, clerk, kiosk, at };
       }),
     );
   }

@@ -2,13 +2,17 @@ import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Figures, ReportQuery, SalesReport } from '../../shared/api/reports';
 import type { KioskId } from '../../shared/ballot';
+import { toWallClock } from '../../shared/domain/day';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
+import type { Locality } from '../../shared/domain/site';
 import { SerialQueue } from '../serialQueue';
-import type { SaleFacts, Tickets } from '../tickets';
-import type { HourBuckets } from './hours';
+import type { Reversal, SaleFacts, Tickets } from '../tickets';
 
 /** How many rows or cells are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_TURN = 500;
+const MINUTE_MS = 60_000;
+/** All UTC offsets and clock changes are multiples of this, so a quarter of an hour always lies within one local hour. */
+const QUARTER_HOUR_MS = 15 * MINUTE_MS;
 
 /** Figures for one combination of hour, event, category, kiosk, clerk and payment. */
 interface Cell {
@@ -34,7 +38,7 @@ type MutableFigures = { -readonly [K in keyof Figures]: Figures[K] };
 
 export interface TotalsDeps {
   readonly tickets: () => Tickets;
-  readonly hours: HourBuckets;
+  readonly locality: () => Locality;
   readonly kioskName: (kiosk: KioskId) => string;
 }
 
@@ -50,6 +54,8 @@ export class SalesTotals {
   private nextSale = 0;
   private nextReversal = 0;
   private correctionCount = 0;
+  /** Caches the start of the local hour for each quarter of an hour, because time zone lookups are slow. */
+  private readonly hourStarts = new Map<number, number>();
   private readonly queue = new SerialQueue();
 
   constructor(private readonly deps: TotalsDeps) {}
@@ -98,42 +104,39 @@ export class SalesTotals {
     if (facts === null) return;
     // A sale that was cancelled before anybody had a ticket counts as if it had never been made.
     if (reversal.status === 'cancelled') this.add(facts, facts, -1);
-    else {
-      const refunds = tickets.reversals.findBySale(reversal.sale);
-      const refundedIndexes = refunds
-        .slice(0, refunds.findIndex(({ ticketIndexes }) => ticketIndexes[0] === reversal.ticketIndexes[0]) + 1)
-        .flatMap(({ ticketIndexes }) => ticketIndexes);
-      const refundedLines = selectLines(facts.lines, (index) => reversal.ticketIndexes.includes(index));
-      this.add(
-        { ...facts, lines: refundedLines },
-        reversal,
-        'back',
-        selectLines(facts.lines, (index) => !refundedIndexes.includes(index)),
-      );
-    }
+    else this.countRefund(facts, reversal, tickets.reversals.findBySale(reversal.sale));
+  }
+
+  /** Counts `refund`, which is one of the sale's `refunds`. These are listed oldest first. */
+  private countRefund(facts: SaleFacts, refund: Reversal, refunds: readonly Reversal[]): void {
+    const position = refunds.findIndex(({ ticketIndexes }) => ticketIndexes[0] === refund.ticketIndexes[0]);
+    const refundedSoFar = refunds.slice(0, position + 1).flatMap(({ ticketIndexes }) => ticketIndexes);
+    const lines = selectLines(facts.lines, (index) => refund.ticketIndexes.includes(index));
+    const remainingLines = selectLines(facts.lines, (index) => !refundedSoFar.includes(index));
+    this.add({ ...facts, lines }, refund, 'refund', remainingLines);
   }
 
   /**
-   * Updates the totals. `side` is 1 to add a sale, -1 to remove a sale, and 'back' to add a refund.
-   * @param origin the time, kiosk and clerk of the sale or the refund
+   * Updates the totals. `side` is 1 to add a sale, -1 to remove a sale, and 'refund' to add a refund. The time, kiosk and clerk are those of
+   * the sale or of the refund.
    * @param remainingLines the tickets that the customer keeps after a refund
    */
   private add(
     { payment, lines }: SaleFacts,
-    origin: Pick<SaleFacts, 'at' | 'kiosk' | 'clerk'>,
-    side: 1 | -1 | 'back',
+    { at, kiosk, clerk }: Pick<SaleFacts, 'at' | 'kiosk' | 'clerk'>,
+    side: 1 | -1 | 'refund',
     remainingLines: readonly Line[] = [],
   ): void {
-    const hour = this.deps.hours.hourStart(origin.at);
+    const hour = this.findHourStart(at);
     for (const line of lines) {
       const { event, category, tickets, cents } = line;
-      const delta = emptyCell({ hour, event, category, kiosk: origin.kiosk, clerk: origin.clerk, payment });
-      const cell = this.getOrCreateCell(delta);
+      const delta = emptyCell({ hour, event, category, kiosk, clerk, payment });
+      const cell = getOrCreate(this.cells, `${hour} ${event} ${category} ${kiosk} ${payment} ${clerk}`, () => emptyCell(delta));
       for (const scope of SCOPES) {
         const inScope = (other: Line) => scope === 'site' || (other.event === event && (scope === 'event' || other.category === category));
         const saleCount = lines.find(inScope) === line && !remainingLines.some(inScope) ? 1 : 0;
         const figures = delta.figures[scope];
-        if (side === 'back') {
+        if (side === 'refund') {
           figures.refundedSales += saleCount;
           figures.refundedTickets += tickets;
           figures.refundedCents += cents;
@@ -148,21 +151,21 @@ export class SalesTotals {
     }
   }
 
-  private getOrCreateCell(dimensions: Omit<Cell, 'figures'>): Cell {
-    const key = `${dimensions.hour} ${dimensions.event} ${dimensions.category} ${dimensions.kiosk} ${dimensions.payment} ${dimensions.clerk}`;
-    const existing = this.cells.get(key);
-    if (existing !== undefined) return existing;
-    const cell = emptyCell(dimensions);
-    this.cells.set(key, cell);
-    return cell;
+  /** Returns the start of the site's local hour that contains `at`. Both times are in ms since 1970. */
+  private findHourStart(at: number): number {
+    const quarter = at - (at % QUARTER_HOUR_MS);
+    return getOrCreate(this.hourStarts, quarter, () => {
+      const minutes = new Date(toWallClock(quarter, this.deps.locality().timeZone)).getUTCMinutes();
+      return quarter - minutes * MINUTE_MS;
+    });
   }
 
   private async buildReport({ event, from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): Promise<SalesReport> {
     const tickets = this.deps.tickets();
     const applied = tickets.applied;
     const onlyEvent = event === undefined ? undefined : (tickets.eventIndex(event) ?? -1);
-    if (!isDeepStrictEqual(this.sums?.filter, { only: onlyEvent, from, to })) {
-      this.sums = new ReportAccumulator({ only: onlyEvent, from, to });
+    if (!isDeepStrictEqual(this.sums?.filter, { onlyEvent, from, to })) {
+      this.sums = new ReportAccumulator({ onlyEvent, from, to });
       for (const [index, cell] of [...this.cells.values()].entries()) {
         this.sums.add(cell);
         if (index % ROWS_PER_TURN === ROWS_PER_TURN - 1) await setImmediate();
@@ -182,11 +185,9 @@ export class SalesTotals {
         }));
         return [{ event: id, name, capacity, remaining, ...(events.get(index) ?? zeroFigures()), categories: categoryRows }];
       }),
-      hours: hours.list((a, b) => a - b).map(([start, figures]) => ({ from: start, ...figures })),
-      kiosks: kiosks.list((a, b) => a - b).map(([kiosk, figures]) => ({ kiosk, name: this.deps.kioskName(kiosk), ...figures })),
-      clerks: clerks
-        .list((a, b) => (a < b ? -1 : 1))
-        .map(([clerk, figures]) => ({ clerk, name: tickets.clerks.get(clerk)?.name ?? clerk, ...figures })),
+      hours: listGroups(hours).map(([start, figures]) => ({ from: start, ...figures })),
+      kiosks: listGroups(kiosks).map(([kiosk, figures]) => ({ kiosk, name: this.deps.kioskName(kiosk), ...figures })),
+      clerks: listGroups(clerks).map(([clerk, figures]) => ({ clerk, name: tickets.clerks.get(clerk)?.name ?? clerk, ...figures })),
       payments: PAYMENT_KINDS.map((payment) => ({ payment, ...(payments.get(payment) ?? zeroFigures()) })),
     };
   }
@@ -196,31 +197,30 @@ function emptyCell({ hour, event, category, kiosk, clerk, payment }: Omit<Cell, 
   return { hour, event, category, kiosk, clerk, payment, figures: { site: zeroFigures(), event: zeroFigures(), category: zeroFigures() } };
 }
 
+/** Adds up the cells that match a report's filter, grouped in each of the ways that a report shows. */
 export class ReportAccumulator {
   readonly totals = zeroFigures();
-  readonly events = new FiguresByKey<number>();
-  readonly categories = new FiguresByKey<string>();
-  readonly hours = new FiguresByKey<number>();
-  readonly kiosks = new FiguresByKey<KioskId>();
-  readonly clerks = new FiguresByKey<string>();
-  readonly payments = new FiguresByKey<PaymentKind>();
+  readonly events = new Map<number, MutableFigures>();
+  readonly categories = new Map<string, MutableFigures>();
+  readonly hours = new Map<number, MutableFigures>();
+  readonly kiosks = new Map<KioskId, MutableFigures>();
+  readonly clerks = new Map<string, MutableFigures>();
+  readonly payments = new Map<PaymentKind, MutableFigures>();
 
   /** @param filter the index of the only event to count, if any, and the period [from, to) */
-  constructor(readonly filter: { readonly only: number | undefined; readonly from: number; readonly to: number }) {}
+  constructor(readonly filter: { readonly onlyEvent: number | undefined; readonly from: number; readonly to: number }) {}
 
   add({ hour, event, category, kiosk, clerk, payment, figures }: Cell): void {
-    const { only: onlyEvent, from, to } = this.filter;
+    const { onlyEvent, from, to } = this.filter;
     if (hour < from || hour >= to || (onlyEvent !== undefined && event !== onlyEvent)) return;
-    for (const group of [
-      this.totals,
-      this.hours.getOrCreate(hour),
-      this.kiosks.getOrCreate(kiosk),
-      this.clerks.getOrCreate(clerk),
-      this.payments.getOrCreate(payment),
-    ])
-      addFigures(group, onlyEvent === undefined ? figures.site : figures.event);
-    addFigures(this.events.getOrCreate(event), figures.event);
-    addFigures(this.categories.getOrCreate(`${event} ${category}`), figures.category);
+    const overall = onlyEvent === undefined ? figures.site : figures.event;
+    addFigures(this.totals, overall);
+    addToGroup(this.hours, hour, overall);
+    addToGroup(this.kiosks, kiosk, overall);
+    addToGroup(this.clerks, clerk, overall);
+    addToGroup(this.payments, payment, overall);
+    addToGroup(this.events, event, figures.event);
+    addToGroup(this.categories, `${event} ${category}`, figures.category);
   }
 }
 
@@ -236,20 +236,19 @@ function selectLines(lines: SaleFacts['lines'], isSelected: (index: number) => b
   return selectedLines.filter(({ tickets }) => tickets > 0);
 }
 
-class FiguresByKey<K> extends Map<K, MutableFigures> {
-  /** Returns the figures for a key, and creates them on first use. */
-  getOrCreate(key: K): MutableFigures {
-    const existing = this.get(key);
-    if (existing !== undefined) return existing;
-    const figures = zeroFigures();
-    this.set(key, figures);
-    return figures;
-  }
+/** Returns the value for a key, and creates it on first use. */
+function getOrCreate<K, V>(map: Map<K, V>, key: K, create: () => V): V {
+  if (!map.has(key)) map.set(key, create());
+  return map.get(key)!;
+}
 
-  /** Returns the groups that have sales or refunds, sorted by key. */
-  list(compare: (a: K, b: K) => number): [K, Figures][] {
-    return [...this].filter(([, { tickets, refundedTickets }]) => tickets > 0 || refundedTickets > 0).sort(([a], [b]) => compare(a, b));
-  }
+function addToGroup<K>(groups: Map<K, MutableFigures>, key: K, figures: Figures): void {
+  addFigures(getOrCreate(groups, key, zeroFigures), figures);
+}
+
+/** Returns the groups that have sales or refunds, sorted by key. */
+function listGroups<K extends number | string>(groups: ReadonlyMap<K, Figures>): [K, Figures][] {
+  return [...groups].filter(([, { tickets, refundedTickets }]) => tickets > 0 || refundedTickets > 0).sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
 function zeroFigures(): MutableFigures {

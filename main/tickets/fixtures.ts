@@ -68,8 +68,13 @@ export function batch(...commands: Command[]): Value {
   return { kind: 'batch', at: Math.max(...commands.map(({ at }) => at)), commands };
 }
 
-export function applyOne(tickets: Tickets, command: Command) {
-  return tickets.apply(tickets.applied + 1, batch(command))[0]!;
+/** A command in which the fields that all commands have are optional. */
+export type PartialCommand<C = Command> = C extends unknown ? Omit<C, keyof Origin | 'requestId'> & Origin & { requestId?: string } : never;
+
+/** Applies a command in the next slot. By default, Ann issues it at kiosk 1 at time 0, and in slot 5 its request id is `r5`. */
+export function applyOne(tickets: Tickets, command: PartialCommand) {
+  const slot = tickets.applied + 1;
+  return tickets.apply(slot, batch({ requestId: `r${slot}`, kiosk: 1, clerk: 'ann', issued: 0, at: 0, ...command }))[0]!;
 }
 
 /** Returns the fields of an `enrol` command. The state machine checks no signature, so the keys are made up from the machine's name. */

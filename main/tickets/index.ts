@@ -6,6 +6,7 @@ export { chainHash, FIRST_HASH } from './hashChain';
 export { deriveSubject, Ledger } from './ledger';
 export { type Refused, refuse, unknownEventMessage } from './refusals';
 export { ALARM_MS, deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from './reserves';
+export type { Reversal } from './reversals';
 export { type SaleFacts, SaleMatcher } from './saleRow';
 export { formatSaleId, needsPrinting } from './sales';
 export { createOpenShift, toShiftView } from './shifts';

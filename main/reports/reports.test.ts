@@ -1,108 +1,69 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { SaleView } from '../../shared/api/service';
-import type { Command } from '../../shared/commands';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { localized } from '../../shared/i18n/messages';
+import { LOCALITY } from '../../shared/testing/locality';
 import { handleRefunds } from '../requests/handlers/refunds';
 import { Tickets } from '../tickets';
-import { applyOne, batch, bootstrap, buy, event, PIN } from '../tickets/fixtures';
+import { applyOne, batch, bootstrapSite, buy, event, PIN } from '../tickets/fixtures';
 import { Rows } from '../tickets/rows';
-import { exportCsv } from './exports';
-import { HourBuckets } from './hours';
-import { Reports } from './reports';
-import { ReportAccumulator, SalesTotals } from './salesTotals';
-import { searchSales } from './search';
+import { Reports, type ReportsDeps } from './reports';
+import { ReportAccumulator } from './salesTotals';
 
 const HOUR_MS = 3_600_000;
 const CLERKS = ['ann', 'bob', 'çelik'];
-const ANN = { kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
 
-interface SaleSpec {
-  readonly n: number;
-  /** Whether the sale has a second item, which is one child's ticket for the match. */
-  readonly hasSecondItem: boolean;
-  readonly event: 'match' | 'gala';
-  readonly category: 'adult' | 'child';
-  readonly kiosk: number;
-  readonly clerk: number;
-  readonly at: number;
-  readonly payment: 'cash' | 'card';
-  readonly end: 'live' | 'void' | 'cancel';
-}
-
-const saleSpec: fc.Arbitrary<SaleSpec> = fc.record({
+const saleSpec = fc.record({
   n: fc.integer({ min: 1, max: 3 }),
+  /** Whether the sale has a second item, which is one child's ticket for the match. */
   hasSecondItem: fc.boolean(),
-  event: fc.constantFrom('match' as const, 'gala' as const),
-  category: fc.constantFrom('adult' as const, 'child' as const),
+  event: fc.constantFrom('match', 'gala'),
+  category: fc.constantFrom('adult', 'child'),
   kiosk: fc.integer({ min: 1, max: 3 }),
-  clerk: fc.integer({ min: 0, max: 2 }),
+  clerk: fc.constantFrom(...CLERKS),
   at: fc.integer({ min: 0, max: 6 * HOUR_MS }),
-  payment: fc.constantFrom('cash' as const, 'card' as const),
-  end: fc.constantFrom('live' as const, 'live' as const, 'void' as const, 'cancel' as const),
+  payment: fc.constantFrom('cash', 'card'),
+  end: fc.constantFrom('live', 'live', 'void', 'cancel'),
 });
+type SaleSpec = Partial<typeof saleSpec extends fc.Arbitrary<infer Spec> ? Spec : never>;
 
-function apply(tickets: Tickets, command: Command): void {
-  tickets.apply(tickets.applied + 1, batch(command));
-}
-
-function applySales(specs: readonly Partial<SaleSpec>[], tickets = createTickets()): Tickets {
-  for (const [index, saleSpec] of specs.entries()) {
-    const {
-      n = 1,
-      hasSecondItem = false,
-      event: eventId = 'match',
-      category = 'adult',
-      kiosk = 1,
-      clerk = 0,
-      at = 0,
-      payment = 'cash',
-      end,
-    } = saleSpec;
-    const base = { kiosk, clerk: CLERKS[clerk]!, issued: 0, at };
-    const items = [{ event: eventId, category, n }, ...(hasSecondItem ? [{ event: 'match', category: 'child', n: 1 }] : [])];
-    const slot = tickets.applied + 1;
-    apply(tickets, { op: 'buy', requestId: `r${slot}`, ...base, items, payment: { kind: payment } });
+function applySales(specs: readonly SaleSpec[], tickets = createTickets()): Tickets {
+  for (const spec of specs) {
+    const { n = 1, hasSecondItem, event = 'match', category = 'adult', at = 0, payment = 'cash', end, ...origin } = spec;
+    const items = [{ event, category, n }, ...(hasSecondItem ? [{ event: 'match', category: 'child', n: 1 }] : [])];
+    applyOne(tickets, { op: 'buy', ...origin, at, items, payment: { kind: payment } });
     // The sale is voided or cancelled an hour later, by another clerk at another kiosk.
-    const reversalFields = { kiosk: 9, clerk: 'max', issued: 0, at: at + HOUR_MS };
-    if (end === 'void') apply(tickets, { op: 'void', requestId: `v${index}`, ...reversalFields, sale: `${slot}.1` });
-    if (end === 'cancel') apply(tickets, { op: 'cancel', requestId: `c${index}`, ...reversalFields, target: `r${slot}` });
+    const reversalFields = { kiosk: 9, clerk: 'max', at: at + HOUR_MS };
+    if (end === 'void') applyOne(tickets, { op: 'void', ...reversalFields, sale: `${tickets.applied}.1` });
+    if (end === 'cancel') applyOne(tickets, { op: 'cancel', ...reversalFields, target: `r${tickets.applied}` });
   }
   return tickets;
 }
 
 function createTickets(capacity = 1_000): Tickets {
-  const tickets = new Tickets();
-  tickets.apply(1, bootstrap(event('match', capacity), event('gala', capacity)));
-  return tickets;
+  return bootstrapSite(event('match', capacity), event('gala', capacity));
 }
 
-function searchDeps(tickets: Tickets) {
-  return {
-    tickets: () => tickets,
-    readCode: (text: string) => {
-      const [word, sale = '', secret = 0] = text.split(' ');
-      if (word !== 'code') return { ok: false, why: localized('code_unreadable') } as const;
-      return { ok: true, event: 'match', number: 1, sale, secret: Number(secret) } as const;
-    },
-  };
-}
-
-function createTotals(tickets: () => Tickets, timeZone = 'UTC'): SalesTotals {
-  return new SalesTotals({ tickets, hours: new HourBuckets(() => timeZone), kioskName: (kiosk) => `Gate ${kiosk}` });
-}
-
-function exportDeps(tickets: Tickets): Parameters<typeof exportCsv>[2] {
-  const salesTotals = createTotals(() => tickets);
-  return {
+/** Returns the reports of a site in UTC. The text `code 2.1 7` counts as a code of ticket 1 of sale 2.1, with the secret 7. */
+function createReports(tickets: Tickets, overrides: Partial<ReportsDeps> = {}): Reports {
+  return new Reports({
     site: 'ucsb',
-    locality: { currency: 'USD', timeZone: 'UTC' },
-    search: (query) => searchSales(query, searchDeps(tickets)),
-    report: (query) => salesTotals.report(query),
-    shifts: (before, limit) => tickets.shifts.list(before, limit),
-    shiftReport: async (shift) => ({ ...shift, movements: [], hasAllMovements: false }),
-  };
+    tickets: () => tickets,
+    history: { range: async () => [] },
+    kioskName: (kiosk) => `Gate ${kiosk}`,
+    ...inTimeZone('UTC'),
+    readCode(text) {
+      const [word, sale = '', secret = 0] = text.split(' ');
+      if (word !== 'code') return { ok: false, why: localized('code_unreadable') };
+      return { ok: true, event: 'match', number: 1, sale, secret: Number(secret) };
+    },
+    ...overrides,
+  });
+}
+
+function inTimeZone(timeZone: string) {
+  return { locality: () => ({ ...LOCALITY, timeZone }) };
 }
 
 function listSales(tickets: Tickets): SaleView[] {
@@ -149,7 +110,7 @@ describe('a search', () => {
           .reverse();
         const matches: SaleView[] = [];
         for (let before: number | undefined; ; ) {
-          const page = await searchSales({ ...terms, limit, ...(before === undefined ? {} : { before }) }, searchDeps(tickets));
+          const page = await createReports(tickets).search({ ...terms, limit, before });
           matches.push(...page.sales);
           expect(page.sales.length).toBeLessThanOrEqual(limit);
           if (page.next === null) break;
@@ -164,7 +125,7 @@ describe('a search', () => {
   it('finds the sale with a given id or code', async () => {
     const tickets = applySales([{ n: 2, event: 'gala', at: 5, payment: 'card' }]);
     const find = async (text: string, filters = {}) =>
-      (await searchSales({ text, limit: 9, ...filters }, searchDeps(tickets))).sales.map(({ sale }) => sale);
+      (await createReports(tickets).search({ text, limit: 9, ...filters })).sales.map(({ sale }) => sale);
     for (const text of ['2.1', 'r2', 'code 2.1', '1', '2']) expect(await find(text)).toEqual(['2.1']);
     // A code with a wrong secret is forged, and must not lead to a sale.
     for (const text of ['3.1', 'r3', 'code 3.1', 'code 2.1 7', '3', '0', 'x']) expect(await find(text)).toEqual([]);
@@ -174,13 +135,12 @@ describe('a search', () => {
 
   it('finds the sale with a given id only if it also matches the other criteria', async () => {
     const tickets = createTickets();
-    apply(tickets, { op: 'shift', requestId: 's1', ...ANN, action: { kind: 'open', float: 0 } });
+    applyOne(tickets, { op: 'shift', action: { kind: 'open', float: 0 } });
     const items = [{ event: 'gala', category: 'adult', n: 1 }];
-    apply(tickets, { op: 'buy', requestId: 'r3', kiosk: 1, clerk: 'ann', issued: 0, at: 5, items, payment: { kind: 'card' }, shift: 1 });
+    applyOne(tickets, { op: 'buy', at: 5, items, payment: { kind: 'card' }, shift: 1 });
     // The filters must work the same way for every kind of search text, including a ticket number, which is found by scanning all sales.
     for (const text of ['3.1', 'r3', 'code 3.1', '1', '']) {
-      const countMatches = async (filters: object) =>
-        (await searchSales({ ...(text === '' ? {} : { text }), limit: 9, ...filters }, searchDeps(tickets))).sales.length;
+      const countMatches = async (filters: object) => (await createReports(tickets).search({ text, limit: 9, ...filters })).sales.length;
       for (const [matching, mismatching] of [
         [{ event: 'gala' }, { event: 'match' }],
         [{ kiosk: 1 }, { kiosk: 2 }],
@@ -230,7 +190,9 @@ describe('a search', () => {
         endTurn();
         turn = setImmediate(onTurn);
       });
-      const { sales } = await searchSales({ limit: 50, ...query }, searchDeps(tickets)).finally(() => clearImmediate(turn));
+      const { sales } = await createReports(tickets)
+        .search({ limit: 50, ...query })
+        .finally(() => clearImmediate(turn));
       endTurn();
       expect(sales, name).toHaveLength(count);
       expect(totalReads, name).toBeGreaterThan(0);
@@ -241,23 +203,9 @@ describe('a search', () => {
 });
 
 describe('an open screen', () => {
-  const sale: SaleSpec = {
-    n: 1,
-    hasSecondItem: false,
-    event: 'match',
-    category: 'adult',
-    kiosk: 1,
-    clerk: 0,
-    at: 0,
-    payment: 'cash',
-    end: 'live',
-  };
   /** Builds a sales history: one sale for the gala, followed by `saleCount` sales for the match, one per hour. */
   const createSeason = (saleCount: number) =>
-    applySales(
-      [{ ...sale, event: 'gala' }, ...Array.from({ length: saleCount }, (_, hour) => ({ ...sale, at: hour * HOUR_MS }))],
-      createTickets(10_000),
-    );
+    applySales([{ event: 'gala' }, ...Array.from({ length: saleCount }, (_, hour) => ({ at: hour * HOUR_MS }))], createTickets(10_000));
 
   it('repeats its queries after a sale with work that does not depend on the history', async () => {
     const spies = [vi.spyOn(Rows.prototype, 'read'), vi.spyOn(ReportAccumulator.prototype, 'add')];
@@ -265,7 +213,7 @@ describe('an open screen', () => {
       const tickets = createSeason(saleCount);
       tickets.inventory.pools[1]!.cancelled = true;
       const history = { range: vi.fn(async (slot: number) => [{ slot, commands: [] }]) };
-      const reports = new Reports({ ...searchDeps(tickets), history, salesTotals: createTotals(() => tickets) } as never);
+      const reports = createReports(tickets, { history } as never);
       const runQueries = () =>
         Promise.all([
           reports.search({ event: 'gala', limit: 60 }),
@@ -274,7 +222,7 @@ describe('an open screen', () => {
           reports.membershipChanges(),
         ]);
       await runQueries();
-      applySales([sale], tickets);
+      applySales([{}], tickets);
       vi.clearAllMocks();
       expect(await runQueries()).toMatchObject([
         { sales: [{ sale: '2.1' }] },
@@ -292,9 +240,9 @@ describe('an open screen', () => {
     [{ payment: 'card' }, { op: 'payment', sale: '150.1', payment: { kind: 'card' } }],
   ] as const)('finds an old sale that has come to match %o', async (filter, change) => {
     const tickets = createSeason(300);
-    const search = async () => (await searchSales({ ...filter, limit: 60 }, searchDeps(tickets))).sales;
+    const search = async () => (await createReports(tickets).search({ ...filter, limit: 60 })).sales;
     expect(await search()).toEqual([]);
-    apply(tickets, { ...ANN, requestId: 'change', ...change });
+    applyOne(tickets, change);
     expect(await search()).toMatchObject([{ sale: '150.1' }]);
   });
 });
@@ -302,9 +250,9 @@ describe('an open screen', () => {
 describe('reports', () => {
   it('count a sale under each of its events, and as refunded only with its last ticket', async () => {
     const tickets = applySales([{ n: 2, hasSecondItem: true, event: 'gala', payment: 'card' }]);
-    const totals = createTotals(() => tickets);
-    const netSales = async (salesTotals: SalesTotals, event?: string) => {
-      const { sales, refundedSales } = (await salesTotals.report({ event })).totals;
+    const openReports = createReports(tickets);
+    const netSales = async (reports: Reports, event?: string) => {
+      const { sales, refundedSales } = (await reports.report({ event })).totals;
       return sales - refundedSales;
     };
     for (const [event, number, expected] of [
@@ -312,9 +260,9 @@ describe('reports', () => {
       ['match', 1, [1, 1, 0]],
       ['gala', 2, [0, 0, 0]],
     ] as const) {
-      apply(tickets, { op: 'void', requestId: event + number, ...ANN, sale: '2.1', tickets: [{ event, number }] });
-      for (const salesTotals of [totals, createTotals(() => tickets)])
-        expect([await netSales(salesTotals), await netSales(salesTotals, 'gala'), await netSales(salesTotals, 'match')]).toEqual(expected);
+      applyOne(tickets, { op: 'void', sale: '2.1', tickets: [{ event, number }] });
+      for (const reports of [openReports, createReports(tickets)])
+        expect([await netSales(reports), await netSales(reports, 'gala'), await netSales(reports, 'match')]).toEqual(expected);
     }
   });
 
@@ -326,47 +274,36 @@ describe('reports', () => {
         fc.boolean(),
         async (earlierSales, laterSales, usesSnapshot) => {
           let tickets = applySales(earlierSales);
-          const salesTotals = createTotals(() => tickets);
-          await salesTotals.report({});
+          const reports = createReports(tickets, { tickets: () => tickets });
+          await reports.report({});
           // Sometimes a snapshot replaces the state.
           if (usesSnapshot) tickets = new Tickets(tickets.snapshot());
           applySales(laterSales, tickets);
-          const report = await salesTotals.report({});
+          const report = await reports.report({});
           const sales = listSales(tickets).filter(({ status }) => status !== 'cancelled');
           const voidedSales = sales.filter(({ status }) => status === 'void');
-          const figures = (sold: readonly SaleView[], refunded: readonly SaleView[]) => ({
-            sales: sold.length,
-            tickets: sold.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
-            cents: sold.reduce((sum, { total }) => sum + total, 0),
-            refundedSales: refunded.length,
-            refundedTickets: refunded.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
-            refundedCents: refunded.reduce((sum, { total }) => sum + total, 0),
-          });
-          expect(report.totals).toEqual(figures(sales, voidedSales));
-          for (const kiosk of [1, 2, 3, 9])
-            expect(report.kiosks.find((row) => row.kiosk === kiosk) ?? { kiosk, name: `Gate ${kiosk}`, ...figures([], []) }).toEqual({
-              kiosk,
-              name: `Gate ${kiosk}`,
-              ...figures(
-                sales.filter((sale) => sale.kiosk === kiosk),
-                voidedSales.filter((sale) => sale.reversals[0]?.kiosk === kiosk),
-              ),
-            });
+          const countTickets = (list: readonly SaleView[]) => list.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length;
+          const sumCents = (list: readonly SaleView[]) => list.reduce((sum, { total }) => sum + total, 0);
+          const figures = (isSold: (sale: SaleView) => boolean, isRefunded = isSold) => {
+            const [sold, back] = [sales.filter(isSold), voidedSales.filter(isRefunded)];
+            const refundedFigures = { refundedSales: back.length, refundedTickets: countTickets(back), refundedCents: sumCents(back) };
+            return { sales: sold.length, tickets: countTickets(sold), cents: sumCents(sold), ...refundedFigures };
+          };
+          expect(report.totals).toEqual(figures(() => true));
+          const kiosks = [1, 2, 3, 9].map((kiosk) => ({
+            kiosk,
+            name: `Gate ${kiosk}`,
+            ...figures(
+              (sale) => sale.kiosk === kiosk,
+              (sale) => sale.reversals[0]?.kiosk === kiosk,
+            ),
+          }));
+          expect(report.kiosks).toEqual(kiosks.filter((row) => row.sales + row.refundedSales > 0));
           for (const clerk of [...CLERKS, 'max'])
-            expect(report.clerks.find((row) => row.clerk === clerk)?.cents ?? 0).toBe(
-              figures(
-                sales.filter((sale) => sale.clerk === clerk),
-                [],
-              ).cents,
-            );
-          for (const payment of ['cash', 'card'] as const)
-            expect(report.payments.find((row) => row.payment === payment)).toEqual({
-              payment,
-              ...figures(
-                sales.filter((sale) => sale.payment.kind === payment),
-                voidedSales.filter((sale) => sale.payment.kind === payment),
-              ),
-            });
+            expect(report.clerks.find((row) => row.clerk === clerk)?.cents ?? 0).toBe(figures((sale) => sale.clerk === clerk).cents);
+          expect(report.payments).toEqual(
+            PAYMENT_KINDS.map((payment) => ({ payment, ...figures((sale) => sale.payment.kind === payment) })),
+          );
           for (const { from, sales: count } of report.hours)
             expect(count).toBe(sales.filter(({ at }) => Math.floor(at / HOUR_MS) * HOUR_MS === from).length);
           const ticketCount = report.events.reduce((sum, { tickets: n, categories }) => {
@@ -382,26 +319,27 @@ describe('reports', () => {
 
   it('start again if a snapshot has replaced the state', async () => {
     let tickets = applySales([{ n: 3 }, { n: 2, end: 'void' }]);
-    const salesTotals = createTotals(() => tickets);
-    expect((await salesTotals.report({})).totals).toMatchObject({ sales: 2, tickets: 5, refundedTickets: 2 });
+    const reports = createReports(tickets, { tickets: () => tickets });
+    expect((await reports.report({})).totals).toMatchObject({ sales: 2, tickets: 5, refundedTickets: 2 });
     // Replace the state with one that lacks the earlier sales, as happens when the site is recovered from another kiosk's log.
     tickets = applySales([{ n: 1 }]);
-    expect((await salesTotals.report({})).totals).toMatchObject({ sales: 1, tickets: 1, cents: 1_200, refundedSales: 0 });
+    expect((await reports.report({})).totals).toMatchObject({ sales: 1, tickets: 1, cents: 1_200, refundedSales: 0 });
   });
 
   it('show the tickets left, and the names of kiosks and clerks', async () => {
     const tickets = createTickets(50);
-    apply(tickets, {
+    applyOne(tickets, {
       op: 'clerk',
-      requestId: 'a',
-      ...ANN,
       action: { kind: 'add', target: 'ann', name: 'Ann Bell', permissions: ['clerks', 'sell'], pin: PIN },
     });
-    const sell = (requestId: string, kiosk: number, clerk: string, category: string, n: number) =>
-      apply(tickets, { op: 'buy', requestId, ...ANN, kiosk, clerk, items: [{ event: 'match', category, n }] });
-    sell('b', 2, 'ann', 'adult', 3);
-    sell('c', 1, 'zoe', 'child', 2);
-    const report = await createTotals(() => tickets).report({});
+    applySales(
+      [
+        { kiosk: 2, n: 3 },
+        { clerk: 'zoe', category: 'child', n: 2 },
+      ],
+      tickets,
+    );
+    const report = await createReports(tickets).report({});
     expect(report.events.map(({ event, capacity, remaining, tickets: sold }) => [event, capacity, remaining, sold])).toEqual([
       ['match', 50, 45, 5],
       ['gala', 50, 50, 0],
@@ -423,37 +361,38 @@ describe('reports', () => {
 
   it('can be limited to some hours and to one event', async () => {
     const tickets = applySales([{ at: 10 }, { event: 'gala', at: HOUR_MS + 10 }, { at: 2 * HOUR_MS }]);
-    const salesTotals = createTotals(() => tickets);
-    expect((await salesTotals.report({ from: HOUR_MS })).totals.sales).toBe(2);
-    expect((await salesTotals.report({ to: HOUR_MS })).totals.sales).toBe(1);
-    const gala = await salesTotals.report({ event: 'gala' });
+    const reports = createReports(tickets);
+    expect((await reports.report({ from: HOUR_MS })).totals.sales).toBe(2);
+    expect((await reports.report({ to: HOUR_MS })).totals.sales).toBe(1);
+    const gala = await reports.report({ event: 'gala' });
     expect(gala.totals.sales).toBe(1);
     expect(gala.events.map((row) => row.event)).toEqual(['gala']);
-    expect((await salesTotals.report({ event: 'opera' })).events).toEqual([]);
+    expect((await reports.report({ event: 'opera' })).events).toEqual([]);
   });
 
-  it("use the hours of the site's time zone", () => {
-    const at = Date.UTC(2026, 10, 28, 19, 50);
-    expect(new HourBuckets(() => 'America/Los_Angeles').hourStart(at)).toBe(Date.UTC(2026, 10, 28, 19));
-    expect(new HourBuckets(() => 'Asia/Kolkata').hourStart(at)).toBe(Date.UTC(2026, 10, 28, 19, 30));
-    expect(new HourBuckets(() => 'Asia/Kathmandu').hourStart(at)).toBe(Date.UTC(2026, 10, 28, 19, 15));
+  it.each([
+    ['America/Los_Angeles', '2026-11-28T19:50:00Z', '2026-11-28T19:00:00Z'],
+    ['Asia/Kolkata', '2026-11-28T19:50:00Z', '2026-11-28T19:30:00Z'],
+    ['Asia/Kathmandu', '2026-11-28T19:50:00Z', '2026-11-28T19:15:00Z'],
+    // Summer time ends between these two.
+    ['America/Los_Angeles', '2026-11-01T08:59:59Z', '2026-11-01T08:00:00Z'],
+    ['America/Los_Angeles', '2026-11-01T09:00:00Z', '2026-11-01T09:00:00Z'],
+  ])('of a site in %s count a sale at %s in the hour from %s', async (timeZone, at, from) => {
+    const { hours } = await createReports(applySales([{ at: Date.parse(at) }]), inTimeZone(timeZone)).report({});
+    expect(hours).toMatchObject([{ from: Date.parse(from) }]);
   });
 
   it('count the repeated hour at the end of summer time separately', async () => {
-    const hours = new HourBuckets(() => 'America/Los_Angeles');
-    const hourStart = (utc: string) => hours.hourStart(Date.parse(utc));
-    expect(hourStart('2026-11-01T08:59:59Z')).toBe(Date.parse('2026-11-01T08:00:00Z'));
-    expect(hourStart('2026-11-01T09:00:00Z')).toBe(Date.parse('2026-11-01T09:00:00Z'));
     const saleSpecs = ['2026-11-01T08:30:00Z', '2026-11-01T09:30:00Z', '2026-11-01T10:30:00Z'].map((utc) => ({ at: Date.parse(utc) }));
     const tickets = applySales(saleSpecs);
-    const salesTotals = createTotals(() => tickets, 'America/Los_Angeles');
-    const report = await salesTotals.report({});
+    const reports = createReports(tickets, inTimeZone('America/Los_Angeles'));
+    const report = await reports.report({});
     expect(report.hours.map(({ from, sales }) => [from, sales])).toEqual(saleSpecs.map((sale) => [sale.at - HOUR_MS / 2, 1]));
     // That day has 25 hours and all three sales.
     const day = { from: Date.parse('2026-11-01T07:00:00Z'), to: Date.parse('2026-11-02T08:00:00Z') };
-    expect((await salesTotals.report(day)).totals.sales).toBe(3);
+    expect((await reports.report(day)).totals.sales).toBe(3);
     // In a time zone with a half-hour offset, each local hour begins at half past the hour in UTC.
-    const kolkata = createTotals(() => tickets, 'Asia/Kolkata');
+    const kolkata = createReports(tickets, inTimeZone('Asia/Kolkata'));
     const midnight = Date.parse('2026-11-01T00:00:00+05:30');
     expect((await kolkata.report({ from: midnight, to: midnight + 24 * HOUR_MS })).hours.map(({ from }) => from % HOUR_MS)).toEqual(
       saleSpecs.map(() => HOUR_MS / 2),
@@ -463,38 +402,32 @@ describe('reports', () => {
   it('contain the shift, and who voided a sale, who approved it, and why', async () => {
     const tickets = createTickets();
     const items = [{ event: 'match', category: 'adult', n: 2 }];
-    apply(tickets, { op: 'shift', requestId: 's1', ...ANN, at: 1_000, action: { kind: 'open', float: 10_000 } });
-    apply(tickets, { op: 'buy', requestId: 'r3', ...ANN, at: 2_000, items, payment: { kind: 'cash', given: 5_000 }, shift: 1 });
-    apply(tickets, { op: 'buy', requestId: 'r4', ...ANN, at: 3_000, items, payment: { kind: 'card' }, shift: 1 });
-    apply(tickets, { op: 'void', requestId: 'v5', ...ANN, at: 4_000, sale: '4.1', shift: 1, reason: '=late, "rain"', approver: 'eve' });
-    apply(tickets, { op: 'shift', requestId: 's6', ...ANN, at: 5_000, action: { kind: 'out', shift: 1, cents: 500, reason: 'bank' } });
-    apply(tickets, { op: 'shift', requestId: 's7', ...ANN, at: 6_000, action: { kind: 'close', shift: 1, counted: 11_800 } });
-    apply(tickets, { op: 'cancel', requestId: 'c8', ...ANN, at: 7_000, target: 'r3' });
-    const deps = exportDeps(tickets);
-    expect((await exportCsv({ what: 'shifts' }, 'en', deps)).text.split('\r\n')[1]).toBe(
+    applyOne(tickets, { op: 'shift', at: 1_000, action: { kind: 'open', float: 10_000 } });
+    applyOne(tickets, { op: 'buy', at: 2_000, items, payment: { kind: 'cash', given: 5_000 }, shift: 1 });
+    applyOne(tickets, { op: 'buy', at: 3_000, items, payment: { kind: 'card' }, shift: 1 });
+    applyOne(tickets, { op: 'void', at: 4_000, sale: '4.1', shift: 1, reason: '=late, "rain"', approver: 'eve' });
+    applyOne(tickets, { op: 'shift', at: 5_000, action: { kind: 'out', shift: 1, cents: 500, reason: 'bank' } });
+    applyOne(tickets, { op: 'shift', at: 6_000, action: { kind: 'close', shift: 1, counted: 11_800 } });
+    applyOne(tickets, { op: 'cancel', at: 7_000, target: 'r3' });
+    const reports = createReports(tickets);
+    expect((await reports.exportCsv({ what: 'shifts' }, 'en')).text.split('\r\n')[1]).toBe(
       '1,1,1,ann,1970-01-01 00:00:01,1970-01-01 00:00:06,100.00,24.00,24.00,0,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,24.00,0.00,0.00,0.00',
     );
-    expect((await exportCsv({ what: 'sales', query: {} }, 'en', deps)).text.split('\r\n')[1]).toBe(
+    expect((await reports.exportCsv({ what: 'sales', query: {} }, 'en')).text.split('\r\n')[1]).toBe(
       `\t4.1,1970-01-01 00:00:03,1,ann,1,refunded,card,match,Event match,Adult,2,\t3-4,12.00,24.00,r4,1970-01-01 00:00:04,ann,eve,"'=late, ""rain""",,`,
     );
   });
 
   it('contain all sales that match the search, however many pages these are', async () => {
-    const deps = exportDeps(applySales(Array.from({ length: 450 }, (_, at) => ({ at }))));
-    expect((await exportCsv({ what: 'sales', query: {} }, 'en', deps)).rows).toBe(450);
-    expect((await exportCsv({ what: 'sales', query: { from: 100, to: 110 } }, 'en', deps)).rows).toBe(10);
+    const reports = createReports(applySales(Array.from({ length: 450 }, (_, at) => ({ at }))));
+    expect((await reports.exportCsv({ what: 'sales', query: {} }, 'en')).rows).toBe(450);
+    expect((await reports.exportCsv({ what: 'sales', query: { from: 100, to: 110 } }, 'en')).rows).toBe(10);
   });
 
   it('contain each offline sale that matches the search once, before the sales of the log', async () => {
     const tickets = applySales(Array.from({ length: 250 }, (_, at) => ({ at })));
-    const reports = new Reports({
-      ...searchDeps(tickets),
-      unreported: () => [{ ...tickets.sale('2.1')!, requestId: 'offline', at: 999, unreported: true }],
-      history: { range: async () => [] },
-      salesTotals: createTotals(() => tickets),
-      site: 'ucsb',
-      locality: () => tickets.locality!,
-    });
+    const unreported = () => [{ ...tickets.sale('2.1')!, requestId: 'offline', at: 999, unreported: true as const }];
+    const reports = createReports(tickets, { unreported });
     const { text, rows } = await reports.exportCsv({ what: 'sales', query: {} }, 'en');
     expect(rows).toBe(251);
     expect(text.split('\r\n')[1]).toContain('offline');
@@ -502,20 +435,17 @@ describe('reports', () => {
   });
 
   it('are CSV tables', async () => {
-    const base = { n: 2, hasSecondItem: true, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'card' } as const;
-    const tickets = applySales([
-      { ...base, end: 'live' },
-      { ...base, end: 'void' },
-    ]);
-    const deps = exportDeps(tickets);
-    const sales = await exportCsv({ what: 'sales', query: {} }, 'en', deps);
+    const sale = { n: 2, hasSecondItem: true, event: 'gala', payment: 'card' } as const;
+    const tickets = applySales([sale, { ...sale, end: 'void' }]);
+    const reports = createReports(tickets);
+    const sales = await reports.exportCsv({ what: 'sales', query: {} }, 'en');
     expect(sales).toMatchObject({ name: 'ucsb-sales.csv', rows: 4 });
     const lines = sales.text.split('\r\n');
     expect(lines[1]).toBe(
       '\t3.1,1970-01-01 00:00:00,1,ann,,refunded,card,gala,Event gala,Adult,2,\t3-4,12.00,24.00,r3,1970-01-01 01:00:00,max,,,,',
     );
     expect(lines[4]).toBe('\t2.1,1970-01-01 00:00:00,1,ann,,live,card,match,Event match,Child,1,\t1,5.00,5.00,r2,,,,,,');
-    const report = await exportCsv({ what: 'report', query: {} }, 'en', deps);
+    const report = await reports.exportCsv({ what: 'report', query: {} }, 'en');
     expect(report.text.split('\r\n').slice(1)).toEqual([
       'total,,,2,6,58.00,1,3,29.00',
       'event,match,Event match,2,2,10.00,1,1,5.00',
@@ -536,29 +466,28 @@ describe('reports', () => {
       'payment,split,cash and card,0,0,0.00,0,0,0.00',
       '',
     ]);
-    expect(await exportCsv({ what: 'shifts' }, 'en', deps)).toMatchObject({ rows: 0 });
-    const germanLines = (await exportCsv({ what: 'sales', query: {} }, 'de', deps)).text.split('\r\n');
+    expect(await reports.exportCsv({ what: 'shifts' }, 'en')).toMatchObject({ rows: 0 });
+    const germanLines = (await reports.exportCsv({ what: 'sales', query: {} }, 'de')).text.split('\r\n');
     expect(germanLines[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund;Ersetzte Nummern;manuell eingelassen$/);
     expect(germanLines[1]).toContain(';erstattet;Karte;gala;Event gala;Adult;2;\t3-4;12,00;24,00;r3;');
-    const germanReport = (await exportCsv({ what: 'report', query: {} }, 'de', deps)).text;
+    const germanReport = (await reports.exportCsv({ what: 'report', query: {} }, 'de')).text;
     expect(germanReport).toContain('\r\nSumme;;;2;6;58,00;1;3;29,00\r\n');
     expect(germanReport).toMatch(/\r\nZahlungsart;card;Karte;/);
-    expect((await exportCsv({ what: 'shifts' }, 'de', deps)).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
+    expect((await reports.exportCsv({ what: 'shifts' }, 'de')).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
   });
 });
 
 it('finds a replaced ticket by its old and its new code, says which one it is, and lists it in the export', async () => {
   const tickets = createTickets();
   applyOne(tickets, { ...buy('sale', '2 match'), secret: 7 });
-  const fields = { requestId: 'lost', kiosk: 1, clerk: 'ann', issued: 0, at: 0, seed: '0'.repeat(32) };
-  applyOne(tickets, { op: 'replace', ...fields, sale: '2.1', tickets: [{ event: 'match', number: 1 }] });
+  applyOne(tickets, { op: 'replace', seed: '0'.repeat(32), sale: '2.1', tickets: [{ event: 'match', number: 1 }] });
   const secrets = [...tickets.ticketSecrets({ sale: '2.1', event: 'match', number: 1 }), 8];
-  const pages = await Promise.all(secrets.map((secret) => searchSales({ text: `code 2.1 ${secret}`, limit: 1 }, searchDeps(tickets))));
+  const pages = await Promise.all(secrets.map((secret) => createReports(tickets).search({ text: `code 2.1 ${secret}`, limit: 1 })));
   expect(pages.map(({ sales, scanned }) => [sales.length, scanned?.generation])).toEqual([
     [1, 0],
     [1, 1],
     [0, undefined],
   ]);
-  const [header, row] = (await exportCsv({ what: 'sales', query: {} }, 'en', exportDeps(tickets))).text.split('\r\n');
+  const [header, row] = (await createReports(tickets).exportCsv({ what: 'sales', query: {} }, 'en')).text.split('\r\n');
   expect(row!.split(',')[header!.split(',').indexOf('replaced numbers')]).toContain('1');
 });
