@@ -26,7 +26,6 @@ export interface LastAdmission extends AdmissionState {
 /** The table of admissions at the gates, in log order. */
 export class Admissions {
   private readonly index = new RequestIndex();
-  private readonly writer = new RowWriter();
 
   constructor(private readonly rows: Rows) {
     for (let row = rows.first; row < rows.count; row += 1) {
@@ -52,7 +51,7 @@ export class Admissions {
     if (previous !== null) this.rows.setByte(previous.row, STATE_OFFSET, PAST);
     const state = presence === 'in' ? IN : leftAt === undefined ? OUT : OUT_WITH_TIME;
     const flags = (isReentry ? REENTRY : 0) | (admission.manual ? MANUAL : 0);
-    const writer = this.writer.begin().u32(key.sale).u8(key.ticketIndex).u8(state).u8(flags);
+    const writer = new RowWriter().u32(key.sale).u8(key.ticketIndex).u8(state).u8(flags);
     writer.u53(admission.slot).u53(admission.at).u8(admission.kiosk).text(admission.clerk);
     if (leftAt !== undefined) writer.u53(leftAt);
     this.index.add(formatKey(key), writer.addTo(this.rows));

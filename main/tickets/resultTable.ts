@@ -12,7 +12,6 @@ export interface StoredResult {
 /** Stores the results of requests, oldest first, each for a fixed number of slots. */
 export class ResultTable {
   private index = new RequestIndex();
-  private readonly writer = new RowWriter();
 
   constructor(
     private readonly keptSlots: number,
@@ -34,7 +33,7 @@ export class ResultTable {
   }
 
   add(slot: Slot, id: RequestId, fingerprint: string, result: CommandResult): void {
-    const row = this.writer.begin().u53(slot).ascii(id).text(fingerprint).text(JSON.stringify(result)).addTo(this.rows);
+    const row = new RowWriter().u53(slot).ascii(id).text(fingerprint).text(JSON.stringify(result)).addTo(this.rows);
     this.index.add(id, row);
   }
 

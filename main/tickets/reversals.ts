@@ -30,7 +30,6 @@ const CANCELLED_AFTER_CLOSE = 2;
 export class Reversals {
   /** Maps the row of a sale to the rows of its reversals. */
   private readonly bySale = new Map<number, number[]>();
-  private readonly writer = new RowWriter();
 
   constructor(private readonly rows: Rows) {
     for (let row = rows.first; row < rows.count; row += 1) this.index(new RowReader(rows.read(row)).u32(), row);
@@ -50,18 +49,10 @@ export class Reversals {
   }
 
   add({ sale, ticketIndexes, status, afterClose, slot, at, kiosk, clerk, approver, reason }: Reversal): void {
-    const { writer } = this;
-    writer
-      .begin()
-      .u32(sale)
-      .u8(status === 'void' ? VOID : afterClose ? CANCELLED_AFTER_CLOSE : CANCELLED)
-      .u53(slot)
-      .u53(at)
-      .u8(kiosk)
-      .text(clerk)
-      .text(approver ?? '')
-      .text(reason ?? '')
-      .u8(ticketIndexes.length);
+    const statusByte = status === 'void' ? VOID : afterClose ? CANCELLED_AFTER_CLOSE : CANCELLED;
+    const writer = new RowWriter().u32(sale).u8(statusByte).u53(slot).u53(at).u8(kiosk);
+    for (const text of [clerk, approver ?? '', reason ?? '']) writer.text(text);
+    writer.u8(ticketIndexes.length);
     for (const ticketIndex of ticketIndexes) writer.u8(ticketIndex);
     this.index(sale, writer.addTo(this.rows));
   }

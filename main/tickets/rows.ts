@@ -168,38 +168,34 @@ function enlarge(bytes: Uint8Array): Uint8Array {
   return buffer;
 }
 
-/** Writes the fields of a row into a buffer that every row reuses. */
+const writeBuffer = new Uint8Array(ROW_BYTES_MAX);
+const writeView = toDataView(writeBuffer);
+
+/** Writes the fields of one row. All writers share one buffer, so a row must be added to its table before the next one is begun. */
 export class RowWriter {
-  private readonly bytes = new Uint8Array(ROW_BYTES_MAX);
-  private readonly view = toDataView(this.bytes);
   private at = 0;
 
-  begin(): this {
-    this.at = 0;
-    return this;
-  }
-
   u8(value: number): this {
-    this.view.setUint8(this.at, value);
+    writeView.setUint8(this.at, value);
     this.at += 1;
     return this;
   }
 
   u16(value: number): this {
-    this.view.setUint16(this.at, value);
+    writeView.setUint16(this.at, value);
     this.at += 2;
     return this;
   }
 
   u32(value: number): this {
-    this.view.setUint32(this.at, value);
+    writeView.setUint32(this.at, value);
     this.at += 4;
     return this;
   }
 
   /** Writes an integer of up to 53 bits, such as a slot or a time in ms, in 8 bytes. */
   u53(value: number): this {
-    this.view.setFloat64(this.at, value);
+    writeView.setFloat64(this.at, value);
     this.at += 8;
     return this;
   }
@@ -214,7 +210,7 @@ export class RowWriter {
   /** Writes a UTF-8 string, prefixed with its length in bytes. */
   text(text: string): this {
     const start = this.at + 2;
-    const { read, written } = encoder.encodeInto(text, this.bytes.subarray(start));
+    const { read, written } = encoder.encodeInto(text, writeBuffer.subarray(start));
     invariant(read === text.length, 'a text is too long for its row');
     this.u16(written);
     this.at = start + written;
@@ -222,13 +218,13 @@ export class RowWriter {
   }
 
   zeros(count: number): this {
-    this.bytes.fill(0, this.at, this.at + count);
+    writeBuffer.fill(0, this.at, this.at + count);
     this.at += count;
     return this;
   }
 
   addTo(rows: Rows): number {
-    return rows.add(this.bytes, this.at);
+    return rows.add(writeBuffer, this.at);
   }
 }
 

@@ -2,7 +2,7 @@ import type { SaleStatus } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
 import { invariant } from '../../shared/invariant';
-import type { Row, Rows } from './rows';
+import type { Row } from './rows';
 
 /** The status of a row. `never` marks a request that was cancelled before it made a sale. */
 export type Status = SaleStatus | 'never';
@@ -40,7 +40,7 @@ export interface SaleCriteria {
   /** The time of the sale lies in [from, to), in ms since 1970. */
   readonly from?: number | undefined;
   readonly to?: number | undefined;
-  /** Index of the event among all events of the site. */
+  /** The index of the event among all events of the site. */
   readonly event?: number | undefined;
   /** A ticket number that the sale must include. If `event` is given, the ticket must be for that event. */
   readonly ticket?: number | undefined;
@@ -87,7 +87,7 @@ function equalsText(view: DataView, at: number, text: Uint8Array): boolean {
   return true;
 }
 
-/** Offset of the sale's lines, after the clerk and the tickets' claims. */
+/** Returns the offset of the sale's lines, which follow the clerk and the tickets' claims. */
 function findLinesOffset(view: DataView, clerkOffset: number): number {
   const claimsOffset = clerkOffset + 2 + view.getUint16(clerkOffset);
   return claimsOffset + 2 + view.getUint16(claimsOffset);
@@ -123,9 +123,8 @@ export interface SaleFacts {
   }[];
 }
 
-/** Reads the facts for reports from a row. Returns null for a request that was cancelled before it made a sale. */
-export function readSaleFacts(rows: Rows, row: number): SaleFacts | null {
-  const { view, at } = rows.read(row);
+/** Reads the fields that reports use from a row. Returns null for a request that was cancelled before it made a sale. */
+export function readSaleFacts({ view, at }: Row): SaleFacts | null {
   if (unpackStatus(view.getUint8(at + ROW_OFFSETS.status)) === 'never') return null;
   const payment = PAYMENT_KINDS[view.getUint8(at + ROW_OFFSETS.payment)];
   invariant(payment !== undefined, 'a sale was paid in no known way');

@@ -46,7 +46,7 @@ export interface SaleItem {
   readonly pool: Pool;
   /** The index of the category in its event's list of categories, including retired ones. */
   readonly categoryIndex: number;
-  /** Price of one ticket at the time of the sale, in cents. */
+  /** The price of one ticket at the time of the sale, in cents. */
   readonly price: number;
   /** The ticket numbers, in ascending order. */
   readonly tickets: readonly number[];
@@ -71,7 +71,7 @@ export interface NewSale {
   readonly shift: number | null;
   /** The secret that is embedded in the codes of the sale's tickets; 0 if there is none. */
   readonly secret: number;
-  /** Tickets left for the first item's event after this sale. */
+  /** How many tickets for the first item's event were left after this sale. */
   readonly remaining: number;
   readonly items: readonly SaleItem[];
 }
@@ -89,7 +89,7 @@ export interface Sale extends NewSale {
   readonly returned: readonly boolean[];
   /** The replacements of its tickets, oldest first. */
   readonly replacements: readonly Replacement[];
-  /** Offset of the claims in the row. */
+  /** The byte offset of the tickets' claims in the row. */
   readonly claimsOffset: number;
 }
 
@@ -102,7 +102,6 @@ export class Sales {
   /** The replacements of all tickets, oldest first. They are rare, so they are not stored in the rows. */
   readonly replacements: Replacement[] = [];
   private readonly replacementsByRow = new Map<number, readonly Replacement[]>();
-  private readonly writer = new RowWriter();
   /** How many payments have been corrected since this kiosk started. Reports recompute their totals when it changes. */
   corrections = 0;
 
@@ -167,7 +166,7 @@ export class Sales {
     return row === null ? null : this.read(row);
   }
 
-  /** Finds a sale by its id, by binary search: the rows are in log order. */
+  /** Returns the sale with this id, or null. The rows are in log order, so an online sale is found by binary search. */
   find(id: string): Sale | null {
     const offlineRow = this.offlineById.get(id);
     if (offlineRow !== undefined) return this.read(offlineRow);
@@ -225,7 +224,7 @@ export class Sales {
     return receipts;
   }
 
-  /** Releases the last claim of the receipt, because no paper came out. */
+  /** Releases the last claim of the receipt, because nothing was printed. */
   unclaimReceipt({ row, status, receipts }: Sale): void {
     this.rows.setByte(row, ROW_OFFSETS.status, packStatus(status, receipts - 1));
   }
@@ -237,7 +236,7 @@ export class Sales {
     return previousClaims;
   }
 
-  /** Releases the last claim of a ticket, because no paper came out. */
+  /** Releases the last claim of a ticket, because nothing was printed. */
   unclaim(sale: Sale, ticketIndex: number): void {
     this.mark(sale, ticketIndex, 0, sale.claims[ticketIndex]! - 1);
   }
@@ -272,8 +271,9 @@ export class Sales {
     return { sales, next: row > this.rows.first ? row : null };
   }
 
+  /** Reads the fields that reports use, which is faster than `read`. Returns null for a request that was cancelled before it made a sale. */
   readFacts(row: number): SaleFacts | null {
-    return readSaleFacts(this.rows, row);
+    return readSaleFacts(this.rows.read(row));
   }
 
   /** Returns the kiosk that made the sale in this row, or null if all of the sale's tickets have been printed, refunded or cancelled. */
@@ -292,16 +292,17 @@ export class Sales {
     return this.rows.first;
   }
 
-  private mark(sale: Sale, ticketIndex: number, bit: number, claims = sale.claims[ticketIndex]!): void {
-    const bits = (sale.confirmed[ticketIndex] ? CONFIRMED : 0) | (sale.returned[ticketIndex] ? RETURNED : 0) | bit;
+  /** Rewrites a ticket's claims byte. It keeps the ticket's flags, adds `flag`, and sets the number of claims. */
+  private mark(sale: Sale, ticketIndex: number, flag: number, claims = sale.claims[ticketIndex]!): void {
+    const bits = (sale.confirmed[ticketIndex] ? CONFIRMED : 0) | (sale.returned[ticketIndex] ? RETURNED : 0) | flag;
     this.rows.setByte(sale.row, sale.claimsOffset + ticketIndex, bits | claims);
   }
 
   private write(sale: NewSale, status: Status): void {
     const ticketCount = countTickets(sale);
-    const { writer } = this;
+    const writer = new RowWriter();
     const index = sale.index | (sale.offlineId === undefined ? 0 : OFFLINE_FLAG) | (sale.own ? OWNED_FLAG : 0);
-    writer.begin().u53(sale.slot).u16(index).u8(sale.kiosk).u8(packStatus(status, 0)).u53(sale.at).u32(sale.remaining);
+    writer.u53(sale.slot).u16(index).u8(sale.kiosk).u8(packStatus(status, 0)).u53(sale.at).u32(sale.remaining);
     writer
       .u8(PAYMENT_KINDS.indexOf(sale.payment.kind))
       .u32(sale.payment.given)
@@ -317,6 +318,7 @@ export class Sales {
     this.index.add(sale.requestId, writer.addTo(this.rows));
   }
 
+  /** Decodes a row. @throws InvariantError if there is no such row */
   read(row: number): Sale {
     const reader = new RowReader(this.rows.read(row));
     const slot = reader.u53();
@@ -378,7 +380,7 @@ export class Sales {
 
 const NOTHING_PAID: PaymentDetails = { kind: 'free', given: 0, change: 0, rounding: 0 };
 
-/** The category of an item, with its current name. */
+/** Returns the category of an item, with its current name. */
 function findCategory({ pool, categoryIndex }: SaleItem): CategorySpec {
   return pool.spec.categories[categoryIndex]!;
 }
@@ -395,7 +397,7 @@ export function listValidIndexes({ returned }: Sale): number[] {
   return returned.flatMap((isReturned, ticketIndex) => (isReturned ? [] : [ticketIndex]));
 }
 
-/** Whether the sale has a valid ticket that is not confirmed as printed. Tickets for a cancelled event don't count. */
+/** Reports whether the sale has a valid ticket that is not confirmed as printed. Tickets for a cancelled event don't count. */
 export function needsPrinting({ items, confirmed, returned }: Sale): boolean {
   const cancelled = items.flatMap(({ pool, tickets }) => tickets.map(() => pool.cancelled));
   return cancelled.some((isCancelled, index) => !isCancelled && !confirmed[index] && !returned[index]);
@@ -426,6 +428,7 @@ export function countTickets({ items }: Items): number {
   return items.reduce((sum, { tickets }) => sum + tickets.length, 0);
 }
 
+/** Returns the price of all tickets, in cents. */
 export function computeTotal({ items }: Items): number {
   return items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0);
 }
@@ -446,6 +449,7 @@ export function toBuyResult(sale: NewSale & { readonly status?: Status }): Comma
   };
 }
 
+/** Reports whether a sale has exactly the requested items, in the same order. */
 export function hasSameItems({ items }: Sale, requestedItems: readonly BuyItem[]): boolean {
   return (
     requestedItems.length === items.length &&
@@ -459,7 +463,7 @@ export function hasSameItems({ items }: Sale, requestedItems: readonly BuyItem[]
 /**
  * Builds the view of a sale for screens and printers.
  * @param reversals its refunds and cancellations, oldest first
- * @param isUsed reports whether somebody was admitted with the ticket at this index in the sale
+ * @param findAdmission returns the last admission with the ticket at this index in the sale, if there is one
  * @throws InvariantError if the row is a cancelled request and not a sale
  */
 export function toSaleView(

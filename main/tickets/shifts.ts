@@ -38,7 +38,6 @@ type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<NonNullab
  */
 export class Shifts {
   private readonly open: Map<number | null, OpenShift>;
-  private readonly writer = new RowWriter();
   private readonly closedRows = new Map<number, number>();
   /** For each closed shift, the totals of its sales that were cancelled after it closed. */
   private readonly cancelledSince = new Map<number, SumsByKind>();
@@ -155,7 +154,7 @@ export class Shifts {
     const { expected, ...view } = toShiftView(shift);
     const [z, difference] = [this.closed.count + 1, counted - expected];
     const stored: StoredShift = { ...view, expected, closed: { z, at, slot, clerk, counted, difference } };
-    this.closedRows.set(shift.shift, this.writer.begin().text(JSON.stringify(stored)).addTo(this.closed));
+    this.closedRows.set(shift.shift, new RowWriter().text(JSON.stringify(stored)).addTo(this.closed));
     this.open.delete(shift.shift);
     return { ok: true, op: 'shift', shift: shift.shift, expected, closed: { z, expected, counted, difference }, slot };
   }
