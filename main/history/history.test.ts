@@ -84,23 +84,23 @@ async function exchange(receiver: TestKiosk, sender: TestKiosk): Promise<number>
     const request = receiver.sent.shift();
     if (request === undefined) return pageCount;
     sender.historyExchange.onMessage(1, request);
-    await expect.poll(() => sender.sent.length + sender.logLines.length).toBeGreaterThan(0);
+    await expect.poll(() => sender.sent.length + sender.logLines.length, { interval: 2 }).toBeGreaterThan(0);
     const page = sender.sent.shift();
     if (page === undefined) return pageCount;
     pageCount += 1;
     const firstSlotBefore = receiver.firstSlot;
     receiver.historyExchange.onMessage(2, page);
-    await expect.poll(() => receiver.firstSlot !== firstSlotBefore || receiver.faults.length > 0).toBe(true);
+    await expect.poll(() => receiver.firstSlot !== firstSlotBefore || receiver.faults.length > 0, { interval: 2 }).toBe(true);
   }
 }
 
 describe('missing history', () => {
   it('is fetched in pages, from the newest back to slot 1', async () => {
     const entries = makeLog(ENTRY_COUNT);
-    const sender = await TestKiosk.open('giver');
+    const sender = await TestKiosk.open('sender');
     await sender.add(entries);
     const base = entries[ENTRY_COUNT - 101]!;
-    const receiver = await TestKiosk.open('asker', base);
+    const receiver = await TestKiosk.open('receiver', base);
     expect(receiver.history.lastMissingSlot).toBe(base.slot);
     await receiver.add(entries.slice(ENTRY_COUNT - 100));
     expect(receiver.history.firstSlot).toBe(ENTRY_COUNT - 99);
@@ -112,9 +112,9 @@ describe('missing history', () => {
 
   it('is only accepted if its chain of hashes fits', async () => {
     const entries = makeLog(200);
-    const sender = await TestKiosk.open('giver');
+    const sender = await TestKiosk.open('sender');
     await sender.add(entries);
-    const receiver = await TestKiosk.open('asker', entries[149]!);
+    const receiver = await TestKiosk.open('receiver', entries[149]!);
     const page = (await sender.history.readPage(150, PAGE_BYTES))!;
     const firstEntry = page.entries[0] as AppliedEntry;
     const forgeries = [
@@ -138,8 +138,8 @@ describe('missing history', () => {
 
   it('in a damaged or deleted file is noticed when it is read, and fetched again', async () => {
     const entries = makeLog(ENTRY_COUNT);
-    const sender = await TestKiosk.open('giver');
-    const owner = await TestKiosk.open('keeper');
+    const sender = await TestKiosk.open('sender');
+    const owner = await TestKiosk.open('owner');
     for (const kiosk of [sender, owner]) await kiosk.add(entries);
     const [firstFile = '', secondFile = ''] = await owner.files();
     await owner.damage(secondFile);
@@ -160,9 +160,9 @@ describe('missing history', () => {
 
   it("does not stop a kiosk that can't read it, but one that can't write it", async () => {
     const entries = makeLog(200);
-    const sender = await TestKiosk.open('giver');
+    const sender = await TestKiosk.open('sender');
     await sender.add(entries);
-    const receiver = await TestKiosk.open('asker', entries[149]!);
+    const receiver = await TestKiosk.open('receiver', entries[149]!);
     Object.assign(sender.archive, { readBack: () => Promise.reject(Object.assign(new Error('too many open files'), { code: 'EMFILE' })) });
     expect(await exchange(receiver, sender)).toBe(0);
     expect(sender.logLines).toEqual(["can't read the history up to slot 150 for kiosk 1: too many open files"]);

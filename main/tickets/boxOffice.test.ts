@@ -1,6 +1,5 @@
 /** Tests for what the reference model (see properties.test.ts) does not cover: reports, views, dates and secrets. */
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ClerkAction } from '../../shared/commands/clerk';
 import type { EventAction } from '../../shared/commands/event';
@@ -13,33 +12,21 @@ import type { Payment } from '../../shared/domain/payment';
 import { applyOne, batch, bootstrap, bootstrapSite, buy, event, PIN } from './fixtures';
 import { Tickets } from './index';
 
-let counter = 0;
-
-function commandFields(clerk = 'ann', kiosk = 1) {
-  counter += 1;
-  return { requestId: `t${counter}`, kiosk, clerk, issued: 0, at: 0 };
-}
-
 const openOffice = () => bootstrapSite(event('match', 10), event('gala', 3));
 
-const shift = (action: ShiftAction, clerk = 'ann', kiosk = 1): Command => ({ op: 'shift', ...commandFields(clerk, kiosk), action });
-const change = (action: EventAction): Command => ({ op: 'event', ...commandFields(), action });
-const clerk = (action: ClerkAction): Command => ({ op: 'clerk', ...commandFields(), action });
-const voidSale = (sale: string, overrides: object = {}): Command => ({ op: 'void', ...commandFields(), sale, ...overrides });
-
-const admit = (sale: string, id: string, number: number, overrides: object = {}): Command => ({
-  op: 'admit',
-  ...commandFields(),
-  action: 'in',
-  sale,
-  event: id,
-  number,
-  gate: id,
-  ...overrides,
-});
+const shift = (action: ShiftAction, clerk = 'ann', kiosk = 1) => ({ op: 'shift', clerk, kiosk, action }) as const;
+const change = (action: EventAction) => ({ op: 'event', action }) as const;
+const clerk = (action: ClerkAction) => ({ op: 'clerk', action }) as const;
+const voidSale = (sale: string, overrides: object = {}) => ({ op: 'void', sale, ...overrides }) as const;
+const admit = (sale: string, id: string, number: number, overrides: object = {}) =>
+  ({ op: 'admit', action: 'in', sale, event: id, number, gate: id, ...overrides }) as const;
 
 function sell(tickets: Tickets, items: string, overrides: Partial<BuyCommand> = {}): CommandResult {
-  return applyOne(tickets, { ...buy(commandFields().requestId, items), ...overrides });
+  return applyOne(tickets, { ...buy(`r${tickets.applied + 1}`, items), ...overrides });
+}
+
+function changeMatch(tickets: Tickets, changes: Omit<Extract<EventAction, { kind: 'change' }>, 'kind' | 'event'>): CommandResult {
+  return applyOne(tickets, change({ kind: 'change', event: 'match', ...changes }));
 }
 
 /** Returns a copy of the state that has gone through a snapshot. */
@@ -55,7 +42,7 @@ describe('a refund', () => {
     sell(tickets, '2 match');
     const refund = (expects: object) => applyOne(tickets, voidSale('2.1', { expects }));
     expect(refund({ cash: 1_200, card: 0 })).toMatchObject({ ok: false, reason: 'price_changed' });
-    applyOne(tickets, { op: 'payment', ...commandFields(), sale: '2.1', payment: { kind: 'card' } });
+    applyOne(tickets, { op: 'payment', sale: '2.1', payment: { kind: 'card' } });
     expect(refund({ cash: 2_400, card: 0 })).toMatchObject({ ok: false, reason: 'price_changed' });
     expect(tickets.sale('2.1')).toMatchObject({ status: 'live' });
     expect(refund({ cash: 0, card: 2_400 })).toMatchObject({ ok: true });
@@ -85,7 +72,7 @@ describe('a sale that is paid in parts', () => {
     const tickets = openOffice();
     applyOne(tickets, shift({ kind: 'open', float: 0 }));
     sell(tickets, '2 match', splitPayment);
-    const correct = (payment: Payment) => applyOne(tickets, { op: 'payment', ...commandFields(), sale: '3.1', payment });
+    const correct = (payment: Payment) => applyOne(tickets, { op: 'payment', sale: '3.1', payment });
     const report = () => restore(tickets).shifts.view(1)!;
     expect(correct({ kind: 'card' })).toMatchObject({ ok: true, payment: { kind: 'card', given: 2_400 } });
     expect(report()).toMatchObject({ expected: 0, totals: { sold: { cash: { sales: 0 }, card: { sales: 1, tickets: 2, cents: 2_400 } } } });
@@ -131,7 +118,7 @@ describe('cash in francs', () => {
   it('leaves the drawer when the sale is cancelled', () => {
     const tickets = openSwissOffice();
     applyOne(tickets, { ...buy('wrong', '1 match'), shift: 1 });
-    applyOne(tickets, { op: 'cancel', ...commandFields(), target: 'wrong' });
+    applyOne(tickets, { op: 'cancel', target: 'wrong' });
     expect(drawer(tickets)).toMatchObject({ expected: 10_000, totals: { sold: { cash: { sales: 0, cents: 0 } }, rounding: 0 } });
   });
 });
@@ -155,7 +142,7 @@ describe('events', () => {
     sell(tickets, '2 match');
     sell(tickets, '1 match');
     applyOne(tickets, voidSale('3.1'));
-    const resize = (capacity: number) => applyOne(tickets, change({ kind: 'change', event: 'match', capacity }));
+    const resize = (capacity: number) => changeMatch(tickets, { capacity });
     expect(resize(6)).toMatchObject({ ok: false, reason: 'not_allowed', message: expect.stringContaining('at least 7') });
     expect(resize(7)).toMatchObject({ ok: true });
     expect(tickets.events()[0]).toMatchObject({ capacity: 7, sold: 5, remaining: 2 });
@@ -186,16 +173,16 @@ describe('events', () => {
       remaining: 0,
       categories: [{ id: 'senior', price: 900 }],
     });
-    expect(applyOne(tickets, change({ kind: 'change', event: 'match', name: 'Final' }))).toMatchObject({ ok: true });
+    expect(changeMatch(tickets, { name: 'Final' })).toMatchObject({ ok: true });
     expect(tickets.events()[0]).toMatchObject({ name: 'Final', starts });
-    expect(applyOne(tickets, change({ kind: 'change', event: 'match', starts: null }))).toMatchObject({ ok: true });
+    expect(changeMatch(tickets, { starts: null })).toMatchObject({ ok: true });
     expect(tickets.events()[0]).not.toHaveProperty('starts');
   });
 
   it('keep the name of a category that is no longer sold', () => {
     const tickets = openOffice();
     sell(tickets, '1 match/child + 1 match');
-    applyOne(tickets, change({ kind: 'change', event: 'match', categories: [{ id: 'senior', name: 'Senior', price: 800 }] }));
+    changeMatch(tickets, { categories: [{ id: 'senior', name: 'Senior', price: 800 }] });
     expect(sell(tickets, '1 match/child')).toMatchObject({ ok: false, reason: 'unknown_category' });
     expect(sell(tickets, '1 match/senior')).toMatchObject({ ok: true, total: 800 });
     expect(tickets.events()[0]!.categories.map(({ id }) => id)).toEqual(['senior']);
@@ -204,12 +191,10 @@ describe('events', () => {
       { categoryName: 'Adult', price: 1_200 },
     ];
     for (const state of [tickets, restore(tickets)]) expect(state.sale('2.1')).toMatchObject({ total: 1_700, items: oldItems });
-    applyOne(tickets, change({ kind: 'change', event: 'match', categories: [{ id: 'child', name: 'Kid', price: 600 }] }));
+    changeMatch(tickets, { categories: [{ id: 'child', name: 'Kid', price: 600 }] });
     expect(sell(tickets, '1 match/child')).toMatchObject({ ok: true, total: 600 });
     expect(tickets.sale('2.1')).toMatchObject({ total: 1_700, items: [{ categoryName: 'Kid', price: 500 }, {}] });
-    expect(applyOne(tickets, change({ kind: 'change', event: 'match', prices: [{ category: 'senior', price: 1 }] }))).toMatchObject({
-      reason: 'unknown_category',
-    });
+    expect(changeMatch(tickets, { prices: [{ category: 'senior', price: 1 }] })).toMatchObject({ reason: 'unknown_category' });
   });
 });
 
@@ -280,7 +265,7 @@ describe('shifts', () => {
   it("are numbered in the order of closing, whatever the kiosks' clocks say, and while others are open", () => {
     const tickets = openOffice();
     const midnight = Date.parse('2026-11-29T00:00:00-08:00');
-    const shiftCommand = (kiosk: number, at: number, action: ShiftAction): Command => ({ ...shift(action, 'ann', kiosk), at });
+    const shiftCommand = (kiosk: number, at: number, action: ShiftAction) => ({ ...shift(action, 'ann', kiosk), at });
     for (const kiosk of [1, 2, 3]) applyOne(tickets, shiftCommand(kiosk, midnight - 60_000, { kind: 'open', float: kiosk }));
     const close = (kiosk: number, at: number) =>
       applyOne(tickets, shiftCommand(kiosk, at, { kind: 'close', shift: kiosk, counted: kiosk }));
@@ -303,7 +288,7 @@ describe('shifts', () => {
 
   it('keep their report once closed, and list later cancellations separately', () => {
     const tickets = openOffice();
-    const cancel = (target: string) => applyOne(tickets, { op: 'cancel', ...commandFields(), target });
+    const cancel = (target: string) => applyOne(tickets, { op: 'cancel', target });
     applyOne(tickets, shift({ kind: 'open', float: 1_000 }));
     applyOne(tickets, shift({ kind: 'open', float: 0 }, 'bob'));
     applyOne(tickets, { ...buy('before', '1 match'), shift: 1 });
@@ -313,10 +298,9 @@ describe('shifts', () => {
     applyOne(tickets, { ...buy('none', '1 match'), shift: 2 });
     cancel('before');
     // Close the shift and cancel a sale in the same batch. The Z report must include only the commands that precede the closing.
-    tickets.apply(
-      tickets.applied + 1,
-      batch(shift({ kind: 'close', shift: 1, counted: 1_000 }), { op: 'cancel', ...commandFields(), target: 'cash' }),
-    );
+    const origin = { kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
+    const close = { ...origin, op: 'shift', requestId: 'close', action: { kind: 'close', shift: 1, counted: 1_000 } } as const;
+    tickets.apply(tickets.applied + 1, batch(close, { ...origin, op: 'cancel', requestId: 'cancel', target: 'cash' }));
     const zReport = tickets.shifts.view(1);
     for (const target of ['card', 'more', 'more']) cancel(target);
     expect(applyOne(tickets, voidSale('8.1', { shift: 2 }))).toMatchObject({ ok: true });
@@ -358,7 +342,7 @@ describe('the gate', () => {
   ])('lets in tickets at a gate for %s: %j', (_, gate, isLetIn) => {
     const tickets = openOffice();
     const starts = '2026-11-28T22:00:00-08:00';
-    applyOne(tickets, change({ kind: 'change', event: 'match', starts }));
+    changeMatch(tickets, { starts });
     sell(tickets, '1 match');
     const scan = (at: string) => admit('3.1', 'match', 1, { at: Date.parse(at), gate });
     // Three weeks later the ticket is refused, and not used up.
@@ -373,12 +357,12 @@ describe('the gate', () => {
     const tickets = openOffice();
     sell(tickets, '1 match');
     const scan = (action: string) => applyOne(tickets, admit('2.1', 'match', 1, { action }));
-    applyOne(tickets, change({ kind: 'change', event: 'match', reentry: true }));
+    changeMatch(tickets, { reentry: true });
     expect(['in', 'out', 'in', 'undo'].map(scan)).toMatchObject([1, 0, 1, 0].map((inside) => ({ ok: true, inside })));
     // After the undone re-entry, the customer is outside, with a used ticket.
     expect(applyOne(tickets, voidSale('2.1'))).toMatchObject({ ok: false, reason: 'already_used' });
     expect(applyOne(restore(tickets), admit('2.1', 'match', 1))).toMatchObject({ ok: true, inside: 1 });
-    applyOne(tickets, change({ kind: 'change', event: 'match', reentry: false }));
+    changeMatch(tickets, { reentry: false });
     expect(scan('in')).toMatchObject({ ok: false, reason: 'already_used' });
   });
 
@@ -390,21 +374,21 @@ describe('the gate', () => {
     expect(applyOne(tickets, scan(2))).toMatchObject({ check: 'Child', inside: 2 });
     expect(restore(tickets).events()).toMatchObject([{ inside: 2 }, { id: 'gala' }]);
     // Once the full-price category is retired, the next one counts as the full price.
-    applyOne(tickets, change({ kind: 'change', event: 'match', categories: [{ id: 'child', name: 'Child', price: 500 }] }));
+    changeMatch(tickets, { categories: [{ id: 'child', name: 'Child', price: 500 }] });
     expect(applyOne(restore(tickets), scan(3))).toMatchObject({ check: null, inside: 3 });
   });
 
   it('keeps the ID checks of existing events at the update to version 5, and then follows only the setting', () => {
     const tickets = openOffice();
-    applyOne(tickets, change({ kind: 'change', event: 'match', capacity: 20 }));
+    changeMatch(tickets, { capacity: 20 });
     sell(tickets, '1 match + 1 match/child');
     tickets.apply(4, { kind: 'version', version: COUNTER_VERSION });
     const checks = (sale: string, id: string) => [1, 2].map((number) => applyOne(restore(tickets), admit(sale, id, number)));
     expect(checks('3.1', 'match')).toMatchObject([{ check: null }, { check: 'Child' }]);
-    applyOne(tickets, change({ kind: 'change', event: 'match', idChecks: ['adult'] }));
+    changeMatch(tickets, { idChecks: ['adult'] });
     expect(checks('3.1', 'match')).toMatchObject([{ check: 'Adult' }, { check: null }]);
     // The tickets of a retired category are still checked.
-    applyOne(tickets, change({ kind: 'change', event: 'match', categories: [{ id: 'child', name: 'Child', price: 500 }] }));
+    changeMatch(tickets, { categories: [{ id: 'child', name: 'Child', price: 500 }] });
     expect(checks('3.1', 'match')).toMatchObject([{ check: 'Adult' }, { check: null }]);
 
     applyOne(tickets, change({ kind: 'create', event: event('cup', 5) }));
@@ -469,7 +453,7 @@ describe('refunds', () => {
     expect(applyOne(tickets, refund(2))).toMatchObject({ ok: true, total: 1_200, items: [{ category: 'adult', tickets: [2] }], used: [] });
     expect(applyOne(tickets, refund(2))).toMatchObject({ ok: false, reason: 'already_void', said: { code: 'ticket_refunded' } });
     expect(applyOne(tickets, refund(3, 4))).toMatchObject({ ok: false, reason: 'unknown_sale' });
-    const print = (...numbers: number[]): Command => ({ op: 'print', ...commandFields(), sale: '3.1', tickets: galaTickets(numbers) });
+    const print = (...numbers: number[]) => ({ op: 'print', sale: '3.1', tickets: galaTickets(numbers) }) as const;
     for (const state of [tickets, restore(tickets)]) {
       expect(state.events()[1]).toMatchObject({ sold: 2, remaining: 1 });
       expect(state.sale('3.1')).toMatchObject({

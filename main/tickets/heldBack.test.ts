@@ -7,12 +7,12 @@ import { Tickets } from './tickets';
 function makeSales(): Tickets {
   const tickets = bootstrapSite(event('a', 20), event('b', 20));
   tickets.apply(2, batch(buy('one', '5 a'), buy('two', '5 a')));
-  tickets.apply(3, batch({ op: 'cancel', requestId: 'c', kiosk: 1, clerk: 'operator', issued: 0, at: 0, target: 'one' }));
+  applyOne(tickets, { op: 'cancel', target: 'one' });
   return tickets;
 }
 
 function take(tickets: Tickets, n: number): readonly number[] {
-  const result = applyOne(tickets, buy(`r${tickets.applied}`, `${n} a`));
+  const result = applyOne(tickets, buy(`buy${tickets.applied}`, `${n} a`));
   return result.ok ? (result as BuyResponse).items.flatMap((item) => item.tickets) : [];
 }
 
@@ -44,8 +44,7 @@ describe('tickets that a lost part of the log may have sold', () => {
     const restored = new Tickets(tickets.snapshot());
     expect(restored.events()).toEqual(tickets.events());
     // An earlier sale can still be voided, and its numbers are sold again.
-    const voidResult = applyOne(restored, { op: 'void', requestId: 'v', kiosk: 1, clerk: 'operator', issued: 0, at: 0, sale: '2.2' });
-    expect(voidResult).toMatchObject({ ok: true });
+    expect(applyOne(restored, { op: 'void', sale: '2.2' })).toMatchObject({ ok: true });
     expect(take(restored, 5)).toEqual([6, 7, 8, 9, 10]);
     const withoutHeldBack = makeSales();
     withoutHeldBack.apply(4, recovery());

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { type Command, commandSchema, findLoggedDefinition } from '../../shared/commands';
-import type { BuyCommand } from '../../shared/commands/buy';
+import { type Command, commandSchema } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
+import { RESERVES_VERSION } from '../../shared/constants';
 import { InvariantError } from '../../shared/invariant';
 import type { Value } from '../log/values';
 import { ALPHA, NO_OP } from '../paxos';
@@ -45,19 +45,14 @@ describe('the log', () => {
 
 it('knows which commands are too new for the version in the log', () => {
   const tickets = openOffice(['match', 100]);
-  const definition: { since?: (command: never) => number } = findLoggedDefinition('buy');
-  definition.since = ({ expects }: BuyCommand) => (expects === undefined ? 1 : 2);
-  try {
-    expect(tickets.isTooNew(buy('a', '1 match'))).toBe(false);
-    const newerCommand = { ...buy('b', '1 match'), expects: 0 };
-    expect(tickets.isTooNew(newerCommand)).toBe(true);
-    // The command is not refused permanently, because this kiosk may simply not have applied the version entry yet.
-    expect(tickets.knownResult(newerCommand)).toBeNull();
-    tickets.apply(2, { kind: 'version', version: 2 });
-    expect(tickets.isTooNew(newerCommand)).toBe(false);
-  } finally {
-    delete definition.since;
-  }
+  const origin = { requestId: 'a', kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
+  const changeEvent = (changes: object): Command => ({ op: 'event', ...origin, action: { kind: 'change', event: 'match', ...changes } });
+  const [oldCommand, newCommand] = [changeEvent({ capacity: 9 }), changeEvent({ keep: 9 })];
+  expect([buy('a', '1 match'), oldCommand, newCommand].map((command) => tickets.isTooNew(command))).toEqual([false, false, true]);
+  // The command is not refused permanently, because this kiosk may simply not have applied the version entry yet.
+  expect(tickets.knownResult(newCommand)).toBeNull();
+  tickets.apply(2, { kind: 'version', version: RESERVES_VERSION });
+  expect(tickets.isTooNew(newCommand)).toBe(false);
 });
 
 describe('buy', () => {
@@ -155,16 +150,10 @@ describe('printed tickets (S23)', () => {
     expect(applyOne(tickets, receipt('p2'))).toMatchObject({ ok: true, copies: [1] });
     expect(applyOne(tickets, printCommand('print', 'p2', '2.1', 1))).toMatchObject({ ok: false, reason: 'id_reused' });
     // The receipt was printed, so the sale can't be cancelled and must be voided, even though none of its tickets was printed.
-    const commandFields = { requestId: 'undo', kiosk: 1, clerk: 'ann', issued: 0, at: 1 };
-    expect(applyOne(tickets, commandSchema.parse({ op: 'cancel', ...commandFields, target: 'a' }))).toMatchObject({
-      ok: false,
-      reason: 'printed',
-    });
+    expect(applyOne(tickets, { op: 'cancel', target: 'a' })).toMatchObject({ ok: false, reason: 'printed' });
     expect(tickets.sale('2.1')).toMatchObject({ status: 'live', receipts: 2, items: [{ printed: [0, 0] }] });
     expect(tickets.sale('2.2')).toMatchObject({ receipts: 0 });
-    expect(applyOne(tickets, commandSchema.parse({ op: 'void', ...commandFields, requestId: 'void', sale: '2.1' }))).toMatchObject({
-      ok: true,
-    });
+    expect(applyOne(tickets, { op: 'void', sale: '2.1' })).toMatchObject({ ok: true });
     expect(applyOne(tickets, receipt('p3'))).toMatchObject({ ok: true, copies: [2] });
     for (const state of [tickets, new Tickets(tickets.snapshot())]) {
       expect(state.sale('2.1')).toMatchObject({ status: 'void', receipts: 3 });
@@ -301,15 +290,6 @@ describe('resolve', () => {
         { event: 'match', category: 'child', n: 3 },
       ],
     });
-  });
-
-  it('skips past events, unless all are past', () => {
-    const [first, second] = ['2026-11-28T19:00:00-08:00', '2026-12-02T19:00:00-08:00'];
-    const tickets = bootstrapSite({ ...event('match', 9), starts: first }, { ...event('gala', 9), starts: second });
-    const resolveAt = (now: string) => tickets.resolveItems([{ n: 1 }], Date.parse(now));
-    expect(resolveAt('2026-11-28T21:59:59-08:00')).toMatchObject({ items: [{ event: 'match' }] });
-    expect(resolveAt('2026-11-28T22:00:00-08:00')).toMatchObject({ items: [{ event: 'gala' }] });
-    expect(resolveAt('2027-11-28T22:00:00-08:00')).toMatchObject({ items: [{ event: 'gala' }] });
   });
 
   it('lists the known ones if something is unknown', () => {

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { Command } from '../../../shared/commands';
 import type { AppliedReason, CommandResult } from '../../../shared/commands/results';
@@ -11,7 +12,6 @@ import { canonicalJson } from '../../hash';
 import { commandsIn, type Value } from '../../log/values';
 import { ALPHA, MEMBERS_MAX } from '../../paxos';
 import { assertRule } from '../../simulator/violation';
-import { deriveSecret } from '../commands/replace';
 import { ModelEvent } from './modelEvent';
 
 type CommandOf<Op extends Command['op']> = Extract<Command, { op: Op }>;
@@ -224,7 +224,7 @@ export class Model {
       case 'enrol':
         return this.enrol(command);
       case 'stolen':
-        return this.enterTheft(command);
+        return this.recordTheft(command);
       case 'change':
         if (command.change.kind === 'remove' && this.joining.delete(command.change.kiosk)) return { ok: true };
         return command.outcome === 'done' || command.outcome === 'already' ? { ok: true } : refuse(command.outcome ?? 'not_allowed');
@@ -232,7 +232,7 @@ export class Model {
       case 'settle':
       case 'import':
       case 'write-off':
-        return this.followReserve(command, actual);
+        return this.checkReserveResult(command, actual);
     }
   }
 
@@ -247,7 +247,7 @@ export class Model {
     return { ok: true };
   }
 
-  private enterTheft({ kiosk: issuer, kiosks }: CommandOf<'stolen'>): ExpectedResult {
+  private recordTheft({ kiosk: issuer, kiosks }: CommandOf<'stolen'>): ExpectedResult {
     if (!this.isTrusted(issuer) || kiosks.includes(issuer)) return refuse('not_allowed');
     for (const kiosk of kiosks) {
       this.stolen.add(kiosk);
@@ -356,7 +356,7 @@ export class Model {
     if (receipt.claims > 0 || tickets.some((ticket) => ticket.claims > 0 || this.isUsed(id, ticket))) return refuse('printed');
     if (sale.owner !== undefined && sale.owner !== incarnation) return refuse('printed');
     if (!this.addCash(shift, -this.cashPart(payment, totalPrice(tickets)))) return refuse('not_allowed');
-    this.takeBack(sale, tickets);
+    this.returnTickets(sale, tickets);
     sale.status = 'cancelled';
     sale.results.push({ ...this.position, result: refuse('cancelled') });
     return this.succeed({ target, sale: id, items: toItems(tickets) });
@@ -377,7 +377,7 @@ export class Model {
     const total = totalPrice(tickets);
     const cash = this.cashPart(sale.payment, totalPrice(validTickets)) - this.cashPart(sale.payment, totalPrice(validTickets) - total);
     if (!this.addCash(shift, -cash)) return refuse('not_allowed');
-    this.takeBack(sale, tickets);
+    this.returnTickets(sale, tickets);
     if (tickets.length === validTickets.length) {
       sale.status = 'void';
       this.updateResult(sale, { voided: true });
@@ -400,13 +400,14 @@ export class Model {
     }
     for (const ticket of tickets) {
       ticket.claims ||= 1;
-      ticket.replaced = { secret: deriveSecret(seed, ticket.event, ticket.number), claims: ticket.claims };
+      const secret = createHash('sha256').update(`${seed} ${ticket.event} ${ticket.number}`).digest().readUInt32BE() || 1;
+      ticket.replaced = { secret, claims: ticket.claims };
     }
     return this.succeed({ sale: id, items: toItems(sale.tickets.filter((ticket) => tickets.includes(ticket))) });
   }
 
   /** Invalidates tickets and frees their numbers. The number of a used ticket is not sold again. */
-  private takeBack(sale: ModelSale, tickets: readonly Ticket[]): void {
+  private returnTickets(sale: ModelSale, tickets: readonly Ticket[]): void {
     for (const ticket of tickets) {
       ticket.returned = true;
       if (this.isUsed(sale.id, ticket)) continue;
@@ -551,7 +552,7 @@ export class Model {
   }
 
   /** Validates the actual result of a reserve command, and applies it to the model. */
-  private followReserve(command: CommandOf<'lend' | 'settle' | 'import' | 'write-off'>, actual: CommandResult): ExpectedResult {
+  private checkReserveResult(command: CommandOf<'lend' | 'settle' | 'import' | 'write-off'>, actual: CommandResult): ExpectedResult {
     if (!actual.ok) return command.op === 'write-off' ? refuse('not_allowed') : { ok: true };
     if (actual.op === 'lend' && actual.reserve !== null) {
       assertRule(!this.stolen.has(command.kiosk), 'stolen', `kiosk ${command.kiosk} borrows a reserve after its theft`);

@@ -1,7 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Command } from '../../shared/commands';
 import type { EventAction } from '../../shared/commands/event';
-import { bootstrapSite, buy, event } from './fixtures';
+import { applyOne, bootstrapSite, buy, event, recovery } from './fixtures';
 import { Tickets } from './tickets';
 
 const MATCH = { ...event('match', 100), starts: '2026-12-18T19:00:00-08:00' };
@@ -15,31 +14,26 @@ beforeEach(() => {
   tickets = bootstrapSite(NEXT_EVENT, MATCH, event('parking', 100));
 });
 
-/** Applies the commands as one batch with the log time `now`. The commands' own timestamps are 0. */
-function applyAt(now: number, ...commands: Command[]) {
-  return tickets.apply(tickets.applied + 1, { kind: 'batch', at: now, commands });
+/** Applies an entry that has no commands, and only advances the log's time. */
+function advanceTo(now: number): void {
+  tickets.apply(tickets.applied + 1, { kind: 'batch', at: now, commands: [] });
 }
 
-function change(now: number, action: EventAction) {
-  const requestId = `change-${tickets.applied}`;
-  return applyAt(now, { op: 'event', requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0, action })[0]!;
-}
-
-function canSell(now: number, id = 'match'): boolean {
-  return applyAt(now, buy(`buy-${tickets.applied}`, `1 ${id}`))[0]!.ok;
-}
+const change = (at: number, action: EventAction) => applyOne(tickets, { op: 'event', at, action });
+const sell = (at: number, items: string, fields = {}) => applyOne(tickets, { ...buy(`r${tickets.applied + 1}`, items, { at }), ...fields });
+const canSell = (at: number, id = 'match') => sell(at, `1 ${id}`).ok;
 
 describe('sales end by themselves', () => {
   it('when the event is over', () => {
     expect(canSell(DURING_MATCH)).toBe(true);
-    expect(applyAt(MATCH_END, buy('late', '1 match'))).toMatchObject([{ ok: false, reason: 'closed' }]);
+    expect(sell(MATCH_END, '1 match')).toMatchObject({ ok: false, reason: 'closed' });
     expect(tickets.events()[1]).toMatchObject({ open: false, ended: true, sold: 1 });
     expect(canSell(MATCH_END, 'parking')).toBe(true);
   });
 
   it('without a sale, by an entry that only tells the time', () => {
     expect(tickets.deadline).toBe(MATCH_END);
-    applyAt(MATCH_END);
+    advanceTo(MATCH_END);
     expect(tickets.events()[1]).toMatchObject({ open: false, ended: true });
     expect(tickets.deadline).toBe(toTime('30T22:00:00'));
     const copy = new Tickets(tickets.snapshot());
@@ -47,7 +41,7 @@ describe('sales end by themselves', () => {
   });
 
   it('not again after a manager has reopened them', () => {
-    applyAt(MATCH_END);
+    advanceTo(MATCH_END);
     expect(change(MATCH_END + 1, { kind: 'open', event: 'match' })).toMatchObject({ ok: true });
     expect(canSell(toTime('19T12:00:00'))).toBe(true);
     change(toTime('19T12:00:00'), { kind: 'change', event: 'match', ends: '2026-12-18T23:00:00-08:00' });
@@ -73,25 +67,58 @@ describe('sales end by themselves', () => {
   });
 
   it('later if the event is postponed', () => {
-    applyAt(MATCH_END);
+    advanceTo(MATCH_END);
     change(MATCH_END, { kind: 'change', event: 'match', starts: '2026-12-20T19:00:00-08:00' });
     expect(canSell(MATCH_END)).toBe(true);
     expect(canSell(toTime('20T22:00:00'))).toBe(false);
   });
 });
 
-describe("the log's time", () => {
-  it('never goes back, and counts for every table', () => {
-    applyAt(DURING_MATCH, buy('first', '1 match'));
-    applyAt(DURING_MATCH - 60_000, buy('second', '1 match'));
-    expect(tickets.findSaleByRequest('second')?.at).toBe(DURING_MATCH);
+describe('held tickets', () => {
+  const UNTIL = '2026-12-18T18:30:00-08:00';
+  const sellHeld = (time: string, items: string) => sell(toTime(`18T${time}:00`), items, { hold: '2.1' });
+  beforeEach(() => {
+    tickets = bootstrapSite({ ...MATCH, capacity: 10 });
+    applyOne(tickets, {
+      op: 'hold',
+      at: toTime('18T17:00:00'),
+      action: { kind: 'make', event: 'match', n: 4, for: 'Smith', until: UNTIL },
+    });
   });
+
+  it('return to the pool by themselves, except those that were sold', () => {
+    expect(sellHeld('18:29', '1 match')).toMatchObject({ ok: true });
+    expect(tickets.events()[0]).toMatchObject({ sold: 1, remaining: 6, holds: [{ id: '2.1', n: 3, for: 'Smith', until: UNTIL }] });
+    expect(tickets.deadline).toBe(Date.parse(UNTIL));
+    advanceTo(Date.parse(UNTIL));
+    expect(tickets.events()[0]).toMatchObject({ sold: 1, remaining: 9 });
+    expect(tickets.deadline).toBe(MATCH_END);
+    expect(sellHeld('18:31', '1 match')).toMatchObject({ reason: 'unknown_hold' });
+  });
+
+  it('are the first to be missing after a recovery', () => {
+    tickets.apply(3, { ...recovery([{ event: 'match', upTo: 7 }]), at: toTime('18T17:01:00') });
+    expect(tickets.events()[0]).toMatchObject({ remaining: 0 });
+    expect(sellHeld('17:02', '4 match')).toMatchObject({ reason: 'not_enough', remaining: 3 });
+    expect(sellHeld('17:02', '3 match')).toMatchObject({ ok: true, remaining: 0 });
+  });
+});
+
+it("the log's time never goes back, and a sale gets that time instead of its kiosk's", () => {
+  advanceTo(DURING_MATCH);
+  sell(DURING_MATCH - 60_000, '1 match');
+  expect(tickets.sale('3.1')?.at).toBe(DURING_MATCH);
 });
 
 it('sells the next event with tickets left by default', () => {
   const resolveDefault = (now: number) => tickets.resolveItems([{ n: 1 }], now);
   expect(resolveDefault(DURING_MATCH)).toMatchObject({ items: [{ event: 'match' }] });
   expect(resolveDefault(MATCH_END)).toMatchObject({ items: [{ event: 'next' }] });
-  applyAt(DURING_MATCH, buy('all', '100 match'));
+  sell(DURING_MATCH, '100 match');
   expect(resolveDefault(DURING_MATCH)).toMatchObject({ items: [{ event: 'next' }] });
+});
+
+it('sells the latest event by default if all are past', () => {
+  const pastEvents = bootstrapSite(MATCH, NEXT_EVENT);
+  expect(pastEvents.resolveItems([{ n: 1 }], toTime('31T12:00:00'))).toMatchObject({ items: [{ event: 'next' }] });
 });
