@@ -1,4 +1,4 @@
-import { getDateFormat } from '../i18n/formatters';
+import { isTimeZone } from '../domain/day';
 
 /** The common time zones of Windows, without "Standard Time". Outlook defines the zones that it uses, but other programs only name them. */
 const WINDOWS_ZONES = new Map(
@@ -29,25 +29,16 @@ const WINDOWS_ZONES = new Map(
   }),
 );
 
-/** The time zones of North America by their initial. People write "EST" in summer too. */
+/** The time zones of North America by their first letter. The rest is ignored, because people write "EST" even in summer. */
 const AMERICAN_ZONES: Readonly<Record<string, string>> = { E: 'Eastern', C: 'Central', M: 'Mountain', P: 'Pacific' };
-/** The names that Intl interprets as people intend. It also accepts "BST", for example, but as Bangladesh time. */
+/** The names that are safe to pass to Intl. It misreads some others: for example, it takes "BST" for Bangladesh time. */
 const PLAIN_NAME = /\/|^(UTC|GMT|CET|EET|WET|HST|MST)$/i;
 
 /** Returns the IANA name for a calendar's TZID, or null if it is unknown. It may have a prefix, as in `/mozilla.org/1/Europe/Rome`. */
 export function findTimeZone(tzid: string): string | null {
-  if (PLAIN_NAME.test(tzid)) return [tzid, tzid.split('/').slice(-2).join('/')].find(isKnown) ?? null;
+  if (PLAIN_NAME.test(tzid)) return [tzid, tzid.split('/').slice(-2).join('/')].find(isTimeZone) ?? null;
   const windowsName = tzid
     .replace(/^\(.*?\) | (Standard |Daylight )?Time( \(US (&|and) Canada\))?$/g, '')
     .replace(/^([ECMP])[SD]?T$/, (_, initial) => AMERICAN_ZONES[initial]!);
   return WINDOWS_ZONES.get(windowsName) ?? null;
-}
-
-function isKnown(timeZone: string): boolean {
-  try {
-    getDateFormat('en', { timeZone });
-    return true;
-  } catch {
-    return false;
-  }
 }

@@ -1,33 +1,40 @@
+import { getDateFormat } from '../i18n/formatters';
+
 const MS_PER_DAY = 86_400_000;
 
-/** A cache of formatters by time zone, because they are slow to create. */
-const formatters = new Map<string, Intl.DateTimeFormat>();
+const WALL_CLOCK_FORMAT = {
+  hourCycle: 'h23',
+  year: 'numeric',
+  month: 'numeric',
+  day: 'numeric',
+  hour: 'numeric',
+  minute: 'numeric',
+  second: 'numeric',
+} as const;
 
-function formatterFor(timeZone: string): Intl.DateTimeFormat {
-  const cached = formatters.get(timeZone);
-  if (cached !== undefined) return cached;
-  const formatter = new Intl.DateTimeFormat('en-US', {
-    timeZone,
-    hourCycle: 'h23',
-    year: 'numeric',
-    month: 'numeric',
-    day: 'numeric',
-    hour: 'numeric',
-    minute: 'numeric',
-    second: 'numeric',
-  });
-  formatters.set(timeZone, formatter);
-  return formatter;
+/** Caches the last name that `isTimeZone` accepted, because the check is slow. One entry suffices, as a site has one time zone. */
+let lastValidTimeZone = 'UTC';
+
+/** Reports whether this machine knows a time zone, such as `Europe/Berlin`. */
+export function isTimeZone(name: string): boolean {
+  if (name === lastValidTimeZone) return true;
+  try {
+    new Intl.DateTimeFormat('en', { timeZone: name });
+    lastValidTimeZone = name;
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** Returns the wall-clock time in a time zone at the moment `at`, expressed as ms since 1970 as if that time were UTC. */
 export function toWallClock(at: number, timeZone: string): number {
-  const parts = formatterFor(timeZone).formatToParts(at);
+  const parts = getDateFormat('en-US', { ...WALL_CLOCK_FORMAT, timeZone }).formatToParts(at);
   const readPart = (type: Intl.DateTimeFormatPartTypes) => Number(parts.find((candidate) => candidate.type === type)?.value);
   return Date.UTC(readPart('year'), readPart('month') - 1, readPart('day'), readPart('hour'), readPart('minute'), readPart('second'));
 }
 
-/** The inverse of `toWallClock`. A time that is skipped by a clock change is moved forward by the length of the gap. */
+/** Converts a wall-clock time back to ms since 1970. A time that is skipped by a clock change is moved forward by the length of the gap. */
 export function wallTimeToEpoch(wallTime: number, timeZone: string): number {
   const refineGuess = (at: number) => wallTime - (toWallClock(at, timeZone) - at);
   // The first guess may use the UTC offset from the wrong side of a daylight saving change, so a second pass corrects it.

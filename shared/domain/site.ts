@@ -9,6 +9,7 @@ import {
   PAGE_BYTES,
   UID_LENGTH_MAX,
 } from '../constants';
+import { isTimeZone } from './day';
 import { type Enrolment, enrolmentSchema, publicKeySchema } from './enrolment';
 import { pinHashSchema } from './pinHash';
 
@@ -19,7 +20,7 @@ export const siteIdSchema = nameIdSchema;
 export const categorySchema = z.strictObject({
   id: nameIdSchema,
   name: z.string().min(1).max(80),
-  /** In cents of the site's currency; 0 for a free ticket. */
+  /** The price in cents of the site's currency. It is 0 for a free ticket. */
   price: z.int().min(0).max(MAX_PRICE_CENTS),
   /** The maximum number of tickets in this category. Without a quota, only the event's capacity limits sales. */
   quota: z.int().min(1).max(MAX_CAPACITY).optional(),
@@ -69,35 +70,6 @@ const kioskSpecSchema = z.strictObject({
 });
 export type KioskSpec = z.infer<typeof kioskSpecSchema>;
 
-function checkUnique<T>(
-  items: readonly T[],
-  key: (item: T) => string | number,
-  label: string,
-  path: string,
-  context: z.RefinementCtx,
-): void {
-  const seen = new Set<string | number>();
-  items.forEach((item, index) => {
-    const id = key(item);
-    if (seen.has(id)) context.addIssue({ code: 'custom', path: [path, index], message: `${label} ${id} appears twice` });
-    seen.add(id);
-  });
-}
-
-/** Caches the last name that `isTimeZone` accepted, because the check is slow. One entry suffices, as a site has one time zone. */
-let lastValidTimeZone = 'UTC';
-
-function isTimeZone(name: string): boolean {
-  if (name === lastValidTimeZone) return true;
-  try {
-    new Intl.DateTimeFormat('en', { timeZone: name });
-    lastValidTimeZone = name;
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 /** The settings that all kiosks of a site share. They are stored in the first entry of the log. */
 export const localitySchema = z.strictObject({
   currency: z.string().regex(/^[A-Z]{3}$/, 'must be a three-letter currency code'),
@@ -138,30 +110,30 @@ export const siteSchema = z
     revoked: z.array(z.string()).optional(),
   })
   .superRefine((site, context) => {
-    checkUnique(site.kiosks, (kiosk) => kiosk.id, 'kiosk', 'kiosks', context);
-    checkUnique(site.kiosks, (kiosk) => `${kiosk.host}:${kiosk.port}`, 'address', 'kiosks', context);
-    checkUnique(site.members, (member) => member, 'member', 'members', context);
-    checkUnique(site.events, (event) => event.id, 'event', 'events', context);
-    site.events.forEach((event, index) => {
-      const ids = event.categories.map((category) => category.id);
-      if (new Set(ids).size !== ids.length) {
-        context.addIssue({ code: 'custom', path: ['events', index, 'categories'], message: `a category of ${event.id} appears twice` });
+    const report = (path: (string | number)[], message: string) => context.addIssue({ code: 'custom', path, message });
+    const kioskIds = site.kiosks.map(({ id }) => id);
+    const uniqueLists: [field: string, label: string, values: readonly (string | number)[]][] = [
+      ['kiosks', 'kiosk', kioskIds],
+      ['kiosks', 'address', site.kiosks.map(({ host, port }) => `${host}:${port}`)],
+      ['members', 'member', site.members],
+      ['events', 'event', site.events.map(({ id }) => id)],
+    ];
+    for (const [field, label, values] of uniqueLists) {
+      const seen = new Set<string | number>();
+      for (const [index, value] of values.entries()) {
+        if (seen.has(value)) report([field, index], `${label} ${value} appears twice`);
+        seen.add(value);
       }
-    });
+    }
+    for (const [index, event] of site.events.entries()) {
+      const ids = event.categories.map(({ id }) => id);
+      if (new Set(ids).size !== ids.length) report(['events', index, 'categories'], `a category of ${event.id} appears twice`);
+    }
     // The first log entry contains all the events, so they must fit into one message.
     const bytes = new TextEncoder().encode(JSON.stringify(site.events)).length;
-    if (bytes > PAGE_BYTES) {
-      context.addIssue({
-        code: 'custom',
-        path: ['events'],
-        message: `take ${bytes} bytes, and at most ${PAGE_BYTES} can be agreed on at once`,
-      });
-    }
-    for (const [index, member] of site.members.entries()) {
-      if (!site.kiosks.some((kiosk) => kiosk.id === member)) {
-        context.addIssue({ code: 'custom', path: ['members', index], message: `member ${member} is not among the kiosks` });
-      }
-    }
+    if (bytes > PAGE_BYTES) report(['events'], `take ${bytes} bytes, and at most ${PAGE_BYTES} can be agreed on at once`);
+    for (const [index, member] of site.members.entries())
+      if (!kioskIds.includes(member)) report(['members', index], `member ${member} is not among the kiosks`);
   });
 /** The site file, which lists the kiosks that sell from one pool. Members, events, manager and locality are used only for bootstrap. */
 export type SiteFile = z.infer<typeof siteSchema>;
@@ -186,6 +158,7 @@ export function parseSite(text: string): SiteResult {
   return { ok: false, message: parsed.error.issues.map(describeIssue).join('; ') };
 }
 
+/** Formats a validation error with the path of its field. */
 export function describeIssue(issue: z.core.$ZodIssue): string {
   const location = issue.path.reduce<string>(
     (text, step) => (typeof step === 'number' ? `${text}[${step}]` : text ? `${text}.${String(step)}` : String(step)),
