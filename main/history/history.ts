@@ -36,7 +36,7 @@ export class History {
   /** Serializes the writes to the archive. */
   private readonly writes = new SerialQueue();
   private timer: NodeJS.Timeout | null = null;
-  private failed = false;
+  private hasFailed = false;
 
   constructor(
     private readonly archive: Archive,
@@ -44,6 +44,7 @@ export class History {
     private readonly onFault: (error: Error) => void,
   ) {}
 
+  /** Queues the entry of the next slot for the archive. A failed write is reported to `onFault`. */
   add(entry: AppliedEntry): void {
     this.queue.push(entry);
     if (this.queue.length === QUEUE_MAX) void this.flush();
@@ -55,11 +56,12 @@ export class History {
     this.base = base;
   }
 
-  /** Resolves once everything added is in the archive. */
+  /** Resolves once all entries that were added have been written to the archive. */
   flush(): Promise<void> {
     return this.writes.run(() => this.write());
   }
 
+  /** The newest slot that was added or that a snapshot includes. */
   get last(): Slot {
     return Math.max(this.queue.at(-1)?.slot ?? 0, this.archive.last, this.base.slot);
   }
@@ -82,7 +84,7 @@ export class History {
 
   /** Returns the available entries in slots [from, to], oldest first. */
   async range(from: Slot, to: Slot): Promise<readonly LogEntryView[]> {
-    return (await this.entries(Math.max(from, this.firstSlot, 1), to)).map(toLogEntryView);
+    return (await this.readEntries(Math.max(from, this.firstSlot, 1), to)).map(toLogEntryView);
   }
 
   /** Returns the entries in slots [from, to] that have commands for the event. Their other commands are left out. */
@@ -130,7 +132,7 @@ export class History {
     return entry !== undefined && chainHash(hash, next, entry.value, entry.results) === entry.hash;
   }
 
-  private async entries(from: Slot, to: Slot): Promise<readonly AppliedEntry[]> {
+  private async readEntries(from: Slot, to: Slot): Promise<readonly AppliedEntry[]> {
     const result: AppliedEntry[] = [];
     for (let slot = from; slot <= to; ) {
       const page = await this.archive.read(slot, READ_BYTES);
@@ -153,14 +155,14 @@ export class History {
     if (this.timer !== null) clearTimeout(this.timer);
     this.timer = null;
     try {
-      while (this.queue.length > 0 && !this.failed) {
+      while (this.queue.length > 0 && !this.hasFailed) {
         const batch = this.queue.slice(0, WRITE_BATCH_SIZE);
         await this.archive.append(batch);
         this.queue = this.queue.slice(batch.length);
         if (this.queue.length > 0) await new Promise(setImmediate);
       }
     } catch (error) {
-      this.failed = true;
+      this.hasFailed = true;
       this.onFault(error as Error);
     }
   }

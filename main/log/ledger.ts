@@ -29,7 +29,7 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
     copies: z.array(z.int().min(0)).optional(),
     marks: printMarksSchema,
   }),
-  /** Nothing more is sold from this reserve. */
+  /** The kiosk has stopped selling from this reserve. */
   z.strictObject({ t: z.literal('closed'), reserve: reserveIdSchema }),
   /**
    * Records may be missing before this one. Every earlier reserve that is not closed now counts as lost, which means that the kiosk neither

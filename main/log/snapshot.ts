@@ -114,9 +114,9 @@ export const snapshotHeadSchema = z.strictObject({
   /** This field and `reportedSince` are absent until the site uses reserves. */
   reserves: reservesSchema.optional(),
   reportedSince: z.array(z.tuple([z.int().min(1), byPaymentSchema])).optional(),
-  /** Absent until a kiosk is enrolled or stolen. */
+  /** This field is absent until a kiosk is enrolled or stolen. */
   roster: rosterSchema.optional(),
-  /** Absent until a ticket is replaced. */
+  /** This field is absent until a ticket is replaced. */
   replacements: z.array(replacementSchema).readonly().optional(),
   /** The number of the oldest row in each table. */
   firstRows: z.record(z.enum(SNAPSHOT_PART_KINDS).exclude(['head']), rowSchema),

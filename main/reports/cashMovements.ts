@@ -6,16 +6,16 @@ import type { History } from '../history/history';
 const SLOTS_PER_READ = 1_000;
 
 /**
- * Finds the pay-ins and pay-outs of shifts. The replicated state has only their sums, so they are read from the history, which has them for
- * shifts of every version. Reading stops as soon as they add up to those sums, and continues from there when the sums have grown.
+ * Finds the pay-ins and pay-outs of shifts. The replicated state has only their sums, so each movement is read from the history.
+ * Reading stops once the movements add up to those sums. If the sums grow later, it resumes where it stopped.
  */
 export class CashMovements {
-  /** For each shift, the movements in the slots below `next`. */
+  /** For each shift, the movements found so far, and the next slot to read. */
   private readonly found = new Map<number, { readonly next: Slot; readonly movements: readonly CashMovement[] }>();
 
   constructor(private readonly history: Pick<History, 'range'>) {}
 
-  /** Adds a shift's movements to it. `applied` is the last slot that `view` includes. */
+  /** Returns the report of a shift, which lists its movements. `applied` is the last slot that `view` includes. */
   async toReport(view: ShiftView, applied: Slot): Promise<ShiftReport> {
     const { shift, totals } = view;
     const lastSlot = view.closed?.slot ?? applied;

@@ -67,7 +67,7 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
   return toPage(matches, next || null);
 }
 
-/** Returns the ticket of a code, old or current. Returns null if the log has the sale, but the ticket has never had the code's secret. */
+/** Returns the ticket that a code belongs to, even if the code was replaced. Returns null if the code is invalid or has a wrong secret. */
 function findScannedTicket(code: CodeCheck, tickets: Tickets): ScannedTicket | null {
   if (!code.ok) return null;
   const secrets = tickets.ticketSecrets(code);

@@ -8,7 +8,7 @@ import type { Keyring } from '../site/keyring';
 import { isSignedBy } from '../site/keys';
 import { fromBase32, toBase32 } from './base32';
 
-/** A kiosk of the site `uid`, with its private signing key. */
+/** The kiosk that signs tickets: the uid of its site, its id, and its private signing key. */
 export interface TicketSigner {
   readonly uid: string;
   readonly kiosk: KioskId;
@@ -34,7 +34,7 @@ export type CodeVerification =
       readonly unchecked?: SignedTicket;
     } & MessageFields);
 
-/** The domain separators of ticket signatures. The same key signs backups and enrolments, and the signatures must not be interchangeable. */
+/** The domain separators of ticket signatures. The same key signs backups and enrolments, and they must not be interchangeable. */
 const DOMAIN_SEPARATOR = 'quorum-kiosk ticket 3';
 const OLD_DOMAIN_SEPARATOR = 'quorum-kiosk ticket 2';
 /** How many bytes of the site's hash a code contains. They serve only to report "another site"; the signature is the actual proof. */
@@ -59,9 +59,9 @@ export function signTicketCode(ticket: TicketCode, { uid, kiosk, key }: TicketSi
 }
 
 /**
- * Checks a code's signature, without network or log. The caller must still check whether the signer is stolen, and only the log knows
- * whether the ticket was refunded or used.
- * @param oldKeys the public keys that signed the site's tickets in version 0.1.0. An empty list means that they are gone
+ * Checks a code's signature, which needs neither the network nor the log. The caller must still check whether the signer is stolen.
+ * Only the log knows whether the ticket was refunded or used.
+ * @param oldKeys the public keys that signed the site's tickets in version 0.1.0. An empty list means that they were lost
  */
 export function verifyCode(code: string, keyring: Keyring, oldKeys?: readonly string[]): CodeVerification {
   const { uid } = keyring;

@@ -11,7 +11,7 @@ export function chainHash(previousHash: string, slot: Slot, value: Value, result
   return hashText(`${previousHash} ${slot} ${canonicalJson(value)} ${canonicalJson(results.map(withoutMessage))}`);
 }
 
-/** Strips the message from a result before hashing, so that app versions with different wording compute the same hash. */
+/** Removes the message from a result before hashing, so that app versions with different wording compute the same hash. */
 export function withoutMessage(result: CommandResult | undefined): unknown {
   if (result === undefined || result.ok) return result;
   const { said: _, ...rest } = result;

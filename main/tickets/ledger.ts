@@ -88,7 +88,7 @@ export class Ledger {
     return !this.isComplete(reserve) && !this.closedReserves.has(reserve);
   }
 
-  /** The sales that the log does not have, oldest first. */
+  /** Returns the offline sales that are not in the log yet, oldest first. */
   unreportedSales(): readonly ReserveSale[] {
     return [...this.salesToReport].flatMap((id) => this.unreportedSale(id) ?? []);
   }
@@ -115,7 +115,7 @@ export class Ledger {
     return markAsPrinted({ ...sale, marks: { ...sale.marks, confirmed } });
   }
 
-  /** Stops reporting a sale that the log can't record, along with that sale's print claims. Reporting is tried again after a restart. */
+  /** Stops reporting a sale that the log can't record, and the sale's print claims. Both are reported again after a restart. */
   skipReporting(id: string): void {
     this.salesToReport.delete(id);
     this.commandsToReport.delete(deriveSubject({ op: 'print', sale: id }));
@@ -193,7 +193,7 @@ export class Ledger {
     return this.reserveUsage.has(reserve);
   }
 
-  /** The numbers of a reserve that are not sold, ascending. */
+  /** Returns the numbers of a reserve that this kiosk has not sold, in ascending order. */
   unsoldNumbers(reserve: Reserve, event: string): readonly number[] {
     const soldUpTo = this.reserveUsage.get(reserve.id)?.soldUpTo.get(event) ?? 0;
     return listEventNumbers(reserve, event).filter((number) => number > soldUpTo);
@@ -374,6 +374,7 @@ export class Ledger {
   }
 }
 
+/** Placeholders for the fields that a sale gets only when it is stored in the sales table. */
 const NO_ROW = { row: -1, index: 0, claimsOffset: 0, replacements: [] };
 
 /**

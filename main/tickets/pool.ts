@@ -38,13 +38,14 @@ export class Pool {
   private freeCount: number;
   /** The holes that lowering the capacity has left in the ticket numbers, as ascending ranges. These numbers no longer exist. */
   private gaps: Range[] = [];
-  /** How many numbers are held back: not for sale, because a lost kiosk or a lost part of the log may have sold them. */
+  /** How many numbers are held back from sale, because a lost kiosk or a lost part of the log may have sold them. */
   heldBack = 0;
-  /** How many numbers are in open reserves. `Reserves` knows which. */
+  /** How many numbers are in open reserves. The numbers themselves are listed in `Reserves`. */
   lent = 0;
   private recalled: NonNullable<PoolState['recalled']> | null = null;
   /** Numbers that are on two valid tickets because of a wrong write-off. The first refund of such a number does not free it. */
   private soldTwice: number[] = [];
+  /** Whether the highest free number is sold first. */
   private downward = false;
   /** The number of tickets sold in each category, including retired ones. */
   private soldByCategory: number[] = [];
@@ -55,7 +56,7 @@ export class Pool {
   /** Whether the event is on sale. */
   open = true;
   private salesEndState: PoolState['past'];
-  /** Whether the event was cancelled: it is never on sale again. */
+  /** Whether the event was cancelled. A cancelled event never goes on sale again. */
   cancelled = false;
 
   constructor(public spec: PoolSpec) {
@@ -100,7 +101,7 @@ export class Pool {
     return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.remaining / (POOL_SHARES + kioskCount))) : 0;
   }
 
-  /** The size of a reserve for a `lend` command older than version 3. */
+  /** The size of the reserve that a `lend` command from before version 3 gets. */
   get legacyShare(): number {
     return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.available / (POOL_SHARES + 1))) : 0;
   }
@@ -139,7 +140,7 @@ export class Pool {
     return (this.soldByCategory[categoryIndex] ?? 0) > (this.spec.categories[categoryIndex]!.quota ?? Number.POSITIVE_INFINITY);
   }
 
-  /** The highest number that is or may be sold; 0 for none. */
+  /** The highest number that is not free because it is sold, lent or held back. It is 0 if there is none. */
   get highestSold(): number {
     const { highestNumber } = this;
     const [first, count] = this.free.at(-1) ?? [highestNumber + 1, 0];
@@ -172,7 +173,7 @@ export class Pool {
     return Math.min(this.salesEnd ?? Number.POSITIVE_INFINITY, this.holds.deadline, this.recallEnd);
   }
 
-  /** Ends whatever is due at `now`, the log's time: the event's sales, its holds, or its recall. */
+  /** Ends the event's sales, holds and recall if their deadlines have passed at `now`, the log's time. */
   advance(now: number): void {
     if (now >= this.recallEnd) this.recalled = null;
     this.holds.expire(now);
@@ -251,7 +252,7 @@ export class Pool {
     return categoryIndex > this.spec.categories.findIndex(({ retired }) => !retired);
   }
 
-  /** Turns the rule of `hasLegacyIdCheck` into settings, so that an update to version 5 does not change what the gate asks for. */
+  /** Stores the rule of `hasLegacyIdCheck` as settings, so that the gate checks the same IDs after the update to version 5. */
   migrateIdChecks(): void {
     const categories = this.spec.categories.map((category, index) =>
       this.hasLegacyIdCheck(index) ? { ...category, checkId: true } : category,
@@ -262,19 +263,21 @@ export class Pool {
   /**
    * Takes the next `n` free ticket numbers in selling order.
    * @returns the numbers, ascending
-   * @throws InvariantError if fewer than n are free: the caller has to check
+   * @throws InvariantError if fewer than `n` are free
    */
   take(n: number, categoryIndex: number): number[] {
     this.addSoldCount(categoryIndex, n);
     return this.takeNext(n);
   }
 
+  /** Takes the next `n` free numbers for a reserve, and returns them in ascending order. This ends any recall. */
   lend(n: number): number[] {
     this.recalled = null;
     this.lent += n;
     return this.takeNext(n);
   }
 
+  /** Puts the unsold numbers of a reserve back on sale. They must be in ascending order. */
   release(numbers: readonly number[]): void {
     for (const range of toRanges(numbers)) this.add(range);
   }
@@ -357,6 +360,7 @@ export class Pool {
     return (number) => number >= first && number <= last;
   }
 
+  /** Returns the event's state as screens and clients see it. */
   view(): EventState {
     const { heldBack, lent } = this;
     return {
@@ -379,6 +383,7 @@ export class Pool {
     };
   }
 
+  /** Returns the state to store in a snapshot. */
   state(): PoolState {
     return {
       spec: this.spec,
@@ -472,6 +477,7 @@ function countNumbers(ranges: readonly Range[]): number {
   return ranges.reduce((sum, [, count]) => sum + count, 0);
 }
 
+/** Groups ascending numbers into ranges. For example, 1, 2, 3 and 7 become [1, 3] and [7, 1]. */
 export function toRanges(numbers: readonly number[]): Range[] {
   const ranges: [number, number][] = [];
   for (const number of numbers) {

@@ -41,6 +41,7 @@ export function listEventNumbers(reserve: Reserve, event: string): readonly numb
   return reserve.items.find((item) => item.event === event)?.tickets ?? [];
 }
 
+/** Returns a reserve's ticket numbers by event. Events for which it has none left are omitted. */
 export function listReserveNumbers({ items }: Reserve): TicketNumbers[] {
   return items.flatMap(({ event, tickets }) => (tickets.length === 0 ? [] : [{ event, tickets }]));
 }
@@ -65,7 +66,7 @@ export class Reserves {
     return this.current.alarms;
   }
 
-  /** Deletes the gates' alarms that are no longer shown. `now` is the log's time. */
+  /** Deletes the alarms about gate scans that are older than ALARM_MS. `now` is the log's time. */
   advance(now: number): void {
     const isExpired = ({ note, at }: ReservesState['alarms'][number]) => 'scan' in note && now - at >= ALARM_MS;
     if (this.alarms.some(isExpired)) this.current.alarms = this.alarms.filter((alarm) => !isExpired(alarm));
@@ -85,11 +86,12 @@ export class Reserves {
     return this.all.filter((reserve) => reserve.incarnation === incarnation);
   }
 
+  /** Returns the unsettled reserve that contains a ticket number. */
   findHolder(event: string, number: number): Reserve | undefined {
     return this.all.find((reserve) => listEventNumbers(reserve, event).includes(number));
   }
 
-  /** The id of a kiosk's newest reserve, settled or not; null for none. */
+  /** Returns the id of a kiosk's newest reserve, even if it is settled, or null if the kiosk has never had one. */
   findNewestId(kiosk: KioskId): string | null {
     return this.borrower(kiosk)?.newest ?? null;
   }
@@ -104,7 +106,7 @@ export class Reserves {
 
   /**
    * Returns how many numbers of each event a kiosk should hold among `kioskCount` kiosks. Lending and settling do not change the result.
-   * @param kiosk null for any member
+   * @param kiosk the kiosk, or null to get the shares of a member that is not being removed
    * @param now the log's time
    */
   fairShares(kiosk: KioskId | null, kioskCount: number, now: number): ReadonlyMap<string, number> {
@@ -139,6 +141,7 @@ export class Reserves {
     return next;
   }
 
+  /** Creates a reserve. `shares` says how many numbers it takes from each event's pool. */
   lend(holder: Omit<Reserve, 'state' | 'items'>, shares: ReadonlyMap<string, number>): Reserve {
     const items = [...shares].map(([event, n]): Item => {
       const tickets = this.pool(event).lend(n);

@@ -26,7 +26,7 @@ const CANCELLED = 0;
 const VOID = 1;
 const CANCELLED_AFTER_CLOSE = 2;
 
-/** Cancelled sales and refunds, in log order. */
+/** The table of cancellations and refunds, in log order. */
 export class Reversals {
   /** Maps the row of a sale to the rows of its reversals. */
   private readonly bySale = new Map<number, number[]>();
@@ -35,7 +35,7 @@ export class Reversals {
     for (let row = rows.first; row < rows.count; row += 1) this.index(new RowReader(rows.read(row)).u32(), row);
   }
 
-  /** Rows of the sales that were cancelled after their shift was closed. */
+  /** Yields the row numbers of the sales that were cancelled after their shift was closed. */
   *listCancelledAfterClose(): Iterable<number> {
     for (let row = this.rows.first; row < this.rows.count; row += 1) {
       const reader = new RowReader(this.rows.read(row));

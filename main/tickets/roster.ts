@@ -2,11 +2,11 @@ import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import type { EnrolledKiosk, RosterState } from '../log/snapshot';
 
-/** What the log says about the kiosks' keys: which kiosks were enrolled, which of them have yet to become members, and which are stolen. */
+/** Records which kiosks were enrolled through the log, which of those are not members yet, and which kiosks were stolen. */
 export class Roster {
   constructor(private readonly current: RosterState = { enrolled: [], joining: [], stolen: [] }) {}
 
-  /** The kiosks that were enrolled through the log, oldest first. Those whose keys were made with the site file are not among them. */
+  /** The kiosks that were enrolled through the log, oldest first. This excludes kiosks whose keys were created with the site file. */
   get enrolled(): readonly EnrolledKiosk[] {
     return this.current.enrolled;
   }
@@ -38,7 +38,7 @@ export class Roster {
     return this.stolen.includes(kiosk);
   }
 
-  /** Lets a kiosk join. If it is already enrolled, its first record stays. */
+  /** Allows a kiosk to join. If it is already enrolled, its original record is kept. */
   add(record: EnrolledKiosk): void {
     const { kiosk } = record.enrolment;
     if (this.get(kiosk) === undefined) this.current.enrolled.push(record);

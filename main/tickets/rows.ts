@@ -11,7 +11,7 @@ interface Chunk {
   bytes: Uint8Array;
   view: DataView;
   usedBytes: number;
-  /** Offsets of the rows' contents. */
+  /** The byte offset at which the contents of each row begin. */
   starts: Uint32Array;
   /** How many rows this chunk holds. */
   rows: number;
@@ -35,12 +35,12 @@ export class Rows {
   private chunks: Chunk[] = [];
   private nextRow = 0;
 
-  /** Number of rows ever added. */
+  /** How many rows have been added, including those that were dropped since. */
   get count(): number {
     return this.nextRow;
   }
 
-  /** Number of the oldest row that is kept. */
+  /** The number of the oldest row that is kept. */
   get first(): number {
     return this.chunks[0]?.first ?? this.nextRow;
   }
@@ -78,7 +78,7 @@ export class Rows {
   }
 
   /**
-   * Drops chunks from the oldest on, as long as `isExpired` is true of the chunk's last row. The newest chunk is always kept. Returns
+   * Drops the oldest chunks for as long as `isExpired` is true for a chunk's last row. The newest chunk is always kept. Returns
    * whether any chunk was dropped.
    */
   dropWhile(isExpired: (lastRow: number) => boolean): boolean {

@@ -271,7 +271,7 @@ export class Sales {
     return { sales, next: row > this.rows.first ? row : null };
   }
 
-  /** Reads the fields that reports use, which is faster than `read`. Returns null for a request that was cancelled before it made a sale. */
+  /** Reads the fields that reports use, which is faster than `read`. Returns null if the row is a cancelled request and not a sale. */
   readFacts(row: number): SaleFacts | null {
     return readSaleFacts(this.rows.read(row));
   }

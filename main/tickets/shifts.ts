@@ -26,7 +26,7 @@ export function toTransaction(sale: Pick<NewSale, 'payment' | 'items'>, currency
   return { kind: sale.payment.kind, tickets: countTickets(sale), takings: computeTakings(sale.payment, computeTotal(sale), currency) };
 }
 
-/** A closed shift as it is stored. Later cancellations are not part of it. */
+/** A closed shift as it is stored. It does not include cancellations that were made after it closed. */
 type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<NonNullable<ShiftView['closed']>, 'cancelledSince'> };
 
 /**
@@ -53,7 +53,7 @@ export class Shifts {
     for (let row = 0; row < closed.count; row += 1) this.closedRows.set(this.readClosed(row).shift, row);
   }
 
-  /** The number of the most recently opened shift; 0 for none. */
+  /** The number of the most recently opened shift, or 0 if there is none. */
   get lastShiftNumber(): number {
     return this.lastShift;
   }

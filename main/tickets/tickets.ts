@@ -121,7 +121,7 @@ export class Tickets implements State {
   private version: number;
   private siteLocality: Locality | null;
 
-  /** Starts empty or from a snapshot. It throws InvariantError if the snapshot is invalid. */
+  /** Creates an empty state, or restores one from a snapshot. It throws InvariantError if the snapshot is invalid. */
   constructor(snapshot: Snapshot | null = null) {
     const head: SnapshotHead = snapshot === null ? EMPTY_HEAD : unpackHead(snapshot);
     const restoreRows = (kind: TableKind) => {
@@ -287,6 +287,7 @@ export class Tickets implements State {
     return sale === null ? [] : listSecrets(sale, findTicketIndex(sale, event, number));
   }
 
+  /** Returns a sale as screens and printers see it, with its refunds and admissions. */
   view(sale: Sale): SaleView {
     return toSaleView(
       sale,
@@ -469,7 +470,7 @@ export class Tickets implements State {
     return findHandler(command).apply(this, { ...command, at: this.time }, slot, index);
   }
 
-  /** Advances the log's time and ends whatever is due. The time never goes back, even if a leader's clock is behind. */
+  /** Advances the log's time and handles the deadlines that have passed. The time never goes back, even if a leader's clock is behind. */
   private advance(now: number): void {
     this.time = Math.max(this.time, now);
     this.inventory.advance(this.time);

@@ -1,9 +1,9 @@
 // This file must not import ical.js, because the page and the kiosk load it at start-up.
 
-/** The size of the largest calendar file that is read. */
+/** The maximum size of a calendar file. */
 export const CALENDAR_MEGABYTES_MAX = 5;
 export const CALENDAR_BYTES_MAX = CALENDAR_MEGABYTES_MAX * 1024 * 1024;
-/** How long reading a calendar may take. ical.js never returns from some recurrence rules, so its caller must be able to stop it. */
+/** How long reading a calendar may take. ical.js loops forever on some recurrence rules, so it must be interruptible. */
 export const CALENDAR_TIMEOUT_MS = 10_000;
 
 /** One game or performance in a calendar. */
@@ -11,9 +11,9 @@ export interface CalendarEntry {
   /** Identifies the entry in later versions of the calendar. It is unique within the file. */
   readonly uid: string;
   readonly name: string;
-  /** Empty if the calendar names no place. */
+  /** The location, or an empty string if the calendar gives none. */
   readonly place: string;
-  /** In ISO 8601 with the site's offset, so that its first ten characters are the day at the site. */
+  /** The start time in ISO 8601. It has the site's UTC offset, so its first ten characters are the local date. */
   readonly starts: string;
   readonly ends?: string;
   /** Set if the time is to be announced. */
@@ -23,7 +23,7 @@ export interface CalendarEntry {
 }
 
 export interface Calendar {
-  /** The entries, by their start. */
+  /** The entries, sorted by start time. */
   readonly entries: readonly CalendarEntry[];
   /** The names of the entries that were left out because their name, date or time zone can't be read. A missing name is "?". */
   readonly unreadable: readonly string[];

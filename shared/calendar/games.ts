@@ -3,23 +3,23 @@ import type { CalendarEntry } from './entry';
 /** Where a game is played. `elsewhere` is neutral ground, or any place other than the usual one. */
 export type Venue = 'home' | 'away' | 'elsewhere';
 
-/** What a calendar shows about one of its games. */
+/** Where and against whom a game is played. */
 export interface Matchup {
   readonly venue: Venue;
   /** The other team or, if the entry is not a game, its whole name. */
   readonly opponent: string;
 }
 
-/** A longer name may not fit on the smallest tile of the Sell screen. */
+/** The length of the longest event name that is sure to fit on the smallest tile of the Sell screen. */
 const SHORT_NAME_LENGTH_MAX = 32;
 
-/** Splits a text into words without case, accents and apostrophes. */
+/** Splits a text into lower-case words, and removes accents and apostrophes. */
 export function toWords(text: string): string[] {
   const plain = text.normalize('NFKD').replace(/[\p{M}'’]/gu, '');
   return plain.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
 }
 
-/** Reports whether each word of `query` begins a word of `text`. So "men's" finds "Men's Soccer", but not "Women's Soccer". */
+/** Reports whether each word of `query` is a prefix of a word in `text`: "men's" matches "Men's Soccer", but not "Women's Soccer". */
 export function matchesWords(text: string, query: string): boolean {
   const words = toWords(text);
   return toWords(query).every((wanted) => words.some((word) => word.startsWith(wanted)));
@@ -35,9 +35,9 @@ function splitTeams(name: string): { readonly first: string; readonly second: st
 }
 
 /**
- * Guesses where and against whom each game is played. "At" means away, except in feeds that write "Visitor at Us". "Vs" is also used on
- * neutral ground, so it means home only at the site's place or, if no entry names that, in the most frequent town. Some feeds, such as
- * those of PrestoSports, name the visitor first with "vs" too.
+ * Guesses where and against whom each game is played. "A at B" is an away game, unless B is the site's own team or place. "A vs B" is
+ * also used for neutral ground, so it counts as a home game only if its location is the site's place. If no entry has that location, the
+ * most frequent town counts as home. Some feeds, such as those of PrestoSports, name the visitor first even in "A vs B".
  */
 export function guessMatchups(entries: readonly CalendarEntry[], sitePlace: string): Matchup[] {
   const teams = entries.map(({ name }) => splitTeams(name));

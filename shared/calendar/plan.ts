@@ -9,21 +9,21 @@ import { type LocalizedMessage, localized } from '../i18n/messages';
 import { type CalendarEntry, formatGeneratedUidPrefix } from './entry';
 import { guessMatchups, type Matchup, matchesWords, toWords } from './games';
 
-/** How many characters of a new event's id come from its name. Its month and day follow. A longer id makes a larger QR code. */
+/** How many characters of a new event's id come from its name. The date is appended. A long id makes the QR code larger. */
 const ID_NAME_LENGTH_MAX = 12;
 
-/** What importing an entry would do. */
+/** An entry of a calendar, with a status that says what importing it would do. */
 export type Game = Matchup & { readonly entry: CalendarEntry } & (
     | {
         readonly status: 'new';
         /** The id that the event will get. */
         readonly id: string;
-        /** An event that was typed by hand and might be this game, although its name or its day differs. */
+        /** A manually entered event that might be this game, although its name or its day differs. */
         readonly similar?: EventState;
       }
     /** `typed`: the event exists at this time, but is not linked to the entry yet. `moved`: the calendar has another time for it. */
     | { readonly status: 'typed' | 'moved' | 'unchanged'; readonly event: EventState }
-    /** Nothing is done for these. In particular, an import never cancels an event. */
+    /** Such entries are not imported. In particular, an import never cancels an event. */
     | { readonly status: 'cancelled' | 'past'; readonly event?: EventState | undefined }
   );
 
@@ -39,7 +39,7 @@ export interface Plan {
 /** The settings that all new events of an import share. */
 export type EventTemplate = Pick<EventSpec, 'capacity' | 'categories' | 'reentry' | 'keep'>;
 
-/** The words that a game's name and its place must contain. An empty text filters nothing out. */
+/** The words that a game's name and its place must contain. An empty string matches every game. */
 export interface GameFilter {
   readonly text: string;
   readonly place: string;
@@ -95,14 +95,14 @@ function matchEvents(
     const day = event.starts === undefined ? null : toDateInput(Date.parse(event.starts), timeZone);
     return entries.flatMap((entry, index) => {
       const isOnDay = day !== null && entry.starts.startsWith(day);
-      // A made-up UID changes with the day, so the name alone has to find a game that has moved.
+      // A generated UID includes the date, so a game that was rescheduled can be matched only by its name.
       const hadName = event.uid?.startsWith(formatGeneratedUidPrefix(entry.name)) === true && !isOver(entry, now);
       const matchup = matchups[index]!;
       const isMatch = hadName || (isOnDay && (event.name === entry.name || (event.uid === undefined && mentionsOpponent(event, matchup))));
       return isMatch ? [{ entry, event, gap: measureGap(entry, event), isElsewhere: Number(matchup.venue !== 'home') }] : [];
     });
   });
-  // The nearest time wins, which tells the games of a double-header apart.
+  // Prefer the closest start time, so that the two games of a double-header are not confused.
   const taken = new Set<EventState>();
   for (const { entry, event } of candidates.sort((a, b) => a.gap - b.gap || a.isElsewhere - b.isElsewhere)) {
     if (matches.has(entry) || taken.has(event)) continue;
@@ -135,19 +135,19 @@ export function canImport({ status }: Game): boolean {
   return status === 'new' || status === 'typed' || status === 'moved';
 }
 
-/** Reports whether the site has an event for a game that is not played here. Events store no place, so this may not be a change. */
+/** Reports whether the site has an event for a game that the calendar lists at another venue. Events don't store their venue. */
 export function isListedElsewhere(game: Game): boolean {
   if (game.status !== 'unchanged' && game.status !== 'moved' && game.status !== 'typed') return false;
   return !game.event.cancelled && (game.venue === 'away' || (game.venue === 'elsewhere' && game.entry.place !== ''));
 }
 
-/** Reports whether a game is imported unless the user says otherwise. Filtering by a place says that games at that place are wanted. */
+/** Reports whether a game is selected for import by default. Games on neutral ground are selected only if the user filters by place. */
 export function isSuggested(game: Game, { place }: GameFilter): boolean {
   if (game.status === 'typed') return true;
   return game.status === 'new' && game.similar === undefined && (game.venue === 'home' || (game.venue === 'elsewhere' && place !== ''));
 }
 
-/** Returns why the site has no room for the new ones among these games, or null if it has. */
+/** Returns an error message if adding the new games would exceed the maximum number of events, and null otherwise. */
 export function checkRoom(games: readonly Game[], events: readonly EventState[]): LocalizedMessage | null {
   const room = MAX_EVENTS - events.length;
   return games.filter(({ status }) => status === 'new').length > room ? localized('calendar_no_room', room) : null;
@@ -164,7 +164,7 @@ export function toImportAction(game: Game, template: EventTemplate | null, timeZ
   if (game.status === 'typed') return { kind: 'change', event: game.event.id, uid };
   if (game.status !== 'moved') throw new Error(`${entry.name} can't be imported`);
   const { event } = game;
-  // Other times keep their distance from the start. That distance means nothing if only one of the two starts has a time of day.
+  // Move the event's other times along with its start. Clear them instead if only one of the old and new starts has a time of day.
   const shift = (time: string | undefined) =>
     time === undefined || event.starts === undefined || event.allDay !== allDay
       ? null
@@ -173,7 +173,7 @@ export function toImportAction(game: Game, template: EventTemplate | null, timeZ
   return { kind: 'change', event: event.id, ...(event.uid === uid ? {} : { uid }), ...times };
 }
 
-/** Reports whether a refusal only says that the game is there already, because another kiosk has just imported it. */
+/** Reports whether an import was refused only because another kiosk has already imported the same game. */
 export function isAlreadyImported({ said }: { readonly said?: LocalizedMessage }): boolean {
   return said?.code === 'event_imported';
 }

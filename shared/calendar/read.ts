@@ -7,10 +7,10 @@ import { findTimeZone } from './timeZones';
 
 const DAY_MS = 86_400_000;
 const ENTRIES_MAX = 5_000;
-/** A series without an end is read this far ahead. */
+/** How far into the future a recurring event without an end is expanded. */
 const HORIZON_MS = 366 * DAY_MS;
 
-/** The result that athletics feeds put before a game once it is played: won, lost, tied, or none. */
+/** The result that athletics feeds put before the name of a finished game, such as [W] for a win. */
 const RESULT_MARK = /^\[[WLTDN]\]\s*/;
 /** The label that Sidearm's feeds put after a game even if it has no sponsor. */
 const EMPTY_SPONSOR = / - Presented by:?$/i;
@@ -104,8 +104,8 @@ function parseCalendars(text: string): ICAL.Component[] {
 }
 
 /**
- * Returns a line in a form that ical.js reads correctly, or null if it must be left out. Otherwise, one bad line would spoil the whole
- * file. The usual cause is a description that runs over several lines without being folded.
+ * Returns a line in a form that ical.js reads correctly, or null if it must be left out. Otherwise, one bad line would make the whole
+ * file unreadable. The usual cause is a description that runs over several lines without being folded.
  */
 function repairLine(line: string): string | null {
   if (/^(BEGIN|END):/i.test(line)) return /^\w+:[A-Z-]+$/i.test(line) ? line : null;
@@ -155,7 +155,7 @@ class EntryReader {
     const [start] = this.readTimes(event, 'dtstart');
     const name = readName(event);
     if (start === undefined || name === '') throw new Error('an event needs a name and a start');
-    // A week without a game is listed like a game.
+    // Skip a bye (a week without a game), which some feeds list as if it were a game.
     if (/\b(vs\.?|at) bye( week)?$/i.test(name)) return;
     const uid = readText(event, 'uid');
     const description = readRawValue(event, 'description');
@@ -270,7 +270,10 @@ function readSummary(event: ICAL.Component): string {
   return readText(event, 'summary').replace(RESULT_MARK, '').replace(EMPTY_SPONSOR, '');
 }
 
-/** Removes a remark such as "CANCELLED" if punctuation, capitals or "A vs B" set it apart from the name. "Cancelled Culture" is kept. */
+/**
+ * Removes a remark such as "CANCELLED" from a name. The remark must be set apart by punctuation or capitals, or the rest must have the form
+ * "A vs B". A title such as "Cancelled Culture" is therefore left unchanged.
+ */
 function removeCancelledRemark(summary: string): string {
   const remark = CANCELLED_IN_NAME.exec(summary)?.[0] ?? '';
   const name = summary.replace(CANCELLED_IN_NAME, '');

@@ -25,17 +25,17 @@ const actionSchema = z.enum(['in', 'out', 'undo']);
 /** Set if a manager has approved the request, which allows an old scan to be undone. */
 const managerFlagSchema = z.literal(true).optional();
 const gateSchema: z.ZodType<Gate> = z.union([nameIdSchema, z.strictObject({ from: z.int(), to: z.int() })]);
-/** The numbers that are printed on a ticket, which stand in for a code that can't be scanned. */
+/** The numbers that are printed on a ticket. Staff type them in if the code can't be scanned. */
 const ticketNumberSchema = z
   .strictObject({
     sale: saleIdSchema.optional(),
     event: nameIdSchema.optional(),
     number: z.int().min(1).optional(),
-    /** The replacement number on the ticket. The default is 0, the original, so that tearing the code off a found ticket gains nothing. */
+    /** Which replacement this ticket is. The default is 0, the original, so a replaced ticket is refused even if its code is torn off. */
     replacement: z.int().min(0).optional(),
   })
   .refine(({ sale, number }) => (sale ?? number) !== undefined, 'give a sale or a ticket number');
-/** How a request names a ticket. It has exactly one of these fields; see `hasCodeOrTicket`. */
+/** The two ways to identify a ticket. A request has exactly one of these fields; see `hasCodeOrTicket`. */
 export const ticketFields = { code: codeSchema.optional(), ticket: ticketNumberSchema.optional() };
 const requestSchema = z
   .strictObject({
@@ -62,7 +62,7 @@ const commandSchema = z.strictObject({
   /** The secret in the ticket's code. */
   secret: saleSecretSchema.optional(),
   gate: gateSchema,
-  /** Set if the ticket was named by its number. The kiosk has then looked up `secret`, so the flag changes no rule and is only recorded. */
+  /** Set if the ticket's number was typed in, in which case the kiosk has looked up `secret`. The flag is recorded but affects no rule. */
   manual: z.literal(true).optional(),
 });
 
@@ -82,7 +82,7 @@ export interface AdmitResult extends AppliedResult<'admit'> {
   readonly inside: number;
   /** Set if the ticket was sold offline and its sale is not in the log yet. Its category is then unknown. */
   readonly unreported?: true;
-  /** Set if the ticket was named by its number and not scanned. */
+  /** Set if the ticket was identified by its number instead of being scanned. */
   readonly manual?: true;
 }
 

@@ -85,7 +85,7 @@ export interface BuyResult extends AppliedResult<'buy'> {
   readonly unreported?: true;
 }
 export interface BuyResponse extends ResponseTo<BuyResult> {
-  /** Event of the first item. */
+  /** The event of the first item. */
   readonly event: string;
   /** The numbers of all tickets sold, in the order of the items. */
   readonly tickets: readonly number[];

@@ -28,7 +28,7 @@ export interface Definition {
   readonly request: z.ZodObject;
   /** The command's lines in the help text. Only commands that a user can type have `help` and `parse`. */
   readonly help?: readonly { readonly usage: string; readonly description: string }[];
-  /** Parses the command's arguments into a request, from which `parseLine` drops undefined fields. @throws ParseError if they are invalid */
+  /** Parses the arguments into a request, from which `parseLine` drops undefined fields. @throws ParseError if they are invalid */
   readonly parse?: (words: readonly string[], currency: string | null) => object;
   /** Formats a successful response as the command-line client prints it. */
   readonly formatResponse: (response: never, currency: string) => string;

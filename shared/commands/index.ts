@@ -88,7 +88,7 @@ export function findLoggedDefinition(op: KnownLoggedDefinition['op']): EntryDefi
   return loggedDefinitionsByOp.get(op)!;
 }
 
-/** Whether a command changes the state of the site. Such requests have an id. */
+/** Reports whether a command changes the state of the site. Such requests have an id. */
 export function changesState(op: string): boolean {
   return 'id' in (definitionsByOp.get(op)?.request.shape ?? {});
 }

@@ -23,11 +23,11 @@ const requestSchema = z.strictObject({
 });
 export type InviteRequest = z.infer<typeof requestSchema>;
 
-/** What a new machine needs to join the site. */
+/** The details that a new machine needs in order to join the site. */
 export interface OpenInvitation {
   /** The secret code, for example `7K2M-Q9XD-4TRB-0HVW`. It must never be logged. */
   readonly code: string;
-  /** The addresses of the inviting kiosk as host:port, to type in if the new machine can't discover that kiosk. There is at least one. */
+  /** The addresses of the inviting kiosk as host:port, for use if the new machine can't discover it. The list is never empty. */
   readonly addresses: readonly string[];
   /** When the invitation expires, in ms since 1970 by the inviting kiosk's clock. */
   readonly expiresAt: number;

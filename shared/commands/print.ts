@@ -14,7 +14,7 @@ export interface PrintResult extends AppliedResult<'print'> {
   readonly sale: string;
   /** The copy number of each ticket, or of the receipt: 0 is the original, and n is marked "COPY n". */
   readonly copies: readonly number[];
-  /** How many of these are the first print of a new code. Such a page has a copy number, but is not marked as a copy. Absent for none. */
+  /** How many of the pages are the first print of a new code, if any. Such a page has a copy number, but is not marked as a copy. */
   readonly replacements?: number;
 }
 export type PrintResponse = ResponseTo<PrintResult>;

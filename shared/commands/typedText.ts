@@ -31,7 +31,7 @@ export function findClosestName(input: string, names: readonly string[]): string
   return best;
 }
 
-/** The Damerau-Levenshtein distance. */
+/** Returns the Damerau-Levenshtein distance: how many insertions, deletions, substitutions and swaps turn `a` into `b`. */
 function editDistance(a: string, b: string): number {
   let previousRow: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);

@@ -23,7 +23,7 @@ export interface VerifyResponse {
   readonly unreported?: true;
 }
 
-/** Checks a ticket without admitting anybody. Needs no network. */
+/** Checks a ticket without admitting anybody. It works without a network. */
 export const verify = {
   op: 'verify',
   permission: 'clerk',

@@ -64,7 +64,7 @@ export function sortByDate<E extends EventTimes>(events: readonly E[], now: numb
   return [...events].sort((a, b) => rank(a) - rank(b) || (rank(a) === 2 ? parseStart(b) - parseStart(a) : parseStart(a) - parseStart(b)));
 }
 
-/** What a gate admits: the event with this id, or all events of a day. */
+/** The events that a gate admits visitors to: either the id of one event, or a day, which stands for all events on that day. */
 export type Gate = string | Day;
 
 /** Reports whether a gate admits visitors to an event at `now`, which is in ms since 1970. */

@@ -1,3 +1,4 @@
+/** The result of one readiness check. */
 export interface Finding {
   /** `warning` means that the checked item works but needs attention. `bad` means that it does not work or will soon fail. */
   readonly state: 'good' | 'warning' | 'bad';

@@ -64,14 +64,14 @@ export function formatPlainAmount(cents: number, currency: string): string {
   return (cents / centsPerUnit(currency)).toFixed(decimalPlaces(currency));
 }
 
-/** Digits in groups, with the same separator between all of them. Groups of two are usual in India. */
+/** Matches a number with thousands separators, which must all be the same. Groups of two digits are allowed, as in India. */
 const GROUPED_DIGITS = /^[1-9]\d{0,2}([.,'’\s])(?:\d{2,3}\1)*\d{3}$/;
 
 /**
- * Returns the cents of an amount as people write it: 28, 28.6, 28,6, 1,200.50, 1.200,50, 28,- or $28.60. Returns null if it is invalid or
+ * Parses a typed amount into cents, for example 28, 28.6, 28,6, 1,200.50, 1.200,50, 28,- or $28.60. Returns null if it is invalid or
  * has too many decimal places.
- * @param decimalComma whether the writer's language has a decimal comma. It only decides which of 1,200 and 1.200 means twelve hundred. The
- * other is refused, because it may be a typo. In a currency with three decimal places, both mean 1.2.
+ * @param decimalComma whether the user's language has a decimal comma. If it does, 1.200 is twelve hundred and 1,200 is refused as a
+ * possible typo; otherwise it is the other way round. In a currency with three decimal places, both mean 1.2.
  */
 export function parseMoney(text: string, currency: string, decimalComma = false): number | null {
   const places = decimalPlaces(currency);

@@ -15,14 +15,14 @@ export interface Admission {
   /** The log's time, in ms since 1970. */
   readonly at: number;
   readonly slot: Slot;
-  /** Set if the ticket was named by its number and not scanned. */
+  /** Set if the ticket was identified by its number instead of being scanned. */
   readonly manual?: true;
 }
 
 /** When, where and by whom a ticket was refunded, cancelled or replaced. */
 export type Stamp = Omit<Admission, 'manual'>;
 
-/** A ticket was given a new code. */
+/** The record of a ticket being given a new code. */
 export interface ReplacementView extends Stamp {
   readonly event: string;
   readonly number: number;
@@ -38,7 +38,7 @@ export function findReplacements(
   return replacements.filter((other) => other.event === event && other.number === number);
 }
 
-/** Reports whether a print with this copy number is the first with a new code. It is then not marked as a copy. */
+/** Reports whether this copy number belongs to the first print of a new code, which is not marked as a copy. */
 export function isReplacementPrint(
   sale: { readonly replacements?: readonly ReplacementView[] },
   ticket: { readonly event: string; readonly number: number; readonly copy: number | null },

@@ -52,7 +52,7 @@ export interface ShiftView {
   } | null;
 }
 
-/** What identifies a shift, without any of its figures. */
+/** The fields that identify a shift. They include no amounts. */
 export type ShiftHeader = Pick<ShiftView, 'shift' | 'kiosk' | 'clerk' | 'openedAt'>;
 
 /** Cash that was paid into a drawer or out of it. */
@@ -64,14 +64,14 @@ export interface CashMovement {
   /** The time, in ms since 1970. */
   readonly at: number;
   readonly clerk: string;
-  /** The manager whose PIN allowed it, or null if none was needed. */
+  /** The manager who approved the movement with a PIN, or null if no approval was needed. */
   readonly approver: string | null;
 }
 
 /** An X or Z report: a shift with its pay-ins and pay-outs, oldest first. */
 export interface ShiftReport extends ShiftView {
   readonly movements: readonly CashMovement[];
-  /** False while this kiosk lacks a part of the history that has some of the movements. The totals always include them all. */
+  /** False if `movements` is incomplete because this kiosk is still fetching the history. The totals are always complete. */
   readonly hasAllMovements: boolean;
 }
 

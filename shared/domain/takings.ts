@@ -9,6 +9,7 @@ export interface Takings {
   readonly rounding: number;
 }
 
+/** Splits a total in cents into the amounts that were taken in cash and by card. */
 export function computeTakings({ kind, given }: Pick<PaymentDetails, 'kind' | 'given'>, total: number, currency: string): Takings {
   if (kind === 'card') return { cash: 0, card: total, rounding: 0 };
   if (kind === 'split' && total > given) return { cash: given, card: total - given, rounding: 0 };

@@ -21,7 +21,7 @@ interface FoundTicket<L = LastAdmission> {
   readonly reversalRefusal: Refused | null;
   /** The fields that the response to the gate includes. */
   readonly details: Pick<AdmitResult, 'check' | 'unreported'>;
-  /** The last admission with this ticket; null for none. */
+  /** The last admission with this ticket, or null if there was none. */
   readonly last: L | null;
 }
 
@@ -68,7 +68,8 @@ export const admit: CommandHandler<AdmitCommand> = {
 
 /**
  * Decides a scan for an offline gate, without changing the state. A ticket that was sold after the last applied slot is unknown here, so it
- * is admitted if its code has a valid signature. So is a code with an unknown secret, because the ticket may have been replaced since.
+ * is admitted if its code has a valid signature. A code with an unknown secret is also admitted, because the ticket may have been replaced
+ * while the gate was offline.
  * @param earlierScans the scans of this ticket that the applied log does not have, oldest first
  */
 export function checkAtGate(state: State, scan: Scan, earlierScans: readonly AdmitCommand[]): AdmitResult | Refused {
@@ -110,7 +111,7 @@ function rewindToScan(ticket: FoundTicket | Refused, { kiosk, issued, at }: Admi
   return wasInside ? { ...ticket, last: { ...ticket.last, presence: 'in' } } : ticket;
 }
 
-/** Returns what a ticket's last admission becomes after this scan has succeeded. */
+/** Returns the state of a ticket's admission after a successful scan. */
 function applyScan(last: AdmissionState | null, scan: AdmitCommand): AdmissionState | null {
   const { action, issued: slot, at, kiosk, clerk } = scan;
   if (action === 'in') return { presence: 'in', isReentry: last !== null, admission: { slot, at, kiosk, clerk, ...manualField(scan) } };

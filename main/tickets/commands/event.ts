@@ -11,6 +11,7 @@ import { checkAvailability, recallIfNeeded } from './recall';
 /** The maximum number of categories of an event, including retired ones. */
 const MAX_CATEGORIES = 200;
 
+/** Creates, changes, opens, closes or cancels an event. */
 export const event: CommandHandler<EventCommand> = {
   fingerprint: ({ action }) => [action],
 
@@ -106,7 +107,7 @@ function applyChange(pool: Pool, action: EventChange, now: number): CommandResul
   return null;
 }
 
-/** Finds another event with the action's calendar entry. This check keeps two kiosks that import at once from adding a game twice. */
+/** Finds another event with the same calendar UID. This prevents a game from being added twice if two kiosks import it at once. */
 function findEventWithSameUid(pools: readonly Pool[], action: EventCommand['action']): Pool | undefined {
   const uid = action.kind === 'create' ? action.event.uid : action.kind === 'change' ? action.uid : undefined;
   return uid === undefined ? undefined : pools.find(({ spec }) => spec.uid === uid && spec.id !== action.event);

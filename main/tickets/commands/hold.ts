@@ -6,6 +6,7 @@ import { checkAvailability, recallIfNeeded } from './recall';
 
 const MAX_HOLDS = 200;
 
+/** Sets tickets aside for a customer until a deadline, or releases them. */
 export const hold: CommandHandler<HoldCommand> = {
   // The fingerprint omits the hold's end time, because a retry may resolve a time such as `18:30` to a different day.
   fingerprint: ({ action }) => (action.kind === 'release' ? [action] : [action.event, action.n, action.for]),

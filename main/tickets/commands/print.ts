@@ -9,7 +9,7 @@ import type { CommandHandler, State } from './handler';
 export type PrintState = Pick<State, 'findOwner'> & { readonly sales: PrintTable };
 
 /**
- * Claims tickets or a receipt for printing. Every claim is counted, whether or not the page comes out, and only the first claim gives an
+ * Claims tickets or a receipt for printing. Every claim is counted, whether or not printing succeeds, and only the first claim gives an
  * original. Only valid tickets can be claimed, but a receipt can also be printed after a refund. If the sale has an owner (see
  * `State.findOwner`), other kiosks get only copies of its tickets, because the owner may have printed the originals offline.
  */
@@ -51,7 +51,7 @@ export const confirm = {
     // A ticket without a claim can't have been sent to a printer.
     if (ticketIndexes.some((ticketIndex) => sale.claims[ticketIndex] === 0)) return refuse('confirm', 'not_allowed', 'not_claimed', id);
     for (const [index, ticketIndex] of ticketIndexes.entries()) {
-      // A page with an old code says nothing about the replacement.
+      // Skip a page that has the old code, because it does not show whether the replacement was printed.
       const replacement = listReplacements(sale, ticketIndex).at(-1);
       if (replacement !== undefined && (missing === undefined ? issued < replacement.slot : (missing[index] ?? 0) < replacement.copy))
         continue;

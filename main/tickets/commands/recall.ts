@@ -42,6 +42,7 @@ export function recallIfNeeded(state: State, { op }: RecallingCommand, demands: 
   return refuseAsLent(op, findReservesWith(state, pools));
 }
 
+/** Returns the temporary refusal `lent`, which names the reserves that must be returned before the command can succeed. */
 export function refuseAsLent(op: RecallingCommand['op'], reserves: readonly Reserve[]): Refused {
   return { ...refuse(op, 'lent', 'lent'), reserves: reserves.map(({ id }) => id) };
 }

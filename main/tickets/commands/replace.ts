@@ -6,8 +6,8 @@ import type { CommandHandler } from './handler';
 import { findLiveSale, findValidTickets } from './reversal';
 
 /**
- * Gives tickets new secrets, and so new codes. A ticket keeps its number and its admissions. The command is refused if a new code would be
- * useless, because the ticket is used up or its event is cancelled.
+ * Gives tickets new secrets, which changes their codes. A ticket keeps its number and its admissions. The command is refused if the event
+ * is cancelled, or if the ticket has been used and its holder is inside or may not re-enter.
  */
 export const replace: CommandHandler<ReplaceCommand> = {
   fingerprint: ({ sale, tickets = [] }) => [sale, tickets],

@@ -16,7 +16,7 @@ import { deriveUnreportedKey, wasAdmittedUnreported } from './admit';
 import type { CommandHandler, State } from './handler';
 import { cancel, isUsed } from './reversal';
 
-/** Lends a reserve to a kiosk. Only members that are not stolen get one. */
+/** Lends a reserve to a kiosk. The kiosk must be a member, and must not have been reported as stolen. */
 export const lend: CommandHandler<LendCommand> = {
   fingerprint: ({ incarnation, after }) => [incarnation, after],
   apply(state, command, slot, index) {
@@ -82,6 +82,7 @@ export const settle: CommandHandler<SettleCommand> = {
   },
 };
 
+/** Records one sale from the ledger file of a lost kiosk. */
 export const importSale: CommandHandler<ImportCommand> = {
   fingerprint: ({ sale }) => [sale.sale, sale.secret],
   apply(state, { sale }, slot, index) {

@@ -110,7 +110,7 @@ export function findValidTickets(sale: Sale, { op, sale: id, tickets }: VoidComm
   return ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex]) ? refuseRefunded(op, sale) : ticketIndexes;
 }
 
-/** Whether somebody was admitted with the ticket at this index in the sale. */
+/** Reports whether somebody was admitted with the ticket at this index in the sale. */
 export function isUsed({ admissions }: State, { row }: Sale, ticketIndex: number): boolean {
   return admissions.find({ sale: row, ticketIndex }) !== null;
 }
