@@ -1,8 +1,7 @@
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import type { Slot } from '../../shared/ballot';
 import { PAGE_BYTES } from '../../shared/constants';
-import type { AppliedEntry } from '../log/appliedEntry';
-import { appliedEntrySchema } from '../log/appliedEntry';
+import { type AppliedEntry, appliedEntrySchema } from '../log/appliedEntry';
 import type { Message } from '../log/messages';
 import { commandsIn } from '../log/values';
 import { SerialQueue } from '../serialQueue';

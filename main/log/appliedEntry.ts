@@ -1,9 +1,7 @@
 import { z } from 'zod';
-import type { Ballot, Slot } from '../../shared/ballot';
-import { ballotSchema } from '../../shared/ballot';
+import { type Ballot, ballotSchema, type Slot } from '../../shared/ballot';
 import type { CommandResult } from '../../shared/commands/results';
-import type { Value } from './values';
-import { valueSchema } from './values';
+import { type Value, valueSchema } from './values';
 
 /** An applied entry of the log, with the result of each command. */
 export interface AppliedEntry {
