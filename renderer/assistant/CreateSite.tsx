@@ -133,7 +133,12 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
               value={event.capacity}
               onValue={(capacity) => updateEvent({ capacity })}
             />
-            <TextField label={texts.price(currency)} inputMode="decimal" value={event.price} onValue={(price) => updateEvent({ price })} />
+            <TextField
+              label={messages.events.priceIn(currency)}
+              inputMode="decimal"
+              value={event.price}
+              onValue={(price) => updateEvent({ price })}
+            />
           </div>
           <div className="form-row">
             <DateField

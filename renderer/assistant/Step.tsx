@@ -71,7 +71,7 @@ export function Step({ title, progress, onBack, onNext, next, canContinue = true
         <div className="assistant-actions strip">
           {onBack !== undefined && (
             <Button disabled={busy} onClick={onBack}>
-              {messages.assistant.back}
+              {messages.common.back}
             </Button>
           )}
           {onNext !== undefined && (
@@ -82,7 +82,7 @@ export function Step({ title, progress, onBack, onNext, next, canContinue = true
               disabled={busy || !canContinue}
               onClick={(tap) => isRepeatedTap(tap) && tap.preventDefault()}
             >
-              {busy ? messages.common.wait : (next ?? messages.assistant.next)}
+              {busy ? messages.common.wait : (next ?? messages.common.next)}
             </Button>
           )}
         </div>

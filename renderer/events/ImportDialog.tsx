@@ -113,7 +113,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
         <DialogActions
           focusClose={isDone}
           close={isDone ? messages.common.done : messages.common.close}
-          confirm={error === null ? undefined : texts.back}
+          confirm={error === null ? undefined : messages.common.back}
           onConfirm={() => setProgress(null)}
         />
         {dialog}
@@ -134,7 +134,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
         </DialogForm>
         <ErrorLine error={error} />
         <DialogActions focusClose confirm={texts.confirm} disabled={chosen.length === 0}>
-          <Button onClick={() => setIsConfirming(false)}>{texts.back}</Button>
+          <Button onClick={() => setIsConfirming(false)}>{messages.common.back}</Button>
         </DialogActions>
       </Dialog>
     );
@@ -185,7 +185,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
         {listed.length === 0 && <p className="empty">{upcoming.length === 0 ? texts.allPast : messages.events.noMatch}</p>}
         {notes.length > 0 && <p className="hint">{notes.join(' ')}</p>}
       </ScrollRegion>
-      <DialogActions focusClose confirm={messages.flows.next} disabled={chosen.length === 0} onConfirm={() => setIsConfirming(true)}>
+      <DialogActions focusClose confirm={messages.common.continue} disabled={chosen.length === 0} onConfirm={() => setIsConfirming(true)}>
         <p className="import-summary semibold" role="status">
           {texts.selected(chosen.length, listed.length)}
         </p>

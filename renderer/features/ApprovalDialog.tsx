@@ -73,7 +73,7 @@ export function ManagerPinDialog({ title, onEnd }: { title: string; onEnd: (appr
       onEnd(entered);
       return null;
     }, toDisplayError);
-  const texts = { title, text: messages.flows.pin, allow: messages.flows.next };
+  const texts = { title, text: messages.flows.pin, allow: messages.common.continue };
   return <PinDialog needs="kiosks" texts={texts} onSubmit={check} onClose={() => onEnd(null)} />;
 }
 

@@ -61,13 +61,13 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   print: {
     request: ({ n, sale, receipt }) => {
       const texts = messages.commands;
-      return receipt ? texts.printReceipt(sale) : texts.printTickets(texts.tickets(n), sale);
+      return receipt ? texts.printReceipt(sale) : texts.printTickets(messages.common.tickets(n), sale);
     },
     done: (result, _site, command) => messages.commands.cleared(describePrints(result, command)),
   },
   confirm: {
     request: ({ n, sale, receipt, missing }) => {
-      const subject = receipt ? messages.print.receipt : messages.commands.tickets(n);
+      const subject = receipt ? messages.print.receipt : messages.common.tickets(n);
       return missing ? messages.commands.notPrinted(subject, sale) : messages.commands.printed(subject, sale);
     },
     done: doneText,
@@ -125,7 +125,7 @@ export function describePrintRun(commands: readonly LoggedCommand[], site: SiteC
   const n = countTickets(claims);
   const originals = texts.prints.original[n === 1 ? 0 : 1];
   return {
-    text: texts.printTickets(texts.tickets(n), claim.sale),
+    text: texts.printTickets(messages.common.tickets(n), claim.sale),
     outcome: countTickets(confirmations) >= n ? texts.issued(originals) : texts.cleared(originals),
   };
 }
@@ -196,7 +196,10 @@ function describeEventAction(action: EventAction, site: SiteContext): string {
       return texts.eventCancelled(event);
     case 'create': {
       const { capacity, categories, keep = 0 } = action.event;
-      return texts.eventCreated(event, joinParts(texts.tickets(capacity), categoriesText(categories), keep > 0 && texts.keep(keep)));
+      return texts.eventCreated(
+        event,
+        joinParts(messages.common.tickets(capacity), categoriesText(categories), keep > 0 && texts.keep(keep)),
+      );
     }
     case 'change': {
       const { name, starts, ends, salesEnd, capacity, reentry, keep, categories, prices = [], quotas = [], idChecks } = action;
@@ -206,7 +209,7 @@ function describeEventAction(action: EventAction, site: SiteContext): string {
         action.uid !== undefined && texts.linked,
         ends !== undefined && texts.ends(dateText(ends)),
         salesEnd !== undefined && texts.salesEnd(dateText(salesEnd)),
-        capacity !== undefined && texts.tickets(capacity),
+        capacity !== undefined && messages.common.tickets(capacity),
         reentry !== undefined && texts.reentry(reentry),
         keep !== undefined && texts.keep(keep),
         categoriesText(categories),
@@ -245,7 +248,7 @@ function describeShiftAction(action: ShiftAction, { currency }: SiteContext): st
 
 function describeHoldAction(action: HoldAction, site: SiteContext): string {
   if (action.kind === 'release') return messages.commands.release(action.hold);
-  const subject = `${messages.commands.tickets(action.n)}, ${eventName(action.event, site)}`;
+  const subject = `${messages.common.tickets(action.n)}, ${eventName(action.event, site)}`;
   return messages.commands.hold(subject, action.for, formatFullDate(action.until, site.timeZone));
 }
 

@@ -48,6 +48,12 @@ export function DayField({
   onPeriod: (period: Period) => void;
 }) {
   return (
-    <DateField type="date" label={messages.sales.day} timeZone={timeZone} value={date} onValue={(next) => onPeriod({ span, date: next })} />
+    <DateField
+      type="date"
+      label={messages.sales.periods.day}
+      timeZone={timeZone}
+      value={date}
+      onValue={(next) => onPeriod({ span, date: next })}
+    />
   );
 }

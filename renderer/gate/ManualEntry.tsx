@@ -89,7 +89,7 @@ function TicketRow({ found, mode, view, onChoose }: { readonly found: GateTicket
           <strong className="gate-ticket-mark">{replacement === 0 ? texts.original : texts.replacement(replacement)}</strong>
         )}
         {refusal !== null && <strong className="gate-ticket-refused">{findRefusalTitle(refusal) ?? messages.gate.refused}</strong>}
-        {needsId && <strong className="gate-ticket-mark">{texts.needsId}</strong>}
+        {needsId && <strong className="gate-ticket-mark">{messages.events.checkId}</strong>}
         {refusal === null && replacement === undefined && !needsId && <strong className="gate-ticket-valid">{messages.gate.good}</strong>}
       </div>
       {refusal === null ? (

@@ -140,7 +140,10 @@ function SheetDialog({ view, approval, onKept, onClose }: SheetDialogProps) {
       {onKept !== undefined && <Checkbox label={texts.kept} checked={isKept} onChecked={setKept} />}
       {print.isSuccess && <StatusLine tone="good">{texts.printed}</StatusLine>}
       <ErrorLine error={sheet.error ?? print.error} />
-      <DialogActions close={messages.common.close} {...(onKept && { confirm: messages.flows.next, disabled: !isKept, onConfirm: onKept })}>
+      <DialogActions
+        close={messages.common.close}
+        {...(onKept && { confirm: messages.common.continue, disabled: !isKept, onConfirm: onKept })}
+      >
         {!lacksPrinter && (
           <Button icon={Printer} disabled={!maySee || print.isPending} onClick={() => print.mutate({ approval })}>
             {texts.print}

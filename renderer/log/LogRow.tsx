@@ -113,7 +113,7 @@ function PrintButton({ command: { op, result }, onPrint }: { command: LoggedComm
   const { sale } = result;
   return (
     <Button className="log-button" icon={Printer} aria-label={messages.openSales.printSale(sale)} onClick={() => onPrint(sale)}>
-      {messages.log.print}
+      {messages.common.print}
     </Button>
   );
 }

@@ -61,7 +61,7 @@ function KioskChecks({ kiosk, state, checks, switchOff, onPrinters }: KioskReadi
           <span className="visually-hidden">{messages.common.kiosk(kiosk.id)}, </span>
           {kiosk.name}
         </h3>
-        {kiosk.self && <span className="note">{texts.here}</span>}
+        {kiosk.self && <span className="note">{messages.kiosks.self}</span>}
       </div>
       <CheckList checks={checks.filter(({ isLastKnown }) => !isLastKnown)} />
       {kiosk.self && onPrinters !== null && checks.some((check) => check.name === 'printer' && check.state !== 'good') && (

@@ -58,7 +58,7 @@ function RefundList({ refunds, view }: { refunds: RefundsResponse; view: KioskVi
                   {[
                     messages.result.sale(refund.sale),
                     findName(view.events, refund.event),
-                    messages.sales.tickets(formatTicketRanges(refund.tickets), refund.tickets.length),
+                    messages.commands.numbers(formatTicketRanges(refund.tickets), refund.tickets.length),
                   ].join(' · ')}
                 </span>
               </div>

@@ -64,14 +64,14 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
         </div>
         <div className="stack">
           <ul className="details-sums">
-            <SumRow label={messages.sales.total} amount={money(sale.total)} />
+            <SumRow label={messages.common.total} amount={money(sale.total)} />
             {reversals.map((reversal) => (
               <SumRow
                 key={reversal.slot}
                 label={`${messages.reports.back}: ${formatNumbers(reversal.items.flatMap(({ tickets }) => tickets))}`}
                 amount={`${reversal.total > 0 ? '−' : ''}${money(reversal.total)}`}
               >
-                {[reversal.reason, formatStamp(reversal), reversal.approver && messages.sales.approver(clerkName(reversal.approver))]
+                {[reversal.reason, formatStamp(reversal), reversal.approver && messages.shift.approvedBy(clerkName(reversal.approver))]
                   .filter(Boolean)
                   .join(' · ')}
               </SumRow>

@@ -142,7 +142,7 @@ function CashDialog({ kind, total, currency, onCents, onClose }: CashDialogProps
   return (
     <Dialog title={title} onClose={onClose}>
       <p className="given-total">
-        {messages.sell.total} <strong>{formatMoney(total, currency)}</strong>
+        {messages.common.total} <strong>{formatMoney(total, currency)}</strong>
       </p>
       <DialogForm className="form-beside" onSubmit={() => isValid && onCents(cents)}>
         <AmountPad label={title} currency={currency} usualMax={total + findLargestNote(currency)} onCents={setCents} />

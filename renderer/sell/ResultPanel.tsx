@@ -159,7 +159,7 @@ function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSal
       {change > 0 && <LargeAmount testId="change-due" label={messages.result.changeDue} amount={formatMoney(change, currency)} />}
       <ScrollRegion className="result-details flex-column">
         <p className="result-paid numeric">
-          {messages.sell.total} <strong className="result-total">{formatMoney(sold.total, currency)}</strong> ·{' '}
+          {messages.common.total} <strong className="result-total">{formatMoney(sold.total, currency)}</strong> ·{' '}
           <span>
             {kind === 'cash' && change > 0
               ? messages.payment.givenAmount(formatMoney(cash + change, currency))

@@ -53,7 +53,7 @@ export function Till({ view, order, events, school, disabledReason, children }: 
             </>
           ) : (
             <>
-              <span className="label truncate">{messages.sell.total}</span>
+              <span className="label truncate">{messages.common.total}</span>
               <span className="truncate">{messages.common.tickets(ticketCount)}</span>
             </>
           )}

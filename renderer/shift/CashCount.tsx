@@ -125,7 +125,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
         <Keypad
           onDigit={(digit) => press(String(digit))}
           onErase={() => press('Backspace')}
-          corner={active === OTHER ? createAmountKey(currency, press) : { label: texts.next, onPress: () => moveFocus(1) }}
+          corner={active === OTHER ? createAmountKey(currency, press) : { label: messages.common.next, onPress: () => moveFocus(1) }}
         />
       </div>
     </div>

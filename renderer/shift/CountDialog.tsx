@@ -53,11 +53,11 @@ export function CountDialog({ shift, view, onClose }: CountDialogProps) {
   const texts = messages.shift.count;
   const differsText = mightBeOffline(view, shift.kiosk) ? messages.reserve.countUncertain(shift.kiosk) : texts.differs;
   const question = shift.expected === null ? texts.confirm : differsText;
-  if (isOffline(view) && Object.keys(counts).length === 0) return <OfflineDialog title={texts.title} onClose={onClose} />;
+  if (isOffline(view) && Object.keys(counts).length === 0) return <OfflineDialog title={messages.shift.close} onClose={onClose} />;
   return (
     <Dialog
       className="count-dialog"
-      title={`${texts.title}: ${messages.shift.owner(findName(view.session.clerks, shift.clerk), shift.shift)}`}
+      title={`${messages.shift.close}: ${messages.shift.owner(findName(view.session.clerks, shift.clerk), shift.shift)}`}
       onClose={onClose}
     >
       {alreadyClosed || isConfirming ? (

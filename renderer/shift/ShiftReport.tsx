@@ -122,7 +122,7 @@ function Figures({ shift, currency }: { shift: ShiftView; currency: string }) {
           </tbody>
           <tfoot>
             <tr>
-              <th scope="row">{messages.shift.total}</th>
+              <th scope="row">{messages.common.total}</th>
               <td>{formatNumber(total(sold, 'tickets') - total(back, 'tickets'))}</td>
               <td>{formatCash(total(sold, 'cents'))}</td>
               <td>{formatCash(total(back, 'cents'))}</td>

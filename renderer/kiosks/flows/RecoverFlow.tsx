@@ -36,7 +36,7 @@ export function RecoverFlow() {
   const areAllOff = missing.every(({ id }) => checkedIds.includes(id));
   if (!hasContinued || !areAllOff)
     return (
-      <FlowDialog action={{ label: messages.flows.next, run: () => setHasContinued(true), disabled: !areAllOff }}>
+      <FlowDialog action={{ label: messages.common.continue, run: () => setHasContinued(true), disabled: !areAllOff }}>
         <p>{texts.text}</p>
         <p>{texts.progress(view.applied)}</p>
         {missing.length > 0 && <Warning text={texts.danger} />}

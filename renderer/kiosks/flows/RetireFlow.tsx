@@ -44,7 +44,7 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlow
     );
   if (!isMember(kiosk) && isStolen)
     return (
-      <FlowDialog action={{ label: messages.flows.next, run: () => onFlow({ kind: 'stolen', kiosk: kiosk.id }) }}>
+      <FlowDialog action={{ label: messages.common.continue, run: () => onFlow({ kind: 'stolen', kiosk: kiosk.id }) }}>
         <Success text={retire.done(name)} />
         <Warning text={messages.flows.stolen.afterRetiring} />
       </FlowDialog>

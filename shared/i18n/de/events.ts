@@ -25,7 +25,7 @@ export const events: Catalogue['events'] = {
   open: 'Öffnen',
   closeThis: (name) => `Verkauf stoppen: ${name}`,
   openThis: (name) => `${name} öffnen`,
-  stocks: { plenty: 'Im Verkauf', low: 'Fast ausverkauft', sold_out: 'Ausverkauft', closed: 'Geschlossen' },
+  stocks: { low: 'Fast ausverkauft', sold_out: 'Ausverkauft' },
   sold: (n) => `${n} verkauft`,
   left: (n) => `${n} übrig`,
   times: { starts: 'Beginn', ends: 'Ende', salesEnd: 'Verkauf bis' },
@@ -113,7 +113,6 @@ export const calendar: Catalogue['calendar'] = {
     'Die neuen Veranstaltungen erhalten diese Tickets und Preise und sind sofort im Verkauf. Jede lässt sich später bearbeiten.',
   soldWarning: (n) =>
     `${ticketCount(n)} für den alten Termin verkauft. Verkaufte Tickets bleiben gültig, aber die Gäste müssen informiert werden.`,
-  back: 'Zurück',
   confirm: 'Importieren',
   progress: (n, total) => `Import läuft: ${n} von ${total} erledigt …`,
   stopped: (n, total) => `Der Import wurde nach ${n} von ${total} abgebrochen. Ein neuer Import ergänzt den Rest.`,

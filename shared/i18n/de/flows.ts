@@ -5,7 +5,6 @@ export const flows: Catalogue['flows'] = {
   ownAddress: (addresses) => `Adresse dieses Kiosks: ${addresses}`,
   named: (id, name) => (name === `Kiosk ${id}` ? name : `Kiosk ${id} (${name})`),
   pin: 'Dafür ist die PIN der Leitung nötig.',
-  next: 'Weiter',
   failureCost: {
     one: 'Mit einem Kiosk stoppt ein Ausfall jeden Verkauf, und mit der Festplatte geht alles seit der letzten Sicherung verloren. Drei Kioske überstehen einen Ausfall.',
     two: 'Mit zwei Kiosken werden beide gebraucht: Fällt einer aus, ruht der Verkauf, bis er zurück ist oder Sie den Standort wiederherstellen. Drei Kioske überstehen einen Ausfall.',

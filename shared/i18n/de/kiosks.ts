@@ -21,8 +21,6 @@ export const assistant: Catalogue['assistant'] = {
     },
   },
   stepOf: (flow, step, steps) => `${flow} · Schritt ${step} von ${steps}`,
-  back: 'Zurück',
-  next: 'Weiter',
   search: 'Suchen',
 
   siteTitle: 'Ihr Standort',
@@ -36,7 +34,6 @@ export const assistant: Catalogue['assistant'] = {
   eventsTitle: 'Ihre Veranstaltungen',
   eventHint: 'Unter „Veranstaltungen“ können Sie später alles ändern.',
   tomorrow: 'Morgen',
-  price: (currency) => `Preis in ${currency}`,
   category: 'Normalpreis',
   create: 'Standort anlegen',
   siteReady: 'Der Standort ist bereit',

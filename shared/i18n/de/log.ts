@@ -58,7 +58,6 @@ export const log: Catalogue['log'] = {
   detailsTitle: (slot) => `Eintrag ${slot}`,
   runTitle: (from, to) => `Einträge ${from} bis ${to}`,
   slotCount: (n) => `${n} Einträge`,
-  print: 'Drucken',
   founding: (members, events) => `Standort eröffnet von Kiosken ${members} mit ${events}`,
   noOp: 'Planmäßig übersprungen: Wechsel der Mitglieder oder des Hauptkiosks',
   time: 'Zeitablauf: Verkaufsschluss oder Ende einer Reservierung',
@@ -111,7 +110,6 @@ export const log: Catalogue['log'] = {
 export const commands: Catalogue['commands'] = {
   done: 'eingetragen',
   sale: (sale) => `Verkauf ${sale}`,
-  tickets: ticketCount,
   numbers: (numbers, n) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
   buy: (order) => `Kauf ${order}`,
   cancel: (request) => `${request} abbrechen`,

@@ -13,7 +13,6 @@ export const ready: Catalogue['ready'] = {
   states: { good: 'In Ordnung', warning: 'Warnung', bad: 'Störung' },
   leftOpenShift: (shift, kiosk) =>
     `Schicht ${shift} ist an Kiosk ${kiosk} noch offen, der außer Betrieb ist. Wählen Sie sie unter „Schicht“, zählen Sie die Kasse und schließen Sie sie.`,
-  here: 'Dieser Kiosk',
   lastKnown: 'Zuletzt bekannt',
   names: {
     sales: 'Verkauf',

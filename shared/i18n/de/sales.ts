@@ -10,7 +10,6 @@ export const sales: Catalogue['sales'] = {
   textHint: 'Nummer oder Scan',
   period: 'Zeitraum',
   periods: { today: 'Heute', yesterday: 'Gestern', day: 'Datum', all: 'Alle' },
-  day: 'Datum',
   event: 'Veranstaltung',
   clerk: 'Mitarbeiter',
   kiosk: 'Kiosk',
@@ -24,7 +23,6 @@ export const sales: Catalogue['sales'] = {
   filters: 'Filter',
   export: 'Exportieren',
   back: 'Alle Verkäufe',
-  total: 'Summe',
   reused: 'Erstattete Nummern werden neu vergeben.',
   net: 'Nach Erstattung',
   change: (amount) => `${amount} Rückgeld`,
@@ -32,14 +30,12 @@ export const sales: Catalogue['sales'] = {
   more: 'Mehr anzeigen',
   details: 'Gewählter Verkauf',
   choose: 'Einen Verkauf wählen oder ein Ticket scannen.',
-  tickets: (numbers, n) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
   printed: (times) => (times === 0 ? 'nicht gedruckt' : times === 1 ? 'ausgestellt' : `${times}-mal ausgestellt`),
   unfinished: 'Druck nicht abgeschlossen',
   states: { manual: 'manuell eingelassen', scanned: 'gescannt', used: 'entwertet', replaced: 'ersetzt', void: 'erstattet' },
   oldCode: (number, at) => `Der gescannte Code gilt nicht mehr: Ticket ${number} wurde am ${at} ersetzt. Nur das neue Ticket zählt.`,
   uses: { print: 'Code bleibt', replace: 'bei Verlust', refund: 'Geld zurück' },
   partly: (n) => `${n} erstattet`,
-  approver: (name) => `genehmigt von ${name}`,
 };
 
 export const refunds: Catalogue['refunds'] = {
@@ -125,7 +121,6 @@ export const gate: Catalogue['gate'] = {
     offlineHint:
       'Dieser Einlass ist getrennt und kennt die neuesten Verkäufe anderer Kioske nicht. Den Gast zu einem verbundenen Einlass schicken.',
     why: 'Mehr dazu',
-    needsId: 'Ausweis prüfen',
     original: 'Das Original, ohne den Vermerk ERSATZ',
     replacement: (n) => `Auf dem Papier muss ERSATZ ${n} stehen`,
   },

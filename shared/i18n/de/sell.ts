@@ -18,7 +18,6 @@ export const sell: Catalogue['sell'] = {
   keypad: 'Ziffern',
   quick: 'Schnelltasten',
   order: (n, category) => `${n} × ${category}`,
-  total: 'Summe',
   sell: 'Verkaufen',
   disabled: {
     selling: 'Einen Moment: der letzte Verkauf wird bestätigt',

@@ -5,7 +5,6 @@ export const flows = {
   ownAddress: (addresses: string) => `This kiosk’s address: ${addresses}`,
   named: (id: number, name: string) => (name === `Kiosk ${id}` ? name : `Kiosk ${id} (${name})`),
   pin: 'This needs the PIN of a manager.',
-  next: 'Continue',
   failureCost: {
     one: 'With one kiosk, a failure stops all sales, and a broken disk loses everything since the last backup. Three kiosks survive one failure.',
     two: 'With two kiosks, both are needed: if either fails, sales stop until it is back or you recover the site. Three kiosks survive one failure.',

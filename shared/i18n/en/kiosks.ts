@@ -14,8 +14,6 @@ export const assistant = {
     restore: { title: 'Restore', hint: 'All kiosks are lost. Use a backup.' },
   },
   stepOf: (flow: string, step: number, steps: number) => `${flow} · Step ${step} of ${steps}`,
-  back: 'Back',
-  next: 'Next',
   search: 'Search',
 
   siteTitle: 'Your site',
@@ -29,7 +27,6 @@ export const assistant = {
   eventsTitle: 'Your events',
   eventHint: 'You can change this later, under Events.',
   tomorrow: 'Tomorrow',
-  price: (currency: string) => `Price in ${currency}`,
   category: 'Standard ticket',
   create: 'Create the site',
   siteReady: 'The site is ready',

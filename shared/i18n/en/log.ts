@@ -58,7 +58,6 @@ export const log = {
   detailsTitle: (slot: number) => `Slot ${slot}`,
   runTitle: (from: number, to: number) => `Slots ${from} to ${to}`,
   slotCount: (n: number) => `${n} slots`,
-  print: 'Print',
   founding: (members: string, events: string) => `Site opened by kiosks ${members} with ${events}`,
   noOps: (from: number, to: number) => `Slots ${from} to ${to} were skipped on purpose while the members or the leader changed`,
   noOp: 'Skipped on purpose while the members or the leader changed',
@@ -112,7 +111,6 @@ export const log = {
 export const commands = {
   done: 'recorded',
   sale: (sale: string) => `sale ${sale}`,
-  tickets: ticketCount,
   numbers: (numbers: string, n: number) => `${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
   buy: (order: string) => `Buy ${order}`,
   cancel: (request: string) => `Cancel ${request}`,

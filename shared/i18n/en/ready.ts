@@ -12,7 +12,6 @@ export const ready = {
   states: { good: 'Good', warning: 'Warning', bad: 'Fault' },
   leftOpenShift: (shift: number, kiosk: number) =>
     `Shift ${shift} is still open at kiosk ${kiosk}, which is out of service. Select it under Shift, count its cash and close it.`,
-  here: 'This kiosk',
   lastKnown: 'Last known',
   names: {
     sales: 'Sales',

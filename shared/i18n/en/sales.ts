@@ -9,7 +9,6 @@ export const sales = {
   textHint: 'Type or scan a number',
   period: 'Period',
   periods: { today: 'Today', yesterday: 'Yesterday', day: 'Date', all: 'All' },
-  day: 'Date',
   event: 'Event',
   clerk: 'Clerk',
   kiosk: 'Kiosk',
@@ -23,7 +22,6 @@ export const sales = {
   filters: 'Filters',
   export: 'Export list',
   back: 'All sales',
-  total: 'Total',
   reused: 'A refunded ticket is void. Its number can go to a new sale.',
   net: 'Net',
   change: (amount: string) => `${amount} change`,
@@ -31,7 +29,6 @@ export const sales = {
   more: 'Show more',
   details: 'Selected sale',
   choose: 'Select a sale or scan a ticket.',
-  tickets: (numbers: string, n: number) => `${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
   printed: (times: number) => (times === 0 ? 'not printed' : times === 1 ? 'issued' : `issued ${times} times`),
   unfinished: 'printing not finished',
   states: { manual: 'admitted manually', scanned: 'scanned', used: 'used', replaced: 'replaced', void: 'refunded' },
@@ -39,7 +36,6 @@ export const sales = {
     `The scanned code is no longer valid: ticket ${number} was replaced ${at}. Only the new ticket counts.`,
   uses: { print: 'same code', replace: 'lost ticket', refund: 'money back' },
   partly: (n: number) => `${n} refunded`,
-  approver: (name: string) => `approved by ${name}`,
 };
 
 export const refunds = {
@@ -124,7 +120,6 @@ export const gate = {
     noSaleHint: 'This kiosk knows no sale with this number. Try the ticket’s number.',
     offlineHint: 'This gate is cut off, and does not know the latest sales of other kiosks. Send the guest to a connected gate.',
     why: 'Details',
-    needsId: 'Check ID',
     original: 'The original, without the mark REPLACEMENT',
     replacement: (n: number) => `The paper must say REPLACEMENT ${n}`,
   },

@@ -17,7 +17,6 @@ export const sell = {
   keypad: 'Keypad',
   quick: 'Quick buttons',
   order: (n: number, category: string) => `${n} × ${category}`,
-  total: 'Total',
   sell: 'Sell',
   /** Why the Sell button is disabled. */
   disabled: {
