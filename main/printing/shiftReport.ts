@@ -49,7 +49,7 @@ export function layOutShiftReport(
       const [sold, back] = [totals.sold[kind], totals.back[kind]];
       return stack([
         row(catalogue.payment.kinds[kind], catalogue.common.tickets(sold.tickets - back.tickets), BOLD),
-        ...(kind === 'free' ? [] : [row(texts.sold, money(sold.cents)), row(catalogue.reports.back, money(0 - back.cents)), gap(9)]),
+        ...(kind === 'free' ? [] : [row(texts.sold, money(sold.cents)), row(catalogue.reports.refunded, money(0 - back.cents)), gap(9)]),
       ]);
     });
     return [
@@ -83,7 +83,9 @@ export function layOutShiftReport(
       paragraph(time(report.openedAt)),
       ...(closed === null ? [] : [gap(9), paragraph(paper.closedBy(findClerkName(closed.clerk, context))), paragraph(time(closed.at))]),
       ...section(warning === null ? [] : [paragraph(warning, BOLD)]),
-      ...(report.totals === null ? section([row(texts.float, money(report.float)), paragraph(texts.blind)]) : layOutFigures(report)),
+      ...(report.totals === null
+        ? section([row(texts.float, money(report.float)), paragraph(texts.blindCountHint)])
+        : layOutFigures(report)),
       ...section(movements.length === 0 && hasAllMovements ? [] : [paragraph(texts.movements.toUpperCase())]),
       ...movements.map(layOutMovement),
       ...(hasAllMovements ? [] : [paragraph(texts.movementsMissing, BOLD)]),

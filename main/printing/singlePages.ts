@@ -21,7 +21,7 @@ export function layOutRecoverySheet({ site, fingerprint, backupCode, date }: Rec
       ...field(texts.fingerprint, ...splitCode(fingerprint)),
       ...field(texts.backupCode, ...splitCode(backupCode)),
       rule('thin'),
-      ...[texts.purpose, texts.keep, texts.fades].flatMap((advice) => [paragraph(advice), gap(12)]),
+      ...[texts.purpose, texts.keep, texts.thermalPaperWarning].flatMap((advice) => [paragraph(advice), gap(12)]),
     ],
   };
 }

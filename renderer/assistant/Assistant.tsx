@@ -32,7 +32,7 @@ export function Assistant() {
       <header className="assistant-head cluster">
         <div>
           <h1>{texts.title}</h1>
-          <p className="hint">{template === null ? texts.welcome : texts.packedFor(template.place || template.site)}</p>
+          <p className="hint">{template === null ? texts.welcome : texts.installerFor(template.place || template.site)}</p>
         </div>
         <SegmentedControl
           label={messages.language.label}

@@ -63,7 +63,7 @@ export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title'
   };
   return (
     <>
-      <Step {...step} title={texts.counterTitle} error={error ?? testPrint.error}>
+      <Step {...step} title={texts.machineTitle} error={error ?? testPrint.error}>
         <fieldset className="options">
           <legend className="label">{texts.printer}</legend>
           {options.map(({ name, label }) => (

@@ -119,7 +119,7 @@ function CheckStep({ summary, ...navigation }: Navigation & { summary: BackupSum
   const isStolen = chain.some((kiosk) => kiosk.isStolen);
   return (
     <Step {...navigation} title={texts.checkTitle} canContinue={isConfirmed}>
-      <p>{texts.backupOf(place || site, formatBackupTime(at, timeZone), formatNumber(sales))}</p>
+      <p>{texts.backupSummary(place || site, formatBackupTime(at, timeZone), formatNumber(sales))}</p>
       {fingerprint === null ? (
         <p className="dialog-warning">{texts.noFingerprint}</p>
       ) : (

@@ -37,7 +37,7 @@ export interface StepProps {
 export function useSteps<S extends string>(flowTitle: string, steps: readonly S[], onExit: () => void) {
   const [index, setIndex] = useState(0);
   const navigation = {
-    progress: messages.assistant.stepOf(flowTitle, index + 1, steps.length),
+    progress: messages.assistant.progress(flowTitle, index + 1, steps.length),
     onBack: () => (index === 0 ? onExit() : setIndex(index - 1)),
   };
   return { step: steps[index]!, navigation, goToNext: () => setIndex(index + 1) };

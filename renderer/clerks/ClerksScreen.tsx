@@ -42,7 +42,7 @@ export function ClerksScreen({ view }: { view: KioskView }) {
               </div>
               <p className="clerk-card-line cluster">{clerk.active ? <PermissionChips {...clerk} /> : messages.clerks.inactive}</p>
             </div>
-            <Button icon={Pencil} aria-label={messages.common.editThis(clerk.name)} onClick={() => setEditedClerk({ id: clerk.id })}>
+            <Button icon={Pencil} aria-label={messages.common.editLabel(clerk.name)} onClick={() => setEditedClerk({ id: clerk.id })}>
               {messages.common.edit}
             </Button>
           </li>
@@ -61,7 +61,7 @@ export function ClerksScreen({ view }: { view: KioskView }) {
 
 function PermissionChips({ permissions }: ClerkView) {
   if (permissions.includes('clerks')) return <span className="chip chip-member">{messages.clerks.manager}</span>;
-  if (permissions.length === 0) return messages.clerks.nothing;
+  if (permissions.length === 0) return messages.clerks.noPermissions;
   return permissions.map((permission) => (
     <span key={permission} className="chip chip-closed">
       {messages.clerks.permissions[permission]}
@@ -111,11 +111,11 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
   };
 
   return (
-    <Dialog title={clerk === null ? messages.clerks.add : messages.common.editThis(clerk.name)} onClose={onClose}>
+    <Dialog title={clerk === null ? messages.clerks.add : messages.common.editLabel(clerk.name)} onClose={onClose}>
       <DialogForm className="form-beside" onSubmit={submit}>
         <TextField label={messages.common.name} autoCapitalize="words" maxLength={60} value={name} onValue={setName} />
         <fieldset className="options">
-          <legend className="label">{messages.clerks.may}</legend>
+          <legend className="label">{messages.clerks.permissionsLabel}</legend>
           {PERMISSIONS.map((permission) => (
             <Checkbox
               key={permission}

@@ -76,7 +76,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
   };
 
   return (
-    <Dialog className="event-dialog" title={event === null ? texts.create : messages.common.editThis(event.name)} onClose={onClose}>
+    <Dialog className="event-dialog" title={event === null ? texts.create : messages.common.editLabel(event.name)} onClose={onClose}>
       <DialogForm className="event-form" onSubmit={submit}>
         <div className="stack-wide">
           <TextField

@@ -41,7 +41,9 @@ export function EventsScreen({ view }: { view: KioskView }) {
   const latestVersion = (event: EventState) => events.find(({ id }) => id === event.id) ?? event;
   const foundEvents = events.filter(({ name }) => matchesWords(name, query));
   const upcomingEvents = foundEvents.filter((event) => !isOver(event, now));
-  const months = upcomingEvents.map(({ starts }) => (starts === undefined ? messages.sell.open : formatMonth(starts, view.site.timeZone)));
+  const months = upcomingEvents.map(({ starts }) =>
+    starts === undefined ? messages.sell.noDate : formatMonth(starts, view.site.timeZone),
+  );
   const pastEvents = foundEvents.filter((event) => isOver(event, now));
   const renderCards = (list: readonly EventState[]) =>
     list.map((event) => (
@@ -195,15 +197,15 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
         <meter className="event-meter" min={0} max={event.capacity} value={event.remaining} aria-hidden="true" />
       </div>
       <div className="event-card-actions strip">
-        <Button icon={Pencil} aria-label={messages.common.editThis(event.name)} onClick={onEdit}>
+        <Button icon={Pencil} aria-label={messages.common.editLabel(event.name)} onClick={onEdit}>
           {messages.common.edit}
         </Button>
         {event.cancelled ? null : event.open ? (
-          <Button kind="quiet" icon={CircleSlash} aria-label={texts.closeThis(event.name)} onClick={onClose}>
+          <Button kind="quiet" icon={CircleSlash} aria-label={texts.closeLabel(event.name)} onClick={onClose}>
             {texts.close}
           </Button>
         ) : (
-          <Button kind="primary" icon={Play} aria-label={texts.openThis(event.name)} onClick={onOpen}>
+          <Button kind="primary" icon={Play} aria-label={texts.openLabel(event.name)} onClick={onOpen}>
             {texts.open}
           </Button>
         )}

@@ -27,7 +27,7 @@ export function GameRow({ game, timeZone, checked, onChecked }: GameRowProps) {
           <span>{[formatStart(entry, timeZone), entry.place].filter(Boolean).join(' · ')}</span>
           {ownName !== undefined && ownName !== entry.name && <span>{texts.listedAs(ownName)}</span>}
           {warning !== null && <em className="game-warning">{warning}</em>}
-          {isElsewhere && <em className="game-warning">{texts.notHere}</em>}
+          {isElsewhere && <em className="game-warning">{texts.notHomeGame}</em>}
         </span>
         <span className={`chip chip-${tone}`}>{isNotHome ? texts.venues[venue] : texts.statuses[status]}</span>
       </label>

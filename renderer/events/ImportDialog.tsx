@@ -144,7 +144,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
   const newGames = listed.filter(({ status }) => status === 'new');
   const areAllSelected = newGames.every(isChosen);
   const notes = [
-    plan.games.length > upcoming.length && texts.pastLeftOut(plan.games.length - upcoming.length),
+    plan.games.length > upcoming.length && texts.pastOmitted(plan.games.length - upcoming.length),
     calendar.unreadable.length > 0 && texts.unreadable(calendar.unreadable.join(', ')),
     plan.missing.length > 0 && texts.missing(plan.missing.map(({ name }) => name).join(', ')),
   ].filter(Boolean);
@@ -167,7 +167,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
           onChange={(place) => setFilter({ ...filter, place })}
         />
         <Button disabled={newGames.length === 0} onClick={() => select(newGames, !areAllSelected)}>
-          {areAllSelected && newGames.length > 0 ? texts.tickNone : texts.tickAll(newGames.length)}
+          {areAllSelected && newGames.length > 0 ? texts.selectNone : texts.selectAll(newGames.length)}
         </Button>
       </div>
       <ScrollRegion className="scroll stack import-games" aria-label={texts.games}>
@@ -206,7 +206,7 @@ function summarize(games: readonly Game[]): string {
     const count = games.filter((game) => game.status === status).length;
     return count === 0 ? [] : messages.calendar.counts[status](count);
   });
-  return parts.join(', ') || messages.calendar.nothing;
+  return parts.join(', ') || messages.calendar.noChanges;
 }
 
 function GameTable({ games, timeZone }: { games: readonly Game[]; timeZone: string }) {

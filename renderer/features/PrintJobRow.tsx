@@ -166,7 +166,7 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
             {button('copy', isClaimed ? messages.print.printCopy : messages.print.printAgain, 'primary')}
             {isClaimed && button('printed', messages.print.alreadyPrinted)}
             {job.kind !== 'tickets' ? (
-              button('drop', messages.print.drop)
+              button('drop', messages.print.removeJob)
             ) : (
               <Button onClick={() => setRefundOpen(true)}>{messages.common.refund}</Button>
             )}

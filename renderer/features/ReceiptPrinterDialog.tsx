@@ -69,7 +69,7 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
       <Dialog key="tested" title={label} onClose={onClose}>
         <TestResult test={test} />
         <p>
-          {texts.lookAtPage} {test.data === 'none' && texts.noPage}
+          {texts.checkPage} {test.data === 'none' && texts.noPage}
         </p>
         <div className="dialog-actions">
           <Button onClick={() => test.reset()}>{messages.common.edit}</Button>
@@ -80,7 +80,7 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
       </Dialog>
     );
   return (
-    <Dialog key="form" title={printer === null ? texts.add : messages.common.editThis(printer.label)} onClose={onClose}>
+    <Dialog key="form" title={printer === null ? texts.add : messages.common.editLabel(printer.label)} onClose={onClose}>
       <DialogForm onSubmit={submit}>
         <div className="form-pair">
           <SegmentedControl
@@ -155,8 +155,8 @@ export function TestResult({ test: { isPending, error, data } }: { test: ReturnT
   const [tone, icon, text] = isPending
     ? ([undefined, Hourglass, texts.testing] as const)
     : data === 'none'
-      ? (['waits', Eye, texts.unproven] as const)
-      : (['good', CircleCheckBig, texts.proven] as const);
+      ? (['waits', Eye, texts.testUnconfirmed] as const)
+      : (['good', CircleCheckBig, texts.testConfirmed] as const);
   return (
     <StatusLine tone={tone} icon={icon} data-testid="printer-test">
       <span>{text}</span>

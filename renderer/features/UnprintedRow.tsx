@@ -31,7 +31,7 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
         <span>
           {saleText(sale.sale, items, tickets)} · {formatMoney(total, view.site.currency)}
         </span>
-        {away && <span className="open-warning">{messages.print.away}</span>}
+        {away && <span className="open-warning">{messages.print.kioskUnreachable}</span>}
         {hasPrintClaims && <span className="open-warning">{warning}</span>}
         <span className="quiet">
           {formatTimestamp(sale.at, view.site.timeZone)} · {findName(view.session.clerks, sale.clerk)} · {messages.common.kiosk(sale.kiosk)}

@@ -91,7 +91,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
   const describeNextStep = () => {
     if (selection.length === 0) return messages.voiding.chooseTickets;
     if (!isValid) return messages.voiding.chooseReason;
-    return selection.length === tickets.length ? messages.voiding.do : messages.voiding.some(selection.length);
+    return selection.length === tickets.length ? messages.voiding.confirm : messages.voiding.confirmPartial(selection.length);
   };
   if (isOffline(view) && !busy && error === null) return <OfflineDialog title={messages.voiding.title(sale.sale)} onClose={onClose} />;
   return (

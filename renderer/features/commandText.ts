@@ -74,7 +74,7 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   },
   admit: {
     request: ({ change, number, event, sale, manual }, site) =>
-      messages.commands.scan(messages.gate.marked(messages.commands.scanKinds[change], manual), number, eventName(event, site), sale),
+      messages.commands.scan(messages.gate.markManual(messages.commands.scanKinds[change], manual), number, eventName(event, site), sale),
     done: (_result, _site, { change }) => (change === 'in' ? messages.commands.admitted : doneText()),
   },
   event: { request: ({ action }, site) => describeEventAction(action.action, site), done: doneText },

@@ -221,7 +221,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
     ...listUnprintableNotices(view, queue?.blockedSaleCount ?? 0),
     ...listOpenSalesNotices(openSales),
     ...listBackupNotices(view, siteTime(), setFlow, () => setScreen('kiosks')),
-    ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.strip } as const] : []),
+    ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.notice } as const] : []),
   ]);
   return (
     <>

@@ -51,7 +51,7 @@ function SetUpAgain() {
   const isOffered = useQuery({ ...routeQuery('maySetUpAgain'), refetchInterval: SET_UP_POLL_MS }).data === true;
   const [isAsking, setAsking] = useState(false);
   const { mutate, isPending, error } = useCall('setUpAgain');
-  const texts = messages.assistant.again;
+  const texts = messages.assistant.setUpAgain;
   if (!isOffered) return null;
   return (
     <>

@@ -24,7 +24,7 @@ export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly N
         })}
       </ul>
       {notices.length > 0 && (
-        <button type="button" className="notices-open" aria-label={messages.openSales.look} onClick={onOpenMessages}>
+        <button type="button" className="notices-open" aria-label={messages.openSales.view} onClick={onOpenMessages}>
           <ChevronRight />
         </button>
       )}

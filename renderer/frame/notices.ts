@@ -58,7 +58,7 @@ export function listStateNotices(
     return [{ id: 'problem', kind: 'problem', title: messages.state.problem, text: reason, ...codeField, ...remedy }];
   }
   if (view.role === 'founding' && !isStarting)
-    return [{ id: 'founding', kind: 'waiting', title: messages.state.founding, text: reason, ...remedy }];
+    return [{ id: 'founding', kind: 'waiting', title: messages.state.bootstrapping, text: reason, ...remedy }];
   if (view.role === 'removed') return [{ id: 'removed', kind: 'problem', title: messages.state.removed, text: reason, ...remedy }];
   const notices: Notice[] = [];
   if (isOffline(view)) notices.push({ ...createOfflineNotice(view), ...remedy });
@@ -79,7 +79,7 @@ export function listStateNotices(
         kind: 'waiting',
         title: self ? messages.state.dataLost : messages.state.lost(id),
         text: self ? messages.state.dataLostText : messages.state.lostText,
-        action: { label: messages.kiosks.readmitThis(id), run: () => onReadmit?.(id), disabled: onReadmit === null },
+        action: { label: messages.kiosks.readmitLabel(id), run: () => onReadmit?.(id), disabled: onReadmit === null },
       });
   for (const warning of view.warnings.filter((other) => !isGateConflict(other))) {
     const notice = { id: warning.code, key: JSON.stringify(warning), text: messages.formatMessage(warning) };
@@ -97,17 +97,17 @@ export function listBackupNotices(view: KioskView, now: number, onFlow: (flow: F
   const { session, kiosks, site } = view;
   if (session.state !== 'signed_in' || session.demo || !hasAccess(session, ['kiosks'])) return [];
   const ageMs = findNewestBackup(kiosks, now)?.ageMs ?? null;
-  const { alone, aloneText, none, noneText, old, failed, seeWhy } = messages.backups;
+  const { singleKiosk, singleKioskText, none, noneText, outdated, failed, seeWhy } = messages.backups;
   const flow = { kind: 'backups' } as const;
   const warn = (title: string, text: string): readonly Notice[] => [
     { id: 'backup', kind: 'note', title, text, action: { label: formatFlowButton(flow), run: () => onFlow(flow) } },
   ];
-  if (ageMs !== null && ageMs >= BACKUP_OLD_MS) return warn(old(formatDate(now - ageMs, site.timeZone)), seeWhy);
+  if (ageMs !== null && ageMs >= BACKUP_OLD_MS) return warn(outdated(formatDate(now - ageMs, site.timeZone)), seeWhy);
   if (view.backup.error !== null) return warn(failed, seeWhy);
   if (ageMs !== null) return [];
   if (view.memberCount > 1) return warn(none, noneText);
   // This is probably a new site, so send the manager to the Kiosks screen, where they can add a kiosk and set up backups.
-  return [{ id: 'backup', kind: 'note', title: alone, text: aloneText, action: { label: messages.nav.kiosks, run: onKiosks } }];
+  return [{ id: 'backup', kind: 'note', title: singleKiosk, text: singleKioskText, action: { label: messages.nav.kiosks, run: onKiosks } }];
 }
 
 /**
@@ -186,7 +186,7 @@ export function formatNotes(notes: readonly Note[]): string {
   const groups = groupBy(notesToShow(notes), (note) => JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null }));
   const sentences = groups.map(([first, ...rest]) => {
     const text = capitalize(messages.formatMessage(describeNote(first!)));
-    return rest.length === 0 ? `${text}.` : `${text}. ${messages.reserve.likewise(rest.length)}`;
+    return rest.length === 0 ? `${text}.` : `${text}. ${messages.reserve.moreSales(rest.length)}`;
   });
   return sentences.join(' ');
 }
@@ -196,7 +196,7 @@ export function listOpenSalesNotices({ actions, unprinted, elsewhere }: OpenSale
   const pendingCount = actions.filter(({ response }) => response === null).length;
   const counts = [
     [pendingCount, messages.openSales.checking],
-    [actions.length - pendingCount, messages.openSales.answered],
+    [actions.length - pendingCount, messages.openSales.finished],
     [unprinted.length, messages.openSales.unprinted],
     [elsewhere.filter((sale) => sale.away).length, messages.openSales.elsewhere],
   ] as const;

@@ -19,7 +19,7 @@ export function useGateEvents({ events, site }: KioskView, gate: string | null):
 /** Lists the events that the gate admits, and how many people are inside each. */
 export function GateEvents({ view, events }: { readonly view: KioskView; readonly events: readonly EventState[] }) {
   return (
-    <ScrollRegion className="gate-events" aria-label={messages.gate.admitted}>
+    <ScrollRegion className="gate-events" aria-label={messages.gate.guestsInside}>
       <ul data-testid="gate-events">
         {events.map((event) => (
           <li key={event.id}>

@@ -141,7 +141,7 @@ export function GateScreen({ view }: { view: KioskView }) {
       <form className="gate-form cluster" onSubmit={submit}>
         <SearchBox
           className="gate-code"
-          label={isManual ? messages.sales.text : messages.gate.code}
+          label={isManual ? messages.sales.searchLabel : messages.gate.code}
           ref={field}
           icon={isManual ? Hash : ScanLine}
           inputMode="decimal"
@@ -168,7 +168,7 @@ export function GateScreen({ view }: { view: KioskView }) {
           </Button>
         ) : (
           <Button kind="primary" onClick={submit}>
-            {messages.gate.check}
+            {messages.gate.submit}
           </Button>
         )}
         {!isManual && (
@@ -212,7 +212,7 @@ export function GateScreen({ view }: { view: KioskView }) {
               </Verdict>
             )}
           </section>
-          <ScrollRegion className="gate-earlier scroll" aria-label={messages.gate.earlier}>
+          <ScrollRegion className="gate-earlier scroll" aria-label={messages.gate.recentScans}>
             <div className="gate-actions">
               <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={undo} />
               {lastManualSale !== undefined && (
@@ -224,10 +224,10 @@ export function GateScreen({ view }: { view: KioskView }) {
             </div>
             <DelayedScans />
             <h3>
-              {messages.gate.earlier}
+              {messages.gate.recentScans}
               {unreportedCount > 0 && <span className="gate-unreported"> · {messages.reserve.scansToReport(unreportedCount)}</span>}
             </h3>
-            {scans.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
+            {scans.length === 0 && <p className="empty">{messages.gate.noScans}</p>}
             <ul>
               {scans.map(({ key, at, ticket, response }) => {
                 const number = findTicket(response)?.number ?? ticket.ticket?.number;
@@ -236,7 +236,7 @@ export function GateScreen({ view }: { view: KioskView }) {
                   <li key={key} className={`gate-row flex-row semibold gate-row-${idPrompt === null ? getVerdictTone(response) : 'warn'}`}>
                     {number !== undefined && <span className="gate-number numeric">{messages.result.numbers(String(number))}</span>}
                     <span className="gate-outcome fill">
-                      {messages.gate.marked(formatVerdictTitle(response), !response.ok && ticket.ticket !== undefined)}
+                      {messages.gate.markManual(formatVerdictTitle(response), !response.ok && ticket.ticket !== undefined)}
                       {idPrompt !== null && <span className="gate-row-check">{idPrompt}</span>}
                     </span>
                     <span className="gate-time quiet">{formatTime(new Date(at), view.site.timeZone)}</span>

@@ -90,14 +90,14 @@ function TicketRow({ found, mode, view, onChoose }: { readonly found: GateTicket
         )}
         {refusal !== null && <strong className="gate-ticket-refused">{findRefusalTitle(refusal) ?? messages.gate.refused}</strong>}
         {needsId && <strong className="gate-ticket-mark">{messages.events.checkId}</strong>}
-        {refusal === null && replacement === undefined && !needsId && <strong className="gate-ticket-valid">{messages.gate.good}</strong>}
+        {refusal === null && replacement === undefined && !needsId && <strong className="gate-ticket-valid">{messages.gate.valid}</strong>}
       </div>
       {refusal === null ? (
         <Button kind="primary" onClick={ignoreDoubleTap(() => onChoose({ ticket }, mode))}>
           {messages.gate.modes[mode]}
         </Button>
       ) : (
-        mode !== 'out' && <Button onClick={ignoreDoubleTap(() => onChoose({ ticket }, 'verify'))}>{texts.why}</Button>
+        mode !== 'out' && <Button onClick={ignoreDoubleTap(() => onChoose({ ticket }, 'verify'))}>{texts.details}</Button>
       )}
     </li>
   );

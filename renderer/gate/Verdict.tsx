@@ -49,10 +49,10 @@ export function getVerdictTone(response: Response): Tone {
 
 export function formatVerdictTitle(response: Response): string {
   if (response.ok) {
-    if (response.op === 'admit') return messages.gate.marked(messages.gate.done[response.action], response.manual);
-    return response.op === 'verify' && response.checked === 'signature' ? messages.gate.signatureOnly : messages.gate.good;
+    if (response.op === 'admit') return messages.gate.markManual(messages.gate.done[response.action], response.manual);
+    return response.op === 'verify' && response.checked === 'signature' ? messages.gate.signatureOnly : messages.gate.valid;
   }
-  return isUnconfirmed(response) ? messages.gate.unknown : (findRefusalTitle(response.reason) ?? messages.gate.refused);
+  return isUnconfirmed(response) ? messages.gate.unconfirmed : (findRefusalTitle(response.reason) ?? messages.gate.refused);
 }
 
 /** Returns the ticket that a response refers to, or undefined if its code could not be read. */
@@ -114,7 +114,7 @@ function AdmissionDetails({ response, view }: Pick<ResponseVerdictProps, 'respon
   if (!response.ok || (response.op !== 'admit' && response.op !== 'verify')) return null;
   const signatureNote = response.op === 'verify' && response.checked === 'signature' && messages.gate.signatureText;
   const offlineNote = response.op === 'admit' && response.offline ? messages.reserve.gateOffline : signatureNote;
-  const note = response.unreported ? messages.reserve.atGate : offlineNote;
+  const note = response.unreported ? messages.reserve.unknownAtGate : offlineNote;
   return (
     <>
       <p>
@@ -147,7 +147,8 @@ function RefusalDetails({ response, view, hasEvents }: { readonly response: Refu
       </p>
     );
   }
-  const describe: typeof messages.gate.first = messages.gate[response.first ? 'first' : response.undone ? 'undone' : 'replacedText'];
+  const describe: typeof messages.gate.checkedInText =
+    messages.gate[response.first ? 'checkedInText' : response.undone ? 'refundedText' : 'replacedText'];
   const clerkName = findName(view.session.clerks, stamp.clerk);
   return <p>{describe(formatDeadline(stamp.at, timeZone, siteTime()), stamp.kiosk, clerkName, response.first?.manual)}</p>;
 }

@@ -60,7 +60,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
     const response = await run({ op: 'hold', action: { kind: 'make', event: row.event, ...terms } });
     if (response?.ok) setReleased((old) => old.filter(({ hold }) => hold.id !== id));
     const remaining = response?.ok === false ? response.remaining : undefined;
-    if (remaining !== undefined) setError(inputError(() => messages.holds.gone(remaining)));
+    if (remaining !== undefined) setError(inputError(() => messages.holds.undoFailed(remaining)));
   };
 
   const allRows = view.events
@@ -85,7 +85,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
         />
         {search !== '' && <IconButton icon={X} label={texts.clear} onClick={() => setSearch('')} />}
         <Button icon={BookmarkPlus} onClick={() => setDialogOpen(true)}>
-          {texts.make}
+          {texts.create}
         </Button>
       </div>
       <ErrorLine error={hasRow ? null : error} />
@@ -144,7 +144,7 @@ function HoldRow({ hold, isReleased, timeZone, now, error, onRelease, onUndo, on
   return (
     <li className={isReleased ? 'hold card card-quiet' : 'hold card'}>
       {isReleased ? (
-        <Button aria-label={texts.undoOf(hold.for)} onClick={ignoreDoubleTap(onUndo)}>
+        <Button aria-label={texts.undoLabel(hold.for)} onClick={ignoreDoubleTap(onUndo)}>
           {texts.undo}
         </Button>
       ) : (
@@ -166,7 +166,7 @@ function HoldRow({ hold, isReleased, timeZone, now, error, onRelease, onUndo, on
         </span>
       </div>
       {!isReleased && (
-        <Button className="hold-release" aria-label={texts.releaseOf(hold.for)} onClick={ignoreDoubleTap(onRelease)}>
+        <Button className="hold-release" aria-label={texts.releaseLabel(hold.for)} onClick={ignoreDoubleTap(onRelease)}>
           {texts.release}
         </Button>
       )}
@@ -195,7 +195,7 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
     if ((await run({ op: 'hold', action }))?.ok) onClose();
   };
   return (
-    <Dialog title={messages.holds.make} onClose={onClose}>
+    <Dialog title={messages.holds.create} onClose={onClose}>
       <p>{messages.holds.text}</p>
       <DialogForm onSubmit={submit}>
         <div className="form-pair">
@@ -210,11 +210,11 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
               setUntil(undefined);
             }}
           />
-          <DateField label={messages.holds.untilWhen} timeZone={timeZone} value={until} onValue={setUntil} />
+          <DateField label={messages.holds.untilLabel} timeZone={timeZone} value={until} onValue={setUntil} />
         </div>
         <ErrorLine error={error} />
       </DialogForm>
-      <DialogActions confirm={messages.holds.do} disabled={!canSubmit} />
+      <DialogActions confirm={messages.holds.confirm} disabled={!canSubmit} />
       {dialog}
     </Dialog>
   );

@@ -34,7 +34,7 @@ export function RepeatedPinFields({ label, pins, onChange, children }: RepeatedP
         {(['pin', 'again'] as const).map((field) => (
           <PinField
             key={field}
-            label={field === 'pin' ? label : messages.setUp.again}
+            label={field === 'pin' ? label : messages.setUp.repeatPin}
             pin={pins[field]}
             onPin={(digits) => update(field, digits)}
             keypad={false}
@@ -47,7 +47,7 @@ export function RepeatedPinFields({ label, pins, onChange, children }: RepeatedP
         onDigit={(digit) => update(activeField, `${pins[activeField]}${digit}`)}
         onErase={() => update(activeField, pins[activeField].slice(0, -1))}
       />
-      {again !== '' && again.length >= pin.length && again !== pin && <p className="dialog-warning">{messages.setUp.differ}</p>}
+      {again !== '' && again.length >= pin.length && again !== pin && <p className="dialog-warning">{messages.setUp.pinMismatch}</p>}
     </>
   );
 }

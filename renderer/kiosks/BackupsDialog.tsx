@@ -67,7 +67,7 @@ function StateDialog({ view, onStep, onClose }: { view: KioskView; onStep: (step
           <ErrorText error={messageError(error)} />
         </StatusLine>
       )}
-      <p className="hint">{texts.how}</p>
+      <p className="hint">{texts.explanation}</p>
       <ErrorLine error={backUp.error} />
       <DialogActions
         close={messages.common.close}

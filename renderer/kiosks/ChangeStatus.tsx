@@ -60,7 +60,7 @@ export function OtherChanges({ pending, change }: { pending: readonly PendingReq
     .filter(({ op, requestId, at }) => op === 'change' && requestId !== ownRequestId && (now < at || now - at >= OTHER_CHANGE_DELAY_MS))
     .map(({ requestId }) => (
       <StatusLine key={requestId} icon={Hourglass} data-testid="other-change">
-        <span>{messages.kiosks.underWay}</span>
+        <span>{messages.kiosks.otherChangePending}</span>
         {withdrawnIds.has(requestId) ? (
           messages.kiosks.withdrawing
         ) : (
@@ -77,7 +77,7 @@ function ChangeProgress({ request, progress }: { request: ChangeRequest; progres
     return (
       <>
         {title}
-        <span>{messages.kiosks.history(progress.percent)}</span>
+        <span>{messages.kiosks.loadingHistory(progress.percent)}</span>
       </>
     );
   if (kind !== 'add' && kind !== 'readmit') return title;

@@ -41,7 +41,7 @@ export function KioskCard(props: KioskCardProps) {
         ) : kiosk.leader ? (
           <span className="chip chip-leader">
             <Crown aria-hidden="true" />
-            {messages.kiosks.leads}
+            {messages.kiosks.leader}
           </span>
         ) : (
           <span className={kiosk.standing === 'member' && !isOnline(kiosk) ? 'chip' : `chip chip-${kiosk.standing}`}>
@@ -52,7 +52,7 @@ export function KioskCard(props: KioskCardProps) {
       <KioskDetails kiosk={kiosk} successor={props.successor} />
       <div className="kiosk-card-actions strip">
         <MainAction {...props} />
-        <Button aria-label={messages.kiosks.moreFor(kiosk.id)} onClick={props.onMore}>
+        <Button aria-label={messages.kiosks.moreLabel(kiosk.id)} onClick={props.onMore}>
           {messages.kiosks.more}
         </Button>
       </div>
@@ -76,7 +76,7 @@ function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired
   if (stolen !== null) return null;
   if (isRetired)
     return (
-      <Button kind="quiet" {...changeProps(messages.kiosks.addThis(id), onAdd)}>
+      <Button kind="quiet" {...changeProps(messages.kiosks.addLabel(id), onAdd)}>
         {messages.kiosks.addAgain}
       </Button>
     );
@@ -85,14 +85,16 @@ function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired
     case 'joining':
       if (windowMode() === 'demo' && !linked)
         return (
-          <Button kind="primary" aria-label={messages.kiosks.startThis(id)} onClick={() => startKiosk(id)}>
+          <Button kind="primary" aria-label={messages.kiosks.startLabel(id)} onClick={() => startKiosk(id)}>
             {messages.kiosks.start}
           </Button>
         );
-      return leader || !linked ? null : <Button {...changeProps(messages.kiosks.leadThis(id), onLead)}>{messages.kiosks.lead}</Button>;
+      return leader || !linked ? null : (
+        <Button {...changeProps(messages.kiosks.makeLeaderLabel(id), onLead)}>{messages.kiosks.makeLeader}</Button>
+      );
     case 'lost':
       return (
-        <Button kind="primary" {...changeProps(messages.kiosks.readmitThis(id), onReadmit)}>
+        <Button kind="primary" {...changeProps(messages.kiosks.readmitLabel(id), onReadmit)}>
           {messages.kiosks.readmit}
         </Button>
       );
@@ -100,8 +102,8 @@ function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired
     case 'removed':
     case 'none':
       return (
-        <Button kind="primary" icon={Plus} {...changeProps(messages.kiosks.addThis(id), onAdd)}>
-          {messages.kiosks.addThis(id)}
+        <Button kind="primary" icon={Plus} {...changeProps(messages.kiosks.addLabel(id), onAdd)}>
+          {messages.kiosks.addLabel(id)}
         </Button>
       );
   }
@@ -110,7 +112,7 @@ function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired
 function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'successor'>) {
   const online = isOnline(kiosk);
   const LinkIcon = online ? Link2 : Link2Off;
-  const lastSeenText = kiosk.heardMs === null ? '' : `, ${messages.kiosks.heard(Math.round(kiosk.heardMs / MS_PER_SECOND))}`;
+  const lastSeenText = kiosk.heardMs === null ? '' : `, ${messages.kiosks.lastSeen(Math.round(kiosk.heardMs / MS_PER_SECOND))}`;
   return (
     <ul className="kiosk-card-facts cluster note">
       {kiosk.self ? (

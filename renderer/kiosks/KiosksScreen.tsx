@@ -80,12 +80,12 @@ export function KiosksScreen({ view, change, activity, onFlow: openFlow, onReady
 
 function ActivityList({ activity, timeZone }: { activity: readonly KioskActivity[]; timeZone: string }) {
   return (
-    <section className="activity" aria-label={messages.kiosks.latest} aria-live="polite">
-      <h3 className="label">{messages.kiosks.latest}</h3>
+    <section className="activity" aria-label={messages.kiosks.activityTitle} aria-live="polite">
+      <h3 className="label">{messages.kiosks.activityTitle}</h3>
       <ol>
         {activity.map(({ kind, kiosk, at }) => (
           <li key={`${at} ${kind} ${kiosk}`} data-kind={kind}>
-            {messages.kiosks.news[kind](kiosk)} <span className="quiet">{formatTime(new Date(at), timeZone)}</span>
+            {messages.kiosks.activity[kind](kiosk)} <span className="quiet">{formatTime(new Date(at), timeZone)}</span>
           </li>
         ))}
       </ol>
@@ -149,7 +149,7 @@ function MembershipHistory({ view }: { view: KioskView }) {
 function describeChange({ kind, change, generation }: MembershipChange): string {
   switch (kind) {
     case 'founding':
-      return messages.membership.founding;
+      return messages.membership.bootstrap;
     case 'recovery':
       return messages.kiosks.generation(generation);
     case 'configuration':

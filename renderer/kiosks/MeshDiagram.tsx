@@ -16,7 +16,7 @@ export function MeshDiagram({ kiosks }: { kiosks: readonly KioskSummary[] }) {
   const findPosition = (id: number) => positions[nodes.findIndex((kiosk) => kiosk.id === id)]!;
   const descriptions = links
     .filter(({ kind }) => kind !== 'none')
-    .map(({ a, b, kind }) => (kind === 'both' ? messages.mesh.both(a, b) : messages.mesh.one(a, b)));
+    .map(({ a, b, kind }) => (kind === 'both' ? messages.mesh.bothWays(a, b) : messages.mesh.oneWay(a, b)));
   return (
     <figure className="mesh" data-testid="mesh">
       <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={[messages.mesh.title, ...descriptions].join('. ')}>
@@ -59,10 +59,10 @@ export function MeshDiagram({ kiosks }: { kiosks: readonly KioskSummary[] }) {
         })}
       </svg>
       <figcaption className="mesh-legend cluster">
-        <span>{messages.mesh.keyBoth}</span>
-        <span className="mesh-legend-one">{messages.mesh.keyOne}</span>
+        <span>{messages.mesh.legendBothWays}</span>
+        <span className="mesh-legend-one">{messages.mesh.legendOneWay}</span>
         <span className="mesh-legend-none">{messages.kiosks.notLinked}</span>
-        <span className="mesh-legend-leader">{messages.kiosks.leads}</span>
+        <span className="mesh-legend-leader">{messages.kiosks.leader}</span>
       </figcaption>
     </figure>
   );

@@ -126,7 +126,7 @@ function EntryText({ entry, site }: { entry: LogEntryView; site: SiteContext }):
     case 'no-op':
       return <EntryLabel quiet>{texts.noOp}</EntryLabel>;
     case 'founding':
-      return <EntryLabel>{texts.founding(members, (entry.events ?? []).map(({ id }) => eventName(id, site)).join(', '))}</EntryLabel>;
+      return <EntryLabel>{texts.bootstrap(members, (entry.events ?? []).map(({ id }) => eventName(id, site)).join(', '))}</EntryLabel>;
     case 'configuration':
       return (
         <EntryLabel>

@@ -138,7 +138,7 @@ function describeOutcome({ response, cancelling }: ActionView, currency: string)
       return response.notQueued ? messages.replacing.notQueued : messages.replacing.queued;
     case 'admit':
       return (
-        messages.gate.marked(messages.gate.done[response.action], response.manual) +
+        messages.gate.markManual(messages.gate.done[response.action], response.manual) +
         (response.check === null ? '' : ` · ${messages.gate.checkId(response.check)}`)
       );
     case 'shift':

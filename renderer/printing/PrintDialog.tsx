@@ -341,8 +341,8 @@ function JobLine({ jobs, stage, queue, selectedPrinter, error, onError, children
       <StatusLine tone="waits" icon={Eye} data-testid="print-job" data-stage={stage}>
         <span>
           {first.kind === 'receipt'
-            ? messages.print.receiptLook(printer)
-            : messages.print.lookAtPaper(countTickets(unconfirmedJobs), printer)}
+            ? messages.print.checkReceipt(printer)
+            : messages.print.checkTickets(countTickets(unconfirmedJobs), printer)}
         </span>
       </StatusLine>
     );

@@ -90,7 +90,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
           aria-pressed={isSelected}
           onClick={() => onChoice({ printer: name, paper: choice.paper })}
         >
-          {isSelected ? messages.print.used : messages.print.use}
+          {isSelected ? messages.print.selected : messages.print.select}
         </Button>
       </div>
       {!isUsable && (
@@ -123,7 +123,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
           </Button>
           {isSelected && receipt.hasDrawer && mayOpenDrawer && <Button onClick={() => openDrawer.mutate()}>{texts.openDrawer}</Button>}
           {onEdit !== null && (
-            <Button aria-label={messages.common.editThis(receipt.label)} onClick={onEdit}>
+            <Button aria-label={messages.common.editLabel(receipt.label)} onClick={onEdit}>
               {messages.common.edit}
             </Button>
           )}

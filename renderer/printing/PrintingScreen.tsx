@@ -34,7 +34,7 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
   return (
     <div className="page printing-screen">
       <h2>{messages.nav.printing}</h2>
-      {blockedJobs.length > 0 && <Section title={messages.print.asks}>{renderRows(blockedJobs, queue.needsClerkCount)}</Section>}
+      {blockedJobs.length > 0 && <Section title={messages.print.needsAttention}>{renderRows(blockedJobs, queue.needsClerkCount)}</Section>}
       <Printers queue={queue} session={view.session} />
       <div className="print-lists flex-column">
         {blockedJobs.length + activeJobs.length + otherUnprintedSales.length + elsewhere.length === 0 && (

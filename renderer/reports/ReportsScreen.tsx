@@ -62,7 +62,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
             <Tile label={texts.netRevenue} value={formatMoney(report.totals.cents - report.totals.refundedCents, currency)} />
             <Tile label={texts.tickets} value={formatNumber(report.totals.tickets - report.totals.refundedTickets)} />
             <Tile label={texts.sales} value={formatNumber(report.totals.sales - report.totals.refundedSales)} />
-            <Tile label={texts.back} value={formatMoney(report.totals.refundedCents, currency)} />
+            <Tile label={texts.refunded} value={formatMoney(report.totals.refundedCents, currency)} />
           </ul>
           {report.totals.tickets === 0 && report.totals.refundedTickets === 0 ? (
             <EmptyState title={texts.none} hint={period.span === 'all' && event === ALL ? texts.noneYet : texts.noneHint} />
@@ -89,7 +89,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
                 <BreakdownTable
                   title={texts.perKiosk}
                   currency={currency}
-                  rows={report.kiosks.map((row) => ({ ...row, name: messages.flows.named(row.kiosk, row.name) }))}
+                  rows={report.kiosks.map((row) => ({ ...row, name: messages.flows.kioskName(row.kiosk, row.name) }))}
                 />
                 <BreakdownTable title={texts.perClerk} currency={currency} rows={report.clerks} />
               </div>
@@ -153,7 +153,7 @@ function BreakdownTable({ title, currency, rows, showsRemaining }: BreakdownTabl
           <tr>
             <th scope="col">{title}</th>
             <th scope="col">{messages.reports.tickets}</th>
-            {showsRemaining && <th scope="col">{messages.reports.left}</th>}
+            {showsRemaining && <th scope="col">{messages.reports.remaining}</th>}
             <th scope="col">{messages.reports.revenue}</th>
           </tr>
         </thead>

@@ -34,7 +34,7 @@ export function ReplaceDialog({ sale, view, onClose }: { sale: SaleView; view: K
       </DialogForm>
       <ErrorLine error={error} />
       <DialogActions
-        confirm={lostTickets.length === 0 ? messages.voiding.chooseTickets : messages.replacing.do(lostTickets.length)}
+        confirm={lostTickets.length === 0 ? messages.voiding.chooseTickets : messages.replacing.confirm(lostTickets.length)}
         disabled={busy || lostTickets.length === 0}
       />
       {dialog}

@@ -68,7 +68,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
             {reversals.map((reversal) => (
               <SumRow
                 key={reversal.slot}
-                label={`${messages.reports.back}: ${formatNumbers(reversal.items.flatMap(({ tickets }) => tickets))}`}
+                label={`${messages.reports.refunded}: ${formatNumbers(reversal.items.flatMap(({ tickets }) => tickets))}`}
                 amount={`${reversal.total > 0 ? '−' : ''}${money(reversal.total)}`}
               >
                 {[reversal.reason, formatStamp(reversal), reversal.approver && messages.shift.approvedBy(clerkName(reversal.approver))]
@@ -88,7 +88,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
               );
             })}
           </ul>
-          {sale.status === 'live' && reversals.length > 0 && <p className="note">{messages.sales.reused}</p>}
+          {sale.status === 'live' && reversals.length > 0 && <p className="note">{messages.sales.numberReuseHint}</p>}
           <div className="details-payment flex-row">
             <div className="flex-column fill">
               <strong>{messages.payment.kinds[payment.kind]}</strong>
@@ -103,15 +103,20 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
               )}
               {payment.rounding !== 0 && <span className="note">{`${messages.shift.rounding} ${money(payment.rounding)}`}</span>}
             </div>
-            {sale.status === 'live' && sale.total > 0 && <Button onClick={() => setDialog('correct')}>{messages.sales.correct}</Button>}
+            {sale.status === 'live' && sale.total > 0 && <Button onClick={() => setDialog('correct')}>{messages.sales.editPayment}</Button>}
           </div>
         </div>
       </div>
       {sale.status === 'live' && (
         <section className="details-actions cluster">
-          <SaleAction kind="primary" label={messages.common.print} use={messages.sales.uses.print} onClick={() => onPrint(sale.sale)} />
-          <SaleAction label={messages.replacing.replace} use={messages.sales.uses.replace} onClick={() => setDialog('replace')} />
-          <SaleAction label={messages.common.refund} use={messages.sales.uses.refund} onClick={() => setDialog('refund')} />
+          <SaleAction
+            kind="primary"
+            label={messages.common.print}
+            use={messages.sales.actionHints.print}
+            onClick={() => onPrint(sale.sale)}
+          />
+          <SaleAction label={messages.replacing.replace} use={messages.sales.actionHints.replace} onClick={() => setDialog('replace')} />
+          <SaleAction label={messages.common.refund} use={messages.sales.actionHints.refund} onClick={() => setDialog('refund')} />
         </section>
       )}
       {dialog === 'correct' && <CorrectPaymentDialog {...dialogProps} />}
@@ -194,10 +199,10 @@ function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; view: K
   const correctPayment = async (kind: 'cash' | 'card') => {
     if ((await run({ op: 'payment', sale: sale.sale, payment: { kind } }))?.ok) onClose();
   };
-  if (isOffline(view) && !busy && error === null) return <OfflineDialog title={messages.sales.correct} onClose={onClose} />;
+  if (isOffline(view) && !busy && error === null) return <OfflineDialog title={messages.sales.editPayment} onClose={onClose} />;
   return (
-    <Dialog title={messages.sales.correct} onClose={onClose}>
-      <p>{messages.sales.correctText}</p>
+    <Dialog title={messages.sales.editPayment} onClose={onClose}>
+      <p>{messages.sales.editPaymentText}</p>
       <ErrorLine error={error} />
       <DialogActions>
         {(['cash', 'card'] as const)

@@ -112,10 +112,10 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
         <div className="sales-find strip">
           <SearchBox
             className="sales-text fill"
-            label={messages.sales.text}
+            label={messages.sales.searchLabel}
             ref={field}
-            aria-label={messages.sales.text}
-            placeholder={messages.sales.textHint}
+            aria-label={messages.sales.searchLabel}
+            placeholder={messages.sales.searchHint}
             inputMode="decimal"
             value={filters.text}
             onFocus={({ target }) => target.select()}
@@ -238,7 +238,7 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
           )}
           <span className="fill truncate">{spansSeveralEvents(items) ? soldEventsText(items) : items[0]!.eventName}</span>
           {status !== 'live' && <span className="chip chip-removed">{messages.sales.statuses[status]}</span>}
-          {status === 'live' && refundedCount > 0 && <span className="chip chip-low">{messages.sales.partly(refundedCount)}</span>}
+          {status === 'live' && refundedCount > 0 && <span className="chip chip-low">{messages.sales.refundedCount(refundedCount)}</span>}
           {status === 'live' && <span>{messages.payment.kinds[sale.payment.kind]}</span>}
         </span>
         {sale.unreported && <span className="open-warning">{messages.reserve.unreported}</span>}

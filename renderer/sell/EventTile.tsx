@@ -52,7 +52,7 @@ function Stub({ event: { starts, allDay }, timeZone }: { event: EventState; time
     return (
       <span className="event-stub flex-column">
         <CalendarDays />
-        <span className="event-when">{messages.sell.open}</span>
+        <span className="event-when">{messages.sell.noDate}</span>
       </span>
     );
   }

@@ -148,7 +148,7 @@ function CashDialog({ kind, total, currency, onCents, onClose }: CashDialogProps
         <AmountPad label={title} currency={currency} usualMax={total + findLargestNote(currency)} onCents={setCents} />
         <p className="given-change bold">{kind === 'cash' ? changeText : charge(remainder)}</p>
       </DialogForm>
-      <DialogActions confirm={messages.payment.take} disabled={!isValid} />
+      <DialogActions confirm={messages.payment.apply} disabled={!isValid} />
     </Dialog>
   );
 }

@@ -62,7 +62,7 @@ export function CountDialog({ shift, view, onClose }: CountDialogProps) {
     >
       {alreadyClosed || isConfirming ? (
         <p className="count-text dialog-warning" role="status">
-          {alreadyClosed ? texts.over : question}
+          {alreadyClosed ? texts.alreadyClosed : question}
         </p>
       ) : (
         <p className="count-text">{texts.text}</p>

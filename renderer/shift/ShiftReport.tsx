@@ -69,7 +69,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
           </dl>
           <p className="shift-blind flex-row">
             <EyeOff aria-hidden="true" />
-            {messages.shift.blind}
+            {messages.shift.blindCountHint}
           </p>
         </>
       ) : (
@@ -107,7 +107,7 @@ function Figures({ shift, currency }: { shift: ShiftView; currency: string }) {
               <th scope="col">{messages.reports.sales}</th>
               <th scope="col">{messages.reports.tickets}</th>
               <th scope="col">{messages.shift.sold}</th>
-              <th scope="col">{messages.reports.back}</th>
+              <th scope="col">{messages.reports.refunded}</th>
             </tr>
           </thead>
           <tbody>

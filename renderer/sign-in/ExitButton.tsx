@@ -18,7 +18,7 @@ const STOP_REQUEST = { op: 'stop' } as const;
 export function ExitButton({ view: { session }, className }: { view: KioskView; className: string }) {
   const [step, setStep] = useState<'asking' | Response | null>(null);
   if (windowMode() !== 'counter') return null;
-  const texts = messages.leave;
+  const texts = messages.exit;
   const close = () => setStep(null);
   // A site without clerks has no PINs, so it only asks for confirmation.
   const question =
@@ -45,9 +45,9 @@ export function ExitButton({ view: { session }, className }: { view: KioskView; 
 function OutcomeDialog({ response, onClose }: { response: Response; onClose: () => void }) {
   const error = response.ok ? null : refusalError(response);
   return (
-    <Dialog title={messages.leave.title} onClose={onClose}>
+    <Dialog title={messages.exit.title} onClose={onClose}>
       <p role={error === null ? 'status' : 'alert'}>
-        {error === null ? messages.leave.busy : messages.leave.failed(error.format())}
+        {error === null ? messages.exit.busy : messages.exit.failed(error.format())}
         {error?.code && <ErrorCode code={error.code} />}
       </p>
       {error !== null && <DialogActions closeKind="primary" />}

@@ -95,7 +95,7 @@ export function formatFullDate(isoTime: string, timeZone: string, allDay?: true)
 
 /** Formats the start of an event briefly, for a list. */
 export function formatStart({ starts, allDay }: EventTimes, timeZone: string): string {
-  if (starts === undefined) return messages.sell.open;
+  if (starts === undefined) return messages.sell.noDate;
   const day = { timeZone, weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;
   const text = dateFormat(allDay ? day : { ...day, hour: 'numeric', minute: '2-digit' }).format(new Date(starts));
   return allDay ? messages.events.withoutTime(text) : text;

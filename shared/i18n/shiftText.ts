@@ -24,7 +24,7 @@ export function listCashFlow({ float, totals }: ShiftView, { shift: texts }: Cat
   return [
     { label: texts.float, cents: float },
     { label: texts.cashSold, cents: totals.sold.cash.cents },
-    { label: texts.cashBack, cents: 0 - totals.back.cash.cents },
+    { label: texts.cashRefunds, cents: 0 - totals.back.cash.cents },
     ...(totals.rounding === 0 ? [] : [{ label: texts.rounding, cents: totals.rounding }]),
     { label: texts.cashIn, cents: totals.cashIn },
     { label: texts.cashOut, cents: 0 - totals.cashOut },
@@ -71,7 +71,7 @@ export function describeMissingSales(
   formatCash: (cents: number) => string,
 ): string | null {
   if (closed !== null) return null;
-  if (kiosk !== view.kiosk.id) return mayBeSellingOffline(view, kiosk) ? texts.holderAway(kiosk) : null;
+  if (kiosk !== view.kiosk.id) return mayBeSellingOffline(view, kiosk) ? texts.holderUnreachable(kiosk) : null;
   const count = view.reserve?.unreported.length ?? 0;
   if (count === 0) return null;
   const cents = unreportedSales

@@ -36,7 +36,7 @@ export const KIOSK_CHECKS = {
   links: checkLinks,
   version: withReport(checkVersion),
   clock: withReport(({ clockOffMs }, { site }, texts) =>
-    site.kiosks.filter(isOnline).length > 1 || clockOffMs !== 0 ? checkClock(clockOffMs, texts) : good(texts.ready.clock.alone),
+    site.kiosks.filter(isOnline).length > 1 || clockOffMs !== 0 ? checkClock(clockOffMs, texts) : good(texts.ready.clock.onlyKiosk),
   ),
   disk: withReport(({ disk }, _facts, texts) => (disk === null ? null : checkDisk(disk, texts))),
   printer: withReport(({ printer }, _facts, texts) => checkPrinter(printer, texts)),
@@ -55,7 +55,7 @@ export function checkClock(offsetMs: number, { ready: { clock } }: Texts): Findi
 
 /** Checks a kiosk's free disk space, in MB. `silent` means that the disk does not respond. */
 export function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }: Texts): Finding {
-  if (freeMb === 'silent') return bad(disk.silent, disk.silentRemedy);
+  if (freeMb === 'silent') return bad(disk.unresponsive, disk.unresponsiveRemedy);
   const what = disk.free(freeMb < MB_PER_GB ? `${freeMb} MB` : `${(freeMb / MB_PER_GB).toLocaleString(locale)} GB`);
   if (freeMb >= SPACE_WARNING_MB) return good(what);
   return (freeMb < SPACE_BAD_MB ? bad : warning)(what, disk.fullRemedy);
@@ -111,11 +111,12 @@ function findBackupAge({ backup, clockOffMs }: KioskReport, now: number): number
 
 function checkLinks({ site, kiosk }: KioskFacts, { ready: { links } }: Texts): Finding {
   if (kiosk.stolen !== null && isMember(kiosk)) return bad(links.stolen, links.stolenRemedy);
-  if (!isOnline(kiosk)) return bad(kiosk.heardMs === null ? links.unseen : links.away(formatMs(kiosk.heardMs)), links.awayRemedy);
+  if (!isOnline(kiosk))
+    return bad(kiosk.heardMs === null ? links.neverSeen : links.unreachable(formatMs(kiosk.heardMs)), links.unreachableRemedy);
   if (kiosk.standing === 'lost') return bad(links.lost, links.lostRemedy);
-  if (!isMember(kiosk)) return warning(links.noMember, links.noMemberRemedy);
+  if (!isMember(kiosk)) return warning(links.notMember, links.notMemberRemedy);
   const others = site.kiosks.filter((other) => other !== kiosk && isMember(other));
-  if (others.length === 0) return good(links.alone);
+  if (others.length === 0) return good(links.onlyKiosk);
   // Check only the links to running kiosks. A kiosk that is switched off is reported once, not as a missing link at every other kiosk.
   const running = others.filter(({ id }) => site.kiosks.some((other) => other.reaches?.includes(id)));
   const missing = running.filter(({ id }) => kiosk.reaches?.includes(id) === false);

@@ -134,7 +134,7 @@ function JoiningKiosk({ id, name, old, onNewCode }: { id: number; name: string; 
       <MajorityWarning />
       <div className="flow-buttons cluster">
         {progress !== null && <Button onClick={onNewCode}>{add.newCode}</Button>}
-        <Button onClick={() => onFlow({ kind: 'stolen', kiosk: id })}>{add.stranger}</Button>
+        <Button onClick={() => onFlow({ kind: 'stolen', kiosk: id })}>{add.unknownMachine}</Button>
       </div>
     </FlowDialog>
   );

@@ -28,8 +28,8 @@ export function RecoverFlow() {
   if (response?.ok) return <NextSteps />;
 
   const kioskAhead = findKioskAhead(view);
-  if (!isPending && view.connection === 'selling') return <BlockedStep reason={texts.needless} />;
-  if (!isPending && kioskAhead !== undefined) return <BlockedStep reason={texts.elsewhere(describeKiosk(kioskAhead))} />;
+  if (!isPending && view.connection === 'selling') return <BlockedStep reason={texts.notNeeded} />;
+  if (!isPending && kioskAhead !== undefined) return <BlockedStep reason={texts.otherKioskAhead(describeKiosk(kioskAhead))} />;
 
   // Don't ask the manager to check stolen kiosks, because they are out of reach and already locked out.
   const missing = view.kiosks.filter((kiosk) => isMember(kiosk) && !isOnline(kiosk) && kiosk.stolen === null);
@@ -39,7 +39,7 @@ export function RecoverFlow() {
       <FlowDialog action={{ label: messages.common.continue, run: () => setHasContinued(true), disabled: !areAllOff }}>
         <p>{texts.text}</p>
         <p>{texts.progress(view.applied)}</p>
-        {missing.length > 0 && <Warning text={texts.danger} />}
+        {missing.length > 0 && <Warning text={texts.splitBrainWarning} />}
         {missing.map((kiosk) => (
           <Checkbox key={kiosk.id} label={texts.isOff(describeKiosk(kiosk))} {...checkbox(kiosk.id)} />
         ))}

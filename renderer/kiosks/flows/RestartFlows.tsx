@@ -21,11 +21,11 @@ export function RejoinFlow() {
   const [isConfirmed, setIsConfirmed] = useState(false);
   if (isPending || isSuccess) return <Restarting />;
   if (isOnlyMember(view)) return <FlowDialog done error={messageError(localized('only_member_rejoins'))} />;
-  if (isMajorityDependentOn(view, [view.kiosk.id])) return <BlockedStep reason={texts.needed} />;
+  if (isMajorityDependentOn(view, [view.kiosk.id])) return <BlockedStep reason={texts.majorityAtRisk} />;
   return (
     <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval }), disabled: !isConfirmed, danger: true }} error={error}>
       <ol className="flow-list">
-        <li>{texts.setAside}</li>
+        <li>{texts.quarantine}</li>
         <li>{texts.load}</li>
         <li>{texts.readmit(view.kiosk.id)}</li>
       </ol>
@@ -48,7 +48,7 @@ export function LeaveFlow() {
     findRemedy(view)?.kind !== 'leave' &&
     view.role !== 'removed' &&
     view.kiosks.some((kiosk) => kiosk.self && isMember(kiosk));
-  const membershipWarning = view.memberCount === 1 ? texts.last : texts.member;
+  const membershipWarning = view.memberCount === 1 ? texts.onlyKiosk : texts.member;
   const warnings = [isStillMember ? membershipWarning : null, describeUnreported(view)].filter((text) => text !== null);
   const run = () => mutate({ erase: data === 'erase', approval });
   return (

@@ -56,14 +56,14 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlow
         <Success text={retire.done(name)} />
         {reserve && <Warning text={retire.reserveLeft(countTickets(reserve.items))} />}
         <LeftOpenShifts view={view} />
-        <p>{retire.giveAway}</p>
+        <p>{retire.disposalHint}</p>
       </FlowDialog>
     );
   }
-  if (view.memberCount === 1) return <BlockedStep reason={retire.last} />;
+  if (view.memberCount === 1) return <BlockedStep reason={retire.onlyKiosk} />;
   const failureRisk = describeFailureRisk(view.memberCount - 1);
   const holdsReserve = view.reserves.some(({ kiosk: holder, state }) => holder === kiosk.id && state === 'open');
-  const away = holdsReserve ? retire.awayWithReserve : retire.away;
+  const away = holdsReserve ? retire.unreachableWithReserve : retire.unreachable;
   const run = () => change.run({ op: 'change', change: 'remove', kiosk: kiosk.id }, approval);
   const disabled = view.connection !== 'selling' || !(isOnline(kiosk) || isInPossession);
   return (
@@ -72,7 +72,7 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlow
       <p>{isOnline(kiosk) ? retire.connected(name) : away(name)}</p>
       {!isOnline(kiosk) && (
         <>
-          <Checkbox label={retire.inOurHands} checked={isInPossession} onChecked={setIsInPossession} />
+          <Checkbox label={retire.inPossession} checked={isInPossession} onChecked={setIsInPossession} />
           <Button onClick={() => onFlow({ kind: 'stolen', kiosk: kiosk.id })}>{retire.missing}</Button>
         </>
       )}
@@ -130,7 +130,7 @@ export function WriteOffFlow({ id }: { id: string }) {
         {imported !== null && <Success text={imported} />}
         <Warning text={writeOff.numbers} />
         {fields}
-        {!isOwn && <Checkbox label={writeOff.neverAgain(reserve.kiosk)} checked={isConfirmed} onChecked={setIsConfirmed} />}
+        {!isOwn && <Checkbox label={writeOff.neverSellsAgain(reserve.kiosk)} checked={isConfirmed} onChecked={setIsConfirmed} />}
       </FlowDialog>
       {action.dialog}
     </>

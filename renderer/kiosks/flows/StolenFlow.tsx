@@ -54,8 +54,8 @@ export function StolenFlow({ id }: { id: number }) {
       {stolen === null ? (
         <>
           {isLost ? <Warning text={texts.lost(name)} /> : <p>{texts.text(name)}</p>}
-          <Warning text={texts.final} />
-          {isLost && <Checkbox label={texts.notInOurHands} checked={isMissing} onChecked={setIsMissing} />}
+          <Warning text={texts.irreversible} />
+          {isLost && <Checkbox label={texts.notInPossession} checked={isMissing} onChecked={setIsMissing} />}
         </>
       ) : (
         <>

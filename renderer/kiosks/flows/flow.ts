@@ -110,12 +110,12 @@ export function canWriteOff({ warnings }: KioskView, { id, state }: Pick<Reserve
 
 /** Returns a warning about what would happen if one kiosk failed, or null if the site has enough members to survive that. */
 export function describeFailureRisk(memberCount: number): string | null {
-  if (memberCount === 1) return messages.flows.failureCost.one;
-  return memberCount === 2 ? messages.flows.failureCost.two : null;
+  if (memberCount === 1) return messages.flows.failureRisk.one;
+  return memberCount === 2 ? messages.flows.failureRisk.two : null;
 }
 
 export function describeKiosk({ id, name }: Pick<KioskSummary, 'id' | 'name'>): string {
-  return messages.flows.named(id, name);
+  return messages.flows.kioskName(id, name);
 }
 
 function isMajority(count: number, memberCount: number): boolean {

@@ -45,7 +45,7 @@ export const approval: Catalogue['approval'] = {
   },
 };
 
-export const leave: Catalogue['leave'] = {
+export const exit: Catalogue['exit'] = {
   open: 'Beenden',
   title: 'Diesen Kiosk beenden?',
   text: 'Der Kiosk wird beendet, die anderen verkaufen weiter. Offene Warenkörbe gehen verloren. Nötig ist die PIN eines Mitarbeiters, der Kioske verwalten darf.',
@@ -57,11 +57,11 @@ export const leave: Catalogue['leave'] = {
 export const setUp: Catalogue['setUp'] = {
   title: 'Zugang für die Leitung anlegen',
   text: 'Danach meldet sich jeder mit einer PIN an, und jeder Verkauf ist einem Mitarbeiter zugeordnet. Die Leitung kann Mitarbeiter, Veranstaltungen und Kioske anlegen.',
-  strip: 'Noch keine Mitarbeiter: Jeder hat Vollzugriff.',
+  notice: 'Noch keine Mitarbeiter: Jeder hat Vollzugriff.',
   open: 'Leitung anlegen',
   pin: 'PIN, 4 bis 12 Ziffern',
-  again: 'PIN wiederholen',
-  differ: 'Die PINs stimmen nicht überein.',
+  repeatPin: 'PIN wiederholen',
+  pinMismatch: 'Die PINs stimmen nicht überein.',
   create: 'Anlegen',
 };
 
@@ -71,8 +71,8 @@ export const clerks: Catalogue['clerks'] = {
   inactive: 'Anmeldung gesperrt',
   you: 'Sie',
   manager: 'Leitung: alle Berechtigungen',
-  nothing: 'Keine Berechtigungen',
-  may: 'Berechtigungen',
+  noPermissions: 'Keine Berechtigungen',
+  permissionsLabel: 'Berechtigungen',
   permissions: {
     sell: 'Verkaufen',
     void: 'Erstatten',

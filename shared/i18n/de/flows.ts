@@ -3,9 +3,9 @@ import type { Catalogue } from '../catalogue';
 export const flows: Catalogue['flows'] = {
   site: 'Dieser Standort',
   ownAddress: (addresses) => `Adresse dieses Kiosks: ${addresses}`,
-  named: (id, name) => (name === `Kiosk ${id}` ? name : `Kiosk ${id} (${name})`),
+  kioskName: (id, name) => (name === `Kiosk ${id}` ? name : `Kiosk ${id} (${name})`),
   pin: 'Dafür ist die PIN der Leitung nötig.',
-  failureCost: {
+  failureRisk: {
     one: 'Mit einem Kiosk stoppt ein Ausfall jeden Verkauf, und mit der Festplatte geht alles seit der letzten Sicherung verloren. Drei Kioske überstehen einen Ausfall.',
     two: 'Mit zwei Kiosken werden beide gebraucht: Fällt einer aus, ruht der Verkauf, bis er zurück ist oder Sie den Standort wiederherstellen. Drei Kioske überstehen einen Ausfall.',
   },
@@ -26,7 +26,7 @@ export const flows: Catalogue['flows'] = {
     newCode: 'Neuer Code',
     joining: (kiosk) => `${kiosk} hat den Code benutzt`,
     joiningText: 'Er lädt die Verkäufe. Sie können diesen Dialog schließen.',
-    stranger: 'Das ist nicht unser Rechner',
+    unknownMachine: 'Das ist nicht unser Rechner',
     joined: (kiosk) => `${kiosk} ist Mitglied und kann verkaufen.`,
     another: 'Weiteren Kiosk aufnehmen',
   },
@@ -47,15 +47,16 @@ export const flows: Catalogue['flows'] = {
     title: (id) => `Kiosk ${id} stilllegen`,
     connected: (kiosk) =>
       `${kiosk} gibt seinen Vorrat zurück, verkauft nicht mehr und verliert seine Stimme. Lassen Sie ihn bis dahin eingeschaltet.`,
-    away: (kiosk) => `${kiosk} antwortet nicht, aber seine Schlüssel gelten noch.`,
-    awayWithReserve: (kiosk) => `${kiosk} antwortet nicht. Er verkauft vielleicht noch aus seinem Vorrat, und seine Schlüssel gelten noch.`,
-    inOurHands: 'Wir haben den Rechner, und er ist ausgeschaltet',
+    unreachable: (kiosk) => `${kiosk} antwortet nicht, aber seine Schlüssel gelten noch.`,
+    unreachableWithReserve: (kiosk) =>
+      `${kiosk} antwortet nicht. Er verkauft vielleicht noch aus seinem Vorrat, und seine Schlüssel gelten noch.`,
+    inPossession: 'Wir haben den Rechner, und er ist ausgeschaltet',
     missing: 'Wir haben ihn nicht: als gestohlen eintragen',
     afterwards: (cost) => `Danach gilt: ${cost}`,
-    last: 'Dies ist der einzige Kiosk des Standorts, er lässt sich nicht stilllegen. Nehmen Sie zuerst einen weiteren auf.',
+    onlyKiosk: 'Dies ist der einzige Kiosk des Standorts, er lässt sich nicht stilllegen. Nehmen Sie zuerst einen weiteren auf.',
     done: (kiosk) => `${kiosk} ist stillgelegt.`,
     reserveLeft: (n) => `Er konnte seinen Vorrat nicht zurückgeben. Tickets, die bis zum Abschreiben nicht im Verkauf sind: ${n}.`,
-    giveAway:
+    disposalHint:
       'Der Rechner hat noch seine Schlüssel. Bevor Sie ihn weggeben, wählen Sie dort „Standort verlassen“. Startet er nicht mehr, löschen oder zerstören Sie seine Festplatte.',
   },
 
@@ -73,7 +74,7 @@ export const flows: Catalogue['flows'] = {
     numbers:
       'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Alle höheren Nummern kommen wieder in den Verkauf, geben Sie im Zweifel also eine höhere ein.',
     number: (event, tickets) => `${event}: höchste verkaufte Nummer von ${tickets}, oder 0 für keine`,
-    neverAgain: (id) => `Kiosk ${id} kann mit seinen alten Daten nie wieder verkaufen`,
+    neverSellsAgain: (id) => `Kiosk ${id} kann mit seinen alten Daten nie wieder verkaufen`,
     done: (freed, withheld) => `Der Vorrat ist abgeschrieben. Wieder im Verkauf: ${freed}. Gelten als verkauft: ${withheld}.`,
   },
 
@@ -83,7 +84,7 @@ export const flows: Catalogue['flows'] = {
     title: (id) => `Kiosk ${id} als gestohlen eintragen`,
     text: (kiosk) =>
       `${kiosk} wird ausgesperrt und entfernt. Sein Vorrat bleibt aus dem Verkauf, und der Einlass weist Tickets ab, die er nicht gemeldet hat. Seine anderen Tickets bleiben gültig.`,
-    final:
+    irreversible:
       'Das lässt sich nicht zurücknehmen. Taucht der Rechner wieder auf, muss er den Standort verlassen und als neuer Kiosk beitreten.',
     enrolled:
       'Diese Kioske sind über ihn beigetreten, und auch ein Dieb kann Kioske aufnehmen. Kreuzen Sie nur die an, die Sie nicht aufgenommen haben oder nicht kennen: Sie werden ebenfalls für immer ausgesperrt.',
@@ -92,7 +93,7 @@ export const flows: Catalogue['flows'] = {
     confirm: 'Als gestohlen eintragen',
     lost: (kiosk) =>
       `${kiosk} stammt aus der Zeit vor der Wiederherstellung, dieser Standort kann ihn nicht anhalten. Er verkauft weiter dieselben Plätze, und der Einlass weist seine neuen Tickets ab. Wenn Sie ihn erreichen, schalten Sie ihn stattdessen aus.`,
-    notInOurHands: 'Er ist nicht in unseren Händen',
+    notInPossession: 'Er ist nicht in unseren Händen',
     lostDone: (kiosk) =>
       `${kiosk} ist als gestohlen eingetragen und hält den Verkauf hier nicht mehr auf. Jener Rechner verkauft vielleicht weiter.`,
     stopsSales:
@@ -128,12 +129,13 @@ export const flows: Catalogue['flows'] = {
     offer: 'Kioske für immer verloren? Wiederherstellen',
     title: 'Standort wiederherstellen',
     text: 'Dieser Kiosk macht allein weiter, ohne die Verkäufe, die nur die fehlenden Kioske kennen. Versuchen Sie zuerst, diese zurückzuholen: Es genügt, eine Festplatte in einen anderen Rechner zu setzen.',
-    danger: 'Ein Kiosk, der nur abgeschnitten ist, verkauft vielleicht gerade. Tickets würden dann doppelt verkauft. Sehen Sie nach.',
+    splitBrainWarning:
+      'Ein Kiosk, der nur abgeschnitten ist, verkauft vielleicht gerade. Tickets würden dann doppelt verkauft. Sehen Sie nach.',
     isOff: (kiosk) => `${kiosk} ist ausgeschaltet oder zerstört`,
     progress: (n) =>
       `Dieser Kiosk hat ${n} Einträge im Protokoll. Ist noch ein anderer übrig, vergleichen Sie diese Zahl und nehmen Sie den mit den meisten.`,
-    elsewhere: (kiosk) => `${kiosk} kennt mehr Verkäufe als dieser. Stellen Sie den Standort dort wieder her.`,
-    needless: 'Dieser Kiosk hat eine Mehrheit, es gibt also nichts wiederherzustellen.',
+    otherKioskAhead: (kiosk) => `${kiosk} kennt mehr Verkäufe als dieser. Stellen Sie den Standort dort wieder her.`,
+    notNeeded: 'Dieser Kiosk hat eine Mehrheit, es gibt also nichts wiederherzustellen.',
     numbers:
       'Sehen Sie auf gedruckten Tickets, Bildschirmen und in Druckern nach. Geben Sie im Zweifel eine Nummer ein, die später verkauft worden wäre: Dann bleiben Plätze frei, mit einer früheren werden sie doppelt verkauft.',
     highest: (event) => `${event}: höchste Ticketnummer, die jemand gesehen hat, oder 0 für keine`,
@@ -151,13 +153,13 @@ export const flows: Catalogue['flows'] = {
     open: 'Neu beitreten',
     hint: 'Die Daten dieses Kiosks beiseitelegen und die Verkäufe von den anderen laden.',
     title: 'Dem Standort neu beitreten',
-    setAside: 'Dieser Kiosk legt seine Daten beiseite und startet neu. Nichts wird gelöscht.',
+    quarantine: 'Dieser Kiosk legt seine Daten beiseite und startet neu. Nichts wird gelöscht.',
     load: 'Er lädt die Verkäufe von den anderen Kiosken, die dafür laufen müssen.',
     readmit: (id) =>
       `Öffnen Sie an einem verkaufenden Kiosk „Kioske“ und wählen Sie bei Kiosk ${id} „Wieder zulassen“ oder „Aufnehmen“. Bis dahin hat er keine Stimme.`,
     ownSales:
       'Die anderen Kioske kennen die letzten Verkäufe von hier vielleicht nicht. Vergleichen Sie zuerst unter „Verkäufe“ und notieren Sie die fehlenden Tickets. Senken Sie dort die Kapazität oder schließen Sie die Veranstaltung, damit sie nicht erneut verkauft werden.',
-    needed:
+    majorityAtRisk:
       'Ohne die Daten dieses Kiosks hätte der Standort keine Mehrheit und würde nicht mehr verkaufen. Zuerst andere Kioske starten oder aufnehmen.',
     othersHaveSales: 'Ein anderer Kiosk dieses Standorts läuft und hat die Verkäufe',
     confirm: 'Beiseitelegen und neu starten',
@@ -169,7 +171,8 @@ export const flows: Catalogue['flows'] = {
     text: 'Dieser Rechner löscht seine Schlüssel, ist kein Kiosk mehr und zeigt den ersten Bildschirm. Er kann dann einem Standort als neuer Kiosk beitreten, einen anlegen oder eine Sicherung zurückspielen.',
     member:
       'Dieser Kiosk ist noch Mitglied. Legen Sie ihn zuerst still, sonst gilt er bei den anderen als ausgefallen, und sie verlieren vielleicht ihre Mehrheit.',
-    last: 'Dies ist der einzige Kiosk, der Standort endet also hier. Er lässt sich nur aus einer Sicherung oder aus den behaltenen Daten zurückholen.',
+    onlyKiosk:
+      'Dies ist der einzige Kiosk, der Standort endet also hier. Er lässt sich nur aus einer Sicherung oder aus den behaltenen Daten zurückholen.',
     anyway: 'Trotzdem verlassen',
     data: 'Seine Verkaufsdaten',
     dataChoices: { keep: 'Auf dem Rechner behalten', erase: 'Endgültig löschen' },

@@ -17,7 +17,7 @@ export const common: Catalogue['common'] = {
   later: 'Später',
   open: 'Öffnen',
   edit: 'Ändern',
-  editThis: (name) => `${name} ändern`,
+  editLabel: (name) => `${name} ändern`,
   save: 'Speichern',
   saved: (name) => `${name} wurde gespeichert.`,
   print: 'Drucken',
@@ -73,7 +73,7 @@ export const state: Catalogue['state'] = {
   loading: 'Startet …',
   cantStart: 'Dieser Kiosk kann nicht starten und versucht es weiter',
   problem: 'Dieser Kiosk wurde gestoppt',
-  founding: 'Der Standort ist noch nicht eröffnet',
+  bootstrapping: 'Der Standort ist noch nicht eröffnet',
   learner: 'Dieser Kiosk ist noch kein Mitglied',
   removed: 'Dieser Kiosk wurde vom Standort entfernt',
   dataLost: 'Dieser Kiosk hat seine Daten verloren',
@@ -108,14 +108,14 @@ export const actions: Catalogue['actions'] = {
 export const openSales: Catalogue['openSales'] = {
   title: 'Meldungen',
   checking: (n) => (n === 1 ? '1 Vorgang wird geprüft' : `${n} Vorgänge werden geprüft`),
-  answered: (n) => (n === 1 ? '1 Vorgang ist geklärt' : `${n} Vorgänge sind geklärt`),
+  finished: (n) => (n === 1 ? '1 Vorgang ist geklärt' : `${n} Vorgänge sind geklärt`),
   unprinted: (n) => (n === 1 ? '1 Verkauf ist nicht gedruckt' : `${unprintedCount(n)} Verkäufe sind nicht gedruckt`),
   elsewhere: (n) =>
     n === 1
       ? '1 Verkauf eines getrennten Kiosks ist nicht gedruckt'
       : `${unprintedCount(n)} Verkäufe getrennter Kioske sind nicht gedruckt`,
   elsewhereTitle: 'An getrennten Kiosken verkauft und nicht gedruckt',
-  look: 'Ansehen',
+  view: 'Ansehen',
   none: 'Alles erledigt: nichts ist offen, und alle Tickets sind gedruckt.',
   unprintedTitle: 'Verkauft und noch nicht gedruckt',
   cancellingText: 'Der Abbruch läuft automatisch weiter. Bis die anderen Kioske antworten, kann der Verkauf noch zählen.',

@@ -6,7 +6,7 @@ import type { Catalogue } from '../catalogue';
 export const assistant: Catalogue['assistant'] = {
   title: 'Diesen Kiosk einrichten',
   welcome: 'Was soll dieses Gerät tun?',
-  packedFor: (place) => `Dieses Programm ist für ${place}.`,
+  installerFor: (place) => `Dieses Programm ist für ${place}.`,
   oldData: (site) =>
     `Dieses Gerät hat Daten des Standorts ${site} aus Version 0.1.0, deren Kioske sich mit dieser Version nicht verbinden können. Nichts ist verloren. Beenden Sie alle Kioske, wählen Sie „Wiederherstellen“ an dem, der zuletzt verkauft hat, und dann „Standort beitreten“ an den anderen.`,
   flows: {
@@ -20,7 +20,7 @@ export const assistant: Catalogue['assistant'] = {
       hint: 'Alle Kioske sind verloren. Verwenden Sie eine Sicherung.',
     },
   },
-  stepOf: (flow, step, steps) => `${flow} · Schritt ${step} von ${steps}`,
+  progress: (flow, step, steps) => `${flow} · Schritt ${step} von ${steps}`,
   search: 'Suchen',
 
   siteTitle: 'Ihr Standort',
@@ -54,7 +54,7 @@ export const assistant: Catalogue['assistant'] = {
   backupCodeTitle: 'Sicherung öffnen',
   backupCodeHint: (name) => `Geben Sie den Sicherungscode von Ihrem Notfallblatt ein, um ${name} zu öffnen.`,
   checkTitle: 'Ist das Ihre Sicherung?',
-  backupOf: (site, time, sales) => `Standort ${site}, Stand ${time}. Verkäufe: ${sales}.`,
+  backupSummary: (site, time, sales) => `Standort ${site}, Stand ${time}. Verkäufe: ${sales}.`,
   kiosk: (id, name) => (name === `Kiosk ${id}` ? name : `${name} (Nr. ${id})`),
   signedBy: (kiosk) => `Signiert von ${kiosk}.`,
   enrolledThrough: (kiosks) => `Beigetreten über ${kiosks}.`,
@@ -75,12 +75,12 @@ export const assistant: Catalogue['assistant'] = {
   restUnsold: 'Wo ich keine Nummer angebe, wurde seit der Sicherung nichts verkauft',
   restore: 'Standort wiederherstellen',
 
-  again: {
+  setUpAgain: {
     title: 'Neu einrichten',
     text: 'Die Dateien, die dieses Gerät zu einem Kiosk machen, fehlen oder sind beschädigt. Es kann den Standort verlassen und den ersten Bildschirm zeigen; seine Daten bleiben erhalten. Treten Sie dann mit einem Code von einem anderen Kiosk wieder bei. War dies der einzige Kiosk, wählen Sie „Wiederherstellen“.',
   },
 
-  counterTitle: 'Drucker und Schalter',
+  machineTitle: 'Drucker und Schalter',
   noPrinter: 'Kein Drucker gefunden. Schließen Sie jetzt oder später einen an, oder fügen Sie einen Bondrucker hinzu.',
   printer: 'Ticketdrucker',
   testPrint: 'Testseite drucken',
@@ -99,7 +99,8 @@ export const backups: Catalogue['backups'] = {
   target: (place) => `Dieser Kiosk sichert nach ${place}`,
   lastGood: (when) => `Letzte gute Sicherung: ${when}`,
   running: 'Eine Sicherung läuft. Sie können dies schließen und weiter verkaufen.',
-  how: 'Gesichert wird nach jeder abgeschlossenen Schicht und einmal am Tag. Jede Sicherung ist verschlüsselt und geprüft, von den älteren bleiben nur einige erhalten. Zum Wiederherstellen brauchen Sie das Notfallblatt.',
+  explanation:
+    'Gesichert wird nach jeder abgeschlossenen Schicht und einmal am Tag. Jede Sicherung ist verschlüsselt und geprüft, von den älteren bleiben nur einige erhalten. Zum Wiederherstellen brauchen Sie das Notfallblatt.',
   now: 'Jetzt sichern',
   choose: 'Ort wählen',
   change: 'Ort ändern',
@@ -114,9 +115,9 @@ export const backups: Catalogue['backups'] = {
     'Zum Beispiel /mnt/buero/sicherungen oder unter Windows Z:\\Sicherungen. Nehmen Sie einen Ordner im Netz oder einen, der woandershin kopiert wird. Eine Sicherung auf diesem Gerät geht mit ihm verloren.',
   none: 'Kein laufender Kiosk hat gesichert',
   noneText: 'Siehe Kioske, Sicherungen.',
-  alone: 'Keine Sicherung',
-  aloneText: 'Mehr Geräte und Sicherungen: siehe Kioske.',
-  old: (date) => `Keine Sicherung seit dem ${date}`,
+  singleKiosk: 'Keine Sicherung',
+  singleKioskText: 'Mehr Geräte und Sicherungen: siehe Kioske.',
+  outdated: (date) => `Keine Sicherung seit dem ${date}`,
   failed: 'Die letzte Sicherung ist fehlgeschlagen',
   seeWhy: 'Den Grund sehen Sie unter Kioske, Sicherungen.',
 };
@@ -132,7 +133,7 @@ export const recoverySheet: Catalogue['recoverySheet'] = {
   askManager: 'Fragen Sie die Leitung nach dem Notfallblatt.',
   kept: 'Wir haben das Blatt mit diesem Sicherungscode gedruckt, gespeichert oder abgeschrieben',
   keep: 'Schließen Sie dieses Blatt ein, getrennt von den Kiosken und den Sicherungen. Ohne das Blatt lässt sich keine Sicherung öffnen.',
-  fades: 'Thermopapier verblasst. Falls dies Thermopapier ist, bewahren Sie auch eine Fotokopie auf.',
+  thermalPaperWarning: 'Thermopapier verblasst. Falls dies Thermopapier ist, bewahren Sie auch eine Fotokopie auf.',
   copy: 'Dieser Kiosk hat keinen Drucker. Schreiben Sie das Blatt ab, oder drucken Sie es an einem Kiosk mit Drucker.',
   print: 'Blatt drucken',
   printed: 'Das Blatt wurde an den Drucker gesendet.',
@@ -143,7 +144,7 @@ export const recoverySheet: Catalogue['recoverySheet'] = {
 export const kiosks: Catalogue['kiosks'] = {
   title: 'Kioske dieses Standorts',
   self: 'Dieser Kiosk',
-  leads: 'Hauptkiosk',
+  leader: 'Hauptkiosk',
   linked: 'Verbunden',
   notLinked: 'Nicht verbunden',
   standing: {
@@ -155,16 +156,16 @@ export const kiosks: Catalogue['kiosks'] = {
     none: 'Kein Mitglied',
   },
   lag: (n) => (n === 0 ? 'Aktuell' : `${n} ${n === 1 ? 'Eintrag' : 'Einträge'} im Rückstand`),
-  heard: (seconds) => (seconds === 0 ? 'Kontakt gerade eben' : `Kontakt vor ${formatAge(seconds)}`),
+  lastSeen: (seconds) => (seconds === 0 ? 'Kontakt gerade eben' : `Kontakt vor ${formatAge(seconds)}`),
   noPrinter: 'Drucker unbekannt',
   needsNoPrinter: 'Kein Drucker nötig',
   add: 'Kiosk aufnehmen',
-  addThis: (id) => `Kiosk ${id} aufnehmen`,
+  addLabel: (id) => `Kiosk ${id} aufnehmen`,
   start: 'Starten',
-  startThis: (id) => `Kiosk ${id} starten`,
+  startLabel: (id) => `Kiosk ${id} starten`,
   agreed: (n, total) => `Bestätigungen: ${n} von ${total}`,
-  latest: 'Letzte Ereignisse',
-  news: {
+  activityTitle: 'Letzte Ereignisse',
+  activity: {
     online: (id) => `Kiosk ${id} ist online`,
     offline: (id) => `Kein Kontakt zu Kiosk ${id}`,
     joined: (id) => `Kiosk ${id} ist beigetreten`,
@@ -175,11 +176,11 @@ export const kiosks: Catalogue['kiosks'] = {
   retired: 'Stillgelegt',
   addAgain: 'Wieder aufnehmen',
   more: 'Mehr …',
-  moreFor: (id) => `Mehr zu Kiosk ${id}`,
+  moreLabel: (id) => `Mehr zu Kiosk ${id}`,
   readmit: 'Wieder zulassen',
-  readmitThis: (id) => `Kiosk ${id} wieder zulassen`,
-  lead: 'Als Hauptkiosk',
-  leadThis: (id) => `Kiosk ${id} als Hauptkiosk festlegen`,
+  readmitLabel: (id) => `Kiosk ${id} wieder zulassen`,
+  makeLeader: 'Als Hauptkiosk',
+  makeLeaderLabel: (id) => `Kiosk ${id} als Hauptkiosk festlegen`,
   generation: (n) => `Generation ${n} des Standorts`,
   working: {
     add: (id) => `Kiosk ${id} wird aufgenommen`,
@@ -188,14 +189,14 @@ export const kiosks: Catalogue['kiosks'] = {
     leader: (id) => `Kiosk ${id} wird Hauptkiosk`,
     address: (id) => `Kiosk ${id} erhält eine neue Adresse`,
   },
-  history: (n) => `Die anderen Kioske laden zuerst den gesamten Verlauf: ${n} %`,
+  loadingHistory: (n) => `Die anderen Kioske laden zuerst den gesamten Verlauf: ${n} %`,
   steps: { contacting: 'Verbindung', catching_up: 'Datenabgleich', voting: 'Abstimmung', member: 'Mitglied' },
   startFirst: (id) => `Warten auf Kiosk ${id}. Falls er nicht läuft, zuerst starten.`,
   percent: (n) => `${n} %`,
   withdraw: 'Zurücknehmen',
   withdrawing: 'Wird zurückgenommen …',
   withdrawn: (id) => `Zurückgenommen. Für Kiosk ${id} ändert sich nichts`,
-  underWay: 'Eine frühere Änderung von diesem Kiosk läuft noch.',
+  otherChangePending: 'Eine frühere Änderung von diesem Kiosk läuft noch.',
   done: {
     add: (id, members) => `Kiosk ${id} ist Mitglied. Mitglieder jetzt: ${members}`,
     remove: (id, members) => `Kiosk ${id} ist kein Mitglied mehr. Mitglieder jetzt: ${members}`,
@@ -209,15 +210,15 @@ export const kiosks: Catalogue['kiosks'] = {
 
 export const mesh: Catalogue['mesh'] = {
   title: 'Verbindungen',
-  both: (a, b) => `Kioske ${a} und ${b} erreichen einander`,
-  one: (a, b) => `Nur Kiosk ${a} erreicht Kiosk ${b}`,
-  keyBoth: 'Beide Richtungen',
-  keyOne: 'Nur eine Richtung',
+  bothWays: (a, b) => `Kioske ${a} und ${b} erreichen einander`,
+  oneWay: (a, b) => `Nur Kiosk ${a} erreicht Kiosk ${b}`,
+  legendBothWays: 'Beide Richtungen',
+  legendOneWay: 'Nur eine Richtung',
 };
 
 export const membership: Catalogue['membership'] = {
   title: 'Änderungsverlauf',
-  founding: 'Der Standort wurde eröffnet',
+  bootstrap: 'Der Standort wurde eröffnet',
   unknown: 'Eine Änderung der Mitglieder',
   members: (ids) => `Mitglieder: ${ids}`,
   entry: (slot) => `Eintrag ${slot}`,

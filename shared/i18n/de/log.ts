@@ -58,7 +58,7 @@ export const log: Catalogue['log'] = {
   detailsTitle: (slot) => `Eintrag ${slot}`,
   runTitle: (from, to) => `Einträge ${from} bis ${to}`,
   slotCount: (n) => `${n} Einträge`,
-  founding: (members, events) => `Standort eröffnet von Kiosken ${members} mit ${events}`,
+  bootstrap: (members, events) => `Standort eröffnet von Kiosken ${members} mit ${events}`,
   noOp: 'Planmäßig übersprungen: Wechsel der Mitglieder oder des Hauptkiosks',
   time: 'Zeitablauf: Verkaufsschluss oder Ende einer Reservierung',
   configuration: (change, members, from) => `${change}: Mitglieder ${members}, in Kraft ab Eintrag ${from}`,

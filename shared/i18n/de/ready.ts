@@ -32,10 +32,10 @@ export const ready: Catalogue['ready'] = {
   },
   links: {
     good: (kiosks) => `Verbunden mit Kiosk ${kiosks}`,
-    alone: 'Der einzige Kiosk dieses Standorts',
-    away: (age) => `Nicht erreichbar; letzter Kontakt vor ${age}`,
-    unseen: 'Nicht erreichbar; kein Kontakt seit dem Start dieses Kiosks',
-    awayRemedy:
+    onlyKiosk: 'Der einzige Kiosk dieses Standorts',
+    unreachable: (age) => `Nicht erreichbar; letzter Kontakt vor ${age}`,
+    neverSeen: 'Nicht erreichbar; kein Kontakt seit dem Start dieses Kiosks',
+    unreachableRemedy:
       'Schalten Sie ihn ein, starten Sie Quorum Kiosk und prüfen Sie sein Netzwerkkabel. Ist er defekt, wählen Sie unter „Kioske“ „Mehr“, dann „Ersetzen“.',
     none: 'Mit keinem anderen Kiosk verbunden',
     missing: (kiosks) => `Keine Verbindung mit Kiosk ${kiosks}`,
@@ -44,8 +44,8 @@ export const ready: Catalogue['ready'] = {
     stolenRemedy: 'Lassen Sie die anderen Kioske eingeschaltet. Sie entfernen ihn, sobald mehr als die Hälfte aller Kioske verbunden ist.',
     lost: 'Er hat seine Daten verloren und stimmt nicht mit ab',
     lostRemedy: 'Nehmen Sie ihn unter „Kioske“ wieder auf.',
-    noMember: 'Kein Mitglied des Standorts',
-    noMemberRemedy: 'Warten Sie, falls er gerade beitritt. Sonst fügen Sie ihn unter „Kioske“ hinzu.',
+    notMember: 'Kein Mitglied des Standorts',
+    notMemberRemedy: 'Warten Sie, falls er gerade beitritt. Sonst fügen Sie ihn unter „Kioske“ hinzu.',
     behind: 'Holt den Stand der anderen auf',
     behindRemedy: 'Lassen Sie ihn eingeschaltet. Das dauert meist weniger als eine Minute.',
     notSelling: 'Verbunden, verkauft aber nicht',
@@ -57,7 +57,7 @@ export const ready: Catalogue['ready'] = {
   },
   clock: {
     good: 'Stimmt mit den anderen überein',
-    alone: 'Kein Vergleich möglich; prüfen Sie sie mit Ihrer Uhr',
+    onlyKiosk: 'Kein Vergleich möglich; prüfen Sie sie mit Ihrer Uhr',
     ahead: (age) => `Geht gegenüber den anderen ${age} vor`,
     behind: (age) => `Geht gegenüber den anderen ${age} nach`,
     remedy:
@@ -66,8 +66,8 @@ export const ready: Catalogue['ready'] = {
   disk: {
     free: (space) => `${space} frei`,
     fullRemedy: 'Löschen Sie auf diesem Gerät andere Dateien und leeren Sie den Papierkorb. Mit voller Festplatte verkauft es nicht mehr.',
-    silent: 'Antwortet nicht',
-    silentRemedy: 'Starten Sie dieses Gerät neu. Geschieht es wieder, ersetzen Sie den Kiosk.',
+    unresponsive: 'Antwortet nicht',
+    unresponsiveRemedy: 'Starten Sie dieses Gerät neu. Geschieht es wieder, ersetzen Sie den Kiosk.',
   },
   printer: {
     noWindow: 'Nicht nötig: läuft ohne Bildschirm',

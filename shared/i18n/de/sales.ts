@@ -4,10 +4,10 @@ import type { Catalogue } from '../catalogue';
 import { ticketCount } from './plurals';
 
 export const sales: Catalogue['sales'] = {
-  correct: 'Zahlung korrigieren',
-  correctText: 'Wie wurde bezahlt? Eine Korrektur ist bis zum Kassenabschluss möglich.',
-  text: 'Ticket- oder Verkaufsnummer',
-  textHint: 'Nummer oder Scan',
+  editPayment: 'Zahlung korrigieren',
+  editPaymentText: 'Wie wurde bezahlt? Eine Korrektur ist bis zum Kassenabschluss möglich.',
+  searchLabel: 'Ticket- oder Verkaufsnummer',
+  searchHint: 'Nummer oder Scan',
   period: 'Zeitraum',
   periods: { today: 'Heute', yesterday: 'Gestern', day: 'Datum', all: 'Alle' },
   event: 'Veranstaltung',
@@ -23,7 +23,7 @@ export const sales: Catalogue['sales'] = {
   filters: 'Filter',
   export: 'Exportieren',
   back: 'Alle Verkäufe',
-  reused: 'Erstattete Nummern werden neu vergeben.',
+  numberReuseHint: 'Erstattete Nummern werden neu vergeben.',
   net: 'Nach Erstattung',
   change: (amount) => `${amount} Rückgeld`,
   partlyRefunded: 'Teilweise erstattet',
@@ -34,8 +34,8 @@ export const sales: Catalogue['sales'] = {
   unfinished: 'Druck nicht abgeschlossen',
   states: { manual: 'manuell eingelassen', scanned: 'gescannt', used: 'entwertet', replaced: 'ersetzt', void: 'erstattet' },
   oldCode: (number, at) => `Der gescannte Code gilt nicht mehr: Ticket ${number} wurde am ${at} ersetzt. Nur das neue Ticket zählt.`,
-  uses: { print: 'Code bleibt', replace: 'bei Verlust', refund: 'Geld zurück' },
-  partly: (n) => `${n} erstattet`,
+  actionHints: { print: 'Code bleibt', replace: 'bei Verlust', refund: 'Geld zurück' },
+  refundedCount: (n) => `${n} erstattet`,
 };
 
 export const refunds: Catalogue['refunds'] = {
@@ -75,8 +75,8 @@ export const voiding: Catalogue['voiding'] = {
   chooseTickets: 'Tickets wählen',
   chooseReason: 'Grund wählen',
   keep: 'Nicht erstatten',
-  do: 'Verkauf erstatten',
-  some: (n) => `${ticketCount(n)} erstatten`,
+  confirm: 'Verkauf erstatten',
+  confirmPartial: (n) => `${ticketCount(n)} erstatten`,
 };
 
 export const replacing: Catalogue['replacing'] = {
@@ -85,7 +85,7 @@ export const replacing: Catalogue['replacing'] = {
   title: (sale) => `Tickets von Verkauf ${sale} ersetzen?`,
   text: 'Jedes gewählte Ticket wird mit einem neuen Code gedruckt, und der Einlass weist das alte samt Kopien ab. Prüfen Sie, ob die Person es gekauft hat. Für ein beschädigtes Ticket genügt Drucken.',
   tickets: 'Verlorene oder gestohlene Tickets',
-  do: (n) => `${ticketCount(n)} ersetzen und drucken`,
+  confirm: (n) => `${ticketCount(n)} ersetzen und drucken`,
   done: (numbers, n) => (n === 1 ? `Ticket ${numbers} hat einen neuen Code.` : `Tickets ${numbers} haben neue Codes.`),
   replacement: 'Ersatz',
   unprinted: 'Ein Ticket dieses Verkaufs wurde ersetzt. Drucken Sie, was fehlt, denn der alte Code gilt nicht mehr.',
@@ -95,13 +95,13 @@ export const replacing: Catalogue['replacing'] = {
 
 export const gate: Catalogue['gate'] = {
   code: 'Ticket scannen',
-  check: 'Prüfen',
+  submit: 'Prüfen',
   mode: 'Scanmodus',
   modes: { in: 'Einlass', out: 'Auslass', verify: 'Nur prüfen' },
   events: 'Einlass für',
   today: 'Heutige Veranstaltungen',
   none: 'Heute ist keine Veranstaltung. Bitte eine wählen.',
-  admitted: 'Anwesende Gäste',
+  guestsInside: 'Anwesende Gäste',
   last: 'Letzter Scan',
   delayed: 'Verzögerte Scans',
   ready: 'Bereit zum Scannen',
@@ -120,19 +120,19 @@ export const gate: Catalogue['gate'] = {
     noSaleHint: 'Dieser Kiosk kennt keinen Verkauf mit dieser Nummer. Die Ticketnummer versuchen.',
     offlineHint:
       'Dieser Einlass ist getrennt und kennt die neuesten Verkäufe anderer Kioske nicht. Den Gast zu einem verbundenen Einlass schicken.',
-    why: 'Mehr dazu',
+    details: 'Mehr dazu',
     original: 'Das Original, ohne den Vermerk ERSATZ',
     replacement: (n) => `Auf dem Papier muss ERSATZ ${n} stehen`,
   },
-  earlier: 'Bisherige Scans',
-  earlierNone: 'Noch keine Scans.',
+  recentScans: 'Bisherige Scans',
+  noScans: 'Noch keine Scans.',
   done: { in: 'Eingelassen', out: 'Auslass erfasst', undo: 'Zurückgenommen' },
   undo: 'Scan zurücknehmen',
   undoEarlier: (number) => `Einlass von Nr.\u00a0${number} zurücknehmen`,
   undoEarlierText: (at, kiosk, clerk) =>
     `Dieses Ticket wurde am ${at} an Kiosk ${kiosk} von ${clerk} entwertet. Nehmen Sie das nur zurück, wenn niemand eingelassen wurde, denn das Ticket wird wieder gültig.`,
-  marked: (text, isManual = false) => (isManual ? `${text} (manuell)` : text),
-  good: 'Ticket gültig',
+  markManual: (text, isManual = false) => (isManual ? `${text} (manuell)` : text),
+  valid: 'Ticket gültig',
   signatureOnly: 'Ticket echt',
   signatureText: 'Nur die Signatur wurde geprüft. Dieser Code ist hier noch nicht bekannt.',
   refusals: {
@@ -144,15 +144,15 @@ export const gate: Catalogue['gate'] = {
     cancelled: 'Abgesagt',
     bad_code: 'Kein Ticket dieses Standorts',
   },
-  unknown: 'Nicht bestätigt',
+  unconfirmed: 'Nicht bestätigt',
   refused: 'Kein Einlass',
   checkId: (category) => `${category}: Ausweis prüfen`,
   inside: (n) => `${n} anwesend`,
   doNotAdmit: 'Nicht einlassen',
-  first: (at, kiosk, clerk, isManual = false) =>
+  checkedInText: (at, kiosk, clerk, isManual = false) =>
     `${isManual ? 'Manuell eingelassen' : 'Eingelassen'} ${at} an Kiosk ${kiosk} von ${clerk}.`,
   chooseEvent: 'Heute ist keine Veranstaltung. Für den Einlass diese unter „Einlass für“ wählen und erneut scannen.',
   notUsedUp: 'Das Ticket wurde nicht entwertet.',
   replacedText: (at, kiosk, clerk) => `Ersetzt ${at} an Kiosk ${kiosk} von ${clerk}. Nur das neue Ticket gilt.`,
-  undone: (at, kiosk, clerk) => `Erstattet ${at} an Kiosk ${kiosk} von ${clerk}.`,
+  refundedText: (at, kiosk, clerk) => `Erstattet ${at} an Kiosk ${kiosk} von ${clerk}.`,
 };

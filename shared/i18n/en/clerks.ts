@@ -43,7 +43,7 @@ export const approval = {
   },
 };
 
-export const leave = {
+export const exit = {
   open: 'Exit',
   title: 'Exit this kiosk?',
   text: 'The kiosk closes, and the others continue to sell. Unsold carts are lost. Somebody with permission to manage kiosks must enter their PIN.',
@@ -55,11 +55,11 @@ export const leave = {
 export const setUp = {
   title: 'Create the first manager',
   text: 'From then on everybody signs in with a PIN, and each sale has a clerk. The manager can add clerks, events and kiosks.',
-  strip: 'No clerks yet: everybody has full access.',
+  notice: 'No clerks yet: everybody has full access.',
   open: 'Create a manager',
   pin: 'PIN, 4 to 12 digits',
-  again: 'Repeat the PIN',
-  differ: 'The PINs don’t match.',
+  repeatPin: 'Repeat the PIN',
+  pinMismatch: 'The PINs don’t match.',
   create: 'Create',
 };
 
@@ -69,8 +69,8 @@ export const clerks = {
   inactive: 'Can’t sign in',
   you: 'You',
   manager: 'Manager: all permissions',
-  nothing: 'No permissions',
-  may: 'Permissions',
+  noPermissions: 'No permissions',
+  permissionsLabel: 'Permissions',
   permissions: {
     sell: 'Sell',
     void: 'Refund sales',

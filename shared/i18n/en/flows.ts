@@ -3,9 +3,9 @@
 export const flows = {
   site: 'This site',
   ownAddress: (addresses: string) => `This kiosk’s address: ${addresses}`,
-  named: (id: number, name: string) => (name === `Kiosk ${id}` ? name : `Kiosk ${id} (${name})`),
+  kioskName: (id: number, name: string) => (name === `Kiosk ${id}` ? name : `Kiosk ${id} (${name})`),
   pin: 'This needs the PIN of a manager.',
-  failureCost: {
+  failureRisk: {
     one: 'With one kiosk, a failure stops all sales, and a broken disk loses everything since the last backup. Three kiosks survive one failure.',
     two: 'With two kiosks, both are needed: if either fails, sales stop until it is back or you recover the site. Three kiosks survive one failure.',
   },
@@ -24,7 +24,7 @@ export const flows = {
     newCode: 'New code',
     joining: (kiosk: string) => `${kiosk} has used the code`,
     joiningText: 'It is loading the sales. You may close this dialog.',
-    stranger: 'That is not our machine',
+    unknownMachine: 'That is not our machine',
     joined: (kiosk: string) => `${kiosk} is a member, and can sell.`,
     another: 'Add another kiosk',
   },
@@ -45,15 +45,16 @@ export const flows = {
     title: (id: number) => `Retire kiosk ${id}`,
     connected: (kiosk: string) =>
       `${kiosk} returns its reserve, stops selling and is removed from the site. Leave it on until that is done.`,
-    away: (kiosk: string) => `${kiosk} does not answer, but its keys still work.`,
-    awayWithReserve: (kiosk: string) => `${kiosk} does not answer. It may still be selling from its reserve, and its keys still work.`,
-    inOurHands: 'We have the machine, and it is switched off',
+    unreachable: (kiosk: string) => `${kiosk} does not answer, but its keys still work.`,
+    unreachableWithReserve: (kiosk: string) =>
+      `${kiosk} does not answer. It may still be selling from its reserve, and its keys still work.`,
+    inPossession: 'We have the machine, and it is switched off',
     missing: 'We don’t have it: mark it as stolen',
     afterwards: (cost: string) => `Afterwards: ${cost}`,
-    last: 'This is the only kiosk of the site, so it can’t be retired. Add another one first.',
+    onlyKiosk: 'This is the only kiosk of the site, so it can’t be retired. Add another one first.',
     done: (kiosk: string) => `${kiosk} is retired.`,
     reserveLeft: (n: number) => `It could not return its reserve. Tickets that stay out of sale until you write it off: ${n}.`,
-    giveAway:
+    disposalHint:
       'The machine still has its keys. Before you give it away, choose “Leave the site” on it. If it no longer starts, wipe or destroy its disk.',
   },
 
@@ -70,7 +71,7 @@ export const flows = {
     imported: (n: number) => `The ledger was imported. Sales that were new: ${n}.`,
     numbers: 'Check its printed tickets, printer and cash. All higher numbers go back on sale, so if in doubt, enter a higher one.',
     number: (event: string, tickets: string) => `${event}: highest number sold of ${tickets}, or 0 for none`,
-    neverAgain: (id: number) => `Kiosk ${id} can never sell again with its old data`,
+    neverSellsAgain: (id: number) => `Kiosk ${id} can never sell again with its old data`,
     done: (freed: number, withheld: number) => `The reserve is written off. Back on sale: ${freed}. Counted as sold: ${withheld}.`,
   },
 
@@ -80,7 +81,7 @@ export const flows = {
     title: (id: number) => `Mark kiosk ${id} as stolen`,
     text: (kiosk: string) =>
       `${kiosk} will be locked out and removed. Its reserve will stay out of sale, and the gates will refuse tickets that it has not reported. Its other tickets stay valid.`,
-    final: 'This can’t be undone. If the machine turns up, it has to leave the site and join as a new kiosk.',
+    irreversible: 'This can’t be undone. If the machine turns up, it has to leave the site and join as a new kiosk.',
     enrolled:
       'These kiosks joined through it, and a thief can add kiosks too. Tick only those that you did not add or don’t recognise: they will be locked out for good as well.',
     retired: (kiosk: string) => `${kiosk} (retired)`,
@@ -88,7 +89,7 @@ export const flows = {
     confirm: 'Mark as stolen',
     lost: (kiosk: string) =>
       `${kiosk} is from before the restore, so this site can’t stop it. It goes on selling the same seats, and the gates refuse its new tickets. If you can get to it, switch it off instead.`,
-    notInOurHands: 'It is not in our hands',
+    notInPossession: 'It is not in our hands',
     lostDone: (kiosk: string) =>
       `${kiosk} is marked as stolen, and no longer holds up sales here. That machine itself may still be selling.`,
     stopsSales:
@@ -123,12 +124,12 @@ export const flows = {
     offer: 'Kiosks lost for good? Recover',
     title: 'Recover the site',
     text: 'This kiosk goes on alone, without the sales that only the missing kiosks know. First try to bring them back: it is enough to put a disk into another machine.',
-    danger: 'A kiosk that is only cut off may be selling right now. Tickets would then be sold twice. Go and look.',
+    splitBrainWarning: 'A kiosk that is only cut off may be selling right now. Tickets would then be sold twice. Go and look.',
     isOff: (kiosk: string) => `${kiosk} is switched off or destroyed`,
     progress: (n: number) =>
       `This kiosk has ${n} log entries. If another one has survived, compare this number, and recover at the one with the most.`,
-    elsewhere: (kiosk: string) => `${kiosk} knows more sales than this one. Recover there instead.`,
-    needless: 'This kiosk has a majority, so there is nothing to recover.',
+    otherKioskAhead: (kiosk: string) => `${kiosk} knows more sales than this one. Recover there instead.`,
+    notNeeded: 'This kiosk has a majority, so there is nothing to recover.',
     numbers:
       'Look at printed tickets, screens and printers. If in doubt, enter a number that would have been sold later: that leaves seats unsold, but an earlier one sells seats twice.',
     highest: (event: string) => `${event}: highest ticket number that anybody has seen, or 0 for none`,
@@ -145,12 +146,12 @@ export const flows = {
     open: 'Rejoin',
     hint: 'Set this kiosk’s data aside, and load the sales from the others.',
     title: 'Rejoin the site',
-    setAside: 'This kiosk sets its data aside and restarts. Nothing is erased.',
+    quarantine: 'This kiosk sets its data aside and restarts. Nothing is erased.',
     load: 'It loads the sales from the other kiosks, which must be running.',
     readmit: (id: number) => `At a selling kiosk, open Kiosks and choose Readmit or Add for kiosk ${id}. Until then it has no vote.`,
     ownSales:
       'The other kiosks may not know the latest sales of this one. First compare them under Sales, and write down the missing tickets. Lower the capacity or close the event there, so that they are not sold again.',
-    needed: 'The site would have no majority without this kiosk’s data, and would stop selling. Start or add other kiosks first.',
+    majorityAtRisk: 'The site would have no majority without this kiosk’s data, and would stop selling. Start or add other kiosks first.',
     othersHaveSales: 'Another kiosk of this site is running and has the sales',
     confirm: 'Set aside and restart',
   },
@@ -160,7 +161,7 @@ export const flows = {
     hint: 'Delete this machine’s keys, and go back to the first screen.',
     text: 'This machine deletes its keys, stops being a kiosk and shows the first screen. It can then join a site as a new kiosk, create one or restore one.',
     member: 'This kiosk is still a member. Retire it first, or the others will count it as failed and may lose their majority.',
-    last: 'This is the only kiosk, so the site ends here. It can only be restored from a backup or from the data that you keep.',
+    onlyKiosk: 'This is the only kiosk, so the site ends here. It can only be restored from a backup or from the data that you keep.',
     anyway: 'Leave all the same',
     data: 'Its sales data',
     dataChoices: { keep: 'Keep on this machine', erase: 'Erase for good' },

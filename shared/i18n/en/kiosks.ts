@@ -5,7 +5,7 @@ import { formatAge } from '../age';
 export const assistant = {
   title: 'Set up this kiosk',
   welcome: 'What should this machine do?',
-  packedFor: (place: string) => `This program is for ${place}.`,
+  installerFor: (place: string) => `This program is for ${place}.`,
   oldData: (site: string) =>
     `This machine has data of site ${site} from version 0.1.0, whose kiosks can’t link with this version. Nothing is lost. Close all kiosks, choose Restore at the one that sold last, and then Join a site at the others.`,
   flows: {
@@ -13,7 +13,7 @@ export const assistant = {
     join: { title: 'Join a site', hint: 'You already have a kiosk.' },
     restore: { title: 'Restore', hint: 'All kiosks are lost. Use a backup.' },
   },
-  stepOf: (flow: string, step: number, steps: number) => `${flow} · Step ${step} of ${steps}`,
+  progress: (flow: string, step: number, steps: number) => `${flow} · Step ${step} of ${steps}`,
   search: 'Search',
 
   siteTitle: 'Your site',
@@ -47,7 +47,7 @@ export const assistant = {
   backupCodeTitle: 'Open the backup',
   backupCodeHint: (name: string) => `To open ${name}, type the backup code from your recovery sheet.`,
   checkTitle: 'Is this your backup?',
-  backupOf: (site: string, time: string, sales: string) => `Site ${site}, as of ${time}. Sales: ${sales}.`,
+  backupSummary: (site: string, time: string, sales: string) => `Site ${site}, as of ${time}. Sales: ${sales}.`,
   kiosk: (id: number, name: string) => (name === `Kiosk ${id}` ? name : `${name} (no. ${id})`),
   signedBy: (kiosk: string) => `Signed by ${kiosk}.`,
   enrolledThrough: (kiosks: string) => `It joined through ${kiosks}.`,
@@ -67,12 +67,12 @@ export const assistant = {
   restUnsold: 'Where I gave no number, nothing was sold since the backup',
   restore: 'Restore the site',
 
-  again: {
+  setUpAgain: {
     title: 'Set up again',
     text: 'The files that make this machine a kiosk are missing or damaged. It can leave its site and show the first screen, and its data are kept. Then join the site again with a code from another kiosk. If this was the only kiosk, choose Restore.',
   },
 
-  counterTitle: 'Printer and counter',
+  machineTitle: 'Printer and counter',
   noPrinter: 'No printer found. Plug one in or add a receipt printer, now or later.',
   printer: 'Ticket printer',
   testPrint: 'Print a test page',
@@ -91,7 +91,8 @@ export const backups = {
   target: (place: string) => `This kiosk backs up to ${place}`,
   lastGood: (when: string) => `Last good backup: ${when}`,
   running: 'A backup is being made. You can close this and go on selling.',
-  how: 'A backup is made after each closed shift and once a day. It is encrypted and checked, and fewer are kept as they get older. To restore it you need the recovery sheet.',
+  explanation:
+    'A backup is made after each closed shift and once a day. It is encrypted and checked, and fewer are kept as they get older. To restore it you need the recovery sheet.',
   now: 'Back up now',
   choose: 'Choose a place',
   change: 'Change the place',
@@ -105,9 +106,9 @@ export const backups = {
     "For example /mnt/office/backups, or Z:\\Backups on Windows. Use a folder on the network, or one that is copied elsewhere. A backup on this machine's disk is lost with the machine.",
   none: 'No backup at the running kiosks',
   noneText: 'Set it up under Kiosks, Backups.',
-  alone: 'No backup yet',
-  aloneText: 'Add your other machines and backups under Kiosks.',
-  old: (date: string) => `No backup since ${date}`,
+  singleKiosk: 'No backup yet',
+  singleKioskText: 'Add your other machines and backups under Kiosks.',
+  outdated: (date: string) => `No backup since ${date}`,
   failed: 'The last backup failed',
   seeWhy: 'See why under Kiosks, Backups.',
 };
@@ -122,7 +123,7 @@ export const recoverySheet = {
   askManager: 'Ask a manager for the recovery sheet.',
   kept: 'We have printed, saved or copied the sheet with this backup code',
   keep: 'Lock this sheet away, apart from the kiosks and the backups. Without it, no backup can be opened.',
-  fades: 'Thermal paper fades. If this is thermal paper, keep a photocopy too.',
+  thermalPaperWarning: 'Thermal paper fades. If this is thermal paper, keep a photocopy too.',
   copy: 'This kiosk has no printer. Copy the sheet by hand, or print it at a kiosk that has one.',
   print: 'Print the sheet',
   printed: 'The sheet was sent to the printer.',
@@ -133,7 +134,7 @@ export const recoverySheet = {
 export const kiosks = {
   title: 'Kiosks at this site',
   self: 'This kiosk',
-  leads: 'Leader',
+  leader: 'Leader',
   linked: 'Connected',
   notLinked: 'Not connected',
   standing: {
@@ -145,16 +146,16 @@ export const kiosks = {
     none: 'Not a member',
   },
   lag: (n: number) => (n === 0 ? 'Up to date' : `${n} ${n === 1 ? 'slot' : 'slots'} behind`),
-  heard: (seconds: number) => (seconds === 0 ? 'seen just now' : `last seen ${formatAge(seconds)} ago`),
+  lastSeen: (seconds: number) => (seconds === 0 ? 'seen just now' : `last seen ${formatAge(seconds)} ago`),
   noPrinter: 'Printer unknown',
   needsNoPrinter: 'No printer needed',
   add: 'Add kiosk',
-  addThis: (id: number) => `Add kiosk ${id}`,
+  addLabel: (id: number) => `Add kiosk ${id}`,
   start: 'Start',
-  startThis: (id: number) => `Start kiosk ${id}`,
+  startLabel: (id: number) => `Start kiosk ${id}`,
   agreed: (n: number, total: number) => `Kiosks that agree: ${n} of ${total}`,
-  latest: 'Latest activity',
-  news: {
+  activityTitle: 'Latest activity',
+  activity: {
     online: (id: number) => `Kiosk ${id} is online`,
     offline: (id: number) => `Lost contact with kiosk ${id}`,
     joined: (id: number) => `Kiosk ${id} joined`,
@@ -165,11 +166,11 @@ export const kiosks = {
   retired: 'Retired',
   addAgain: 'Add again',
   more: 'More …',
-  moreFor: (id: number) => `More for kiosk ${id}`,
+  moreLabel: (id: number) => `More for kiosk ${id}`,
   readmit: 'Readmit',
-  readmitThis: (id: number) => `Readmit kiosk ${id}`,
-  lead: 'Make leader',
-  leadThis: (id: number) => `Make kiosk ${id} the leader`,
+  readmitLabel: (id: number) => `Readmit kiosk ${id}`,
+  makeLeader: 'Make leader',
+  makeLeaderLabel: (id: number) => `Make kiosk ${id} the leader`,
   generation: (n: number) => `Generation ${n} of the site`,
   working: {
     add: (id: number) => `Adding kiosk ${id}`,
@@ -178,14 +179,14 @@ export const kiosks = {
     leader: (id: number) => `Handing leadership to kiosk ${id}`,
     address: (id: number) => `Moving kiosk ${id}`,
   },
-  history: (n: number) => `The other kiosks are loading the full history first: ${n} %`,
+  loadingHistory: (n: number) => `The other kiosks are loading the full history first: ${n} %`,
   steps: { contacting: 'Contacting', catching_up: 'Catching up', voting: 'Voting', member: 'Member' },
   startFirst: (id: number) => `Waiting for kiosk ${id}. If it isn’t running, start it first.`,
   percent: (n: number) => `${n} %`,
   withdraw: 'Withdraw',
   withdrawing: 'Withdrawing …',
   withdrawn: (id: number) => `Withdrawn. Kiosk ${id} was not added`,
-  underWay: 'An earlier change from this kiosk is still pending.',
+  otherChangePending: 'An earlier change from this kiosk is still pending.',
   done: {
     add: (id: number, members: string) => `Kiosk ${id} is a member. Members now: ${members}`,
     remove: (id: number, members: string) => `Kiosk ${id} is no longer a member. Members now: ${members}`,
@@ -199,15 +200,15 @@ export const kiosks = {
 
 export const mesh = {
   title: 'Connections',
-  both: (a: number, b: number) => `Kiosks ${a} and ${b} reach each other`,
-  one: (a: number, b: number) => `Only kiosk ${a} reaches kiosk ${b}`,
-  keyBoth: 'Both ways',
-  keyOne: 'One way only',
+  bothWays: (a: number, b: number) => `Kiosks ${a} and ${b} reach each other`,
+  oneWay: (a: number, b: number) => `Only kiosk ${a} reaches kiosk ${b}`,
+  legendBothWays: 'Both ways',
+  legendOneWay: 'One way only',
 };
 
 export const membership = {
   title: 'Membership changes',
-  founding: 'The site was opened',
+  bootstrap: 'The site was opened',
   unknown: 'A membership change',
   members: (ids: string) => `Members: ${ids}`,
   entry: (slot: number) => `Log entry ${slot}`,

@@ -58,7 +58,7 @@ export const log = {
   detailsTitle: (slot: number) => `Slot ${slot}`,
   runTitle: (from: number, to: number) => `Slots ${from} to ${to}`,
   slotCount: (n: number) => `${n} slots`,
-  founding: (members: string, events: string) => `Site opened by kiosks ${members} with ${events}`,
+  bootstrap: (members: string, events: string) => `Site opened by kiosks ${members} with ${events}`,
   noOps: (from: number, to: number) => `Slots ${from} to ${to} were skipped on purpose while the members or the leader changed`,
   noOp: 'Skipped on purpose while the members or the leader changed',
   time: 'Time: sales or a hold ended',

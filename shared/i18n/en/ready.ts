@@ -31,10 +31,10 @@ export const ready = {
   },
   links: {
     good: (kiosks: string) => `Linked with ${/,/.test(kiosks) ? 'kiosks' : 'kiosk'} ${kiosks}`,
-    alone: 'The only kiosk of this site',
-    away: (age: string) => `Can’t be reached; last heard ${age} ago`,
-    unseen: 'Can’t be reached; not heard since this kiosk started',
-    awayRemedy:
+    onlyKiosk: 'The only kiosk of this site',
+    unreachable: (age: string) => `Can’t be reached; last heard ${age} ago`,
+    neverSeen: 'Can’t be reached; not heard since this kiosk started',
+    unreachableRemedy:
       'Switch it on, start Quorum Kiosk and check its network cable. If it is broken, choose More, then Replace, on the Kiosks screen.',
     none: 'Linked with no other kiosk',
     missing: (kiosks: string) => `No link with kiosk ${kiosks}`,
@@ -43,8 +43,8 @@ export const ready = {
     stolenRemedy: 'Leave the other kiosks on. They remove it as soon as more than half of all kiosks are linked.',
     lost: 'It has lost its data, and has no vote',
     lostRemedy: 'Readmit it on the Kiosks screen.',
-    noMember: 'Not a member of the site',
-    noMemberRemedy: 'Wait if it is joining. Otherwise add it on the Kiosks screen.',
+    notMember: 'Not a member of the site',
+    notMemberRemedy: 'Wait if it is joining. Otherwise add it on the Kiosks screen.',
     behind: 'Catching up with the others',
     behindRemedy: 'Leave it on. This usually takes less than a minute.',
     notSelling: 'Linked, but not selling',
@@ -56,7 +56,7 @@ export const ready = {
   },
   clock: {
     good: 'Agrees with the others',
-    alone: 'Nothing to compare with; check it against your watch',
+    onlyKiosk: 'Nothing to compare with; check it against your watch',
     ahead: (age: string) => `${age} ahead of the others`,
     behind: (age: string) => `${age} behind the others`,
     remedy: 'Compare the kiosks with your watch. On the wrong one, turn on automatic date and time in the computer’s settings.',
@@ -64,8 +64,8 @@ export const ready = {
   disk: {
     free: (space: string) => `${space} free`,
     fullRemedy: 'Delete other files from that computer, and empty its trash. A kiosk with a full disk stops selling.',
-    silent: 'Does not respond',
-    silentRemedy: 'Restart that computer. If it happens again, replace the kiosk.',
+    unresponsive: 'Does not respond',
+    unresponsiveRemedy: 'Restart that computer. If it happens again, replace the kiosk.',
   },
   printer: {
     noWindow: 'Not needed: this kiosk runs without a screen',

@@ -3,10 +3,10 @@
 import { ticketCount } from './plurals';
 
 export const sales = {
-  correct: 'Edit payment',
-  correctText: 'How was it paid? This can be corrected until the shift is closed.',
-  text: 'Ticket or sale number',
-  textHint: 'Type or scan a number',
+  editPayment: 'Edit payment',
+  editPaymentText: 'How was it paid? This can be corrected until the shift is closed.',
+  searchLabel: 'Ticket or sale number',
+  searchHint: 'Type or scan a number',
   period: 'Period',
   periods: { today: 'Today', yesterday: 'Yesterday', day: 'Date', all: 'All' },
   event: 'Event',
@@ -22,7 +22,7 @@ export const sales = {
   filters: 'Filters',
   export: 'Export list',
   back: 'All sales',
-  reused: 'A refunded ticket is void. Its number can go to a new sale.',
+  numberReuseHint: 'A refunded ticket is void. Its number can go to a new sale.',
   net: 'Net',
   change: (amount: string) => `${amount} change`,
   partlyRefunded: 'Partly refunded',
@@ -34,8 +34,8 @@ export const sales = {
   states: { manual: 'admitted manually', scanned: 'scanned', used: 'used', replaced: 'replaced', void: 'refunded' },
   oldCode: (number: number, at: string) =>
     `The scanned code is no longer valid: ticket ${number} was replaced ${at}. Only the new ticket counts.`,
-  uses: { print: 'same code', replace: 'lost ticket', refund: 'money back' },
-  partly: (n: number) => `${n} refunded`,
+  actionHints: { print: 'same code', replace: 'lost ticket', refund: 'money back' },
+  refundedCount: (n: number) => `${n} refunded`,
 };
 
 export const refunds = {
@@ -75,8 +75,8 @@ export const voiding = {
   chooseTickets: 'Choose tickets',
   chooseReason: 'Choose a reason',
   keep: 'Keep the sale',
-  do: 'Refund the sale',
-  some: (n: number) => `Refund ${ticketCount(n)}`,
+  confirm: 'Refund the sale',
+  confirmPartial: (n: number) => `Refund ${ticketCount(n)}`,
 };
 
 export const replacing = {
@@ -85,7 +85,7 @@ export const replacing = {
   title: (sale: string) => `Replace tickets of sale ${sale}?`,
   text: 'Each chosen ticket is printed with a new code, and the gate refuses the old one and its copies. Make sure that this is the buyer. For a damaged ticket, Print is enough.',
   tickets: 'Lost or stolen tickets',
-  do: (n: number) => `Replace and print ${ticketCount(n)}`,
+  confirm: (n: number) => `Replace and print ${ticketCount(n)}`,
   done: (numbers: string, n: number) => (n === 1 ? `Ticket ${numbers} has a new code.` : `Tickets ${numbers} have new codes.`),
   replacement: 'Replacement',
   unprinted: 'A ticket of this sale was replaced. Print what is missing, because the old code no longer works.',
@@ -95,13 +95,13 @@ export const replacing = {
 
 export const gate = {
   code: 'Scan a ticket',
-  check: 'Submit',
+  submit: 'Submit',
   mode: 'Scan mode',
   modes: { in: 'Check in', out: 'Check out', verify: 'Verify only' },
   events: 'Entry for',
   today: 'Today’s events',
   none: 'No event today. Choose one.',
-  admitted: 'Guests inside',
+  guestsInside: 'Guests inside',
   last: 'Last scan',
   delayed: 'Delayed scans',
   ready: 'Ready to scan',
@@ -119,20 +119,20 @@ export const gate = {
     noneHint: 'This gate’s events have no sold ticket with this number. Try the sale number.',
     noSaleHint: 'This kiosk knows no sale with this number. Try the ticket’s number.',
     offlineHint: 'This gate is cut off, and does not know the latest sales of other kiosks. Send the guest to a connected gate.',
-    why: 'Details',
+    details: 'Details',
     original: 'The original, without the mark REPLACEMENT',
     replacement: (n: number) => `The paper must say REPLACEMENT ${n}`,
   },
-  earlier: 'Recent scans',
-  earlierNone: 'No scans yet.',
+  recentScans: 'Recent scans',
+  noScans: 'No scans yet.',
   done: { in: 'Checked in', out: 'Checked out', undo: 'Undone' },
   undo: 'Undo scan',
   undoEarlier: (number: number) => `Undo check-in of No.\u00a0${number}`,
   undoEarlierText: (at: string, kiosk: number, clerk: string) =>
     `This ticket was checked in ${at} at kiosk ${kiosk} by ${clerk}. Undo that only if nobody went in, because the ticket becomes valid again.`,
   /** Marks a text about a ticket that was admitted by its number. */
-  marked: (text: string, isManual = false) => (isManual ? `${text} (manual)` : text),
-  good: 'Valid ticket',
+  markManual: (text: string, isManual = false) => (isManual ? `${text} (manual)` : text),
+  valid: 'Valid ticket',
   signatureOnly: 'Genuine ticket',
   signatureText: 'Only its signature was checked: this kiosk has no record of this code yet.',
   refusals: {
@@ -144,15 +144,15 @@ export const gate = {
     cancelled: 'Cancelled',
     bad_code: 'Not a ticket for this site',
   },
-  unknown: 'Not confirmed',
+  unconfirmed: 'Not confirmed',
   refused: 'Entry refused',
   checkId: (category: string) => `${category}: check ID`,
   inside: (n: string) => `${n} inside`,
   doNotAdmit: 'Do not admit',
-  first: (at: string, kiosk: number, clerk: string, isManual = false) =>
+  checkedInText: (at: string, kiosk: number, clerk: string, isManual = false) =>
     `Checked in ${isManual ? 'manually ' : ''}${at} at kiosk ${kiosk} by ${clerk}.`,
   chooseEvent: 'There is no event today. To admit this ticket, choose its event under “Entry for” and scan it again.',
   notUsedUp: 'This scan did not use up the ticket.',
   replacedText: (at: string, kiosk: number, clerk: string) => `Replaced ${at} at kiosk ${kiosk} by ${clerk}. Only the new ticket is valid.`,
-  undone: (at: string, kiosk: number, clerk: string) => `Refunded ${at} at kiosk ${kiosk} by ${clerk}.`,
+  refundedText: (at: string, kiosk: number, clerk: string) => `Refunded ${at} at kiosk ${kiosk} by ${clerk}.`,
 };
