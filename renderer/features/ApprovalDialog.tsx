@@ -48,7 +48,7 @@ export function ApprovalDialog({ request, onEnd, ...props }: ApprovalDialogProps
   return <PinDialog {...props} onSubmit={submit} onClose={close} />;
 }
 
-interface ManagerGateProps {
+interface ManagerPinGuardProps {
   readonly title: string;
   /** If true, the content is shown without asking for a PIN. */
   readonly isOpen?: boolean;
@@ -58,7 +58,7 @@ interface ManagerGateProps {
 }
 
 /** Asks for a manager's PIN before showing `children`. The PIN is forgotten when the dialog closes or the screen locks. */
-export function ManagerGate({ title, isOpen = false, onClose, children }: ManagerGateProps) {
+export function ManagerPinGuard({ title, isOpen = false, onClose, children }: ManagerPinGuardProps) {
   const { session } = useRoute('view').data!;
   const [approval, setApproval] = useState<Approval>();
   const isExempt = isOpen || session.state === 'set_up' || (session.demo && hasAccess(session, ['kiosks']));

@@ -4,7 +4,7 @@ import { useRoute } from '../api/queries';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { formatMoney, formatTimestamp } from '../ui/format';
-import { findName, saleText, soldItemsText } from './orderText';
+import { findName, formatSale, formatSoldItems } from './orderText';
 import { listValidItems } from './TicketChoice';
 
 interface UnprintedRowProps {
@@ -27,9 +27,9 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
   return (
     <li className="open-row" data-testid="unprinted-sale">
       <div className="open-text">
-        <strong>{soldItemsText(items)}</strong>
+        <strong>{formatSoldItems(items)}</strong>
         <span>
-          {saleText(sale.sale, items, tickets)} · {formatMoney(total, view.site.currency)}
+          {formatSale(sale.sale, items, tickets)} · {formatMoney(total, view.site.currency)}
         </span>
         {away && <span className="open-warning">{messages.print.kioskUnreachable}</span>}
         {hasPrintClaims && <span className="open-warning">{warning}</span>}

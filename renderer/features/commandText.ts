@@ -11,7 +11,7 @@ import { describeNote } from '../../shared/i18n/reserveText';
 import { formatPrints, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 import { formatFullDate, formatMoney } from '../ui/format';
-import { findLineNames, findName, soldItemsText } from './orderText';
+import { findLineNames, findName, formatSoldItems } from './orderText';
 
 /** The site's settings and names that are needed to describe a command. */
 export interface SiteContext {
@@ -137,7 +137,7 @@ export function eventName(id: string, { events }: SiteContext): string {
 /** Describes an order as the Sales screen describes a sale, with each event named once. */
 function describeItems(items: CommandView<'buy'>['items'], events: SiteContext['events']): string {
   // The tickets of an order have no numbers yet, and are only counted.
-  return soldItemsText(items.map((item) => ({ ...item, ...findLineNames(item, events), tickets: Array<number>(item.n).fill(0) })));
+  return formatSoldItems(items.map((item) => ({ ...item, ...findLineNames(item, events), tickets: Array<number>(item.n).fill(0) })));
 }
 
 /** Formats ticket numbers, for example "tickets 4-5". */

@@ -13,7 +13,7 @@ function isolateBidi(name: string): string {
 }
 
 /** Formats one order line, for example "2 × Match, Adult". */
-export function lineText(n: number, event: string, category: string): string {
+export function formatLine(n: number, event: string, category: string): string {
   return messages.openSales.line(n, isolateBidi(event), isolateBidi(category));
 }
 
@@ -26,10 +26,10 @@ export function findLineNames({ event, category }: Omit<OrderLine, 'n'>, events:
 }
 
 /** Formats an order, for example "2 × Match, Adult + 1 × Match, Child". */
-export function orderText(items: readonly OrderLine[], events: readonly EventState[]): string {
+export function formatOrder(items: readonly OrderLine[], events: readonly EventState[]): string {
   const lines = items.map((item) => {
     const { eventName, categoryName } = findLineNames(item, events);
-    return lineText(item.n, eventName, categoryName);
+    return formatLine(item.n, eventName, categoryName);
   });
   return messages.openSales.what(lines);
 }
@@ -42,35 +42,35 @@ export function groupByEvent<T extends { readonly event: string }>(list: readonl
 }
 
 /** Describes a sale by its events, each named once, for example "3 × Match + 1 × Final". */
-export function soldEventsText(items: readonly NamedItem[]): string {
-  const lines = groupByEvent(items).map((group) => countText(group, group[0]!.eventName));
+export function formatSoldEvents(items: readonly NamedItem[]): string {
+  const lines = groupByEvent(items).map((group) => formatCount(group, group[0]!.eventName));
   return messages.openSales.what(lines);
 }
 
 /** Describes a sale by its categories, for example "2 × Adult + 1 × Child". */
-export function soldCategoriesText(items: readonly NamedItem[]): string {
-  const lines = groupBy(items, ({ categoryName }) => categoryName).map((group) => countText(group, group[0]!.categoryName));
+export function formatSoldCategories(items: readonly NamedItem[]): string {
+  const lines = groupBy(items, ({ categoryName }) => categoryName).map((group) => formatCount(group, group[0]!.categoryName));
   return messages.openSales.what(lines);
 }
 
 /** Describes the items of a sale in one line, for example "2 × Match, Adult" or "3 × Match (2 × Adult + 1 × Child)". */
-export function soldItemsText(items: readonly NamedItem[]): string {
+export function formatSoldItems(items: readonly NamedItem[]): string {
   const lines = groupByEvent(items).map((group) => {
     const { tickets, eventName, categoryName } = group[0]!;
     return group.length === 1
-      ? lineText(tickets.length, eventName, categoryName)
-      : `${soldEventsText(group)} (${soldCategoriesText(group)})`;
+      ? formatLine(tickets.length, eventName, categoryName)
+      : `${formatSoldEvents(group)} (${formatSoldCategories(group)})`;
   });
   return messages.openSales.what(lines);
 }
 
 /** Formats the number of tickets in some items and a name, for example "2 × Adult". */
-export function countText(items: readonly Pick<NamedItem, 'tickets'>[], name: string): string {
+export function formatCount(items: readonly Pick<NamedItem, 'tickets'>[], name: string): string {
   return `${items.flatMap(({ tickets }) => tickets).length} × ${isolateBidi(name)}`;
 }
 
 /** Describes a sale with its ticket numbers, or with a count if it spans several events, whose numbers may overlap. */
-export function saleText(sale: string, items: readonly { readonly event: string }[], tickets: readonly number[]): string {
+export function formatSale(sale: string, items: readonly { readonly event: string }[], tickets: readonly number[]): string {
   return spansSeveralEvents(items)
     ? messages.print.sale(sale, tickets.length)
     : messages.openSales.sale(sale, formatTicketRanges(tickets), tickets.length);

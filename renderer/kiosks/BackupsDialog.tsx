@@ -5,7 +5,7 @@ import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import type { Approval } from '../../shared/api/session';
 import { routeQuery, useCall } from '../api/queries';
-import { ManagerGate } from '../features/ApprovalDialog';
+import { ManagerPinGuard } from '../features/ApprovalDialog';
 import { RecoverySheetCard } from '../features/RecoverySheetCard';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -34,13 +34,13 @@ export function BackupsDialog({ view, onClose }: { view: KioskView; onClose: () 
   const needsSheet = view.backup.target === null && !isSheetKept;
   if (step === 'state') return <StateDialog view={view} onStep={setStep} onClose={onClose} />;
   return (
-    <ManagerGate title={step === 'sheet' ? messages.recoverySheet.title : messages.backups.choose} onClose={back}>
+    <ManagerPinGuard title={step === 'sheet' ? messages.recoverySheet.title : messages.backups.choose} onClose={back}>
       {(approval) => {
         const props = { approval: approval ?? null, onClose: back };
         if (step === 'sheet') return <SheetDialog {...props} view={view} />;
         return needsSheet ? <SheetDialog {...props} view={view} onKept={() => setSheetKept(true)} /> : <TargetDialog {...props} />;
       }}
-    </ManagerGate>
+    </ManagerPinGuard>
   );
 }
 

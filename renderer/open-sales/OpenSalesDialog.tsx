@@ -6,7 +6,7 @@ import { useSaleView } from '../api/queries';
 import { describeCommand } from '../features/commandText';
 import { RefundDue } from '../features/LargeAmount';
 import { isOffline } from '../features/offline';
-import { findName, saleText } from '../features/orderText';
+import { findName, formatSale } from '../features/orderText';
 import { UnprintedRow } from '../features/UnprintedRow';
 import { acknowledge, checkingText, useAction } from '../features/useAction';
 import { ignoreDoubleTap } from '../input/touch';
@@ -126,7 +126,7 @@ function describeOutcome({ response, cancelling }: ActionView, currency: string)
     case 'buy': {
       const { sale, items, tickets, total, payment } = response;
       const changeText = payment.change > 0 ? ` · ${messages.result.changeDue} ${formatMoney(payment.change, currency)}` : '';
-      return `${saleText(sale, items, tickets)} · ${formatMoney(total, currency)} ${messages.payment.kinds[payment.kind]}${changeText}`;
+      return `${formatSale(sale, items, tickets)} · ${formatMoney(total, currency)} ${messages.payment.kinds[payment.kind]}${changeText}`;
     }
     case 'void':
       return (

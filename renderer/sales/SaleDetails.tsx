@@ -6,7 +6,7 @@ import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { siteTime } from '../api/clock';
 import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline } from '../features/offline';
-import { countText, findName, groupByEvent } from '../features/orderText';
+import { findName, formatCount, groupByEvent } from '../features/orderText';
 import { findInvalidation } from '../features/TicketChoice';
 import { useAction } from '../features/useAction';
 import { OldCodeWarning, VoidDialog } from '../features/VoidDialog';
@@ -166,7 +166,7 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   ] as const;
   return (
     <li>
-      <strong>{countText([item], item.categoryName)}</strong>
+      <strong>{formatCount([item], item.categoryName)}</strong>
       <strong className="numeric">{formatMoney(item.price * tickets.length, currency)}</strong>
       <span className="cluster">
         {kept.length > 0 && <span className="hint">{formatNumbers(kept) + printText}</span>}

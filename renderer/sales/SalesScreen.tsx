@@ -19,7 +19,7 @@ import {
   Picker,
   resolvePeriod,
 } from '../features/filters';
-import { soldCategoriesText, soldEventsText, spansSeveralEvents } from '../features/orderText';
+import { formatSoldCategories, formatSoldEvents, spansSeveralEvents } from '../features/orderText';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
@@ -228,7 +228,7 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
       <button type="button" className={`row-button sale-row row-${status}`} aria-pressed={selected} onClick={onChoose}>
         <span className="sale-line strip semibold">
           <span className="sale-key">{formatDeadline(sale.at, view.site.timeZone, siteTime())}</span>
-          <span className="sale-what fill clamp">{soldCategoriesText(items)}</span>
+          <span className="sale-what fill clamp">{formatSoldCategories(items)}</span>
           <strong className="sale-what bold numeric">{formatMoney(sale.total, view.site.currency)}</strong>
         </span>
         <span className="sale-line strip note">
@@ -236,7 +236,7 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
           {!spansSeveralEvents(items) && (
             <span className="sale-numbers truncate">{messages.result.numbers(formatTicketRanges(numbers))}</span>
           )}
-          <span className="fill truncate">{spansSeveralEvents(items) ? soldEventsText(items) : items[0]!.eventName}</span>
+          <span className="fill truncate">{spansSeveralEvents(items) ? formatSoldEvents(items) : items[0]!.eventName}</span>
           {status !== 'live' && <span className="chip chip-removed">{messages.sales.statuses[status]}</span>}
           {status === 'live' && refundedCount > 0 && <span className="chip chip-low">{messages.sales.refundedCount(refundedCount)}</span>}
           {status === 'live' && <span>{messages.payment.kinds[sale.payment.kind]}</span>}

@@ -8,7 +8,7 @@ import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { AgreementDots } from '../features/AgreementDots';
 import { LargeAmount, RefundDue } from '../features/LargeAmount';
 import { isOffline, localTicketsLeft } from '../features/offline';
-import { countText, findLineNames, findName, groupByEvent, orderText } from '../features/orderText';
+import { findLineNames, findName, formatCount, formatOrder, groupByEvent } from '../features/orderText';
 import type { PrintProgress } from '../features/printStage';
 import { includeHeld } from '../features/stock';
 import { toast } from '../features/Toast';
@@ -60,7 +60,7 @@ function Content(props: ResultPanelProps) {
   const offline = isOffline(view);
   const renderOrder = ({ order }: PendingSale) => (
     <p className="semibold">
-      {orderText(order.items, view.events)} · {formatMoney(order.expects, currency)}
+      {formatOrder(order.items, view.events)} · {formatMoney(order.expects, currency)}
     </p>
   );
   switch (state.kind) {
@@ -171,7 +171,7 @@ function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSal
         {sold.items.length === 1 ? (
           <>
             <p className="result-tickets numeric">{formatTickets(sold.tickets)}</p>
-            <p>{orderText(sold.items, view.events)}</p>
+            <p>{formatOrder(sold.items, view.events)}</p>
           </>
         ) : (
           groupByEvent(sold.items).map((items) => <SoldItems key={items[0]!.event} items={items} events={view.events} school={school} />)
@@ -210,7 +210,7 @@ function SoldItems({ items, events, school }: { items: readonly SoldItem[]; even
       <ul>
         {items.map((item) => (
           <li key={item.category} className="strip">
-            <span className="truncate">{countText([item], findLineNames(item, events).categoryName)}</span>{' '}
+            <span className="truncate">{formatCount([item], findLineNames(item, events).categoryName)}</span>{' '}
             <strong className="truncate">{messages.result.numbers(formatTicketRanges(item.tickets))}</strong>
           </li>
         ))}

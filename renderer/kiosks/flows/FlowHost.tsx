@@ -1,6 +1,6 @@
 import type { KioskSummary, KioskView } from '../../../shared/api/service';
 import { useRoute } from '../../api/queries';
-import { ManagerGate } from '../../features/ApprovalDialog';
+import { ManagerPinGuard } from '../../features/ApprovalDialog';
 import { isMember } from '../../features/members';
 import { useAction } from '../../features/useAction';
 import { messages } from '../../messages';
@@ -35,13 +35,13 @@ export function FlowHost({ flow, view, onFlow, onScreen: showScreen }: FlowHostP
     showScreen(screen);
   };
   return (
-    <ManagerGate title={title} isOpen={flow.kind === 'menu'} onClose={() => onFlow(null)}>
+    <ManagerPinGuard title={title} isOpen={flow.kind === 'menu'} onClose={() => onFlow(null)}>
       {(approval) => (
         <FlowContext.Provider value={{ view, title, approval, action, onFlow, onScreen }}>
           <CurrentFlow key={JSON.stringify(flow)} flow={flow} />
         </FlowContext.Provider>
       )}
-    </ManagerGate>
+    </ManagerPinGuard>
   );
 }
 
