@@ -1,7 +1,13 @@
 import type { KioskSummary } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
+import { isMember } from '../../shared/readiness/members';
 import { messages } from '../messages';
-import { isMember, replicationState } from './members';
+
+/** Returns whether a kiosk has committed this slot, is still behind it, or is unreachable, according to the kiosk's last heartbeat. */
+export function replicationState({ commitIndex }: KioskSummary, slot: Slot): 'has' | 'behind' | 'away' {
+  if (commitIndex === null) return 'away';
+  return commitIndex >= slot ? 'has' : 'behind';
+}
 
 interface AgreementDotsProps {
   readonly kiosks: readonly KioskSummary[];

@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
+import { isMember } from '../../shared/readiness/members';
 import { routeQuery } from '../api/queries';
 import { messages } from '../messages';
-import { isMember } from './members';
 
 /** How many of the latest shifts are searched. */
 const SHIFTS_MAX = 50;

@@ -1,9 +1,9 @@
 import { CirclePlus, type LucideIcon, Plug, RotateCw, ScrollText, Ticket, Unplug, Zap } from 'lucide-react';
 import { type MouseEventHandler, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
+import { isMember } from '../../shared/readiness/members';
 import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
-import { isMember } from '../features/members';
 import { toast } from '../features/Toast';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';

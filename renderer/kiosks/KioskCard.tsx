@@ -1,10 +1,10 @@
 import { Crown, Link2, Link2Off, Plus, Printer, ScrollText } from 'lucide-react';
 import { type ChosenPrinter, isPrinterUsable } from '../../shared/api/printing';
 import type { KioskSummary } from '../../shared/api/service';
+import { isMember, isOnline } from '../../shared/readiness/members';
 import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
-import { isMember, isOnline } from '../features/members';
-import { startKiosk } from '../features/startKiosk';
+import { toast } from '../features/Toast';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import type { ChangeRequest } from './useMembershipChange';
@@ -65,6 +65,11 @@ function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired
     if (!linked) notify('startKiosk', id);
     onChange({ op: 'add_kiosk', kiosk: id });
   };
+  // Ask `npm start` to open the kiosk. It may still be running, because this window can't tell an unplugged kiosk from a crashed one.
+  const onStart = () => {
+    notify('startKiosk', id);
+    toast(messages.demo.starting(id));
+  };
   const onReadmit = () => onChange({ op: 'change', change: 'readmit', kiosk: id });
   const onLead = () => onChange({ op: 'change', change: 'leader', kiosk: id });
   const changeProps = (label: string, onClick: () => void) => ({
@@ -85,7 +90,7 @@ function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired
     case 'joining':
       if (windowMode() === 'demo' && !linked)
         return (
-          <Button kind="primary" aria-label={messages.kiosks.startLabel(id)} onClick={() => startKiosk(id)}>
+          <Button kind="primary" aria-label={messages.kiosks.startLabel(id)} onClick={onStart}>
             {messages.kiosks.start}
           </Button>
         );

@@ -1,6 +1,6 @@
 import type { KioskSummary } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
-import { isOnline } from '../features/members';
+import { isOnline } from '../../shared/readiness/members';
 import { messages } from '../messages';
 
 const WIDTH = 340;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { KioskSummary } from '../../shared/api/service';
-import { replicationState } from '../features/members';
+import { replicationState } from '../features/AgreementDots';
 import { diffKiosks } from './useKioskActivity';
 
 const kiosk = (id: number, overrides: Partial<KioskSummary> = {}) =>

@@ -1,8 +1,8 @@
 import { useRef, useState } from 'react';
 import type { KioskSummary, KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
+import { isMember, isOnline } from '../../shared/readiness/members';
 import { siteTime } from '../api/clock';
-import { isMember, isOnline } from '../features/members';
 import { useEffect } from '../ui/effects';
 
 /** How many changes are kept. This many fit beside the connection diagram. */

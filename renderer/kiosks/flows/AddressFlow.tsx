@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
 import { parseKioskAndAddress } from '../../../shared/commands/parsing';
-import { isOnline } from '../../features/members';
+import { isOnline } from '../../../shared/readiness/members';
 import { messages } from '../../messages';
 import { inputError } from '../../ui/errors';
 import { TextField } from '../../ui/fields';

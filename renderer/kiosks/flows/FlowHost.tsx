@@ -1,7 +1,7 @@
 import type { KioskSummary, KioskView } from '../../../shared/api/service';
+import { isMember } from '../../../shared/readiness/members';
 import { useRoute } from '../../api/queries';
 import { ManagerPinGuard } from '../../features/ApprovalDialog';
-import { isMember } from '../../features/members';
 import { useAction } from '../../features/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';

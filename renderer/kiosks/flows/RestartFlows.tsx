@@ -3,9 +3,8 @@
 import { useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
 import { localized } from '../../../shared/i18n/messages';
-import { isOnlyMember, isSuperseded } from '../../../shared/readiness/members';
+import { isMember, isOnlyMember, isSuperseded } from '../../../shared/readiness/members';
 import { useCall } from '../../api/queries';
-import { isMember } from '../../features/members';
 import { messages } from '../../messages';
 import { messageError } from '../../ui/errors';
 import { Checkbox, SegmentedControl, toOptions } from '../../ui/fields';

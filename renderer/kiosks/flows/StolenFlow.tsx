@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { hasAccess } from '../../../shared/api/access';
 import type { KioskSummary } from '../../../shared/api/service';
-import { isMember, isOnline } from '../../features/members';
+import { isMember, isOnline } from '../../../shared/readiness/members';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { Checkbox } from '../../ui/fields';

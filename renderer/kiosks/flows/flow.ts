@@ -2,7 +2,7 @@ import type { KioskSummary, KioskView } from '../../../shared/api/service';
 import type { KioskId } from '../../../shared/ballot';
 import type { ReserveView } from '../../../shared/domain/reserves';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
-import { isMember, isOnline } from '../../features/members';
+import { isMember, isOnline } from '../../../shared/readiness/members';
 import { messages } from '../../messages';
 import type { Progress } from '../useMembershipChange';
 
