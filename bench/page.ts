@@ -8,7 +8,8 @@ import type { Site } from './site';
 import { TIMEOUT_MS, waitFor } from './system';
 
 export const SOLD_SELECTOR = '[data-testid="result"][data-state="sold"]';
-export const PRINTED_SELECTOR = '[data-testid="print-job"][data-stage="finished"]';
+/** An older checkout, measured as the baseline, calls this stage "printed". */
+export const PRINTED_SELECTOR = '[data-testid="print-job"]:is([data-stage="finished"], [data-stage="printed"])';
 const POLL_MS = 200;
 
 /**
