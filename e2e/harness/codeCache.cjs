@@ -6,7 +6,7 @@
  * The cache is in the folder QK_CODE_CACHE, which lasts for one test run. Each subcommand has its own entries.
  */
 
-const { existsSync, linkSync, readFileSync, writeFileSync } = require('node:fs');
+const { existsSync, linkSync, readFileSync, statSync, writeFileSync } = require('node:fs');
 const Module = require('node:module');
 const path = require('node:path');
 const { Script } = require('node:vm');
@@ -19,7 +19,9 @@ const CHECK_INTERVAL_MS = 500;
 const unsavedScripts = new Map();
 
 require.extensions['.js'] = (loadedModule, filename) => {
-  const cacheFile = path.join(process.env.QK_CODE_CACHE ?? '', encodeURIComponent(`${process.argv[2]} ${filename}`));
+  // V8 compares only the length of the source, so the key must change when a file is rebuilt.
+  const key = `${process.argv[2]} ${filename} ${statSync(filename).mtimeMs}`;
+  const cacheFile = path.join(process.env.QK_CODE_CACHE ?? '', encodeURIComponent(key));
   const cachedData = existsSync(cacheFile) ? readFileSync(cacheFile) : undefined;
   const script = new Script(Module.wrap(readFileSync(filename, 'utf8')), { filename, cachedData });
   if (cachedData === undefined) unsavedScripts.set(cacheFile, script);
