@@ -10,7 +10,7 @@ import { scan } from '../storage/line';
 
 /** Runs scenarios from the simulator against real kiosks, with real processes, sockets and files. */
 
-/** How many other sales are made between a sale and its cancel. These are too many bytes for one page of the log. */
+/** How many other sales are made between a sale and its cancel. Each takes a slot, and that is more than one page of the log. */
 const SALES_BEFORE_CANCEL = 600;
 
 let site: LiveSite;
@@ -153,7 +153,7 @@ describe('a repeated request', () => {
       const id = `unheard-${round}`;
       await site.kill(laggard);
       expect(await site.buy(follower, id, { n: 2 })).toMatchObject({ ok: true });
-      await site.sellUpTo(follower, site.sold.size + SALES_BEFORE_CANCEL, 20);
+      await site.sell(follower, SALES_BEFORE_CANCEL);
       expect(await site.ask(follower, { op: 'cancel', target: id })).toMatchObject({ ok: true });
       await site.start(laggard);
       let response = await site.buy(laggard, id, { n: 2 });
