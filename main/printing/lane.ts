@@ -40,7 +40,7 @@ export class Lane {
       });
   }
 
-  /** Resolves once the current round has isStopped. */
+  /** Resolves once the current round has ended. */
   async stop(): Promise<void> {
     this.isStopped = true;
     clearTimeout(this.timer);

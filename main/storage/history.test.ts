@@ -361,10 +361,10 @@ describe('the archive', () => {
     await store.archive.append(entries(10, 20));
     await close();
     const [sealedName = ''] = (await listFiles('archive')).filter((name) => name.includes('-00000'));
-    const encryptedFile = path.join(options.folder, 'archive', sealedName);
-    const bytes = await readFile(encryptedFile);
+    const sealedFile = path.join(options.folder, 'archive', sealedName);
+    const bytes = await readFile(sealedFile);
     bytes[200]! ^= 1;
-    await writeFile(encryptedFile, bytes);
+    await writeFile(sealedFile, bytes);
     store = await reopen();
     expect(await store.archive.read(3, 1_000)).toEqual([]);
     expect(store.archive.firstSlot).toBe(10);
