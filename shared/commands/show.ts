@@ -57,7 +57,7 @@ export const show = {
       last: parseIntegerOption(options, 'last', 1, SHOW_ENTRIES_MAX),
     };
   },
-  /** Formats only the first line. `showLines` adds the log entries. */
+  /** Formats only the first line. `formatShow` adds the log entries. */
   formatResponse({ state: { events, members, leader, applied }, confirmed, ageSeconds = 0 }: ShowSummary): string {
     const eventsText = events
       .map(
