@@ -3,7 +3,7 @@ import { CATALOGUES } from '../shared/i18n';
 import type { Catalogue } from '../shared/i18n/catalogue';
 import type { Language } from '../shared/i18n/languages';
 
-/** The texts of the current language. Read them while rendering and don't keep them, because the language can change. */
+/** The texts in the current language. Read them on each render instead of caching them, because the language can change. */
 export let messages: Catalogue = CATALOGUES.en;
 
 let currentLanguage: Language = 'en';
@@ -15,7 +15,7 @@ export function setLanguage(language: Language): void {
   for (const listener of listeners) listener();
 }
 
-/** Returns the current language, and renders the component again when it changes. */
+/** Returns the current language, and re-renders the component when it changes. */
 export function useLanguage(): Language {
   return useSyncExternalStore(subscribe, () => currentLanguage);
 }

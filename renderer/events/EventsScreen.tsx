@@ -214,7 +214,7 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
   );
 }
 
-/** Returns the chip beside an event's name. It shows the phase, unless the event is on sale with few or no tickets left. */
+/** Returns the text and class of an event's status badge: a stock warning if few or no tickets are left, and otherwise its phase. */
 function describeStatus(stock: Stock, phase: Phase): { text: string; className: string } {
   const { phases, stocks } = messages.events;
   if (stock === 'plenty') return { text: phases[phase], className: 'chip-member' };

@@ -50,16 +50,19 @@ interface Progress {
   readonly games: readonly Game[];
   /** The number of games processed so far. */
   readonly position: number;
-  /** The processed games, without those that another kiosk imported first. */
+  /** The games imported so far. A game is left out if another kiosk imported it first. */
   readonly imported: readonly Game[];
 }
 
-/** Each step is a dialog of its own, so that a double tap can't press the next step's button (see input/touch.ts). */
+/**
+ * The steps of an import: select, confirm, and show the progress. Each step is a separate dialog, so that a double tap can't press the next
+ * step's button (see input/touch.ts).
+ */
 function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Source & { view: KioskView; onClose: () => void }) {
   const texts = messages.calendar;
   const plan = useMemo(() => planImport(calendar.entries, events, site, siteTime()), [calendar, events, site]);
   const [filter, setFilter] = useState({ text: '', place: ALL });
-  /** The games that the manager has selected (true) or deselected (false) by hand, by UID. */
+  /** Maps a game's UID to whether it is selected. Only games that the manager has checked or unchecked by hand have an entry. */
   const [selections, setSelections] = useState<ReadonlyMap<string, boolean>>(new Map());
   const [isConfirming, setIsConfirming] = useState(false);
   const [form, setForm] = useState(() => createNewEventForm(events, site));
@@ -69,7 +72,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
   const upcoming = plan.games.filter(({ status }) => status !== 'past');
   const passesFilter = (game: Game) =>
     matchesFilter(game, { text: filter.text, place: '' }) && (filter.place === ALL || game.entry.place === filter.place);
-  // A game that was selected by hand stays in the list under any filter, so that nothing is imported unseen.
+  // Keep manually selected games in the list even if the filter excludes them, so that the manager sees everything to be imported.
   const listed = upcoming
     .filter((game) => selections.get(game.entry.uid) || passesFilter(game))
     .sort((a, b) => getSortRank(a) - getSortRank(b));

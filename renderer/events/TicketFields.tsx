@@ -9,7 +9,7 @@ import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { Checkbox, TextField } from '../ui/fields';
 
-/** Returns the form of a new event, with the capacity and prices of the next upcoming event. */
+/** Returns the form for a new event, prefilled with the capacity and prices of the next upcoming event. */
 export function createNewEventForm(events: readonly EventState[], site: Locality): EventForm {
   return formFromTemplate(toEventForm(sortByDate(events, siteTime())[0] ?? null, site));
 }

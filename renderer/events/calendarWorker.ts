@@ -1,7 +1,7 @@
 import { readCalendar } from '../../shared/calendar/read';
 import { describeError } from '../../shared/i18n/messages';
 
-// The web worker of `readInWorker`. It is the only part of the page that loads ical.js.
+// A web worker that parses a calendar file for `readInWorker` (CalendarChooser.tsx). No other part of the page loads ical.js.
 self.onmessage = ({ data }: MessageEvent<Parameters<typeof readCalendar>>) => {
   try {
     self.postMessage({ calendar: readCalendar(...data) });

@@ -3,7 +3,10 @@ import type { KioskId, Slot } from '../../shared/ballot';
 import { isMember } from '../../shared/readiness/members';
 import { messages } from '../messages';
 
-/** Returns whether a kiosk has committed this slot, is still behind it, or is unreachable, according to the kiosk's last heartbeat. */
+/**
+ * Returns `has` if the kiosk has committed `slot`, `behind` if it has not yet, and `away` if the kiosk is unreachable. The result is based
+ * on the kiosk's last heartbeat.
+ */
 export function replicationState({ commitIndex }: KioskSummary, slot: Slot): 'has' | 'behind' | 'away' {
   if (commitIndex === null) return 'away';
   return commitIndex >= slot ? 'has' : 'behind';

@@ -15,7 +15,7 @@ import { SelectField } from '../ui/fields';
 interface PinDialogProps {
   /** The permission that the approver must have. */
   readonly needs: Permission;
-  /** Custom texts for the dialog. The default texts ask a clerk to fetch a manager, or ask a signed-in manager to enter the PIN again. */
+  /** Overrides the dialog's texts. By default, a clerk is asked to get a manager, and a signed-in manager is asked to reenter their PIN. */
   readonly texts?: { readonly title: string; readonly text: string; readonly allow: string };
   /** Called with the entered PIN. Resolves with an error to show in the dialog, or with null if there is none. */
   readonly onSubmit: (approval: Approval) => Promise<DisplayError | null>;
@@ -30,7 +30,7 @@ interface ApprovalDialogProps extends Pick<PinDialogProps, 'needs' | 'texts'> {
 
 /** Asks somebody with the required permission to approve a single request with their PIN. This does not sign them in. */
 export function ApprovalDialog({ request, onEnd, ...props }: ApprovalDialogProps) {
-  /** Closing the dialog can't stop a request in flight, so its response is still passed to `onEnd`. */
+  /** Closing the dialog can't cancel a request in flight. In that case, `onEnd` is not called until the response arrives. */
   const state = useRef({ isSending: false, wasClosed: false }).current;
   const close = () => {
     state.wasClosed = true;

@@ -14,7 +14,7 @@ import { findName } from './orderText';
 import { toast } from './Toast';
 import { useAction } from './useAction';
 
-/** The keypad suspects a missing decimal point if the amount is worth more than this many of the largest banknote. */
+/** The keypad warns of a missing decimal point if the amount exceeds this multiple of the currency's largest banknote. */
 const USUAL_NOTES_MAX = 5;
 
 /** A cash drawer operation: opening the shift, paying in or paying out. */
@@ -27,7 +27,7 @@ interface DrawerDialogProps {
   readonly onClose: () => void;
 }
 
-/** Asks for the opening float of a shift, or for an amount of cash to pay in or out. */
+/** Asks for the starting cash (the float) of a shift, or for an amount of cash to add to or remove from the drawer. */
 export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps) {
   const [cents, setCents] = useState<number | null>(0);
   const [reason, setReason] = useState('');

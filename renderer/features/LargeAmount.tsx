@@ -7,7 +7,7 @@ import { toast } from './Toast';
 /** Amounts with more characters than this are shrunk to fit. */
 const LONG_AMOUNT_LENGTH = 7;
 
-/** Shows money that the customer gets, large enough to be read at arm's length. */
+/** Shows an amount owed to the customer, such as change or a refund, in type large enough to read at arm's length. */
 export function LargeAmount({ label, amount, testId }: { label: string; amount: string; testId: string }) {
   return (
     <span className="result-change flex-column" data-testid={testId} data-long={amount.length > LONG_AMOUNT_LENGTH}>
@@ -19,8 +19,8 @@ export function LargeAmount({ label, amount, testId }: { label: string; amount: 
 type Refund = Pick<Takings, 'cash' | 'card'>;
 
 /**
- * Shows how much to pay back, and how. If it is both cash and card, the cash is the large amount. A refund that `isPlanned` has not
- * been confirmed yet, so its label does not tell the clerk to pay.
+ * Shows the amount to refund and the payment method. If the refund is split between cash and card, the cash amount is shown in large type.
+ * Set `isPlanned` for a refund that is not confirmed yet, so that the label does not tell the clerk to pay.
  */
 export function RefundDue({ refund: { cash, card }, currency, isPlanned }: { refund: Refund; currency: string; isPlanned?: boolean }) {
   const { inCash, byCard } = isPlanned ? messages.voiding.planned : messages.voiding;
@@ -33,7 +33,7 @@ export function RefundDue({ refund: { cash, card }, currency, isPlanned }: { ref
   );
 }
 
-/** Confirms a refund, and shows its amount until the next tap. */
+/** Shows a toast with the amount of a completed refund. It stays until the next tap. */
 export function toastRefund(refund: Refund, currency: string): void {
   toast(
     <span className="refund-toast flex-column">

@@ -5,10 +5,10 @@ import { isMember } from '../../shared/readiness/members';
 import { routeQuery } from '../api/queries';
 import { messages } from '../messages';
 
-/** How many of the latest shifts are searched. */
+/** How many of the most recent shifts are checked for being still open. */
 const SHIFTS_MAX = 50;
 
-/** Reminds the manager of shifts that are still open at kiosks that are stolen or are no longer members. */
+/** Warns the manager about shifts that were left open at a stolen or removed kiosk. */
 export function LeftOpenShifts({ view }: { view: KioskView }) {
   const goneIds = view.kiosks.filter((kiosk) => kiosk.stolen !== null || !isMember(kiosk)).map(({ id }) => id);
   const enabled = goneIds.length > 0 && hasAccess(view.session, ['reports']);

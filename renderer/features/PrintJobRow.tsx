@@ -41,17 +41,17 @@ export function findPrinterName(name: string | null, printers: readonly PrinterV
   return formatPrinterName(printers.find((printer) => printer.name === name) ?? { name, label });
 }
 
-/** Returns a job's detail: a translated message, the spooler's own text or, for a PDF file, an error code. */
+/** Formats the details of a job's problem. They are a translated message, the spooler's own text, or the error code of a failed PDF. */
 function formatJobDetail({ reason, detail }: PrintJob): string {
   if (detail === null) return '';
   if (typeof detail === 'object') return messages.formatMessage(detail);
   return reason === 'not_written' ? detail : messages.print.systemMessage(detail);
 }
 
-/** Returns why a job is waiting, has failed or has an unknown outcome, with the remedy. Returns null if nothing is wrong. */
+/** Returns an error that explains why a job is stuck or has failed, and how to fix it. Returns null if nothing is wrong. */
 export function findJobError(job: PrintJob, printers: readonly PrinterView[]): DisplayError | null {
   const { reason } = job;
-  // Waiting for the network is not a failure, so it has no code to quote to support.
+  // Waiting for a majority is not a failure, so it is shown without an error code.
   if (reason !== null)
     return { code: reason === 'no_majority' ? null : reason, format: () => messages.print.reasons[reason](formatJobDetail(job)) };
   const printer = findBlockingPrinter(job, printers);
@@ -65,7 +65,7 @@ export function toPrinterError(printer: PrinterView): DisplayError {
   };
 }
 
-/** Describes the tickets of some jobs by their numbers, or by their count if they are for several events. */
+/** Returns a title for a group of print jobs. Tickets are listed by number, or only counted if they are for several events. */
 export function describeJobs(jobs: readonly PrintJob[]): string {
   const tickets = jobs.flatMap((job) => job.tickets);
   const report = jobs[0]?.report;
@@ -77,7 +77,10 @@ export function describeJobs(jobs: readonly PrintJob[]): string {
 
 const findCopyNumber = (job: PrintJob) => Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
 
-/** Groups an order's jobs with the same outcome into one row. A page that may have been printed gets its own row. */
+/**
+ * Groups print jobs into rows. Jobs share a row if they have the same sale, kind, printer and outcome. A shift report gets its own row, and
+ * so does a job that may or may not have been printed.
+ */
 export function groupJobs(jobs: readonly PrintJob[]): readonly (readonly PrintJob[])[] {
   return groupBy(jobs, (job) => {
     if (mayHavePrinted(job) || job.kind === 'report') return job.id;
@@ -91,7 +94,7 @@ interface PrintJobRowProps {
   readonly jobs: readonly PrintJob[];
   readonly view: KioskView;
   readonly queue: PrintQueueView;
-  /** Opens the print dialog for a sale whose tickets are on paper. */
+  /** Opens the print dialog to reprint a sale's tickets. */
   readonly onReprint?: (sale: string) => void;
 }
 

@@ -20,7 +20,7 @@ const USB_POLL_MS = 1_000;
 interface ReceiptPrinterDialogProps {
   /** The printer to edit, or null to add one. */
   readonly printer: ReceiptPrinterSettings | null;
-  /** Called when a printer has printed its first test page at its address, so that it can be selected. */
+  /** Called after a successful test of a new printer or a new address, so that the caller can select the printer. */
   readonly onTested: (name: string) => void;
   readonly onClose: () => void;
 }

@@ -17,7 +17,7 @@ export interface ValidTicket {
   readonly replacement: ReplacementView | undefined;
 }
 
-/** The keys of the tickets that a clerk has chosen one by one, or `all`. */
+/** The `ticketKey` of each selected ticket, or `all` if the whole sale is selected. */
 export type TicketSelection = readonly string[] | 'all';
 
 export function ticketKey({ event, number }: { readonly event: string; readonly number: number }): string {
@@ -34,7 +34,7 @@ export function listValidTickets(sale: SaleView): readonly ValidTicket[] {
   );
 }
 
-/** Returns the items of a sale with only the `tickets` that have not been refunded. An item without any is left out. */
+/** Returns the items of a sale with refunded tickets removed. Fully refunded items are omitted. */
 export function listValidItems(sale: SaleView) {
   return sale.items
     .map(({ states, printed, confirmed, ...item }) => ({ ...item, tickets: item.tickets.filter((_, index) => states[index] !== 'void') }))
@@ -45,7 +45,7 @@ export function filterSelected(tickets: readonly ValidTicket[], selection: Ticke
   return selection === 'all' ? tickets : tickets.filter((ticket) => selection.includes(ticketKey(ticket)));
 }
 
-/** Returns the replacement that made a scanned code invalid, or undefined if the code is the ticket's current one. */
+/** Returns the ticket replacement that superseded a scanned code, or undefined if the code is still current. */
 export function findInvalidation(sale: SaleView, scan: ScannedTicket): ReplacementView | undefined {
   return findReplacements(sale, scan)[scan.generation];
 }
@@ -57,7 +57,7 @@ interface TicketChoiceProps {
   readonly onChange: (selection: TicketSelection) => void;
 }
 
-/** Lets a clerk choose among the tickets of a sale. While all of them are selected, a tap selects only the tapped one. */
+/** Lets a clerk select some or all tickets of a sale. Tapping a ticket while "All" is selected narrows the selection to that ticket. */
 export function TicketChoice({ label, tickets, selection, onChange }: TicketChoiceProps) {
   const keys = selection !== 'all' ? selection : tickets.length === 1 ? tickets.map(ticketKey) : [];
   const toggle = (key: string) => onChange(keys.includes(key) ? keys.filter((other) => other !== key) : [...keys, key]);

@@ -51,7 +51,7 @@ export function Toast() {
   );
 }
 
-/** A button that opens a saved file in its default application. It is hidden in kiosk mode (the `counter` window mode). */
+/** A button that opens a saved file in its default application. It is hidden when the app runs full-screen at a counter. */
 export function OpenButton({ file, onError }: { file: string; onError: (error: unknown) => void }) {
   if (windowMode() === 'counter') return null;
   return (

@@ -29,7 +29,7 @@ interface VoidDialogProps {
   readonly reason?: string;
   /** If set, only this event's tickets are selected initially. */
   readonly event?: string;
-  /** The tickets of the sale that the clerk has scanned. If there are any, only those with a current code are selected initially. */
+  /** Tickets that the clerk has already scanned. If any are given, they form the initial selection, except for superseded codes. */
   readonly scans?: readonly ScannedTicket[];
   readonly onClose: () => void;
 }
@@ -46,7 +46,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
     return eventTickets.length === tickets.length ? 'all' : eventTickets.map(ticketKey);
   });
   const { run, busy, error, setError, dialog } = useAction(onClose);
-  /** The default selection. The first scan replaces it instead of adding to it. */
+  /** The selection that the dialog opened with, unless it came from scans. The first scan replaces it instead of adding to it. */
   const defaultChoice = useRef(scans.length === 0 ? choice : null).current;
   const addScan = async (text: string) => {
     const { scanned } = await call('search', { text, limit: 1 });
@@ -58,7 +58,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
   };
   useDialogScan((text) => busy || void addScan(text).catch((cause) => setError(toDisplayError(cause))));
   const selection = filterSelected(tickets, choice);
-  // A replaced ticket may be presented by somebody who found the lost one, so warn unless the clerk has scanned its new code.
+  // Warn about replaced tickets unless their new code was scanned, because the customer may be somebody who found the lost original.
   const unscannedReplacements = selection
     .filter((ticket) => !listCurrentKeys(scans).includes(ticketKey(ticket)))
     .flatMap(({ replacement }) => replacement ?? []);
@@ -132,7 +132,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
   );
 }
 
-/** Warns if one of the scanned codes has been replaced, and says when. */
+/** Shows a warning if a scanned code belongs to a ticket that has since been replaced. The warning includes the time of the replacement. */
 export function OldCodeWarning({ sale, scans, view }: { sale: SaleView; scans: readonly ScannedTicket[]; view: KioskView }) {
   const replacement = scans.flatMap((scan) => findInvalidation(sale, scan) ?? []).at(-1);
   if (replacement === undefined) return null;

@@ -23,7 +23,7 @@ export interface SiteContext {
 
 type Op = CommandView['op'];
 
-/** The functions that describe a logged command, and the result of a successful one, for the window. */
+/** Formats one kind of logged command for display. `request` describes the command, and `done` describes its result if it succeeded. */
 interface CommandText<O extends Op> {
   readonly request: (command: CommandView<O>, site: SiteContext) => string;
   readonly done: (result: ResultView<O>, site: SiteContext, command: CommandView<O>) => string;
@@ -31,7 +31,7 @@ interface CommandText<O extends Op> {
 
 const doneText = () => messages.commands.done;
 
-/** The descriptions of all commands. A new command needs an entry here, and its phrases in each language's `log.ts` in shared/i18n. */
+/** The formatters for all commands. To add a command, add an entry here and add its texts to each language's `log.ts` in shared/i18n. */
 export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   buy: {
     request: ({ items }, { events }) => messages.commands.buy(describeItems(items, events)),
@@ -113,7 +113,7 @@ export function describeResult<O extends Op>(command: CommandView<O>, result: Re
   return COMMAND_TEXTS[command.op].done(result, site, command);
 }
 
-/** Describes the `print` and `confirm` commands of a sale's first print as a single row. `commands` must not be empty. */
+/** Summarizes the `print` and `confirm` commands that printed a sale's original tickets, for one log row. `commands` must not be empty. */
 export function describePrintRun(commands: readonly LoggedCommand[], site: SiteContext): { text: string; outcome: string } {
   const texts = messages.commands;
   const claims = commands.filter((command) => command.op === 'print');
@@ -134,9 +134,9 @@ export function eventName(id: string, { events }: SiteContext): string {
   return findName(events, id);
 }
 
-/** Describes an order as the Sales screen describes a sale, with each event named once. */
+/** Describes the items of a `buy` command, in the same format that the Sales screen uses for a sale. */
 function describeItems(items: CommandView<'buy'>['items'], events: SiteContext['events']): string {
-  // The tickets of an order have no numbers yet, and are only counted.
+  // The tickets have no numbers yet. Placeholders will do, because `formatSoldItems` only counts them.
   return formatSoldItems(items.map((item) => ({ ...item, ...findLineNames(item, events), tickets: Array<number>(item.n).fill(0) })));
 }
 

@@ -1,12 +1,15 @@
 import { parseMoney } from '../../shared/domain/money';
 
-/** The face values of a currency's notes and coins, in cents, the largest first. */
+/** The face values of a currency's banknotes and coins, in cents and in descending order. */
 export interface Denominations {
   readonly notes: readonly number[];
   readonly coins: readonly number[];
 }
 
-/** The notes in everyday use, then a `|`, then the coins. A value that exists as both is listed once, and rare ones are left out. */
+/**
+ * The common denominations of each currency, in the format "banknotes | coins". A value that exists as both a banknote and a coin is listed
+ * only once.
+ */
 export const DENOMINATIONS: Readonly<Record<string, string>> = {
   AED: '1000 500 200 100 50 20 10 5 | 1 0.50 0.25',
   AUD: '100 50 20 10 5 | 2 1 0.50 0.20 0.10 0.05',

@@ -11,11 +11,13 @@ import { formatExampleAmount, formatMoney, formatTypedAmount, usesDecimalComma }
 
 export interface EventForm {
   readonly name: string;
-  /** A local time such as `2026-11-28T19:00`. An empty string means no date or, for `ends` and `salesEnd`, the default. */
+  /** The start as a local time, such as `2026-11-28T19:00`, or empty if the event has no date. */
   readonly starts: string;
+  /** The end as a local time, or empty for the default. */
   readonly ends: string;
+  /** When sales end, as a local time, or empty for the default. */
   readonly salesEnd: string;
-  /** Whether the time is to be announced. `starts` is then midnight. */
+  /** True if only the date is known and the time is still to be announced. `starts` is then midnight on that date. */
   readonly allDay?: boolean;
   readonly capacity: string;
   /** Whether ticket holders may leave and re-enter. */
@@ -43,7 +45,7 @@ export type FormError =
   'name' | 'time' | 'order' | 'capacity' | 'categories' | 'category_name' | 'category_twice' | 'price' | 'quota' | 'keep';
 export const CATEGORIES_MAX = 20;
 
-/** Says what is wrong with a form, and how to correct it. */
+/** Returns a message that explains a form error and how to correct it. */
 export function describeFormError(error: FormError, currency: string): string {
   const texts = messages.events;
   return error === 'price'
@@ -56,7 +58,7 @@ type FormSite = Pick<SiteFile, 'timeZone' | 'currency'>;
 const NO_TIMES = { starts: '', ends: '', salesEnd: '' };
 const NEW_CATEGORY: CategoryForm = { id: null, key: 0, name: '', price: '', quota: '' };
 
-/** Returns the form for editing an event or, given null, for creating one. */
+/** Returns the form values for editing `event`, or the defaults for a new event if `event` is null. */
 export function toEventForm(event: EventState | null, { timeZone, currency }: FormSite): EventForm {
   if (event === null) return { name: '', ...NO_TIMES, capacity: '100', reentry: false, keep: '', categories: [NEW_CATEGORY] };
   const toInputValue = (at: string | undefined) => (at === undefined ? '' : toDateTimeInput(at, timeZone));
@@ -80,7 +82,7 @@ export function toEventForm(event: EventState | null, { timeZone, currency }: Fo
   };
 }
 
-/** Returns a form for a new event that copies the capacity and prices of another, because these rarely change within a season. */
+/** Returns a form for a new event with the capacity and prices of `template`. These rarely change within a season. */
 export function formFromTemplate(template: EventForm): EventForm {
   const categories = template.categories.map((category) => ({ ...category, id: null }));
   return { ...template, name: '', ...NO_TIMES, allDay: false, categories };

@@ -6,10 +6,10 @@ import { DateField } from '../input/DateField';
 import { messages } from '../messages';
 import { type ChoiceProps, type Option, SelectField } from '../ui/fields';
 
-/** The value of the option that filters nothing out. */
+/** The value of a filter's "All" option. */
 export const ALL = '';
 
-/** A drop-down list in a toolbar. If `all` is given, it is the label of a first option with the value `ALL`. */
+/** A drop-down list for a toolbar. If `all` is given, an option with that label and the value `ALL` is added at the top. */
 export function Picker({ all, options, ...props }: ChoiceProps<string> & { all?: string }) {
   return <SelectField className="picker" options={all === undefined ? options : [{ value: ALL, label: all }, ...options]} {...props} />;
 }
@@ -31,7 +31,9 @@ export function createPeriod(span: PeriodKind, now: number, timeZone: string): P
   return { span, date: span === 'day' ? toDateInput(now, timeZone) : '' };
 }
 
-/** Returns the start and end of a period in ms since 1970, or neither for all time. An incomplete date gives an empty range. */
+/**
+ * Returns the start and end of a period in ms since 1970. Both are omitted for the period `all`. An incomplete date gives an empty range.
+ */
 export function resolvePeriod({ span, date }: Period, now: number, timeZone: string): Partial<Day> {
   if (span === 'all') return {};
   if (span === 'day') return parseDay(date, timeZone) ?? { from: 0, to: 0 };

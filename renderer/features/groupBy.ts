@@ -1,4 +1,4 @@
-/** Groups the items that have the same key, in the order in which the keys first appear. Node 20 has no `Map.groupBy`. */
+/** Groups items by key, in order of first appearance. This stands in for `Map.groupBy`, which Node 20 lacks. */
 export function groupBy<T>(items: readonly T[], getKey: (item: T) => string): readonly (readonly T[])[] {
   const groups = new Map<string, T[]>();
   for (const item of items) {

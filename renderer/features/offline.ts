@@ -14,8 +14,8 @@ export function isOffline({ reserve, connection }: Omit<View, 'events'>): boolea
 }
 
 /**
- * Returns the events, each with the stock that this kiosk can sell. While the kiosk is offline, its stock is its reserve, and it uses `now`
- * to decide whether an event's sales have ended.
+ * Returns the events with the stock that this kiosk can sell. While the kiosk is offline, only its reserve counts as stock, and an event is
+ * treated as closed if its sales have ended by `now`.
  */
 export function localEvents(view: View, now = siteTime()): readonly EventState[] {
   if (!isOffline(view)) return view.events;
@@ -46,7 +46,7 @@ export function isGateConflict({ code }: KioskView['warnings'][number]): boolean
   return code.startsWith('note_admitted_');
 }
 
-/** Counts the unsold tickets of an event that are in the reserves of lost or unreachable kiosks, and lists those kiosks. */
+/** Counts an event's unsold tickets that are held in reserve by lost or unreachable kiosks. Returns the count and those kiosks. */
 export function unreachableTickets(view: KioskView, event: string): { readonly n: number; readonly kiosks: readonly number[] } {
   const holders = (view.connection === 'selling' && !isOffline(view) ? view.reserves : [])
     .filter(({ state, kiosk }) => state === 'lost' || (state === 'open' && mightBeOffline(view, kiosk)))

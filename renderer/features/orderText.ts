@@ -7,7 +7,7 @@ import { groupBy } from './groupBy';
 
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 
-/** Isolates a right-to-left name, so that it does not reverse the numbers next to it. */
+/** Wraps a right-to-left name in Unicode bidi isolates, so that it does not reorder the numbers next to it. */
 function isolateBidi(name: string): string {
   return RIGHT_TO_LEFT.test(name) ? `\u2068${name}\u2069` : name;
 }
@@ -19,7 +19,7 @@ export function formatLine(n: number, event: string, category: string): string {
 
 type OrderLine = Omit<CartLine, 'price'>;
 
-/** Returns the names of a line's event and category. The id stands in for a name that is not known. */
+/** Returns the event name and category name of an order line. An unknown name falls back to the id. */
 export function findLineNames({ event, category }: Omit<OrderLine, 'n'>, events: readonly EventState[]) {
   const categories = events.find(({ id }) => id === event)?.categories ?? [];
   return { eventName: findName(events, event), categoryName: findName(categories, category) };
@@ -41,13 +41,13 @@ export function groupByEvent<T extends { readonly event: string }>(list: readonl
   return groupBy(list, ({ event }) => event);
 }
 
-/** Describes a sale by its events, each named once, for example "3 × Match + 1 × Final". */
+/** Formats a sale's ticket count per event, for example "3 × Match + 1 × Final". */
 export function formatSoldEvents(items: readonly NamedItem[]): string {
   const lines = groupByEvent(items).map((group) => formatCount(group, group[0]!.eventName));
   return messages.openSales.what(lines);
 }
 
-/** Describes a sale by its categories, for example "2 × Adult + 1 × Child". */
+/** Formats a sale's ticket count per category, for example "2 × Adult + 1 × Child". */
 export function formatSoldCategories(items: readonly NamedItem[]): string {
   const lines = groupBy(items, ({ categoryName }) => categoryName).map((group) => formatCount(group, group[0]!.categoryName));
   return messages.openSales.what(lines);
@@ -64,12 +64,15 @@ export function formatSoldItems(items: readonly NamedItem[]): string {
   return messages.openSales.what(lines);
 }
 
-/** Formats the number of tickets in some items and a name, for example "2 × Adult". */
+/** Formats the total ticket count of `items`, followed by `name`, for example "2 × Adult". */
 export function formatCount(items: readonly Pick<NamedItem, 'tickets'>[], name: string): string {
   return `${items.flatMap(({ tickets }) => tickets).length} × ${isolateBidi(name)}`;
 }
 
-/** Describes a sale with its ticket numbers, or with a count if it spans several events, whose numbers may overlap. */
+/**
+ * Formats a sale's id and its ticket numbers. If the sale spans several events, only the ticket count is given, because each event numbers
+ * its tickets separately.
+ */
 export function formatSale(sale: string, items: readonly { readonly event: string }[], tickets: readonly number[]): string {
   return spansSeveralEvents(items)
     ? messages.print.sale(sale, tickets.length)

@@ -11,7 +11,7 @@ import { messages } from '../messages';
 
 /**
  * The stage of a print request. `unconfirmed` means that the printer does not report results, so the clerk has to check the pages.
- * `finished` does not imply that they are on paper: see `findOutcome`.
+ * `finished` does not guarantee that anything was printed on paper; `findOutcome` decides that.
  */
 export type PrintStage = 'ready' | 'in_progress' | 'unconfirmed' | 'finished' | 'needs_clerk';
 
@@ -23,7 +23,7 @@ export type PrintStage = 'ready' | 'in_progress' | 'unconfirmed' | 'finished' | 
 export function findPrintStage(jobs: readonly PrintJob[], jobCount: number): PrintStage {
   if (jobCount === 0) return 'ready';
   const blockedJobs = jobs.filter(needsClerk);
-  // A ticket that the printer has not confirmed does not stop the others, so the clerk is asked about it only after they have printed.
+  // An unconfirmed job does not block the other jobs, so don't ask the clerk about it until they have finished.
   if (blockedJobs.some(({ reason }) => reason !== 'not_told' && reason !== 'no_proof')) return 'needs_clerk';
   if (jobs.some(isInProgress)) return 'in_progress';
   if (blockedJobs.some(({ reason }) => reason === 'no_proof')) return 'needs_clerk';
@@ -38,7 +38,13 @@ export function mayHavePrinted(job: PrintJob): boolean {
   return needsClerk(job) && UNCERTAIN_REASONS.includes(job.reason);
 }
 
-/** How finished tickets were delivered. `issued` means partly on paper and partly as a PDF, or that this kiosk has no jobs for them. */
+/**
+ * How the tickets of finished jobs were delivered:
+ * - `printed`: on paper, as confirmed by the printer or a clerk.
+ * - `sent`: to a printer, without confirmation.
+ * - `savedPdf`: as a PDF file.
+ * - `issued`: partly on paper and partly as a PDF, or in an unknown way because this kiosk has no finished job for them.
+ */
 export type PrintOutcome = 'printed' | 'sent' | 'savedPdf' | 'issued';
 
 /** Returns the combined outcome of the finished jobs. This is the only place that decides whether the screen says "Printed". */
@@ -50,7 +56,7 @@ export function findOutcome(jobs: readonly PrintJob[]): PrintOutcome {
   return paperJobs.every(({ isProven }) => isProven) ? 'printed' : 'sent';
 }
 
-/** Counts the tickets of some jobs. A ticket that is in several of them counts once. */
+/** Counts the distinct tickets in `jobs`. */
 export function countTickets(jobs: readonly PrintJob[]): number {
   return new Set(jobs.flatMap(({ tickets }) => tickets.map(({ event, number }) => `${event}/${number}`))).size;
 }
@@ -65,8 +71,8 @@ interface SaleProgress {
 }
 
 /**
- * Returns the print progress of a sale, or the state of the printer that holds it up. Its jobs take precedence over the log, which does not
- * advance without a majority.
+ * Returns the print progress of a sale or, if a printer fault is blocking it, that printer's state. The local print jobs are checked as
+ * well as the log, because the log can't record a print while there is no majority.
  */
 export function findPrintProgress(
   saleJobs: readonly PrintJob[],
@@ -81,7 +87,7 @@ export function findPrintProgress(
   return isPrinting ? 'printing' : 'notPrinted';
 }
 
-/** Returns the printer of a job that is held up by that printer's state. */
+/** Returns the job's printer if the job is waiting because that printer is unusable, for example out of paper. */
 export function findBlockingPrinter(job: PrintJob, printers: readonly PrinterView[]): PrinterView | undefined {
   return isInProgress(job) ? printers.find(({ name, state }) => name === job.printer && !isPrinterUsable(state)) : undefined;
 }

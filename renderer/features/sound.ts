@@ -1,6 +1,6 @@
 import { currentSettings } from '../api/useSettings';
 
-/** The frequencies of each sound in Hz, in order: rising for success, falling for a refusal, and alternating for an invalid ticket. */
+/** The notes of each sound, in Hz. They rise for success, fall for a refusal, and alternate for an invalid ticket. */
 const FREQUENCIES_HZ = { good: [660, 880], refused: [330, 220], wrongTicket: [620, 440, 620, 440] } as const;
 const NOTE_SECONDS = 0.12;
 const VOLUME = 0.15;

@@ -18,7 +18,7 @@ export function canBeSold(event: Pick<EventState, 'remaining' | 'capacity' | 'op
   return stock === 'plenty' || stock === 'low';
 }
 
-/** Returns the events with the tickets of this hold counted as available. */
+/** Returns the events with the tickets of the hold `holdId` added back to the remaining stock. */
 export function includeHeld(events: readonly EventState[], holdId: string | undefined): readonly EventState[] {
   return events.map((event) => {
     const hold = event.holds?.find(({ id }) => id === holdId);

@@ -17,6 +17,7 @@ interface Watch {
   readonly id: string;
   /** The id of the hook that is waiting, or null once the outcome has been shown. */
   readonly owner: string | null;
+  /** The request as JSON, which is used to detect duplicates. */
   readonly fingerprint: string;
 }
 
@@ -37,7 +38,10 @@ function isListed(id: string): boolean {
   return getCached('actions')?.actions.some(({ command }) => command.requestId === id) === true;
 }
 
-/** Returns the text to show while an outcome is unknown. A kiosk that was removed or has stopped can't find out the outcome. */
+/**
+ * Returns the text to show while a request's outcome is unknown. A removed or faulty kiosk can't find out the outcome, so its text tells
+ * the clerk to ask at another kiosk.
+ */
 export function checkingText(): string {
   const role = getCached('view')?.role;
   return role === 'removed' || role === 'faulty' ? messages.actions.askElsewhere : messages.actions.checkingText;
@@ -88,21 +92,21 @@ export function newRequestId(): string {
 
 export interface Action {
   /**
-   * Sends a change, with a manager's PIN if it needs one. Resolves with the final response, which the caller must show. Resolves with
-   * null if there is nothing to show: the call was a double tap, nobody approved the request, or the request was detached.
-   * @param approval a PIN that a manager has entered already
+   * Sends a request, and prompts for a manager's PIN if one is required. Resolves with the final response, which the caller must show.
+   * Resolves with null if there is nothing to show: the call was a double tap, nobody approved the request, or `detach` was called.
+   * @param approval a PIN that a manager has already entered
    */
   run(request: MutatingRequest, approval?: Approval): Promise<Response | null>;
   /** Stops waiting for delayed requests. They keep running, and their outcomes appear in the Messages dialog. Unmounting also detaches. */
   detach(): void;
   readonly busy: boolean;
-  /** The request in flight if it is taking longer than usual, and otherwise null. */
+  /** The request in flight if it is taking longer than usual, or null otherwise. */
   readonly delayed: ActionView | null;
   readonly error: DisplayError | null;
   setError(error: DisplayError | null): void;
-  /** The dialog that asks for a PIN or shows "Checking". Render it outside any form. */
+  /** The PIN dialog or, while a request is delayed, the "Checking" dialog. The caller must render it, outside of any form. */
   readonly dialog: ReactNode;
-  /** The PIN dialog alone. A screen that displays `delayed` in its own way renders this instead of `dialog`. */
+  /** Only the PIN dialog. A screen that has its own display for delayed requests renders this instead of `dialog`. */
   readonly approval: ReactNode;
 }
 
@@ -113,7 +117,7 @@ export interface Action {
 export function useAction(onDetach?: () => void): Action {
   const owner = useId();
   const latestRequestId = useRef('');
-  /** Maps the fingerprint of each request that this hook has in flight to the request's id. Detached requests are included. */
+  /** The ids of this hook's requests in flight, keyed by fingerprint. This includes requests that the hook has stopped waiting for. */
   const inFlightIds = useRef(new Map<string, string>()).current;
   const [error, setError] = useState<DisplayError | null>(null);
   const [approvalPrompt, setApprovalPrompt] = useState<{
@@ -135,7 +139,7 @@ export function useAction(onDetach?: () => void): Action {
   const run = async (input: MutatingRequest, earlierApproval?: Approval) => {
     const fingerprint = JSON.stringify(input);
     if (watches.some((other) => other.owner === owner && other.fingerprint === fingerprint)) return null;
-    // A repeat of a detached request, such as a ticket scanned again, reuses the original id and so waits for the same outcome.
+    // If an identical request is still in flight (say, a ticket is scanned twice), reuse its id, so that both get the same outcome.
     const request = { ...input, id: input.id ?? inFlightIds.get(fingerprint) ?? newRequestId() };
     const watch = { id: request.id, owner, fingerprint };
     latestRequestId.current = watch.id;

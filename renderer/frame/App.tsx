@@ -55,7 +55,7 @@ const loadOtherScreens = () => import('./OtherScreen');
 const OtherScreen = lazy(async () => ({ default: (await loadOtherScreens()).OtherScreen }));
 const FlowHost = lazy(async () => ({ default: (await import('../kiosks/flows/FlowHost')).FlowHost }));
 
-/** While the kiosk can't start, the page requests the view again at this interval. */
+/** How long to wait before requesting the kiosk's view again if the kiosk has failed to start. */
 const RETRY_MS = 1_000;
 
 export function App() {
@@ -75,8 +75,8 @@ export function App() {
 }
 
 /**
- * The whole window. State that is held here outlives a clerk's session, whereas the state of `SignedIn` is dropped when the screen locks or
- * the clerk changes.
+ * The root component of a running kiosk. State held here outlives a clerk's session. By contrast, the state of `SignedIn` is discarded when
+ * the screen locks or the clerk changes.
  */
 function Kiosk({ view }: { view: KioskView }) {
   const [screen, setScreen] = useState<Page>(initialScreen(view.kiosk.id));
@@ -142,10 +142,7 @@ interface SignedInProps {
   readonly onSetUp: () => void;
 }
 
-/**
- * The window for a signed-in clerk. The current sale and any membership change are held here, so that they survive a change of
- * screen.
- */
+/** The UI for a signed-in clerk. The current sale and any membership change are held here, so that they survive switching screens. */
 function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp }: SignedInProps) {
   const screens = screensFor(view.session);
   const requestedTab = requestedScreen === 'ready' ? 'kiosks' : requestedScreen;
@@ -177,7 +174,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
   /** The printer for automatic printing, or undefined if the print dialog is shown first. */
   const printer = useRef<PrintChoice>(undefined);
   printer.current = printsAtOnce ? queue?.choice : undefined;
-  // Print a new sale's tickets, but only after the next frame, so that the result appears before the tickets are rendered.
+  // Print a new sale's tickets. Wait until after the next frame, so that rendering the tickets does not delay showing the sale's result.
   useEffect(() => {
     if (newSaleId === null) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;

@@ -13,7 +13,7 @@ interface ClerkMenuProps {
   readonly onClose: () => void;
 }
 
-/** The menu of the signed-in clerk: shift, readiness, lock, sign out, and settings. */
+/** The signed-in clerk's menu. It opens the shift, the readiness check or the settings, locks the screen, or signs the clerk out. */
 export function ClerkMenu({ name, session, onScreen, onSettings, onClose }: ClerkMenuProps) {
   const renderItem = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
     <button
@@ -47,7 +47,7 @@ export function ClerkMenu({ name, session, onScreen, onSettings, onClose }: Cler
   );
 }
 
-/** Describes the clerk's shift. One that was opened offline has no number yet. */
+/** Returns a label for the clerk's shift. A shift that was opened offline has no number yet, which is represented by 0. */
 export function describeShift(shift: SessionView['shift']): string {
   if (shift === null) return messages.clerkMenu.noShift;
   return shift.shift === 0 ? messages.reserve.shift : messages.clerkMenu.shift(shift.shift);

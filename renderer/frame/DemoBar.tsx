@@ -22,11 +22,12 @@ export function initialScreen(kiosk: number): Screen {
   return (windowMode() === 'demo' && STEPS[kiosk - 1]?.screen) || 'sell';
 }
 
-/** The demo's bar of things to try: buy, show, add a kiosk, unplug or crash one, and bring it back. */
+/** The demo's toolbar. Its buttons guide the user through buying tickets, viewing the log, and adding, unplugging or crashing a kiosk. */
 export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: Screen; onScreen: (screen: Screen) => void }) {
   const [confirmingCrash, setConfirmingCrash] = useState(false);
   const { demo } = messages;
-  // This window can't tell which unreachable kiosks have crashed, so it asks `npm start` to restart them all. Running kiosks are skipped.
+  // This window can't tell a crashed kiosk from an unplugged one, so it asks the demo launcher (`npm start`) to restart every unreachable
+  // kiosk. The launcher skips those that are still running.
   const unreachableKiosks = view.kiosks.filter((kiosk) => isMember(kiosk) && !kiosk.linked);
   const restart = () => {
     for (const { id } of unreachableKiosks) notify('startKiosk', id);

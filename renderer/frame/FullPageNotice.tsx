@@ -33,7 +33,7 @@ export function FullPageNotice({ kind, title, text = '', children }: FullPageNot
   );
 }
 
-/** Says why the kiosk can't start. */
+/** A full-page message that explains why the kiosk can't start. */
 export function StartFailure({ error }: { error: DisplayError }) {
   return (
     <FullPageNotice kind="waiting" title={messages.state.cantStart} text={error.format()}>
@@ -46,7 +46,7 @@ export function StartFailure({ error }: { error: DisplayError }) {
   );
 }
 
-/** Offers to set this machine up again if the installed kiosk can't start because its keys or its site file are missing or damaged. */
+/** A button that repeats the machine's setup. It is shown only if the kiosk's keys or site file are missing or damaged. */
 function SetUpAgain() {
   const isOffered = useQuery({ ...routeQuery('maySetUpAgain'), refetchInterval: SET_UP_POLL_MS }).data === true;
   const [isAsking, setAsking] = useState(false);

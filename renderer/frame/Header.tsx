@@ -25,7 +25,7 @@ const CLOCK_INTERVAL_MS = 5_000;
 
 interface HeaderProps {
   readonly view: KioskView;
-  /** What the header says if the kiosk is offline. */
+  /** The status text to show while the kiosk is offline. */
   readonly offlineText: string;
   readonly notices: readonly Notice[];
   readonly onOpenMessages: () => void;
@@ -146,7 +146,9 @@ function describeConnection(view: KioskView): string {
 const LOCK_MINUTE_OPTIONS = [1, 5, 15, 0] as const;
 const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
 
-/** The settings dialog. Anyone may change the language and theme, a signed-in clerk the sounds, and only a manager the automatic lock. */
+/**
+ * The settings dialog. Anyone may change the language and theme. Sounds require a signed-in clerk, and the auto-lock requires a manager.
+ */
 function SettingsDialog({ session, onClose }: { session: SessionView; onClose: () => void }) {
   const [{ theme, lockMinutes, sound }, updateSettings] = useSettings();
   const language = useLanguage();

@@ -47,7 +47,10 @@ interface RailProps {
   readonly children: ReactNode;
 }
 
-/** The navigation: a tab for each clerk screen, and a Manage tab with a menu of the manager screens. That tab shows which one is open. */
+/**
+ * The navigation rail. Each clerk screen has a tab, and the manager screens are in a menu behind the Manage tab. While a manager screen is
+ * open, the Manage tab shows that screen's name.
+ */
 export function NavRail({ kiosk, screens, screen, onScreen, children }: RailProps) {
   const [menuOpen, setMenuOpen] = useState(false);
   const { nav } = messages;

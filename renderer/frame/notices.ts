@@ -27,7 +27,7 @@ export interface Notice {
   readonly kind: 'problem' | 'waiting' | 'note';
   readonly title: string;
   readonly text?: string | null;
-  /** The error code to quote to support. */
+  /** The error code, which the user can give to support. */
   readonly code?: string;
   readonly action?: { readonly label: string; readonly run: () => void; readonly disabled?: boolean };
 }
@@ -39,8 +39,8 @@ export function hasNoClerks({ session, applied }: KioskView): boolean {
 
 /**
  * Returns notices about the kiosk's state, such as why it can't sell, most important first.
- * @param onReadmit null disables readmitting
- * @param onFlow opens the flow that remedies a notice; null if nobody is signed in
+ * @param onReadmit readmits a kiosk that has lost its data; if null, the Readmit button is disabled
+ * @param onFlow opens the guided flow that fixes a problem; null if nobody is signed in
  */
 export function listStateNotices(
   view: KioskView,
@@ -90,7 +90,7 @@ export function listStateNotices(
 }
 
 /**
- * Warns a manager if the site has no recent backup, or if this kiosk's last one has failed.
+ * Returns a notice for managers if the site has no recent backup, or if this kiosk's last backup failed.
  * @param now the site's time, in ms since 1970
  */
 export function listBackupNotices(view: KioskView, now: number, onFlow: (flow: Flow) => void, onKiosks: () => void): readonly Notice[] {
@@ -124,9 +124,9 @@ export function useGateNotices({ warnings }: KioskView): readonly Notice[] {
 }
 
 /**
- * Returns what the header says while the kiosk is offline.
- * @param screen undefined if nobody is signed in
- * @param event the event that is selected on the Sell screen, with this kiosk's own stock
+ * Returns the header's status text for an offline kiosk.
+ * @param screen the current screen; undefined if nobody is signed in
+ * @param event the event selected on the Sell screen, with its stock limited to this kiosk's reserve
  */
 export function describeOfflineState(view: KioskView, screen?: Page, event?: EventState | null): string {
   const { cutOff, cutOffGate, cutOffNoReserve } = messages.reserve;
@@ -144,7 +144,7 @@ export function sortProblemsFirst(notices: readonly Notice[]): readonly Notice[]
 function createOfflineNotice(view: KioskView): Notice {
   const { working, workingText, usedUp, usedUpText } = messages.reserve;
   const [title, text] = localTicketsLeft(view) > 0 ? [working, workingText] : [usedUp, usedUpText];
-  // If there is a specific message about why the kiosk is offline, show that, because the operator may be able to fix the cause.
+  // Prefer a specific message about why the kiosk is offline, because the operator may be able to fix the cause.
   return {
     id: 'offline',
     kind: 'waiting',
@@ -153,15 +153,13 @@ function createOfflineNotice(view: KioskView): Notice {
   };
 }
 
-/**
- * Returns a notice about sales that can't be printed now. An offline kiosk prints its new sales, but skips those from before the outage.
- */
+/** Returns a notice about sales that can't be printed now. An offline kiosk can print the sales it makes offline, but not earlier ones. */
 export function listUnprintableNotices(view: KioskView, saleCount: number): readonly Notice[] {
   if (saleCount === 0 || !isOffline(view)) return [];
   return [{ id: 'unprintable', kind: 'waiting', title: messages.reserve.unprintable(saleCount), text: messages.reserve.unprintableText }];
 }
 
-/** Returns a notice for each printer that can't print, if it is the selected one or jobs are waiting for it. */
+/** Returns a notice for each faulty printer that is either selected or has jobs waiting. */
 export function listPrinterNotices(queue: PrintQueueView | null, showPrinters: () => void): readonly Notice[] {
   if (queue === null) return [];
   const isNeeded = (name: string | null) =>
@@ -181,7 +179,7 @@ export function listPrinterNotices(queue: PrintQueueView | null, showPrinters: (
     });
 }
 
-/** Formats the notes about reported offline sales as sentences. Notes with the same cause, such as a price change, are merged into one. */
+/** Formats the log's notes on offline sales as sentences. Notes with the same cause, such as a price change, share a sentence. */
 export function formatNotes(notes: readonly Note[]): string {
   const groups = groupBy(notesToShow(notes), (note) => JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null }));
   const sentences = groups.map(([first, ...rest]) => {
@@ -208,7 +206,7 @@ export function formatNotice({ title, text }: Notice): string {
   return text == null ? title : `${title}. ${capitalize(text)}`;
 }
 
-/** How long the notice about reported offline sales is shown if the report has no notes. */
+/** How long the notice that offline sales have reached the log is shown. A notice that includes notes stays until it is dismissed. */
 const REPORT_NOTICE_MS = 30_000;
 
 type Report = NonNullable<LocalReserveView['reported']>;

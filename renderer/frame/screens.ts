@@ -1,7 +1,10 @@
 import { type Access, hasAccess, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
 import type { SessionView } from '../../shared/api/session';
 
-/** The screens in navigation order, with the access that each requires. The main process checks every call independently. */
+/**
+ * The screens in navigation order, with the access that each requires. This only controls what is shown: the main process enforces access
+ * on every call.
+ */
 const ACCESS = {
   sell: ['sell'],
   holds: ['sell'],
@@ -26,10 +29,10 @@ export function screensFor(session: Pick<SessionView, 'state' | 'clerk'>): reado
   return SCREENS.filter((screen) => hasAccess(session, ACCESS[screen]));
 }
 
-/** The screens that run the site, as opposed to those that serve customers. */
+/** The screens for managing the site, as opposed to serving customers. */
 const MANAGER_SCREENS = ['reports', 'events', 'clerks', 'kiosks', 'log', 'console'] as const satisfies readonly Screen[];
 export type ManagerScreen = (typeof MANAGER_SCREENS)[number];
-/** The number of tabs that fit into one row or one column of the smallest window. */
+/** The number of tabs that fit in the navigation rail at the smallest window size. */
 const TABS_MAX = 7;
 
 /** Splits screens into those with a tab and those in the Manage menu. The menu is empty if every screen can have a tab. */

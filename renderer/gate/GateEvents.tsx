@@ -9,14 +9,14 @@ import { ScrollRegion } from '../ui/layout';
 
 const DAY_CHECK_INTERVAL_MS = 60_000;
 
-/** Returns the events that this gate admits: the selected one, or all of today's if `gate` is null. */
+/** Returns the events that this gate admits guests to. `gate` is the id of a single event, or null for all of today's events. */
 export function useGateEvents({ events, site }: KioskView, gate: string | null): readonly EventState[] {
   const now = useNow(DAY_CHECK_INTERVAL_MS);
   const today = dayRange(now, site.timeZone, 0);
   return events.filter((event) => (gate === null ? isOnDay(event, today, now) : event.id === gate));
 }
 
-/** Lists the events that the gate admits, and how many people are inside each. */
+/** Lists the gate's events, each with the number of guests who are inside. */
 export function GateEvents({ view, events }: { readonly view: KioskView; readonly events: readonly EventState[] }) {
   return (
     <ScrollRegion className="gate-events" aria-label={messages.gate.guestsInside}>

@@ -47,7 +47,7 @@ interface Scan {
 export function GateScreen({ view }: { view: KioskView }) {
   const [mode, setMode] = useState<Mode>('in');
   const [text, setText] = useState('');
-  /** Whether the keypad for a ticket's number is shown in place of the result. */
+  /** Whether the clerk is entering a ticket number by hand. The keypad is then shown in place of the result. */
   const [isManual, setManual] = useState(false);
   const [isReading, setReading] = useState(false);
   const [scans, setScans] = useState<readonly Scan[]>([]);
@@ -81,7 +81,7 @@ export function GateScreen({ view }: { view: KioskView }) {
     return () => clearTimeout(timer);
   }, [result]);
 
-  /** Clears the result and the input. If `number` is not null, the keypad opens with it as the text. */
+  /** Clears the result and resets the input field. If `number` is not null, the keypad opens, prefilled with `number`. */
   const resetInput = (number: string | null) => {
     clearResult();
     setText(number ?? '');
@@ -281,7 +281,7 @@ function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
         icon={checkIn === undefined ? Undo2 : TriangleAlert}
         className={checkIn === undefined ? 'gate-undo' : 'gate-undo gate-override'}
         disabled={busy || scan === undefined || !isUndoable(scan.response)}
-        // This button appears where Check in was, so a double tap would undo the admission.
+        // This button appears where the "Check in" button just was. Ignore a double tap, which would undo the admission.
         onClick={ignoreDoubleTap(() => scan && (checkIn === undefined ? onUndo(scan) : setScanToConfirm(scan)))}
       >
         {checkIn === undefined ? label : `${label}\u00a0…`}
@@ -310,7 +310,7 @@ function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
   );
 }
 
-/** A button that opens the list of tickets that an offline gate admitted in error, if there are any. */
+/** A button that lists the tickets that an offline gate admitted in error. It is hidden if there are none. */
 function Conflicts({ view }: { view: KioskView }) {
   const [isOpen, setOpen] = useState(false);
   const conflicts = view.warnings.filter(isGateConflict).map((warning) => capitalize(messages.formatMessage(warning)));
@@ -334,7 +334,7 @@ function Conflicts({ view }: { view: KioskView }) {
   );
 }
 
-/** Lists the scans that were still unanswered when the next guest was scanned. */
+/** Lists the scans that were still waiting for a response when the next ticket was scanned. */
 function DelayedScans() {
   const scans = useUnwatchedActions().flatMap(({ command, response }) => (command.op === 'admit' ? [{ command, response }] : []));
   if (scans.length === 0) return null;

@@ -33,8 +33,8 @@ interface ManualEntryProps {
 }
 
 /**
- * A keypad for the number of a ticket whose code can't be scanned, and the tickets that match, valid ones first. It is not a dialog, so
- * that scans still work.
+ * Lets the clerk type a ticket's number when its code can't be scanned, and lists the matching tickets, valid ones first. This is not a
+ * dialog, because an open dialog would block scanning.
  */
 export function ManualEntry({ text, onText, mode, gate, view, onChoose }: ManualEntryProps) {
   const texts = messages.gate.manual;

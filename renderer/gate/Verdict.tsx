@@ -34,7 +34,8 @@ export function Verdict({ tone, title, needsId = false, children }: VerdictProps
 }
 
 /**
- * Whether the kiosks did not answer. `not_yet` (some kiosks are not updated) also has the reason `no_majority`, but is a definite refusal.
+ * Whether a request failed because no majority responded, which leaves its outcome unknown. The error `not_yet` (some kiosks still need an
+ * update) is excluded: it also has the reason `no_majority`, but it is a definite refusal.
  */
 function isUnconfirmed({ reason, said }: Refusal): boolean {
   return reason === 'timeout' || (reason === 'no_majority' && said?.code !== 'not_yet');
@@ -62,7 +63,7 @@ export function findTicket(response: Response): Refusal['ticket'] {
   return { sale: response.sale, event: response.event, number: response.number };
 }
 
-/** Returns the prompt to check an entering guest's ID, or null if no check is needed. */
+/** Returns the text that tells the clerk to check the guest's ID, or null if no check is needed. */
 export function findIdPrompt(response: Response): string | null {
   const isEntry = response.ok && (response.op === 'verify' || (response.op === 'admit' && response.action === 'in'));
   return isEntry && response.check !== null ? messages.gate.checkId(response.check) : null;
@@ -82,7 +83,7 @@ export function isUndoable(response: Response): boolean {
 interface ResponseVerdictProps {
   readonly response: Response;
   readonly view: KioskView;
-  /** False if the gate admits today's events but there are no events today, in which case it refuses every ticket. */
+  /** False if the gate is set to today's events and there are none. The gate then refuses every ticket. */
   readonly hasEvents: boolean;
   /** False if the clerk was checking a guest out or undoing a scan. */
   readonly isEntry: boolean;
@@ -90,7 +91,7 @@ interface ResponseVerdictProps {
   readonly category?: string | undefined;
 }
 
-/** Shows the outcome of a scan, what to do, which ticket it was, and the details, in this order. */
+/** Shows the result of a scan. From top to bottom: the verdict, an instruction for the clerk, the ticket number, and the details. */
 export function ResponseVerdict({ response, view, hasEvents, isEntry, category }: ResponseVerdictProps) {
   const title = formatVerdictTitle(response);
   const idPrompt = findIdPrompt(response);
@@ -140,7 +141,7 @@ function RefusalDetails({ response, view, hasEvents }: { readonly response: Refu
   const stamp = response.first ?? response.undone ?? response.replaced;
   if (stamp === undefined) {
     const error = refusalError(response);
-    // A verdict on a ticket is not an error, so it has no error code.
+    // An invalid ticket is not a technical error, so don't show an error code for it.
     return (
       <p>
         <ErrorText error={findRefusalTitle(response.reason) === null ? error : { ...error, code: null }} />

@@ -33,16 +33,16 @@ const EXPIRES_SOON_MS = 15 * 60_000;
 interface Row {
   readonly event: string;
   readonly hold: Hold;
-  /** A hold that was released here keeps its row until the clerk leaves the screen, so that the release can be undone. */
+  /** True if the clerk has just released the hold. Its row stays until the clerk leaves the screen, so that the release can be undone. */
   readonly isReleased: boolean;
 }
 
-/** Lists the holds by event, the next event first, and then by name. */
+/** Lists the holds, grouped by event with the next event first. Within an event, they are sorted by customer name. */
 export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
   const [dialogOpen, setDialogOpen] = useState(false);
   const [search, setSearch] = useState('');
   const [released, setReleased] = useState<readonly Row[]>([]);
-  /** The hold that the latest action was for. Its row shows the action's error. */
+  /** The id of the hold that the clerk last acted on. If the action fails, the error is shown in that hold's row. */
   const [latestId, setLatestId] = useState<string | null>(null);
   const { run, error, setError, dialog } = useAction();
   const now = useNow(CLOCK_INTERVAL_MS);
@@ -137,7 +137,9 @@ interface HoldRowProps extends Row {
   readonly onSell: (() => void) | undefined;
 }
 
-/** One hold. Its buttons ignore the second tap of a double tap, because another button may have moved under the finger by then. */
+/**
+ * The row for one hold. Its buttons ignore the second tap of a double tap, because the first tap may move another button under the finger.
+ */
 function HoldRow({ hold, isReleased, timeZone, now, error, onRelease, onUndo, onSell }: HoldRowProps) {
   const texts = messages.holds;
   const until = parseTime(hold.until);
@@ -183,7 +185,7 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
   // The selected event stays in the list even if it sells out, so that the selection never changes unnoticed.
   const events = sortByDate(view.events, siteTime()).filter((other) => canBeSold(other) || other.id === eventId);
   if (eventId === '' && events[0] !== undefined) setEventId(events[0].id);
-  // The end of the hold follows the event's times until the clerk edits it.
+  // The hold's expiry is derived from the selected event until the clerk edits it.
   const defaultUntil = toDateTimeInput(getDefaultHoldEnd(events.find(({ id }) => id === eventId) ?? {}, siteTime()), timeZone);
   const [until = defaultUntil, setUntil] = useState<string>();
   const { run, busy, error, dialog } = useAction(onClose);
@@ -223,8 +225,8 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
 const MS_PER_HOUR = 60 * 60 * 1_000;
 
 /**
- * Returns the default end of a hold in ISO 8601: half an hour before the event starts, but at least an hour from `now` (ms since 1970), and
- * not after sales end. If the event's time is to be announced, the hold lasts until sales end.
+ * Returns a hold's default expiry in ISO 8601. This is half an hour before the event starts, or the end of sales if the start time is still
+ * to be announced. The expiry is at least an hour after `now` (ms since 1970), unless sales end sooner.
  */
 export function getDefaultHoldEnd(event: EventTimes, now: number): string {
   const beforeStart = event.starts === undefined ? 0 : parseTime(event.starts) - MS_PER_HOUR / 2;

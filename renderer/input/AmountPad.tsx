@@ -12,11 +12,12 @@ interface NumberFieldProps {
   readonly label: string;
   /** What has been typed so far. */
   readonly typed: string;
-  /** The number that `typed` means, and its text for a screen reader. */
+  /** The numeric value of `typed`. */
   readonly value: number;
+  /** The value as a screen reader should announce it. */
   readonly valueText: string;
   readonly className: string;
-  /** Also called for pasted text, and to restore the text after a scanner has typed into the field. */
+  /** Called with the new text after a key press or a paste. It is also called to restore the text after a scanner has typed into it. */
   readonly onTyped: (typed: string) => void;
   /** Receives the keys that are not part of a number. */
   readonly onKey: (event: KeyboardEvent<HTMLElement>) => void;
@@ -24,10 +25,10 @@ interface NumberFieldProps {
   readonly children: ReactNode;
 }
 
-/** A field for a number that has a keypad beside it. Characters are only appended or erased at the end. */
+/** A numeric field for use with an on-screen keypad. It has no caret: characters can only be added or erased at the end. */
 export function NumberField({ label, typed, value, valueText, className, onTyped, onKey, onFocus, children }: NumberFieldProps) {
   const field = useRef<HTMLDivElement>(null);
-  // Listen on the document, because a paste event goes to the selection, which is never in an element that is not editable.
+  // Listen on the document, because this element is not editable and so never receives paste events itself.
   useEffect(() => {
     const onPaste = ({ clipboardData }: ClipboardEvent) => {
       if (document.activeElement === field.current) onTyped(clipboardData?.getData('text').trim().slice(0, PASTED_LENGTH_MAX) ?? '');
@@ -36,7 +37,7 @@ export function NumberField({ label, typed, value, valueText, className, onTyped
     return () => document.removeEventListener('paste', onPaste);
   });
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
-    // The key on the numeric keypad always means the decimal separator, whichever character the keyboard's layout gives it.
+    // Treat the numpad's decimal key as the decimal separator, whichever character the keyboard layout assigns to it.
     const next = typeAmountKey(typed, event.code === 'NumpadDecimal' ? decimalSeparator() : event.key);
     if (next === null) onKey(event);
     else onTyped(next);
@@ -61,7 +62,7 @@ export function NumberField({ label, typed, value, valueText, className, onTyped
   );
 }
 
-/** Shows the typed amount, with the decimal places that were filled in automatically in a lighter style. Invalid text is unchanged. */
+/** Shows the typed text as an amount of money. Decimal places that have not been typed are lighter. Invalid text is shown as typed. */
 export function TypedAmount({ typed, currency }: { readonly typed: string; readonly currency: string }) {
   const cents = readAmount(typed, currency);
   if (cents === null) return <span className="amount-invalid truncate">{typed}</span>;
@@ -89,7 +90,7 @@ function findTypedDecimals(typed: string, cents: number, currency: string): stri
   return digits !== '' && isWhole && cents > 0 ? null : digits;
 }
 
-/** Returns the keypad's key for the decimal separator or, in a currency without decimal places, for two zeros. */
+/** Returns the keypad's extra key for amounts: the decimal separator, or "00" if the currency has no decimal places. */
 export function createAmountKey(currency: string, onKey: (key: string) => void) {
   const key = centsPerUnit(currency) === 1 ? '00' : decimalSeparator();
   return { label: key, isCharacter: true, onPress: () => onKey(key) };
@@ -98,13 +99,13 @@ export function createAmountKey(currency: string, onKey: (key: string) => void) 
 interface AmountPadProps {
   readonly label: string;
   readonly currency: string;
-  /** The largest amount that is usual here, in cents. */
+  /** The largest plausible amount, in cents. A larger amount without a decimal separator triggers a warning. */
   readonly usualMax: number;
   /** Called with null while the text is not a valid amount. */
   readonly onCents: (cents: number | null) => void;
 }
 
-/** A field and keypad for an amount of money. It is typed as it is written: 28 is 28.00, and 28.6 or 28,6 is 28.60. */
+/** A field and keypad for an amount of money. The decimal separator must be typed: "28" means 28.00, and "28.6" or "28,6" means 28.60. */
 export function AmountPad({ label, currency, usualMax, onCents }: AmountPadProps) {
   const field = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -122,7 +123,7 @@ export function AmountPad({ label, currency, usualMax, onCents }: AmountPadProps
     event.preventDefault();
     if (typed !== '') event.currentTarget.closest('form')?.requestSubmit();
   };
-  // On many cash registers, 2800 means 28.00. Warn a clerk who seems to type like that.
+  // On many cash registers, typing 2800 means 28.00. Warn the clerk if a large amount looks as if it was entered that way.
   const unit = centsPerUnit(currency);
   const lacksSeparator = cents !== null && cents > usualMax && unit > 1 && /^\d+$/.test(typed);
   return (

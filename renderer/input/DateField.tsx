@@ -12,7 +12,7 @@ interface DateFieldProps {
   readonly onValue: (value: string) => void;
 }
 
-/** A field for a date and, by default, a time. Its `data-today` attribute gives the on-screen keyboard today's date at the site. */
+/** An input for a date and time, or only a date. The `data-today` attribute tells the on-screen keyboard today's date at the site. */
 export function DateField({ label, type = 'datetime-local', timeZone, value, placeholder, onValue }: DateFieldProps) {
   // Set a maximum to limit the year to four digits. Otherwise the year field accepts six, and swallows the hour that is typed next.
   const max = type === 'date' ? '9999-12-31' : '9999-12-31T23:59';

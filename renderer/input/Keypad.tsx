@@ -6,11 +6,18 @@ const DIGITS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
 interface KeypadProps {
   readonly onDigit: (digit: number) => void;
   readonly onErase: () => void;
-  /** The key to the left of 0. It shows its icon, or else its label, which is as large as a digit if it is a character to type. */
-  readonly corner?: { readonly label: string; readonly icon?: LucideIcon; readonly isCharacter?: boolean; readonly onPress: () => void };
+  /** An optional extra key in the bottom left corner, next to 0. */
+  readonly corner?: {
+    readonly label: string;
+    /** If set, the icon is shown instead of the label. */
+    readonly icon?: LucideIcon;
+    /** True if the key types a character, such as a decimal point. The key is then styled like a digit. */
+    readonly isCharacter?: boolean;
+    readonly onPress: () => void;
+  };
 }
 
-/** An on-screen numeric keypad. A real keyboard types into the field directly. */
+/** An on-screen numeric keypad. It does not handle a physical keyboard, whose input goes directly to the focused field. */
 export function Keypad({ onDigit, onErase, corner }: KeypadProps) {
   return (
     <div className="keys keys-pad">

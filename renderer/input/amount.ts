@@ -6,8 +6,9 @@ const CENTS_MAX = 999_999_999;
 const TEXT_LENGTH_MAX = 16;
 
 /**
- * Returns the text of an amount after a key: a digit, a point, a comma or Backspace. Returns null for any other key. A key that makes the
- * text invalid is not dropped, because the clerk would then record a different amount from the one they typed.
+ * Applies a key press to the text of an amount and returns the new text. Returns null unless the key is a digit, a point, a comma or
+ * Backspace. A key that makes the text invalid is still appended, because dropping it would silently record a different amount from the one
+ * that the clerk typed.
  */
 export function typeAmountKey(text: string, key: string): string | null {
   if (key === 'Backspace') return text.slice(0, -1);
@@ -16,7 +17,7 @@ export function typeAmountKey(text: string, key: string): string | null {
   return (text + key).replace(/^0+(?=\d)/, '').slice(0, TEXT_LENGTH_MAX);
 }
 
-/** Returns the cents of a typed amount, or null if it is invalid. An amount without digits is 0. */
+/** Parses a typed amount and returns it in cents, or null if it is invalid. Empty text and a lone separator count as 0. */
 export function readAmount(text: string, currency: string): number | null {
   const cents = /^[.,]?$/.test(text) ? 0 : parseMoney(text, currency, usesDecimalComma());
   return cents !== null && cents <= CENTS_MAX ? cents : null;

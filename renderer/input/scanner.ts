@@ -3,24 +3,30 @@ import { CODE_PREFIX, OLD_CODE_PREFIX } from '../../shared/domain/codes';
 
 /** A pause this long ends a burst of key presses. It suggests a person, because a scanner types a key every few milliseconds. */
 const HUMAN_PAUSE_MS = 300;
-/** A quantity never has more digits than this, so a longer number must come from a scanner. */
+/** The maximum number of digits in a ticket quantity. A longer number must come from a scanner. */
 const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
-/** No person can sustain an average pause between keys as short as this. */
+/** If the average pause between keys is shorter than this, the input is too fast for a person and must come from a scanner. */
 const FAST_PAUSE_MS = 35;
-/** The average pause of a slow Bluetooth scanner. A good typist is as fast, so at this speed only the text can identify a scanner. */
+/**
+ * The longest average pause between keys that is expected of a slow Bluetooth scanner. A good typist is just as fast, so at this speed the
+ * text must also look like a code to count as a scan.
+ */
 const SLOW_PAUSE_MS = 130;
-/** The number of digits in the shortest product barcodes, and in the usual ones. */
+/** The minimum and the typical number of digits in a product barcode. */
 const BARCODE_LENGTH = { min: 6, usual: 12 };
-/** A scan without a terminator is over after this long without a key. It is generous, because a radio link or a busy machine may stall. */
+/**
+ * If a scanner sends no final key such as Enter, the scan ends after this much silence. The timeout is generous, because a wireless link or
+ * a busy machine may stall.
+ */
 const SCAN_TIMEOUT_MS = 1_000;
 /** No ticket code is shorter than this. */
 const CODE_LENGTH_MIN = 120;
-/** All codes of a site share this many leading characters: the prefix and a part of the site's hash. */
+/** All ticket codes of a site start with the same characters: the prefix and part of the site's hash. This is their count. */
 const CODE_START_LENGTH = 6;
 const CODE_PATTERN = new RegExp(`(?:${CODE_PREFIX}|${OLD_CODE_PREFIX})[A-Z\\d]*`, 'g');
-/** A ticket number or a sale number, or the beginning of one. */
+/** Matches a complete or partly typed ticket number (12) or sale number (34.1). */
 const NUMBER_PATTERN = /^\d{0,7}([.,]\d{0,5})?$/;
-/** How many more keys may belong to a terminator, such as the LF of CR+LF. */
+/** How many extra terminator keys may follow the one that ends a scan. For example, a scanner may send CR and then LF. */
 const EXTRA_TERMINATORS_MAX = 2;
 
 type Key = Pick<KeyboardEvent, 'key' | 'code' | 'timeStamp'> & Partial<Pick<KeyboardEvent, 'ctrlKey' | 'repeat'>>;
@@ -32,6 +38,7 @@ function usKeyLabel({ key, code }: Key): string {
 
 /** The state used to tell a scanner from a person. Both produce ordinary key events. */
 export interface TypingState {
+  /** The timestamp of the last key press. */
   readonly at: number;
   /** The number of digits typed so far without a pause. */
   readonly digits: number;
@@ -55,39 +62,39 @@ export function trackTyping(state: TypingState, key: Key): TypingState {
 }
 
 /**
- * A scanned text, decoded with two keyboard layouts. Most scanners emulate a US keyboard, so a German layout would swap their Y and Z, but
- * some scanners are set to the machine's layout.
+ * Scanned text, decoded with both the US and the machine's keyboard layout. Both are needed, because most scanners emulate a US keyboard
+ * but some are set to the machine's layout. With the wrong layout, characters change: US and German swap Y and Z, for example.
  */
 export interface ScannedText {
   readonly us: string;
   readonly local: string;
 }
 
-/** What a person might type into the focused element. The more restricted that is, the sooner a scan can be recognised. */
+/** The kind of input that a person would type into the focused element. The narrower it is, the sooner a scan can be told from typing. */
 export type ExpectedInput = 'numbers' | 'date' | 'anything';
 
 interface ScanListener {
-  /** The first character of a burst of keys has arrived. It is not known yet who is typing. */
+  /** Called on the first character of a burst of keys, before it is known whether a person or a scanner is typing. */
   onBurst(): void;
-  /** The burst has turned out to be a scan. */
+  /** Called when the burst is recognised as a scan. */
   onStart(): void;
-  /** The scan is over. It has several readings if codes followed each other without a terminator. */
+  /** Called when the scan ends. There are several readings if the scanner sent several codes with no terminator between them. */
   onEnd(readings: readonly ScannedText[]): void;
 }
 
-/** Finds the scans among a page's key presses. */
+/** Detects barcode scanner input in the page's stream of key presses. */
 export class ScanReader {
   /** Whether a scan has been recognised and is not over yet. */
   isReading = false;
   /** The characters of the current burst, and when each arrived. */
   private burst = { us: '', local: '', times: [] as number[] };
-  /** After a scan, up to `keysLeft` more terminators are swallowed if they arrive before the time `until`. */
+  /** Used to swallow extra terminator keys after a scan. Up to `keysLeft` of them are ignored until the time `until`. */
   private tail = { until: 0, keysLeft: 0 };
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly listener: ScanListener) {}
 
-  /** Returns true if the key is known to come from a scanner. The first few keys of a scan are not. */
+  /** Processes a key press, and returns true if it belongs to a scan. Returns false for the first few keys, before a scan is recognised. */
   read(key: Key, expected: ExpectedInput): boolean {
     if (key.repeat || MODIFIERS.has(key.key)) return this.isReading;
     if (isTerminator(key) && this.isReading) {
@@ -121,7 +128,7 @@ export class ScanReader {
       this.isReading = true;
       this.listener.onStart();
     }
-    // Don't keep a guest waiting if a fast scanner has sent what looks like a whole code.
+    // Use a shorter timeout if a fast scanner has already sent enough characters for a whole code, so that the guest is not kept waiting.
     const quietMs = this.hasPace(CODE_LENGTH_MIN, FAST_PAUSE_MS) ? HUMAN_PAUSE_MS : SCAN_TIMEOUT_MS;
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.finish(at + quietMs), quietMs);
@@ -170,9 +177,10 @@ function isTerminator(key: Key): boolean {
   return ['Enter', 'Tab', 'ArrowDown'].includes(key.key) || (key.ctrlKey === true && /^[a-z]$/i.test(key.key));
 }
 
-/** Returns the ticket codes in a text, without what a scanner puts around them, such as the AIM identifier `]Q1`. */
+/** Extracts the ticket codes from scanned text. Anything that the scanner adds around them, such as the AIM prefix `]Q1`, is dropped. */
 function findCodes(text: string): string[] {
-  // A prefix alone does not mark the start of a second code, because it occurs inside one code in a hundred.
+  // Split back-to-back codes where their common first characters repeat. Splitting at the prefix alone would not work, because about one
+  // code in a hundred contains the prefix by chance.
   return (text.toUpperCase().match(CODE_PATTERN) ?? []).flatMap((run) =>
     run.length < CODE_START_LENGTH ? run : run.split(new RegExp(`(?=${run.slice(0, CODE_START_LENGTH)})`)),
   );

@@ -18,8 +18,8 @@ let screen: (ScanOptions & { readonly onCode: (code: string) => void }) | null =
 let dialogHandler: ((code: string) => void) | null = null;
 
 /**
- * Calls `onCode` with the text of each scan, wherever the focus is. The text need not be a ticket code. While a dialog is open, scans are
- * ignored unless it uses `useDialogScan`.
+ * Calls `onCode` with the text of each scan, regardless of which element has the focus. The text may be any barcode, not only a ticket
+ * code. While a dialog is open, `onCode` is not called; the dialog can receive scans with `useDialogScan`.
  */
 export function useScan(onCode: (code: string) => void, options: ScanOptions = {}): void {
   useEffect(() => {
@@ -30,7 +30,7 @@ export function useScan(onCode: (code: string) => void, options: ScanOptions = {
   });
 }
 
-/** Like `useScan`, for a dialog that takes scans. */
+/** Like `useScan`, but for use in a dialog. */
 export function useDialogScan(onCode: (code: string) => void): void {
   useEffect(() => {
     dialogHandler = onCode;
@@ -82,7 +82,8 @@ export function interceptScans(): void {
         return;
       }
       if (event.ctrlKey || event.repeat) return;
-      // Nobody types text on a button, so a stricter check is safe there. It also catches barcodes too short or too slow for the reader.
+      // While a button has the focus, nobody is typing text, so any letter or long number can be attributed to a scanner. This keeps a
+      // barcode that is too short or too slow for `reader` from pressing the button.
       typing = element instanceof HTMLButtonElement ? trackTyping(typing, event) : NO_TYPING;
       if (typing.scanner && ['Enter', 'Tab', ' '].includes(event.key)) event.preventDefault();
     },
@@ -98,7 +99,7 @@ function expectedInput(element: Element | null): ExpectedInput {
 async function deliver({ us, local }: ScannedText): Promise<void> {
   const findHandler = () => (isDialogOpen() ? dialogHandler : (screen?.onCode ?? null));
   if (findHandler() === null) return screen?.onIgnored?.();
-  // If the two layouts give different codes, the signature tells which is right.
+  // If the two keyboard layouts decode to different codes, check the signature to find out which one is right.
   const verification = us === local ? null : await send({ op: 'verify', code: local });
   findHandler()?.(verification === null || (!verification.ok && verification.reason === 'bad_code') ? us : local);
 }
@@ -109,8 +110,8 @@ function readField(element: Element): string | null {
 }
 
 /**
- * Sends a scanner's input to this field, unless somebody is typing into another one. Otherwise the input would go to whichever element has
- * the focus, where letters could be lost and the final Enter could press a button.
+ * Moves the focus to `field` whenever a character is typed outside a text field. This catches scanner input, which would otherwise go to
+ * the focused element, where letters could be lost and the final Enter could press a button.
  */
 export function useScannerField(field: RefObject<HTMLInputElement | null>): void {
   useLayoutEffect(() => {

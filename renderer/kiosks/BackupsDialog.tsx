@@ -30,7 +30,7 @@ export function BackupsDialog({ view, onClose }: { view: KioskView; onClose: () 
   const [step, setStep] = useState<Step>('state');
   const [isSheetKept, setSheetKept] = useState(false);
   const back = () => setStep('state');
-  // Nobody can open a backup without the recovery sheet, so ask for it before this kiosk makes its first one.
+  // A backup can't be opened without the recovery sheet, so have the manager keep a copy of it before backups are first set up.
   const needsSheet = view.backup.target === null && !isSheetKept;
   if (step === 'state') return <StateDialog view={view} onStep={setStep} onClose={onClose} />;
   return (
@@ -118,7 +118,7 @@ function TargetDialog({ approval, onClose }: ApprovedDialogProps) {
 
 interface SheetDialogProps extends ApprovedDialogProps {
   readonly view: KioskView;
-  /** If this is set, the dialog asks the user to confirm that they have a copy of the sheet, and then calls it. */
+  /** If set, the user must confirm that they have a copy of the sheet. This is called when they continue. */
   readonly onKept?: () => void;
 }
 
@@ -126,7 +126,8 @@ function SheetDialog({ view, approval, onKept, onClose }: SheetDialogProps) {
   const texts = messages.recoverySheet;
   const [isKept, setKept] = useState(false);
   const maySee = hasAccess(view.session, ['clerks']);
-  // Fetch the sheet only once, so that the PIN is not checked again. `gcTime: 0` drops both from the cache when the dialog closes.
+  // Fetch the sheet only once, so that the PIN is not checked again. `gcTime: 0` removes the sheet and the PIN from the query cache when
+  // the dialog closes.
   const sheet = useQuery({ ...routeQuery('recoverySheet', { approval }), enabled: maySee, staleTime: 'static', gcTime: 0 });
   const print = useCall('printRecoverySheet');
   const lacksPrinter = view.kiosks.find(({ self }) => self)?.report?.printer?.label === null;

@@ -90,7 +90,7 @@ function ChangeProgress({ request, progress }: { request: ChangeRequest; progres
   );
 }
 
-/** The steps by which a kiosk becomes a member, with the current one highlighted. */
+/** Shows the steps that a joining kiosk goes through to become a member, and highlights the current step. */
 export function JoinSteps({ progress }: { progress: Progress | null }) {
   return (
     <ol className="steps cluster">

@@ -65,7 +65,8 @@ function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired
     if (!linked) notify('startKiosk', id);
     onChange({ op: 'add_kiosk', kiosk: id });
   };
-  // Ask `npm start` to open the kiosk. It may still be running, because this window can't tell an unplugged kiosk from a crashed one.
+  // Ask the demo launcher (`npm start`) to start the kiosk. The kiosk may in fact be running already, because this window can't tell an
+  // unplugged kiosk from a crashed one.
   const onStart = () => {
     notify('startKiosk', id);
     toast(messages.demo.starting(id));

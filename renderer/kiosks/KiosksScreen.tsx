@@ -93,7 +93,9 @@ function ActivityList({ activity, timeZone }: { activity: readonly KioskActivity
   );
 }
 
-/** Shows the buttons that concern the whole site or this machine. For a small site, it also warns what would happen if one kiosk failed. */
+/**
+ * Shows the buttons for site-wide actions, and this machine's address. It also warns if the site is too small to survive a kiosk failure.
+ */
 function SiteActions({ view, onFlow, onReady }: Pick<KiosksScreenProps, 'view' | 'onFlow' | 'onReady'>) {
   const machine = useRoute('machine').data;
   const { flows } = messages;

@@ -68,7 +68,7 @@ export function MeshDiagram({ kiosks }: { kiosks: readonly KioskSummary[] }) {
   );
 }
 
-/** Returns the point where the line between two circles meets the second one. */
+/** Returns where a link's line should end: just outside the circle at `to`, so that the arrowhead stays visible. */
 function findLinkEnd(from: Point, to: Point): Point {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const ratio = (length - NODE_RADIUS - 4) / length;

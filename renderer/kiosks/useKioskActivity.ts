@@ -5,7 +5,7 @@ import { isMember, isOnline } from '../../shared/readiness/members';
 import { siteTime } from '../api/clock';
 import { useEffect } from '../ui/effects';
 
-/** How many changes are kept. This many fit beside the connection diagram. */
+/** The number of changes to keep, which is as many as fit next to the connection diagram. */
 const ACTIVITY_ITEMS_MAX = 5;
 
 /** A change in a kiosk's connection, membership or leadership, as seen by this kiosk. */
@@ -16,7 +16,7 @@ export interface KioskActivity {
   readonly at: number;
 }
 
-/** Lists the changes between two lists of kiosks. Lost and new connections are listed first, because they cause the other changes. */
+/** Compares two lists of kiosks and returns the changes. Connection changes come first, because they cause the others. */
 export function diffKiosks(before: readonly KioskSummary[], after: readonly KioskSummary[], at: number): readonly KioskActivity[] {
   const transitions = (kind: KioskActivity['kind'], predicate: (kiosk: KioskSummary) => boolean, from: typeof before, to: typeof after) =>
     to

@@ -62,8 +62,8 @@ export function listSteps(progress: Progress | null): readonly ChangeStep[] {
 export type ChangeController = ReturnType<typeof useMembershipChange>;
 
 /**
- * Runs membership changes, one at a time. Their progress is kept while other screens are open.
- * @param visible whether the Kiosks screen is open; if it is not, the outcome is shown as a toast
+ * Runs membership changes, one at a time, and tracks their progress even while another screen is open.
+ * @param visible whether the caller is showing the change's status; if not, the outcome is shown as a toast
  */
 export function useMembershipChange(visible: boolean) {
   const [state, setState] = useState<ChangeState>(NO_CHANGE);
@@ -108,8 +108,8 @@ export function findBlockedReason(view: KioskView, change: ChangeController): st
 export function useIsRetired(): (kiosk: KioskSummary) => boolean {
   const changes = useRoute('membershipChanges').data ?? [];
   return ({ id, standing }) => {
-    // Find the change that removed the kiosk; the list is newest first. Only an ordinary configuration change retires a kiosk. One that was
-    // dropped by a recovery is expected to come back.
+    // The list is newest first, so the change that removed the kiosk comes just before the last one that includes it. A kiosk that was
+    // dropped by a recovery does not count as retired, because it is expected to come back.
     const lastAsMember = changes.findIndex(({ members }) => members.includes(id));
     return standing === 'none' && changes[lastAsMember - 1]?.kind === 'configuration';
   };

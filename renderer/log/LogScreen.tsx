@@ -89,8 +89,8 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
     if (matches !== null && lastRow + PREFETCH_MATCH_COUNT > matchLimit) setMatchLimit(lastRow + 2 * PREFETCH_MATCH_COUNT);
   }, [matches, lastRow, matchLimit]);
 
-  // Keep the rows that the clerk is reading in place when entries are added or runs are collapsed. The scroll offset is read during
-  // rendering, before the browser can clamp it to a shorter list.
+  // Keep the visible rows in place when entries are added or collapsed. Read the scroll offset during rendering, because the browser clamps
+  // it as soon as the list gets shorter.
   const offset = list.current?.scrollTop ?? 0;
   const lastRender = useRef({ filter, rows });
   useLayoutEffect(() => {
@@ -194,8 +194,8 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
 }
 
 /**
- * Shows the last applied slot, the members, the leader, and the remaining tickets of `event` or else of the next event on sale. A tap on
- * the tickets lists those of all events.
+ * Shows the last applied slot, the members, the leader, and the remaining tickets for `event`, which defaults to the next event on sale.
+ * Tapping the ticket count opens a list of all events.
  */
 function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Freshness | null; event: string | null }) {
   const [isStockOpen, setStockOpen] = useState(false);
@@ -253,7 +253,7 @@ function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Fr
 
 interface LogToolbarProps {
   readonly events: readonly EventState[];
-  /** An event's id, a result of `toKindFilter`, or null for all entries. */
+  /** The current filter: an event id, a value returned by `toKindFilter`, or null to show all entries. */
   readonly filter: string | null;
   readonly onFilter: (filter: string | null) => void;
   /** Jumps to the newest entry. Null if that entry is already visible. */

@@ -14,8 +14,8 @@ interface LogWindow {
 }
 
 /**
- * Returns the section of the log to list. Its newest slot is `anchor`, or the last applied slot if `anchor` is null. For an empty log,
- * `newest` is 0 and `oldest` is 1.
+ * Returns the section of the log to display. It ends at the slot `anchor`, or at the last applied slot if `anchor` is null. For an empty
+ * log, `newest` is 0 and `oldest` is 1.
  */
 export function findLogWindow(firstSlot: Slot, applied: Slot, anchor: Slot | null): LogWindow {
   const newest = Math.min(anchor ?? applied, applied);
@@ -32,20 +32,24 @@ export function findAnchor(slot: Slot, firstSlot: Slot, applied: Slot, anchor: S
 
 export const NO_OPS = 'no-ops';
 
-/** Consecutive slots that share a row. `group` is either `NO_OPS`, or a key made of the sale, kiosk and clerk of a print. */
+/** A range of consecutive slots that is collapsed into one row. */
 interface Fold extends SlotRange {
+  /** Identifies what the slots have in common. It is `NO_OPS` for no-ops. For print entries, it combines the sale, kiosk and clerk. */
   readonly group: string;
 }
 
 /**
- * The runs of routine entries in the log, newest first. Each run is collapsed into one row, because every membership change is followed by
- * many no-ops (`ALPHA` of them), and every sale by up to one print claim per ticket and a confirmation.
+ * The collapsed ranges of the log, newest first. Collapsing keeps routine entries from flooding the list: a membership change is followed
+ * by up to `ALPHA` no-ops, and a sale by several `print` and `confirm` entries.
  */
 export type Folds = readonly Fold[];
 
 type FoldableEntry = Pick<LogEntryView, 'slot' | 'kind' | 'commands'>;
 
-/** Returns the group of a first print or its confirmation. Refusals, copies, receipts and failed prints have none, so that they stand out. */
+/**
+ * Returns the grouping key for a command that prints or confirms original tickets. Returns null for any other command, so that refusals,
+ * copies, receipts and failed prints are never collapsed.
+ */
 function findPrintGroup(command: LoggedCommand): string | null {
   if (command.op !== 'print' && command.op !== 'confirm') return null;
   if (!command.result.ok || command.result.duplicate || command.receipt || command.offline !== undefined) return null;
@@ -59,7 +63,7 @@ function findGroup({ kind, commands }: FoldableEntry): string | null {
   return others.every((other) => other === group) ? group : null;
 }
 
-/** Returns `folds` extended by the routine entries among `entries`, with adjacent runs of one group merged. */
+/** Returns `folds` with the no-ops and routine prints from `entries` added. Adjacent ranges with the same group are merged. */
 export function addFolds(folds: Folds, entries: readonly FoldableEntry[]): Folds {
   const newFolds = entries.flatMap((entry) => {
     const group = findGroup(entry);
@@ -74,12 +78,14 @@ export function addFolds(folds: Folds, entries: readonly FoldableEntry[]): Folds
   return merged;
 }
 
-/** Returns the slots that must be loaded to show a row: all of them for a run of prints, and otherwise only the newest. */
+/**
+ * Returns the slots that must be loaded to show a row. A collapsed row of prints needs all of its slots. Other rows need only the newest.
+ */
 export function listNeededSlots({ from, to, group = NO_OPS }: RowSlots): readonly Slot[] {
   return group === NO_OPS ? [to] : Array.from({ length: to - from + 1 }, (_, index) => from + index);
 }
 
-/** The slots of one row. Only a row of several slots has a `group`. */
+/** The range of slots that one row shows. `group` is set only if the row collapses several slots. */
 export type RowSlots = SlotRange & Partial<Fold>;
 
 /** A mapping between log slots and the rows of a list, newest first. */

@@ -7,11 +7,11 @@ const POLL_INTERVAL_MS = 1_000;
 /** Whether a majority has confirmed that this kiosk's data is current and, if not, how old the data is in seconds. */
 export type Freshness = NonNullable<Result<'freshness'>>;
 
-/** Polls the freshness while `enabled` is true. Returns null before the first response. */
+/** Polls whether this kiosk's data is up to date while `enabled` is true. Returns null before the first response. */
 export function useFreshness(enabled: boolean): Freshness | null {
   const { data = null } = useQuery({
     ...routeQuery('freshness'),
-    // The key changes with `enabled`, which drops the old result before polling starts again.
+    // Include `enabled` in the key, so that a stale result is not shown when polling resumes.
     queryKey: ['freshness', enabled],
     enabled,
     staleTime: 'static',

@@ -24,7 +24,7 @@ const KIND_PREDICATES = {
 export type LogKind = keyof typeof KIND_PREDICATES;
 export const LOG_KINDS = Object.keys(KIND_PREDICATES) as LogKind[];
 
-/** Returns the filter value for a kind of entry. The only other filter values are event ids, which never contain a colon. */
+/** Returns the filter value for a kind of entry. It can't collide with an event filter, because event ids never contain a colon. */
 export function toKindFilter(kind: LogKind): string {
   return `kind:${kind}`;
 }
@@ -39,7 +39,7 @@ export interface LogScan {
   readonly filter: string;
   /** Matching slots, newest first. */
   readonly matches: readonly Slot[];
-  /** The slots [low, high] have been read; none if low > high. */
+  /** The search has read the slots from `low` to `high`, inclusive. If `low` > `high`, it has read none yet. */
   readonly low: Slot;
   readonly high: Slot;
 }

@@ -15,7 +15,8 @@ export interface LogLayout {
 }
 
 /**
- * Loads the pages of the committed log that contain `slots`. It also records in `layout` the log's first slot and the folds on those pages.
+ * Loads the pages of the committed log that contain `slots`. As pages arrive, it calls `setLayout` with the log's first slot and the ranges
+ * to collapse.
  */
 export function useLogPages(slots: readonly Slot[], layout: LogLayout, setLayout: (layout: LogLayout) => void) {
   const pageStarts = new Set(slots.map((slot) => slot - ((slot - 1) % PAGE_SIZE)));

@@ -27,8 +27,8 @@ export function useOpenSales(mayPrint: boolean, printingSale: string | null): Op
 }
 
 /**
- * Holds whether the Messages dialog is open. The dialog opens by itself when a delayed action gets its outcome, unless the clerk has
- * cancelled that action.
+ * Returns whether the Messages dialog is open, and a setter. The dialog opens automatically when a delayed action finishes, unless the
+ * clerk cancelled that action.
  */
 export function useMessagesDialog(actions: readonly ActionView[]): readonly [boolean, (open: boolean) => void] {
   const [isOpen, setIsOpen] = useState(false);

@@ -5,7 +5,7 @@ import { useLayoutEffect } from '../../ui/effects';
 import { writeField } from '../writeField';
 import { Key } from './Key';
 
-/** The time of day that a date gets until the user sets one. */
+/** The time of day that is used until the user picks one. */
 export const DEFAULT_TIME = 'T19:00';
 const FORMATS = {
   month: { month: 'short', year: 'numeric' },

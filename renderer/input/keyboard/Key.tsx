@@ -9,7 +9,7 @@ interface KeyProps {
   readonly onPress: () => void;
 }
 
-/** A key of the on-screen keyboard. It shows its icon, or else its name. */
+/** A key of the on-screen keyboard. It shows `icon` if there is one, and otherwise `name`. */
 export function Key({ name, icon, on, wide, onPress }: KeyProps) {
   return (
     <button type="button" tabIndex={-1} aria-label={name} aria-pressed={on} data-wide={wide} onClick={onPress}>

@@ -8,7 +8,7 @@ import { Key } from './Key';
 import { useTypingField } from './useTypingField';
 import './keyboard.css';
 
-/** The keyboard layers, by the label of the key that selects them. Spaces separate the three rows. */
+/** The characters of each keyboard layer, with spaces between the three rows. A layer's name is the label of the key that selects it. */
 const LAYERS = {
   abc: () => messages.keyboard.letters,
   '123': () => '1234567890 -/:=()[]&@ .,?!\'"_+#',
@@ -51,7 +51,7 @@ export function ScreenKeyboard() {
   );
 }
 
-/** Whether the caret is at the start of a word in a name field, so that the next letter should be a capital. */
+/** Whether the next letter should be a capital. This is the case at the start of each word in a field with `autocapitalize="words"`. */
 function shouldCapitalize({ autocapitalize, value, selectionStart }: HTMLInputElement): boolean {
   return autocapitalize === 'words' && /(^|[ -])$/.test(value.slice(0, selectionStart ?? 0));
 }
@@ -65,7 +65,7 @@ function editField(field: HTMLInputElement, command: 'insertText' | 'delete', te
   document.execCommand(command, false, text);
 }
 
-/** The keys for a code: all digits and capital letters in one layout. `children` are appended to the bottom row. */
+/** The layout for typing a code, with all digits and capital letters on one layer. `children` are appended to the bottom row. */
 function CodeKeys({ field, children }: { field: HTMLInputElement; children: ReactNode }) {
   const letters = messages.keyboard.letters.replace(/[^a-z ]/g, '').toUpperCase();
   const [digits, topRow, middleRow, bottomRow] = `1234567890 ${letters}`
@@ -87,7 +87,7 @@ function CodeKeys({ field, children }: { field: HTMLInputElement; children: Reac
   );
 }
 
-/** The character keys. `children` are appended to the bottom row. */
+/** The layout for typing ordinary text. `children` are appended to the bottom row. */
 function TextKeys({ field, children }: { field: HTMLInputElement; children: ReactNode }) {
   const [layer, setLayer] = useState<Layer>('abc');
   const [shift, setShift] = useState(false);

@@ -14,15 +14,17 @@ function focusedField(): HTMLInputElement | null {
 }
 
 /**
- * Returns the field that needs the on-screen keyboard, and a function that focuses another field or, given null, hides the keyboard. A
- * touch always opens the on-screen keyboard. A mouse click opens it too, because some touchscreens report themselves as a mouse, but only
- * until somebody has typed on a physical keyboard.
+ * Returns the field that the on-screen keyboard is open for, and a function that moves the focus to another field. Passing null to that
+ * function hides the keyboard.
+ *
+ * Touching a field always opens the keyboard. A mouse click opens it too, because some touchscreens report themselves as a mouse. Once a
+ * physical keyboard has been detected, mouse clicks no longer open it.
  */
 export function useTypingField(): readonly [HTMLInputElement | null, (next: HTMLElement | null) => void] {
   const [field, setField] = useState<HTMLInputElement | null>(null);
   useEffect(() => {
     let hasPhysicalKeyboard = false;
-    /** The value of `hasPhysicalKeyboard` before the current run of keys, which may still turn out to be a slow scanner's. */
+    /** The value of `hasPhysicalKeyboard` before the current burst of keys. It is restored if the burst turns out to be a slow scan. */
     let hadPhysicalKeyboard = false;
     let humanKeyCount = 0;
     let lastKeyAt = Number.NEGATIVE_INFINITY;

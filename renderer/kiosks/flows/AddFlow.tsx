@@ -19,7 +19,7 @@ import { RetireFlow } from './RetireFlow';
 const POLL_MS = 500;
 const MS_PER_SECOND = 1_000;
 
-/** Shows an invitation code, and then the progress of the machine that joins with it. `old` is the kiosk that it replaces, if any. */
+/** Shows an invitation code, and then the progress of the machine that joins with it. `old` is the kiosk being replaced, if any. */
 export function AddFlow({ old }: { old?: KioskSummary }) {
   const [attempt, setAttempt] = useState(0);
   return <Invitation key={attempt} old={old} onNewCode={() => setAttempt(attempt + 1)} />;
@@ -29,7 +29,7 @@ export function AddFlow({ old }: { old?: KioskSummary }) {
 export function ReplaceFlow({ kiosk }: { kiosk: KioskSummary }) {
   const { view } = useFlow();
   const [earlierKiosks] = useState(view.kiosks);
-  // A successor that does not inherit the name can be recognised only while this dialog stays open.
+  // The replacement is normally found by its inherited name. Failing that, look for a kiosk that has joined since this dialog opened.
   const successor = findSuccessor(view, kiosk) ?? findInvitedKiosk(view, earlierKiosks);
   // Remember that the successor has joined, because it may briefly show as joining again while the old kiosk is being retired.
   const [hasJoined, setHasJoined] = useState(false);
@@ -75,8 +75,8 @@ function Invitation({ old, onNewCode }: { old: KioskSummary | undefined; onNewCo
 let lastRequest: Promise<unknown> = Promise.resolve();
 
 /**
- * Sends a request after all earlier ones have ended. Otherwise the request that cancels an invitation could overtake the one that opens it,
- * which is slower because of its PIN check.
+ * Sends a request once all earlier ones have completed. Opening an invitation is slow because of the PIN check, so without this queue a
+ * later request to cancel the invitation could overtake it.
  */
 const enqueue: typeof send = (...request) => {
   const response = lastRequest.then(() => send(...request));
@@ -86,7 +86,7 @@ const enqueue: typeof send = (...request) => {
 
 function InvitationCode({ invitation: { code, addresses, expiresAt }, name }: { invitation: OpenInvitation; name: string | undefined }) {
   const { add } = messages.flows;
-  // Convert the site's time to this machine's clock, on which `expiresAt` is based.
+  // `expiresAt` is based on this machine's clock, so convert the site's time to that clock.
   const now = useNow(MS_PER_SECOND) + useFlow().view.clockOffMs;
   const seconds = Math.max(0, Math.floor((expiresAt - now) / MS_PER_SECOND));
   return (

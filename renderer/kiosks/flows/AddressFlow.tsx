@@ -7,7 +7,7 @@ import { inputError } from '../../ui/errors';
 import { TextField } from '../../ui/fields';
 import { FlowDialog, Success, useFlow } from './FlowDialog';
 
-/** Asks for a kiosk's new address. Without a majority the log can't record the address, but this kiosk still tries to connect to it. */
+/** Asks for a kiosk's new address. If there is no majority, the address can't be written to the log, but this kiosk still tries it. */
 export function AddressFlow({ kiosk }: { kiosk: KioskSummary }) {
   const { approval, action } = useFlow();
   const texts = messages.flows.address;

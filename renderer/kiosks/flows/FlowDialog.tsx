@@ -70,7 +70,7 @@ export function FlowDialog({ action = null, done = false, focusClose = false, er
   );
 }
 
-/** The only step of a flow that can't be used now. `reason` says why. */
+/** Shown in place of a flow that is not available right now. `reason` explains why. */
 export function BlockedStep({ reason }: { reason: string }) {
   return (
     <FlowDialog done>
@@ -104,8 +104,8 @@ export function MajorityWarning() {
 }
 
 /**
- * Returns one field per event for entering a ticket number, and the entered `numbers`. The fields start empty, and `numbers` is null until
- * all of them are valid.
+ * Returns `fields`, with one ticket number input per event, and the `numbers` entered in them. The fields start empty, and `numbers` is
+ * null until all of them are valid.
  */
 export function useTicketNumbers(events: readonly { readonly event: string; readonly label: string }[]) {
   const [texts, setTexts] = useState<ReadonlyMap<string, string>>(new Map());

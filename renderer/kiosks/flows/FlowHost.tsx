@@ -71,7 +71,7 @@ function CurrentFlow({ flow }: { flow: PinProtectedFlow }) {
   }
 }
 
-/** Lists the flows that apply to a kiosk, each with a sentence on what it is for. */
+/** Lists the guided flows that apply to a kiosk, each with a short description. */
 function Menu({ kiosk }: { kiosk: KioskSummary }) {
   const { view, onFlow } = useFlow();
   const isInstalled = useRoute('machine').data?.isInstalled === true;

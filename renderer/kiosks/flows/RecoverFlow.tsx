@@ -31,7 +31,7 @@ export function RecoverFlow() {
   if (!isPending && view.connection === 'selling') return <BlockedStep reason={texts.notNeeded} />;
   if (!isPending && kioskAhead !== undefined) return <BlockedStep reason={texts.otherKioskAhead(describeKiosk(kioskAhead))} />;
 
-  // Don't ask the manager to check stolen kiosks, because they are out of reach and already locked out.
+  // Don't ask the manager to confirm that stolen kiosks are switched off. They are out of reach, and already locked out.
   const missing = view.kiosks.filter((kiosk) => isMember(kiosk) && !isOnline(kiosk) && kiosk.stolen === null);
   const areAllOff = missing.every(({ id }) => checkedIds.includes(id));
   if (!hasContinued || !areAllOff)

@@ -27,9 +27,7 @@ interface RetireFlowProps {
   readonly isStolen?: boolean;
 }
 
-/**
- * Removes a kiosk from the members. If the kiosk could not return its reserve of tickets, the flow then offers to write the reserve off.
- */
+/** Removes a kiosk from the site's members. If the kiosk could not return its reserve of tickets, the flow then offers a write-off. */
 export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlowProps) {
   const { view, approval, onFlow } = useFlow();
   const { retire, writeOff } = messages.flows;
@@ -83,7 +81,9 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlow
   );
 }
 
-/** Frees the unsold tickets of a lost reserve. If the ledger of the kiosk that held the reserve is available, it is imported first. */
+/**
+ * Frees the unsold tickets of a lost reserve. If the lost kiosk's ledger of offline sales is on a drive, the manager can import it first.
+ */
 export function WriteOffFlow({ id }: { id: string }) {
   const { view, approval, action } = useFlow();
   const { writeOff } = messages.flows;

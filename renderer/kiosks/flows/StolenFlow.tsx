@@ -11,8 +11,8 @@ import { FlowDialog, MajorityWarning, Success, useCheckedKiosks, useFlow, Warnin
 import { describeKiosk, isMajorityDependentOn } from './flow';
 
 /**
- * Locks out a stolen kiosk, and offers to lock out the kiosks that joined through it too. If more such kiosks turn up afterwards, perhaps
- * added by the thief, the dialog offers them as well.
+ * Locks out a stolen kiosk. The manager can also lock out any kiosks that it invited, because the thief may have added them. If more of
+ * those appear after the lockout, the dialog lists them too.
  */
 export function StolenFlow({ id }: { id: number }) {
   const { view, approval, action, onFlow } = useFlow();
@@ -20,11 +20,11 @@ export function StolenFlow({ id }: { id: number }) {
   const [checkedIds, checkbox] = useCheckedKiosks();
   const [wasLogged, setWasLogged] = useState(false);
   const [isMissing, setIsMissing] = useState(false);
-  /** The ids of the enrolled kiosks that the manager had already seen when confirming. They are not offered again. */
+  /** The invited kiosks that were already listed when the manager confirmed the lockout. They are not listed again afterwards. */
   const [reviewed, setReviewed] = useState<readonly number[]>([]);
   const isRetired = useIsRetired();
   const isLost = view.lostKiosks.includes(id);
-  // This may be undefined, because a kiosk from before the site was restored need not be in the list.
+  // The kiosk may be missing from the list if it dates from before the site was restored from a backup.
   const kiosk = view.kiosks.find((other) => other.id === id);
   const stolen = kiosk?.stolen ?? (wasLogged ? 'logged' : null);
   const name = kiosk === undefined ? messages.common.kiosk(id) : describeKiosk(kiosk);

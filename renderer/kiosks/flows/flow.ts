@@ -7,8 +7,8 @@ import { messages } from '../../messages';
 import type { Progress } from '../useMembershipChange';
 
 /**
- * A guided flow, which `FlowHost` shows as a dialog. The kind `menu` lists the flows for one kiosk. Wherever possible, a flow derives its
- * current step from the `KioskView`, so that it resumes at the same step when it is reopened, even at another kiosk.
+ * A guided flow: a step-by-step dialog for a maintenance task, shown by `FlowHost`. The kind `menu` lists the flows for one kiosk. Where
+ * possible, a flow derives its current step from the `KioskView`, so that it can be closed and resumed, even at another kiosk.
  */
 export type Flow =
   | { readonly kind: 'add' | 'recover' | 'rejoin' | 'leave' }
@@ -17,7 +17,7 @@ export type Flow =
   | { readonly kind: 'writeOff'; readonly reserve: string }
   | { readonly kind: 'backups' };
 
-/** Returns the flow that solves the problem that a message reports, or null if there is none. */
+/** Returns the guided flow that fixes the problem described by a message, or null if there is none. */
 export function findFlowFor({ code, values }: LocalizedMessage): Flow | null {
   switch (code) {
     case 'snapshot_damaged':
@@ -79,12 +79,15 @@ export function findSuccessor({ kiosks }: KioskView, old: KioskSummary): KioskSu
   return kiosks.findLast((kiosk) => kiosk.id > old.id && kiosk.name === old.name && !kiosk.stolen && (isMember(kiosk) || kiosk.joining));
 }
 
-/** Returns the newest kiosk that has joined with this kiosk's invitation code and is not in `earlier`. */
+/** Returns the kiosk that this one invited most recently, ignoring the kiosks in `earlier`. */
 export function findInvitedKiosk({ kiosk: self, kiosks }: KioskView, earlier: readonly KioskSummary[]): KioskSummary | undefined {
   return kiosks.findLast((kiosk) => kiosk.enrolment?.by === self.id && !kiosk.stolen && !earlier.some(({ id }) => id === kiosk.id));
 }
 
-/** Returns the name that a kiosk passes on to its replacement. A default name is not passed on, because it would state the wrong number. */
+/**
+ * Returns the name that a kiosk's replacement inherits. A default name such as "Kiosk 2" is not inherited, because the replacement has a
+ * different number.
+ */
 export function findInheritedName({ name }: KioskSummary): string | undefined {
   return /^Kiosk \d+$/.test(name) ? undefined : name;
 }
@@ -99,8 +102,8 @@ export function findJoinProgress({ applied, kiosks }: KioskView, id: KioskId): P
 }
 
 /**
- * Reports whether a reserve can be written off. That is the case if it is lost. A write-off can also be repeated, because the last sold
- * ticket number that was entered may have been too high.
+ * Reports whether a reserve can be written off. A lost reserve can. So can one that was already written off, because the manager may have
+ * entered too high a number for the last ticket sold.
  */
 export function canWriteOff({ warnings }: KioskView, { id, state }: Pick<ReserveView, 'id' | 'state'>): boolean {
   return (
