@@ -5,7 +5,7 @@ import type { EventSpec } from '../../shared/domain/site';
 import { makeSlug } from '../../shared/domain/slug';
 import { useCall } from '../api/queries';
 import { describeFormError, type FormError, toEventAction, toEventForm } from '../features/eventForm';
-import { isManagerComplete, ManagerFields, NO_MANAGER } from '../features/ManagerFields';
+import { EMPTY_MANAGER_FORM, isManagerComplete, ManagerFields } from '../features/ManagerFields';
 import { DateField } from '../input/DateField';
 import { DEFAULT_TIME, stepTime } from '../input/keyboard/DateKeys';
 import { messages } from '../messages';
@@ -29,7 +29,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
     const place = template === null ? '' : template.place || template.site;
     return { place, timeZone, currency: template?.currency ?? guessCurrency(timeZone, navigator.language) };
   });
-  const [manager, setManager] = useState(NO_MANAGER);
+  const [manager, setManager] = useState(EMPTY_MANAGER_FORM);
   const [event, setEvent] = useState({ name: '', starts: '', capacity: '100', price: '' });
   const [eventError, setEventError] = useState<FormError | null>(null);
   const [events, setEvents] = useState<EventSpec[]>([]);

@@ -8,7 +8,7 @@ import { eventPhase, isOver, type Phase, sortByDate } from '../../shared/domain/
 import { countHeld } from '../../shared/domain/holds';
 import { siteTime, useNow } from '../api/clock';
 import { isOffline } from '../features/offline';
-import { type Stock, stockLevel } from '../features/stock';
+import { getStockLevel, type StockLevel } from '../features/stock';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { messages } from '../messages';
@@ -23,11 +23,11 @@ import { ImportDialog } from './ImportDialog';
 
 const MS_PER_MINUTE = 60_000;
 /** The search field is shown only if there are more events than this. */
-const SHORT_LIST_MAX = 6;
+const SEARCH_BOX_THRESHOLD = 6;
 
 export function EventsScreen({ view }: { view: KioskView }) {
   const [editedEvent, setEditedEvent] = useState<EventState | 'new' | null>(null);
-  const [prompt, setPrompt] = useState<Prompt | null>(null);
+  const [prompt, setPrompt] = useState<ConfirmPrompt | null>(null);
   const [isImporting, setIsImporting] = useState(false);
   const [query, setQuery] = useState('');
   const eventAction = useAction();
@@ -60,7 +60,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
   return (
     <div className="page events-page">
       <PageHeader title={texts.title}>
-        {events.length > SHORT_LIST_MAX && (
+        {events.length > SEARCH_BOX_THRESHOLD && (
           <SearchBox
             className="events-search"
             aria-label={texts.search}
@@ -120,12 +120,20 @@ export function EventsScreen({ view }: { view: KioskView }) {
   );
 }
 
-interface Prompt {
+interface ConfirmPrompt {
   readonly kind: 'close' | 'cancel';
   readonly event: EventState;
 }
 
-function ConfirmDialog({ prompt: { kind, event }, onConfirm, onClose }: { prompt: Prompt; onConfirm: () => void; onClose: () => void }) {
+function ConfirmDialog({
+  prompt: { kind, event },
+  onConfirm,
+  onClose,
+}: {
+  prompt: ConfirmPrompt;
+  onConfirm: () => void;
+  onClose: () => void;
+}) {
   const texts = messages.events;
   const isClose = kind === 'close';
   return (
@@ -153,7 +161,7 @@ interface EventCardProps {
 function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardProps) {
   const { site } = view;
   const texts = messages.events;
-  const stock = stockLevel(event);
+  const stock = getStockLevel(event);
   const date = event.starts === undefined ? null : formatEventDate(event.starts, site.timeZone, new Date(siteTime()), event.allDay);
   const prices = event.categories.map(
     ({ name, price }) => `${name}\u00a0${price === 0 ? messages.sell.free : formatMoney(price, site.currency, true)}`,
@@ -215,7 +223,7 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
 }
 
 /** Returns the text and class of an event's status badge: a stock warning if few or no tickets are left, and otherwise its phase. */
-function describeStatus(stock: Stock, phase: Phase): { text: string; className: string } {
+function describeStatus(stock: StockLevel, phase: Phase): { text: string; className: string } {
   const { phases, stocks } = messages.events;
   if (stock === 'plenty') return { text: phases[phase], className: 'chip-member' };
   if (stock !== 'closed') return { text: stocks[stock], className: 'chip-low' };

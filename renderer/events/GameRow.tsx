@@ -17,7 +17,7 @@ export function GameRow({ game, timeZone, checked, onChecked }: GameRowProps) {
   const isNotHome = venue !== 'home' && (status === 'new' || (status === 'unchanged' && isElsewhere));
   const tone = isElsewhere ? 'low' : isNotHome ? 'closed' : CHIP_TONES[status];
   const warning = describeWarning(game, timeZone);
-  const ownName = status === 'new' ? undefined : game.event?.name;
+  const existingName = status === 'new' ? undefined : game.event?.name;
   return (
     <li>
       <label className={`check game ${canImport(game) ? '' : 'game-fixed'}`}>
@@ -25,7 +25,7 @@ export function GameRow({ game, timeZone, checked, onChecked }: GameRowProps) {
         <span className="row-text">
           <strong>{entry.name}</strong>
           <span>{[formatStart(entry, timeZone), entry.place].filter(Boolean).join(' · ')}</span>
-          {ownName !== undefined && ownName !== entry.name && <span>{texts.listedAs(ownName)}</span>}
+          {existingName !== undefined && existingName !== entry.name && <span>{texts.listedAs(existingName)}</span>}
           {warning !== null && <em className="game-warning">{warning}</em>}
           {isElsewhere && <em className="game-warning">{texts.notHomeGame}</em>}
         </span>

@@ -31,7 +31,7 @@ import { createNewEventForm, TicketFields } from './TicketFields';
 
 /** Imports events from a calendar: choose a file, select the games, and enter the capacity and prices once. */
 export function ImportDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
-  const [source, setSource] = useState<Source | null>(null);
+  const [source, setSource] = useState<CalendarSource | null>(null);
   if (source !== null) return <ImportSteps {...source} view={view} onClose={onClose} />;
   return (
     <Dialog title={messages.calendar.title} onClose={onClose}>
@@ -40,13 +40,13 @@ export function ImportDialog({ view, onClose }: { view: KioskView; onClose: () =
   );
 }
 
-interface Source {
+interface CalendarSource {
   readonly calendar: Calendar;
   readonly fileName: string;
 }
 
 /** The state of a running import. */
-interface Progress {
+interface ImportProgress {
   readonly games: readonly Game[];
   /** The number of games processed so far. */
   readonly position: number;
@@ -58,7 +58,7 @@ interface Progress {
  * The steps of an import: select, confirm, and show the progress. Each step is a separate dialog, so that a double tap can't press the next
  * step's button (see input/touch.ts).
  */
-function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Source & { view: KioskView; onClose: () => void }) {
+function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: CalendarSource & { view: KioskView; onClose: () => void }) {
   const texts = messages.calendar;
   const plan = useMemo(() => planImport(calendar.entries, events, site, siteTime()), [calendar, events, site]);
   const [filter, setFilter] = useState({ text: '', place: ALL });
@@ -66,7 +66,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
   const [selections, setSelections] = useState<ReadonlyMap<string, boolean>>(new Map());
   const [isConfirming, setIsConfirming] = useState(false);
   const [form, setForm] = useState(() => createNewEventForm(events, site));
-  const [progress, setProgress] = useState<Progress | null>(null);
+  const [progress, setProgress] = useState<ImportProgress | null>(null);
   const { run, error, setError, dialog } = useAction(onClose);
 
   const upcoming = plan.games.filter(({ status }) => status !== 'past');
@@ -111,7 +111,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
         ) : (
           <StatusLine>{(error === null ? texts.progress : texts.stopped)(position, games.length)}</StatusLine>
         )}
-        {isDone && <GameTable games={imported} timeZone={site.timeZone} />}
+        {isDone && <GameList games={imported} timeZone={site.timeZone} />}
         <ErrorLine error={error} />
         <DialogActions
           focusClose={isDone}
@@ -133,7 +133,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: So
           {soldCount > 0 && <p className="dialog-warning">{texts.soldWarning(soldCount)}</p>}
           {hasNew && <p className="hint">{texts.templateHint}</p>}
           {hasNew && <TicketFields form={form} currency={site.currency} onChange={(patch) => setForm({ ...form, ...patch })} />}
-          <GameTable games={chosen} timeZone={site.timeZone} />
+          <GameList games={chosen} timeZone={site.timeZone} />
         </DialogForm>
         <ErrorLine error={error} />
         <DialogActions focusClose confirm={texts.confirm} disabled={chosen.length === 0}>
@@ -212,7 +212,7 @@ function summarize(games: readonly Game[]): string {
   return parts.join(', ') || messages.calendar.noChanges;
 }
 
-function GameTable({ games, timeZone }: { games: readonly Game[]; timeZone: string }) {
+function GameList({ games, timeZone }: { games: readonly Game[]; timeZone: string }) {
   return (
     <ScrollRegion className="scroll" aria-label={messages.calendar.games}>
       <ul className="import-result">

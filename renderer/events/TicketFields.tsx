@@ -4,14 +4,14 @@ import { sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
 import type { Locality } from '../../shared/domain/site';
 import { siteTime } from '../api/clock';
-import { CATEGORIES_MAX, type CategoryForm, type EventForm, formFromTemplate, toEventForm } from '../features/eventForm';
+import { CATEGORIES_MAX, type CategoryForm, createFormFromTemplate, type EventForm, toEventForm } from '../features/eventForm';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { Checkbox, TextField } from '../ui/fields';
 
 /** Returns the form for a new event, prefilled with the capacity and prices of the next upcoming event. */
 export function createNewEventForm(events: readonly EventState[], site: Locality): EventForm {
-  return formFromTemplate(toEventForm(sortByDate(events, siteTime())[0] ?? null, site));
+  return createFormFromTemplate(toEventForm(sortByDate(events, siteTime())[0] ?? null, site));
 }
 
 interface TicketFieldsProps {

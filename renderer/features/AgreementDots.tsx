@@ -7,7 +7,7 @@ import { messages } from '../messages';
  * Returns `has` if the kiosk has committed `slot`, `behind` if it has not yet, and `away` if the kiosk is unreachable. The result is based
  * on the kiosk's last heartbeat.
  */
-export function replicationState({ commitIndex }: KioskSummary, slot: Slot): 'has' | 'behind' | 'away' {
+export function getReplicationState({ commitIndex }: KioskSummary, slot: Slot): 'has' | 'behind' | 'away' {
   if (commitIndex === null) return 'away';
   return commitIndex >= slot ? 'has' : 'behind';
 }
@@ -26,7 +26,7 @@ interface AgreementDotsProps {
 export function AgreementDots({ kiosks, slot, agreed = [] }: AgreementDotsProps) {
   const dots = kiosks
     .filter(isMember)
-    .map((kiosk) => ({ id: kiosk.id, agreement: agreed.includes(kiosk.id) ? 'has' : replicationState(kiosk, slot) }));
+    .map((kiosk) => ({ id: kiosk.id, agreement: agreed.includes(kiosk.id) ? 'has' : getReplicationState(kiosk, slot) }));
   const text = messages.kiosks.agreed(dots.filter(({ agreement }) => agreement === 'has').length, dots.length);
   return (
     <span className="agreement" role="img" aria-live="off" aria-label={text} title={text}>

@@ -51,17 +51,17 @@ export function ApprovalDialog({ request, onEnd, ...props }: ApprovalDialogProps
 interface ManagerPinGuardProps {
   readonly title: string;
   /** If true, the content is shown without asking for a PIN. */
-  readonly isOpen?: boolean;
+  readonly skipsPin?: boolean;
   readonly onClose: () => void;
   /** Renders the content, which must send `approval` with each of its calls. `approval` is undefined if no PIN is needed. */
   readonly children: (approval: Approval | undefined) => ReactNode;
 }
 
 /** Asks for a manager's PIN before showing `children`. The PIN is forgotten when the dialog closes or the screen locks. */
-export function ManagerPinGuard({ title, isOpen = false, onClose, children }: ManagerPinGuardProps) {
+export function ManagerPinGuard({ title, skipsPin = false, onClose, children }: ManagerPinGuardProps) {
   const { session } = useRoute('view').data!;
   const [approval, setApproval] = useState<Approval>();
-  const isExempt = isOpen || session.state === 'set_up' || (session.demo && hasAccess(session, ['kiosks']));
+  const isExempt = skipsPin || session.state === 'set_up' || (session.demo && hasAccess(session, ['kiosks']));
   if (approval !== undefined || isExempt) return children(approval);
   return <ManagerPinDialog title={title} onEnd={(entered) => (entered === null ? onClose() : setApproval(entered))} />;
 }

@@ -7,7 +7,7 @@ import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { formatMoney } from '../ui/format';
-import { findLargestNote } from './denominations';
+import { findLargestBanknote } from './denominations';
 import { OfflineDialog } from './OfflineDialog';
 import { isOffline } from './offline';
 import { findName } from './orderText';
@@ -15,7 +15,7 @@ import { toast } from './Toast';
 import { useAction } from './useAction';
 
 /** The keypad warns of a missing decimal point if the amount exceeds this multiple of the currency's largest banknote. */
-const USUAL_NOTES_MAX = 5;
+const PLAUSIBLE_BANKNOTES_MAX = 5;
 
 /** A cash drawer operation: opening the shift, paying in or paying out. */
 export type DrawerOperation = 'open' | 'in' | 'out';
@@ -63,7 +63,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
         <AmountPad
           label={texts.amount}
           currency={view.site.currency}
-          usualMax={USUAL_NOTES_MAX * findLargestNote(view.site.currency)}
+          plausibleMax={PLAUSIBLE_BANKNOTES_MAX * findLargestBanknote(view.site.currency)}
           onCents={setCents}
         />
         <ErrorLine error={error} />

@@ -10,11 +10,11 @@ const SHIFTS_MAX = 50;
 
 /** Warns the manager about shifts that were left open at a stolen or removed kiosk. */
 export function LeftOpenShifts({ view }: { view: KioskView }) {
-  const goneIds = view.kiosks.filter((kiosk) => kiosk.stolen !== null || !isMember(kiosk)).map(({ id }) => id);
-  const enabled = goneIds.length > 0 && hasAccess(view.session, ['reports']);
+  const formerKioskIds = view.kiosks.filter((kiosk) => kiosk.stolen !== null || !isMember(kiosk)).map(({ id }) => id);
+  const enabled = formerKioskIds.length > 0 && hasAccess(view.session, ['reports']);
   const { data: shifts = [] } = useQuery({ ...routeQuery('shifts', { before: null, limit: SHIFTS_MAX }), enabled });
   return shifts
-    .filter(({ kiosk, closed }) => closed === null && goneIds.includes(kiosk))
+    .filter(({ kiosk, closed }) => closed === null && formerKioskIds.includes(kiosk))
     .map(({ shift, kiosk }) => (
       <p key={shift} className="dialog-warning">
         {messages.ready.leftOpenShift(shift, kiosk)}

@@ -46,7 +46,7 @@ export function filterSelected(tickets: readonly ValidTicket[], selection: Ticke
 }
 
 /** Returns the ticket replacement that superseded a scanned code, or undefined if the code is still current. */
-export function findInvalidation(sale: SaleView, scan: ScannedTicket): ReplacementView | undefined {
+export function findSupersedingReplacement(sale: SaleView, scan: ScannedTicket): ReplacementView | undefined {
   return findReplacements(sale, scan)[scan.generation];
 }
 

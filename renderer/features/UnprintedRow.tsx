@@ -11,12 +11,12 @@ interface UnprintedRowProps {
   readonly id: string;
   readonly view: KioskView;
   /** True if the kiosk that made the sale is unreachable. */
-  readonly away?: boolean;
+  readonly isKioskUnreachable?: boolean;
   readonly onPrint: (sale: string) => void;
 }
 
 /** A list row for a sale whose tickets have not been printed yet. Refunded tickets are left out. */
-export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowProps) {
+export function UnprintedRow({ id, view, isKioskUnreachable = false, onPrint }: UnprintedRowProps) {
   const sale = useRoute('openSaleDetails').data?.find((other) => other.sale === id);
   if (sale === undefined) return null;
   const items = listValidItems(sale);
@@ -31,7 +31,7 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
         <span>
           {formatSale(sale.sale, items, tickets)} · {formatMoney(total, view.site.currency)}
         </span>
-        {away && <span className="open-warning">{messages.print.kioskUnreachable}</span>}
+        {isKioskUnreachable && <span className="open-warning">{messages.print.kioskUnreachable}</span>}
         {hasPrintClaims && <span className="open-warning">{warning}</span>}
         <span className="quiet">
           {formatTimestamp(sale.at, view.site.timeZone)} · {findName(view.session.clerks, sale.clerk)} · {messages.common.kiosk(sale.kiosk)}

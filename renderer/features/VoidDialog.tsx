@@ -16,7 +16,14 @@ import { formatTimestamp } from '../ui/format';
 import { RefundDue, toastRefund } from './LargeAmount';
 import { OfflineDialog } from './OfflineDialog';
 import { isOffline } from './offline';
-import { filterSelected, findInvalidation, listValidTickets, TicketChoice, type TicketSelection, ticketKey } from './TicketChoice';
+import {
+  filterSelected,
+  findSupersedingReplacement,
+  listValidTickets,
+  TicketChoice,
+  type TicketSelection,
+  ticketKey,
+} from './TicketChoice';
 import { useAction } from './useAction';
 
 const REASONS = ['changed', 'wrong', 'payment', 'duplicate'] as const;
@@ -39,7 +46,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
   const [reason, setReason] = useState(initialReason);
   const tickets = listValidTickets(sale);
   const [scans, setScans] = useState(initialScans);
-  const listCurrentKeys = (list: readonly ScannedTicket[]) => list.filter((scan) => !findInvalidation(sale, scan)).map(ticketKey);
+  const listCurrentKeys = (list: readonly ScannedTicket[]) => list.filter((scan) => !findSupersedingReplacement(sale, scan)).map(ticketKey);
   const [choice, setChoice] = useState<TicketSelection>(() => {
     if (scans.length > 0) return listCurrentKeys(scans);
     const eventTickets = tickets.filter((ticket) => ticket.event === (event ?? ticket.event));
@@ -134,7 +141,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
 
 /** Shows a warning if a scanned code belongs to a ticket that has since been replaced. The warning includes the time of the replacement. */
 export function OldCodeWarning({ sale, scans, view }: { sale: SaleView; scans: readonly ScannedTicket[]; view: KioskView }) {
-  const replacement = scans.flatMap((scan) => findInvalidation(sale, scan) ?? []).at(-1);
+  const replacement = scans.flatMap((scan) => findSupersedingReplacement(sale, scan) ?? []).at(-1);
   if (replacement === undefined) return null;
   return (
     <p className="dialog-warning" role="status">

@@ -95,12 +95,12 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
     done: ({ reserve, lent }, site) =>
       reserve === undefined ? messages.commands.nothingLent : messages.commands.lent(reserve, formatReserve(lent, site)),
   },
-  settle: { request: ({ reserve }) => messages.commands.settle(reserve), done: describeReport },
-  import: { request: () => messages.commands.import, done: describeReport },
+  settle: { request: ({ reserve }) => messages.commands.settle(reserve), done: describeOfflineSalesReport },
+  import: { request: () => messages.commands.import, done: describeOfflineSalesReport },
   'write-off': {
     request: ({ reserve, change }) =>
       change === 'stolen' ? messages.commands.writeOffStolen(reserve) : messages.commands.writeOff(reserve),
-    done: ({ freed, heldBack }, site) => describeLeftover(freed, heldBack, site) || doneText(),
+    done: ({ freed, heldBack }, site) => describeUnsoldTickets(freed, heldBack, site) || doneText(),
   },
 };
 
@@ -151,20 +151,20 @@ function formatReserve(items: readonly TicketNumbers[], site: SiteContext): stri
 }
 
 /** Describes a reserve's unsold ticket numbers: which were freed and which were held back. */
-function describeLeftover(freed: readonly TicketNumbers[], heldBack: readonly TicketNumbers[], site: SiteContext): string {
+function describeUnsoldTickets(freed: readonly TicketNumbers[], heldBack: readonly TicketNumbers[], site: SiteContext): string {
   return joinParts(
     freed.length > 0 && messages.commands.freed(formatReserve(freed, site)),
     heldBack.length > 0 && messages.commands.heldBack(formatReserve(heldBack, site)),
   );
 }
 
-function describeReport(
+function describeOfflineSalesReport(
   { sales, notes, freed = [] }: OfflineSalesReport & { readonly freed?: readonly TicketNumbers[] },
   site: SiteContext,
 ): string {
   return joinParts(
     sales.length === 1 ? messages.commands.saleReported(sales[0]!.sale) : messages.commands.salesReported(sales.length),
-    describeLeftover(freed, [], site),
+    describeUnsoldTickets(freed, [], site),
     ...notes.map((note) => messages.formatMessage(describeNote(note))),
   );
 }

@@ -50,6 +50,6 @@ export function findDenominations(currency: string): Denominations | null {
 }
 
 /** Returns the face value of a currency's largest note in cents, or infinity if it is not known. */
-export function findLargestNote(currency: string): number {
+export function findLargestBanknote(currency: string): number {
   return findDenominations(currency)?.notes[0] ?? Number.POSITIVE_INFINITY;
 }

@@ -83,7 +83,7 @@ export function toEventForm(event: EventState | null, { timeZone, currency }: Fo
 }
 
 /** Returns a form for a new event with the capacity and prices of `template`. These rarely change within a season. */
-export function formFromTemplate(template: EventForm): EventForm {
+export function createFormFromTemplate(template: EventForm): EventForm {
   const categories = template.categories.map((category) => ({ ...category, id: null }));
   return { ...template, name: '', ...NO_TIMES, allDay: false, categories };
 }

@@ -14,7 +14,7 @@ export function Picker({ all, options, ...props }: ChoiceProps<string> & { all?:
   return <SelectField className="picker" options={all === undefined ? options : [{ value: ALL, label: all }, ...options]} {...props} />;
 }
 
-export function eventOptions(events: readonly EventState[]): readonly Option[] {
+export function listEventOptions(events: readonly EventState[]): readonly Option[] {
   return sortByDate(events, siteTime()).map(({ id, name }) => ({ value: id, label: name }));
 }
 
@@ -22,26 +22,26 @@ export const PERIOD_KINDS = ['today', 'yesterday', 'day', 'all'] as const;
 export type PeriodKind = (typeof PERIOD_KINDS)[number];
 
 export interface Period {
-  readonly span: PeriodKind;
+  readonly kind: PeriodKind;
   readonly date: string;
 }
 
 /** Returns a period of this kind. For `day`, the date defaults to today. */
-export function createPeriod(span: PeriodKind, now: number, timeZone: string): Period {
-  return { span, date: span === 'day' ? toDateInput(now, timeZone) : '' };
+export function createPeriod(kind: PeriodKind, now: number, timeZone: string): Period {
+  return { kind, date: kind === 'day' ? toDateInput(now, timeZone) : '' };
 }
 
 /**
  * Returns the start and end of a period in ms since 1970. Both are omitted for the period `all`. An incomplete date gives an empty range.
  */
-export function resolvePeriod({ span, date }: Period, now: number, timeZone: string): Partial<Day> {
-  if (span === 'all') return {};
-  if (span === 'day') return parseDay(date, timeZone) ?? { from: 0, to: 0 };
-  return dayRange(now, timeZone, span === 'today' ? 0 : 1);
+export function resolvePeriod({ kind, date }: Period, now: number, timeZone: string): Partial<Day> {
+  if (kind === 'all') return {};
+  if (kind === 'day') return parseDay(date, timeZone) ?? { from: 0, to: 0 };
+  return dayRange(now, timeZone, kind === 'today' ? 0 : 1);
 }
 
 export function DayField({
-  period: { span, date },
+  period: { kind, date },
   timeZone,
   onPeriod,
 }: {
@@ -55,7 +55,7 @@ export function DayField({
       label={messages.sales.periods.day}
       timeZone={timeZone}
       value={date}
-      onValue={(next) => onPeriod({ span, date: next })}
+      onValue={(next) => onPeriod({ kind, date: next })}
     />
   );
 }

@@ -17,7 +17,7 @@ export function isOffline({ reserve, connection }: Omit<View, 'events'>): boolea
  * Returns the events with the stock that this kiosk can sell. While the kiosk is offline, only its reserve counts as stock, and an event is
  * treated as closed if its sales have ended by `now`.
  */
-export function localEvents(view: View, now = siteTime()): readonly EventState[] {
+export function getEventsWithLocalStock(view: View, now = siteTime()): readonly EventState[] {
   if (!isOffline(view)) return view.events;
   return view.events.map((event) => {
     const remaining = view.reserve?.left.find((stock) => stock.event === event.id)?.n ?? 0;
@@ -32,8 +32,8 @@ export function lacksReserve(view: Omit<View, 'events'>, event: string): boolean
 }
 
 /** Returns how many tickets this kiosk can sell, summed over all events. */
-export function localTicketsLeft(view: View): number {
-  return localEvents(view).reduce((sum, { open, remaining }) => sum + (open ? remaining : 0), 0);
+export function countLocalStock(view: View): number {
+  return getEventsWithLocalStock(view).reduce((sum, { open, remaining }) => sum + (open ? remaining : 0), 0);
 }
 
 /** Whether the given kiosk might be offline and selling from its reserve, as far as this kiosk can tell. */
@@ -47,7 +47,7 @@ export function isGateConflict({ code }: KioskView['warnings'][number]): boolean
 }
 
 /** Counts an event's unsold tickets that are held in reserve by lost or unreachable kiosks. Returns the count and those kiosks. */
-export function unreachableTickets(view: KioskView, event: string): { readonly n: number; readonly kiosks: readonly number[] } {
+export function countUnreachableTickets(view: KioskView, event: string): { readonly n: number; readonly kiosks: readonly number[] } {
   const holders = (view.connection === 'selling' && !isOffline(view) ? view.reserves : [])
     .filter(({ state, kiosk }) => state === 'lost' || (state === 'open' && mightBeOffline(view, kiosk)))
     .flatMap(({ kiosk, items }) => items.find((item) => item.event === event)?.tickets.map(() => kiosk) ?? []);

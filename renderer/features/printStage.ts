@@ -93,7 +93,7 @@ export function findBlockingPrinter(job: PrintJob, printers: readonly PrinterVie
 }
 
 /** Whether a printer confirms each page that it has printed. */
-export function givesProof(printer: PrinterView | undefined): boolean {
+export function confirmsPages(printer: PrinterView | undefined): boolean {
   return (printer?.receipt?.proof ?? 'none') !== 'none';
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EventState } from '../../shared/domain/events';
-import { canBeSold, eventsOnSale, stockLevel } from './stock';
+import { canBeSold, getStockLevel, listEventsOnSale } from './stock';
 
 function event(id: string, starts?: string): EventState {
   return { id, name: id, capacity: 10, sold: 0, remaining: 10, open: true, categories: [], ...(starts === undefined ? {} : { starts }) };
@@ -9,7 +9,7 @@ function event(id: string, starts?: string): EventState {
 it('offers the next event first, and no past ones unless they were reopened', () => {
   const pastEvent = { ...event('november', '2026-11-28T19:00:00-08:00'), open: false };
   const events = [event('undated'), event('tonight', '2026-12-19T18:00:00-08:00'), pastEvent];
-  const eventIdsAt = (now: string) => eventsOnSale(events, Date.parse(now)).map(({ id }) => id);
+  const eventIdsAt = (now: string) => listEventsOnSale(events, Date.parse(now)).map(({ id }) => id);
   expect(eventIdsAt('2026-11-28T21:59:00-08:00')).toEqual(['november', 'tonight', 'undated']);
   expect(eventIdsAt('2026-12-19T20:59:00-08:00')).toEqual(['tonight', 'undated']);
   expect(eventIdsAt('2027-12-19T20:59:00-08:00')).toEqual(['undated', 'tonight']);
@@ -25,11 +25,11 @@ describe('stock', () => {
     [100, 1000, 'plenty'],
     [5, 5, 'low'],
   ])('%i of %i is %s', (remaining, capacity, stock) => {
-    expect(stockLevel({ remaining, capacity, open: true })).toBe(stock);
+    expect(getStockLevel({ remaining, capacity, open: true })).toBe(stock);
   });
 
   it('is closed, whatever is left', () => {
-    expect(stockLevel({ remaining: 50, capacity: 100, open: false })).toBe('closed');
+    expect(getStockLevel({ remaining: 50, capacity: 100, open: false })).toBe('closed');
     expect(canBeSold({ ...event('demo'), open: false })).toBe(false);
     expect(canBeSold({ ...event('demo'), remaining: 0 })).toBe(false);
     expect(canBeSold({ ...event('demo'), remaining: 1 })).toBe(true);

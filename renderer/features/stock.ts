@@ -5,21 +5,21 @@ import { isOver, sortByDate } from '../../shared/domain/eventTimes';
 const LOW_STOCK_COUNT = 10;
 const LOW_STOCK_RATIO = 0.1;
 
-export type Stock = 'plenty' | 'low' | 'sold_out' | 'closed';
+export type StockLevel = 'plenty' | 'low' | 'sold_out' | 'closed';
 
-export function stockLevel({ remaining, capacity, open }: Pick<EventState, 'remaining' | 'capacity' | 'open'>): Stock {
+export function getStockLevel({ remaining, capacity, open }: Pick<EventState, 'remaining' | 'capacity' | 'open'>): StockLevel {
   if (!open) return 'closed';
   if (remaining === 0) return 'sold_out';
   return remaining < LOW_STOCK_COUNT || remaining < capacity * LOW_STOCK_RATIO ? 'low' : 'plenty';
 }
 
 export function canBeSold(event: Pick<EventState, 'remaining' | 'capacity' | 'open'>): boolean {
-  const stock = stockLevel(event);
+  const stock = getStockLevel(event);
   return stock === 'plenty' || stock === 'low';
 }
 
 /** Returns the events with the tickets of the hold `holdId` added back to the remaining stock. */
-export function includeHeld(events: readonly EventState[], holdId: string | undefined): readonly EventState[] {
+export function addHoldToStock(events: readonly EventState[], holdId: string | undefined): readonly EventState[] {
   return events.map((event) => {
     const hold = event.holds?.find(({ id }) => id === holdId);
     return hold === undefined ? event : { ...event, remaining: event.remaining + hold.n };
@@ -27,6 +27,6 @@ export function includeHeld(events: readonly EventState[], holdId: string | unde
 }
 
 /** Returns the events to offer at `now`, soonest first. Past events are omitted unless a manager has reopened them. */
-export function eventsOnSale(events: readonly EventState[], now: number): readonly EventState[] {
+export function listEventsOnSale(events: readonly EventState[], now: number): readonly EventState[] {
   return sortByDate(events, now).filter((event) => event.open || !isOver(event, now));
 }

@@ -34,7 +34,7 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-function isListed(id: string): boolean {
+function isDelayedAction(id: string): boolean {
   return getCached('actions')?.actions.some(({ command }) => command.requestId === id) === true;
 }
 
@@ -42,7 +42,7 @@ function isListed(id: string): boolean {
  * Returns the text to show while a request's outcome is unknown. A removed or faulty kiosk can't find out the outcome, so its text tells
  * the clerk to ask at another kiosk.
  */
-export function checkingText(): string {
+export function getCheckingText(): string {
   const role = getCached('view')?.role;
   return role === 'removed' || role === 'faulty' ? messages.actions.askElsewhere : messages.actions.checkingText;
 }
@@ -77,7 +77,7 @@ export async function acknowledge(id: string, whenSeen?: Promise<unknown>): Prom
  * Resolves at the next tap or key press. The outcome of a delayed action counts as seen only after such input, because the clerk may have
  * walked away.
  */
-async function nextInput(): Promise<void> {
+async function waitForInput(): Promise<void> {
   const controller = new AbortController();
   await new Promise<void>((resolve) => {
     for (const type of ['pointerdown', 'keydown'])
@@ -158,11 +158,11 @@ export function useAction(onDetach?: () => void): Action {
     if (response === null) updateWatches((other) => other === watch);
     if (response === null || !watches.includes(watch)) return null;
     if (!response.ok) setError(refusalError(response));
-    const wasDelayed = performance.now() - startedAt > DELAY_THRESHOLD_MS && isListed(watch.id);
+    const wasDelayed = performance.now() - startedAt > DELAY_THRESHOLD_MS && isDelayedAction(watch.id);
     // Leave a delayed refund unacknowledged, so that it stays in the Messages dialog and a stray touch can't dismiss the amount owed.
     if (wasDelayed && response.ok && response.op === 'void') updateWatches((other) => other === watch);
     // Acknowledge in a microtask, so that React shows the end of the wait and the caller's result in a single render.
-    else queueMicrotask(() => void acknowledge(watch.id, wasDelayed ? nextInput() : undefined));
+    else queueMicrotask(() => void acknowledge(watch.id, wasDelayed ? waitForInput() : undefined));
     return response;
   };
   const isDelayed = (id: string) => delayedActions.some(({ command }) => command.requestId === id);
@@ -179,7 +179,7 @@ export function useAction(onDetach?: () => void): Action {
       approval
     ) : (
       <Dialog title={messages.actions.checking} onClose={detachAndClose}>
-        <p role="status">{checkingText()}</p>
+        <p role="status">{getCheckingText()}</p>
         <DialogActions close={messages.actions.detach} />
       </Dialog>
     );

@@ -9,7 +9,7 @@ import { siteTime } from '../api/clock';
 import { routeQuery, sessionKey } from '../api/queries';
 import { useSettings } from '../api/useSettings';
 import { useConsole } from '../console/useConsole';
-import { localEvents } from '../features/offline';
+import { getEventsWithLocalStock } from '../features/offline';
 import { countTickets, findPrintProgress } from '../features/printStage';
 import { Toast, toast } from '../features/Toast';
 import { useTouchInput } from '../input/touch';
@@ -30,7 +30,7 @@ import { SignInScreen } from '../sign-in/SignInScreen';
 import { useAutoLock } from '../sign-in/useAutoLock';
 import { useEffect } from '../ui/effects';
 import { KioskIdContext, messageError, toDisplayError } from '../ui/errors';
-import { DemoBar, initialScreen } from './DemoBar';
+import { DemoBar, getInitialScreen } from './DemoBar';
 import { FullPageNotice, StartFailure } from './FullPageNotice';
 import { Header } from './Header';
 import { NoticeRows } from './NoticeRows';
@@ -48,7 +48,7 @@ import {
   useReportNotices,
 } from './notices';
 import { NavRail } from './Rail';
-import { type Page, screensFor } from './screens';
+import { listAllowedScreens, type Page } from './screens';
 
 const loadOtherScreens = () => import('./OtherScreen');
 /** All screens except Sell. They are loaded lazily, so that the window opens faster. */
@@ -79,7 +79,7 @@ export function App() {
  * the screen locks or the clerk changes.
  */
 function Kiosk({ view }: { view: KioskView }) {
-  const [screen, setScreen] = useState<Page>(initialScreen(view.kiosk.id));
+  const [screen, setScreen] = useState<Page>(getInitialScreen(view.kiosk.id));
   const [setUpOpen, setSetUpOpen] = useState(false);
   const [{ lockMinutes }] = useSettings();
   const activity = useKioskActivity(view);
@@ -144,14 +144,14 @@ interface SignedInProps {
 
 /** The UI for a signed-in clerk. The current sale and any membership change are held here, so that they survive switching screens. */
 function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp }: SignedInProps) {
-  const screens = screensFor(view.session);
+  const screens = listAllowedScreens(view.session);
   const requestedTab = requestedScreen === 'ready' ? 'kiosks' : requestedScreen;
   const screen = screens.includes(requestedTab) ? requestedTab : screens[0];
   const mayPrint = hasAccess(view.session, PRINT_ACCESS);
   const [saleToPrint, setSaleToPrint] = useState<string | null>(null);
   const onPrint = mayPrint ? setSaleToPrint : () => toast(messageError(localized('no_permission')));
   const [{ printsAtOnce }] = useSettings();
-  const order = useOrder(localEvents(view));
+  const order = useOrder(getEventsWithLocalStock(view));
   const queue = useQuery({ ...routeQuery('printQueue'), enabled: mayPrint }).data ?? null;
   const sale = useSale(view, order.cart.length > 0);
   const isRefused = sale.state.kind === 'refused';

@@ -3,7 +3,7 @@ import type { SessionView } from '../../shared/api/session';
 import { notify } from '../api/call';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { type Page, screensFor } from './screens';
+import { listAllowedScreens, type Page } from './screens';
 
 interface ClerkMenuProps {
   readonly name: string;
@@ -32,7 +32,7 @@ export function ClerkMenu({ name, session, onScreen, onSettings, onClose }: Cler
     </button>
   );
   const texts = messages.clerkMenu;
-  const screens = screensFor(session);
+  const screens = listAllowedScreens(session);
   return (
     <Dialog title={name} onClose={onClose}>
       <div className="stack">

@@ -11,15 +11,15 @@ import { Dialog, DialogActions } from '../ui/Dialog';
 import type { Screen } from './screens';
 
 /** The screens that demonstrate the basic commands: buy, show and add_kiosk. */
-const STEPS = [
+const DEMO_STEPS = [
   { screen: 'sell', icon: Ticket },
   { screen: 'log', icon: ScrollText },
   { screen: 'kiosks', icon: CirclePlus },
 ] as const;
 
 /** Returns the initial screen. Each demo window opens on a different screen, so that a sale in one shows up in another's log. */
-export function initialScreen(kiosk: number): Screen {
-  return (windowMode() === 'demo' && STEPS[kiosk - 1]?.screen) || 'sell';
+export function getInitialScreen(kiosk: number): Screen {
+  return (windowMode() === 'demo' && DEMO_STEPS[kiosk - 1]?.screen) || 'sell';
 }
 
 /** The demo's toolbar. Its buttons guide the user through buying tickets, viewing the log, and adding, unplugging or crashing a kiosk. */
@@ -36,7 +36,7 @@ export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: S
   return (
     <aside className="demo-bar strip not-printed" aria-label={demo.title}>
       <p className="demo-label bold">{demo.label}</p>
-      {STEPS.map((step) => (
+      {DEMO_STEPS.map((step) => (
         <Step
           key={step.screen}
           icon={step.icon}

@@ -38,7 +38,7 @@ export function StartFailure({ error }: { error: DisplayError }) {
   return (
     <FullPageNotice kind="waiting" title={messages.state.cantStart} text={error.format()}>
       {error.code !== null && <ErrorCode code={error.code} />}
-      <SetUpAgain />
+      <SetUpAgainButton />
       <Button kind="primary" onClick={() => window.close()}>
         {messages.common.close}
       </Button>
@@ -47,7 +47,7 @@ export function StartFailure({ error }: { error: DisplayError }) {
 }
 
 /** A button that repeats the machine's setup. It is shown only if the kiosk's keys or site file are missing or damaged. */
-function SetUpAgain() {
+function SetUpAgainButton() {
   const isOffered = useQuery({ ...routeQuery('maySetUpAgain'), refetchInterval: SET_UP_POLL_MS }).data === true;
   const [isAsking, setAsking] = useState(false);
   const { mutate, isPending, error } = useCall('setUpAgain');
@@ -68,7 +68,7 @@ function SetUpAgain() {
 }
 
 /** An error boundary that offers to reload the page. Reloading is safe, because a sale in progress is resumed afterwards. */
-export class CrashScreen extends Component<{ readonly children: ReactNode }, { readonly crashed: boolean }> {
+export class ErrorBoundary extends Component<{ readonly children: ReactNode }, { readonly crashed: boolean }> {
   override state = { crashed: false };
 
   static getDerivedStateFromError(): { readonly crashed: boolean } {

@@ -49,7 +49,7 @@ export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, on
         <p className="identity-place note truncate">{view.site.place || view.site.id}</p>
       </div>
       <HeaderNotices notices={notices} onOpenMessages={onOpenMessages} />
-      <MajorityBar view={view} offlineText={offlineText} />
+      <ConnectionStatus view={view} offlineText={offlineText} />
       <Clock timeZone={view.site.timeZone} />
       {hasNoClerks(view) && (
         <button
@@ -116,7 +116,7 @@ const ICONS = {
  * Shows whether this kiosk can sell, how many kiosks it can reach, and the leader. Each kiosk's dot lights up once that kiosk has the
  * latest log entry.
  */
-function MajorityBar({ view, offlineText }: Pick<HeaderProps, 'view' | 'offlineText'>) {
+function ConnectionStatus({ view, offlineText }: Pick<HeaderProps, 'view' | 'offlineText'>) {
   const status = sellingStatus(view);
   const Icon = ICONS[status];
   return (

@@ -8,7 +8,7 @@ import { interceptScans } from '../input/useScan';
 import { messages } from '../messages';
 import { KioskIdContext } from '../ui/errors';
 import { App } from './App';
-import { CrashScreen, FullPageNotice } from './FullPageNotice';
+import { ErrorBoundary, FullPageNotice } from './FullPageNotice';
 import '@fontsource-variable/inter/index.css';
 import '../ui/tokens.css';
 import '../ui/base.css';
@@ -57,12 +57,12 @@ async function start(): Promise<void> {
   root.render(
     <StrictMode>
       <KioskIdContext.Provider value={getCached('view')?.kiosk.id ?? null}>
-        <CrashScreen>
+        <ErrorBoundary>
           <QueryClientProvider client={queryClient}>
             <App />
           </QueryClientProvider>
           <ScreenKeyboard />
-        </CrashScreen>
+        </ErrorBoundary>
       </KioskIdContext.Provider>
     </StrictMode>,
   );

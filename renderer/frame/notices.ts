@@ -8,10 +8,10 @@ import type { LocalReserveView, Note } from '../../shared/domain/reserves';
 import { describeNote } from '../../shared/i18n/reserveText';
 import { findNewestBackup } from '../../shared/readiness/checks';
 import { groupBy } from '../features/groupBy';
-import { notesToShow } from '../features/notes';
-import { isGateConflict, isOffline, lacksReserve, localTicketsLeft } from '../features/offline';
+import { selectNotesToShow } from '../features/notes';
+import { countLocalStock, isGateConflict, isOffline, lacksReserve } from '../features/offline';
 import { describeRemedy } from '../features/printStage';
-import { type Flow, findFlowFor, findRemedy, formatFlowButton } from '../kiosks/flows/flow';
+import { type Flow, findFlowForMessage, findRemedyFlow, getFlowButtonLabel } from '../kiosks/flows/flow';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
 import type { OpenSales } from '../open-sales/useOpenSales';
@@ -49,8 +49,8 @@ export function listStateNotices(
   onFlow: ((flow: Flow) => void) | null,
 ): readonly Notice[] {
   const offer = (flow: Flow | null) =>
-    flow === null || onFlow === null ? {} : { action: { label: formatFlowButton(flow), run: () => onFlow(flow) } };
-  const remedy = offer(findRemedy(view));
+    flow === null || onFlow === null ? {} : { action: { label: getFlowButtonLabel(flow), run: () => onFlow(flow) } };
+  const remedy = offer(findRemedyFlow(view));
   const reason = view.why === null ? null : messages.notSelling(view.why, view.kiosk.id);
   const isStarting = view.connection === 'starting';
   if (view.problem !== null) {
@@ -84,7 +84,7 @@ export function listStateNotices(
   for (const warning of view.warnings.filter((other) => !isGateConflict(other))) {
     const notice = { id: warning.code, key: JSON.stringify(warning), text: messages.formatMessage(warning) };
     if (warning.code.startsWith('note_')) notices.unshift({ ...notice, kind: 'problem', title: messages.reserve.alarm });
-    else notices.push({ ...notice, kind: 'waiting', title: messages.state.warning, ...offer(findFlowFor(warning)) });
+    else notices.push({ ...notice, kind: 'waiting', title: messages.state.warning, ...offer(findFlowForMessage(warning)) });
   }
   return notices;
 }
@@ -100,7 +100,7 @@ export function listBackupNotices(view: KioskView, now: number, onFlow: (flow: F
   const { singleKiosk, singleKioskText, none, noneText, outdated, failed, seeWhy } = messages.backups;
   const flow = { kind: 'backups' } as const;
   const warn = (title: string, text: string): readonly Notice[] => [
-    { id: 'backup', kind: 'note', title, text, action: { label: formatFlowButton(flow), run: () => onFlow(flow) } },
+    { id: 'backup', kind: 'note', title, text, action: { label: getFlowButtonLabel(flow), run: () => onFlow(flow) } },
   ];
   if (ageMs !== null && ageMs >= BACKUP_OLD_MS) return warn(outdated(formatDate(now - ageMs, site.timeZone)), seeWhy);
   if (view.backup.error !== null) return warn(failed, seeWhy);
@@ -131,7 +131,7 @@ export function useGateNotices({ warnings }: KioskView): readonly Notice[] {
 export function describeOfflineState(view: KioskView, screen?: Page, event?: EventState | null): string {
   const { cutOff, cutOffGate, cutOffNoReserve } = messages.reserve;
   if (screen === 'gate') return cutOffGate;
-  if (screen !== 'sell') return cutOff(localTicketsLeft(view));
+  if (screen !== 'sell') return cutOff(countLocalStock(view));
   if (!event?.open) return cutOff(0);
   return lacksReserve(view, event.id) ? cutOffNoReserve : cutOff(event.remaining);
 }
@@ -143,7 +143,7 @@ export function sortProblemsFirst(notices: readonly Notice[]): readonly Notice[]
 
 function createOfflineNotice(view: KioskView): Notice {
   const { working, workingText, usedUp, usedUpText } = messages.reserve;
-  const [title, text] = localTicketsLeft(view) > 0 ? [working, workingText] : [usedUp, usedUpText];
+  const [title, text] = countLocalStock(view) > 0 ? [working, workingText] : [usedUp, usedUpText];
   // Prefer a specific message about why the kiosk is offline, because the operator may be able to fix the cause.
   return {
     id: 'offline',
@@ -181,7 +181,9 @@ export function listPrinterNotices(queue: PrintQueueView | null, showPrinters: (
 
 /** Formats the log's notes on offline sales as sentences. Notes with the same cause, such as a price change, share a sentence. */
 export function formatNotes(notes: readonly Note[]): string {
-  const groups = groupBy(notesToShow(notes), (note) => JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null }));
+  const groups = groupBy(selectNotesToShow(notes), (note) =>
+    JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null }),
+  );
   const sentences = groups.map(([first, ...rest]) => {
     const text = capitalize(messages.formatMessage(describeNote(first!)));
     return rest.length === 0 ? `${text}.` : `${text}. ${messages.reserve.moreSales(rest.length)}`;
@@ -209,27 +211,27 @@ export function formatNotice({ title, text }: Notice): string {
 /** How long the notice that offline sales have reached the log is shown. A notice that includes notes stays until it is dismissed. */
 const REPORT_NOTICE_MS = 30_000;
 
-type Report = NonNullable<LocalReserveView['reported']>;
+type OfflineReport = NonNullable<LocalReserveView['reported']>;
 
 /**
  * Returns the session storage key that marks a report as dismissed, so that it stays dismissed after a reload. The key changes when more
  * sales or notes are added to the report.
  */
-const dismissalKey = ({ reserve, sales, notes }: Report) => `reported ${reserve} ${sales} ${notes.length}`;
+const getDismissalKey = ({ reserve, sales, notes }: OfflineReport) => `reported ${reserve} ${sales} ${notes.length}`;
 
 /**
  * Returns notices for offline sales that have reached the log. If the report has notes, such as a warning about a changed price, its notice
  * stays until a clerk dismisses it.
  */
-export function useReportNotices(latestReport: Report | null): readonly Notice[] {
-  const [reports, setReports] = useState<readonly Report[]>([]);
-  const dismiss = (report: Report) => {
-    sessionStorage.setItem(dismissalKey(report), 'seen');
+export function useReportNotices(latestReport: OfflineReport | null): readonly Notice[] {
+  const [reports, setReports] = useState<readonly OfflineReport[]>([]);
+  const dismiss = (report: OfflineReport) => {
+    sessionStorage.setItem(getDismissalKey(report), 'seen');
     setReports((old) => old.filter((other) => other !== report));
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: `latestReport` is a new object in every view, so only its fields count
   useEffect(() => {
-    if (latestReport === null || sessionStorage.getItem(dismissalKey(latestReport)) !== null) return undefined;
+    if (latestReport === null || sessionStorage.getItem(getDismissalKey(latestReport)) !== null) return undefined;
     setReports((old) => [latestReport, ...old.filter(({ reserve, notes }) => reserve !== latestReport.reserve && notes.length > 0)]);
     const timer = latestReport.notes.length === 0 ? setTimeout(() => dismiss(latestReport), REPORT_NOTICE_MS) : undefined;
     return () => clearTimeout(timer);

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { PERMISSIONS } from '../../shared/constants';
-import { groupScreens, SCREENS, screensFor } from './screens';
+import { groupScreens, listAllowedScreens, SCREENS } from './screens';
 
 const clerk = { id: 'ann', name: 'Ann', active: true };
 
 describe('screens', () => {
   it('are only shown if the clerk may use them', () => {
-    expect(screensFor({ state: 'signed_in', clerk: { ...clerk, permissions: ['sell'] } })).toEqual([
+    expect(listAllowedScreens({ state: 'signed_in', clerk: { ...clerk, permissions: ['sell'] } })).toEqual([
       'sell',
       'holds',
       'sales',
       'printing',
       'shift',
     ]);
-    expect(screensFor({ state: 'signed_in', clerk: { ...clerk, permissions: ['admit'] } })).toEqual(['gate']);
-    expect(screensFor({ state: 'signed_in', clerk: { ...clerk, permissions: [...PERMISSIONS] } })).toEqual(SCREENS);
-    expect(screensFor({ state: 'locked', clerk: { ...clerk, permissions: PERMISSIONS } })).toEqual([]);
+    expect(listAllowedScreens({ state: 'signed_in', clerk: { ...clerk, permissions: ['admit'] } })).toEqual(['gate']);
+    expect(listAllowedScreens({ state: 'signed_in', clerk: { ...clerk, permissions: [...PERMISSIONS] } })).toEqual(SCREENS);
+    expect(listAllowedScreens({ state: 'locked', clerk: { ...clerk, permissions: PERMISSIONS } })).toEqual([]);
   });
 
   it('have a tab each if they fit, and otherwise those of a manager share a menu', () => {

@@ -25,7 +25,7 @@ export type Screen = keyof typeof ACCESS;
 export type Page = Screen | 'ready';
 export const SCREENS = Object.keys(ACCESS) as readonly Screen[];
 
-export function screensFor(session: Pick<SessionView, 'state' | 'clerk'>): readonly Screen[] {
+export function listAllowedScreens(session: Pick<SessionView, 'state' | 'clerk'>): readonly Screen[] {
   return SCREENS.filter((screen) => hasAccess(session, ACCESS[screen]));
 }
 

@@ -9,7 +9,7 @@ import { send } from '../api/call';
 import { siteTime } from '../api/clock';
 import { routeQuery } from '../api/queries';
 import { useSettings } from '../api/useSettings';
-import { ALL, eventOptions, Picker } from '../features/filters';
+import { ALL, listEventOptions, Picker } from '../features/filters';
 import { isGateConflict } from '../features/offline';
 import { findName } from '../features/orderText';
 import { playSound } from '../features/sound';
@@ -26,13 +26,13 @@ import { SearchBox, SegmentedControl, toOptions } from '../ui/fields';
 import { capitalize, formatTime, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { GateEvents, useGateEvents } from './GateEvents';
-import { ManualEntry, type Mode, parseTicketNumber, type TicketInput } from './ManualEntry';
+import { type GateMode, ManualEntry, parseTicketNumber, type TicketInput } from './ManualEntry';
 import { findIdPrompt, findTicket, formatVerdictTitle, getVerdictTone, isUndoable, ResponseVerdict, Verdict } from './Verdict';
 
 const SOUNDS = { good: 'good', warn: 'refused', bad: 'wrongTicket' } as const;
 const HISTORY_LENGTH = 12;
 /** How long a result is shown. A result that needs the clerk's attention, such as a refusal or an ID check, stays longer. */
-const RESULT_MS = { plain: 5_000, other: 10_000 };
+const RESULT_DISPLAY_MS = { plain: 5_000, other: 10_000 };
 
 interface Scan {
   readonly key: number;
@@ -45,7 +45,7 @@ interface Scan {
 
 /** The Gate screen. It admits one person per ticket and shows the result in large type, including when and where a ticket was used. */
 export function GateScreen({ view }: { view: KioskView }) {
-  const [mode, setMode] = useState<Mode>('in');
+  const [mode, setMode] = useState<GateMode>('in');
   const [text, setText] = useState('');
   /** Whether the clerk is entering a ticket number by hand. The keypad is then shown in place of the result. */
   const [isManual, setManual] = useState(false);
@@ -61,7 +61,7 @@ export function GateScreen({ view }: { view: KioskView }) {
   useScannerField(field);
 
   const unreportedCount = view.reserve?.scans ?? 0;
-  const modes: readonly Mode[] = events.some(({ reentry }) => reentry) ? ['in', 'out', 'verify'] : ['in', 'verify'];
+  const modes: readonly GateMode[] = events.some(({ reentry }) => reentry) ? ['in', 'out', 'verify'] : ['in', 'verify'];
   if (!modes.includes(mode)) setMode('in');
   const gateField = settings.gate === null ? {} : { gate: settings.gate };
 
@@ -77,7 +77,7 @@ export function GateScreen({ view }: { view: KioskView }) {
   useEffect(() => {
     if (result === undefined) return undefined;
     const isPlain = result.response.ok && 'check' in result.response && result.response.check === null;
-    const timer = setTimeout(() => setClearedKey(result.key), isPlain ? RESULT_MS.plain : RESULT_MS.other);
+    const timer = setTimeout(() => setClearedKey(result.key), isPlain ? RESULT_DISPLAY_MS.plain : RESULT_DISPLAY_MS.other);
     return () => clearTimeout(timer);
   }, [result]);
 
@@ -186,7 +186,7 @@ export function GateScreen({ view }: { view: KioskView }) {
               label={messages.gate.events}
               all={messages.gate.today}
               value={settings.gate ?? ALL}
-              options={eventOptions(view.events)}
+              options={listEventOptions(view.events)}
               onChange={(event) => setSettings({ gate: event === ALL ? null : event })}
             />
           </div>
@@ -220,7 +220,7 @@ export function GateScreen({ view }: { view: KioskView }) {
                   {messages.gate.restOfSale(lastManualSale)}
                 </Button>
               )}
-              <Conflicts view={view} />
+              <ConflictsButton view={view} />
             </div>
             <DelayedScans />
             <h3>
@@ -311,7 +311,7 @@ function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
 }
 
 /** A button that lists the tickets that an offline gate admitted in error. It is hidden if there are none. */
-function Conflicts({ view }: { view: KioskView }) {
+function ConflictsButton({ view }: { view: KioskView }) {
   const [isOpen, setOpen] = useState(false);
   const conflicts = view.warnings.filter(isGateConflict).map((warning) => capitalize(messages.formatMessage(warning)));
   if (conflicts.length === 0) return null;

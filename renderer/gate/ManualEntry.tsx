@@ -11,7 +11,7 @@ import { Button } from '../ui/Button';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 import { findRefusalTitle } from './Verdict';
 
-export type Mode = 'in' | 'out' | 'verify';
+export type GateMode = 'in' | 'out' | 'verify';
 /** Identifies a ticket, either by its scanned code or by its sale and ticket number. */
 export type TicketInput = Pick<AdmitRequest, 'code' | 'ticket'>;
 
@@ -25,11 +25,11 @@ export function parseTicketNumber(text: string): TicketNumber | null {
 interface ManualEntryProps {
   readonly text: string;
   readonly onText: (text: string) => void;
-  readonly mode: Mode;
+  readonly mode: GateMode;
   /** The id of the gate's event, or null for all of today's events. */
   readonly gate: string | null;
   readonly view: KioskView;
-  readonly onChoose: (ticket: TicketInput, mode: Mode) => void;
+  readonly onChoose: (ticket: TicketInput, mode: GateMode) => void;
 }
 
 /**

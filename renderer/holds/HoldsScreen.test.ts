@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { getDefaultHoldEnd } from './HoldsScreen';
+import { getDefaultHoldExpiry } from './HoldsScreen';
 
 describe('the usual end of a hold', () => {
   const now = Date.parse('2026-12-18T17:00:00Z');
@@ -11,6 +11,6 @@ describe('the usual end of a hold', () => {
     [{ starts: '2026-12-17T19:00:00Z' }, '2026-12-18T18:00:00.000Z'],
     [{}, '2026-12-18T18:00:00.000Z'],
   ])('of %j is %s', (event, end) => {
-    expect(getDefaultHoldEnd(event, now)).toBe(end);
+    expect(getDefaultHoldExpiry(event, now)).toBe(end);
   });
 });

@@ -30,7 +30,7 @@ const CLOCK_INTERVAL_MS = 30_000;
 /** A hold that expires within this time is highlighted. */
 const EXPIRES_SOON_MS = 15 * 60_000;
 
-interface Row {
+interface HoldListItem {
   readonly event: string;
   readonly hold: Hold;
   /** True if the clerk has just released the hold. Its row stays until the clerk leaves the screen, so that the release can be undone. */
@@ -41,20 +41,20 @@ interface Row {
 export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
   const [dialogOpen, setDialogOpen] = useState(false);
   const [search, setSearch] = useState('');
-  const [released, setReleased] = useState<readonly Row[]>([]);
+  const [released, setReleased] = useState<readonly HoldListItem[]>([]);
   /** The id of the hold that the clerk last acted on. If the action fails, the error is shown in that hold's row. */
   const [latestId, setLatestId] = useState<string | null>(null);
   const { run, error, setError, dialog } = useAction();
   const now = useNow(CLOCK_INTERVAL_MS);
   const texts = messages.holds;
 
-  const release = async (row: Row) => {
+  const release = async (row: HoldListItem) => {
     setLatestId(row.hold.id);
     const response = await run({ op: 'hold', action: { kind: 'release', hold: row.hold.id } });
     if (response?.ok && response.op === 'hold')
       setReleased((old) => [...old, { ...row, hold: { ...row.hold, n: response.n }, isReleased: true }]);
   };
-  const undo = async (row: Row) => {
+  const undo = async (row: HoldListItem) => {
     setLatestId(row.hold.id);
     const { id, ...terms } = row.hold;
     const response = await run({ op: 'hold', action: { kind: 'make', event: row.event, ...terms } });
@@ -64,7 +64,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
   };
 
   const allRows = view.events
-    .flatMap(({ id, holds = [] }) => holds.map((hold): Row => ({ event: id, hold, isReleased: false })))
+    .flatMap(({ id, holds = [] }) => holds.map((hold): HoldListItem => ({ event: id, hold, isReleased: false })))
     .filter(({ hold }) => !released.some((other) => other.hold.id === hold.id))
     .concat(released);
   const rows = allRows
@@ -127,7 +127,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
   );
 }
 
-interface HoldRowProps extends Row {
+interface HoldRowProps extends HoldListItem {
   readonly timeZone: string;
   readonly now: number;
   readonly error: DisplayError | null;
@@ -186,7 +186,7 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
   const events = sortByDate(view.events, siteTime()).filter((other) => canBeSold(other) || other.id === eventId);
   if (eventId === '' && events[0] !== undefined) setEventId(events[0].id);
   // The hold's expiry is derived from the selected event until the clerk edits it.
-  const defaultUntil = toDateTimeInput(getDefaultHoldEnd(events.find(({ id }) => id === eventId) ?? {}, siteTime()), timeZone);
+  const defaultUntil = toDateTimeInput(getDefaultHoldExpiry(events.find(({ id }) => id === eventId) ?? {}, siteTime()), timeZone);
   const [until = defaultUntil, setUntil] = useState<string>();
   const { run, busy, error, dialog } = useAction(onClose);
   const count = /^\d+$/.test(quantity) ? Number(quantity) : 0;
@@ -228,7 +228,7 @@ const MS_PER_HOUR = 60 * 60 * 1_000;
  * Returns a hold's default expiry in ISO 8601. This is half an hour before the event starts, or the end of sales if the start time is still
  * to be announced. The expiry is at least an hour after `now` (ms since 1970), unless sales end sooner.
  */
-export function getDefaultHoldEnd(event: EventTimes, now: number): string {
+export function getDefaultHoldExpiry(event: EventTimes, now: number): string {
   const beforeStart = event.starts === undefined ? 0 : parseTime(event.starts) - MS_PER_HOUR / 2;
   const salesEnd = salesEndTime(event) ?? 0;
   const end = Math.max(event.allDay ? salesEnd : beforeStart, now + MS_PER_HOUR);

@@ -3,7 +3,7 @@ import { centsPerUnit } from '../../shared/domain/money';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { decimalSeparator, formatExampleAmount, formatMoney, formatMoneyParts, formatTypedAmount } from '../ui/format';
-import { readAmount, typeAmountKey } from './amount';
+import { applyAmountKey, parseTypedAmount } from './amount';
 import { Keypad } from './Keypad';
 
 const PASTED_LENGTH_MAX = 40;
@@ -38,7 +38,7 @@ export function NumberField({ label, typed, value, valueText, className, onTyped
   });
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     // Treat the numpad's decimal key as the decimal separator, whichever character the keyboard layout assigns to it.
-    const next = typeAmountKey(typed, event.code === 'NumpadDecimal' ? decimalSeparator() : event.key);
+    const next = applyAmountKey(typed, event.code === 'NumpadDecimal' ? decimalSeparator() : event.key);
     if (next === null) onKey(event);
     else onTyped(next);
   };
@@ -64,7 +64,7 @@ export function NumberField({ label, typed, value, valueText, className, onTyped
 
 /** Shows the typed text as an amount of money. Decimal places that have not been typed are lighter. Invalid text is shown as typed. */
 export function TypedAmount({ typed, currency }: { readonly typed: string; readonly currency: string }) {
-  const cents = readAmount(typed, currency);
+  const cents = parseTypedAmount(typed, currency);
   if (cents === null) return <span className="amount-invalid truncate">{typed}</span>;
   const decimals = findTypedDecimals(typed, cents, currency);
   return (
@@ -100,24 +100,24 @@ interface AmountPadProps {
   readonly label: string;
   readonly currency: string;
   /** The largest plausible amount, in cents. A larger amount without a decimal separator triggers a warning. */
-  readonly usualMax: number;
+  readonly plausibleMax: number;
   /** Called with null while the text is not a valid amount. */
   readonly onCents: (cents: number | null) => void;
 }
 
 /** A field and keypad for an amount of money. The decimal separator must be typed: "28" means 28.00, and "28.6" or "28,6" means 28.60. */
-export function AmountPad({ label, currency, usualMax, onCents }: AmountPadProps) {
+export function AmountPad({ label, currency, plausibleMax, onCents }: AmountPadProps) {
   const field = useRef<HTMLDivElement>(null);
   useEffect(() => {
     field.current?.querySelector<HTMLElement>('[role=spinbutton]')?.focus();
   }, []);
   const [typed, setTyped] = useState('');
-  const cents = readAmount(typed, currency);
+  const cents = parseTypedAmount(typed, currency);
   const change = (text: string) => {
     setTyped(text);
-    onCents(readAmount(text, currency));
+    onCents(parseTypedAmount(text, currency));
   };
-  const press = (key: string) => change(typeAmountKey(typed, key) ?? typed);
+  const press = (key: string) => change(applyAmountKey(typed, key) ?? typed);
   const onKey = (event: KeyboardEvent<HTMLElement>) => {
     if (event.key !== 'Enter') return;
     event.preventDefault();
@@ -125,7 +125,7 @@ export function AmountPad({ label, currency, usualMax, onCents }: AmountPadProps
   };
   // On many cash registers, typing 2800 means 28.00. Warn the clerk if a large amount looks as if it was entered that way.
   const unit = centsPerUnit(currency);
-  const lacksSeparator = cents !== null && cents > usualMax && unit > 1 && /^\d+$/.test(typed);
+  const lacksSeparator = cents !== null && cents > plausibleMax && unit > 1 && /^\d+$/.test(typed);
   return (
     <div className="amount flex-column">
       <div className="field" ref={field}>

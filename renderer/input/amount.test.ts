@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readAmount, typeAmountKey } from './amount';
+import { applyAmountKey, parseTypedAmount } from './amount';
 
 it.each([
   ['28', 2_800],
@@ -18,6 +18,6 @@ it.each([
   ['28.6.5', null],
   ['99999999', null],
 ])('the keys %s, where < is Backspace, give %s cents', (keys, cents) => {
-  const text = [...keys].reduce((typed, key) => typeAmountKey(typed, key === '<' ? 'Backspace' : key) ?? typed, '');
-  expect(readAmount(text, 'USD')).toBe(cents);
+  const text = [...keys].reduce((typed, key) => applyAmountKey(typed, key === '<' ? 'Backspace' : key) ?? typed, '');
+  expect(parseTypedAmount(text, 'USD')).toBe(cents);
 });

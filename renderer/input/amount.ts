@@ -10,7 +10,7 @@ const TEXT_LENGTH_MAX = 16;
  * Backspace. A key that makes the text invalid is still appended, because dropping it would silently record a different amount from the one
  * that the clerk typed.
  */
-export function typeAmountKey(text: string, key: string): string | null {
+export function applyAmountKey(text: string, key: string): string | null {
   if (key === 'Backspace') return text.slice(0, -1);
   if (!/^(\d+|[.,])$/.test(key)) return null;
   if (/[.,]$/.test(text) && /[.,]/.test(key)) return text;
@@ -18,7 +18,7 @@ export function typeAmountKey(text: string, key: string): string | null {
 }
 
 /** Parses a typed amount and returns it in cents, or null if it is invalid. Empty text and a lone separator count as 0. */
-export function readAmount(text: string, currency: string): number | null {
+export function parseTypedAmount(text: string, currency: string): number | null {
   const cents = /^[.,]?$/.test(text) ? 0 : parseMoney(text, currency, usesDecimalComma());
   return cents !== null && cents <= CENTS_MAX ? cents : null;
 }

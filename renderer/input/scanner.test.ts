@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { type ExpectedInput, NO_TYPING, type ScannedText, ScanReader, type TypingState, trackTyping } from './scanner';
+import { type ExpectedInput, INITIAL_TYPING_STATE, type ScannedText, ScanReader, type TypingState, trackTyping } from './scanner';
 
 /** The keys of a US keyboard. `LAYOUTS` lists what the same keys type under each layout, with Shift held for the letter keys. */
 const US_LAYOUT = 'QWERTYUIOPASDFGHJKLZXCVBNM1234567890';
@@ -20,7 +20,7 @@ function keyPress(character: string, timeStamp: number, layout: string = US_LAYO
 
 /** Types the keys at a fixed interval, and returns for each whether it is attributed to a scanner. */
 function classifyKeys(keys: readonly string[], intervalMs: number, layout?: string): boolean[] {
-  let typing: TypingState = NO_TYPING;
+  let typing: TypingState = INITIAL_TYPING_STATE;
   return keys.map((key, index) => {
     typing = trackTyping(typing, keyPress(key, index * intervalMs, layout));
     return typing.scanner;
@@ -39,8 +39,12 @@ describe('a scanner', () => {
   });
 
   it('also typed the digits before a letter, which are then removed', () => {
-    expect(trackTyping(trackTyping(NO_TYPING, keyPress('4', 0)), keyPress('A', 5))).toEqual({ at: 5, digits: 1, scanner: true });
-    expect(trackTyping(trackTyping(NO_TYPING, keyPress('4', 0)), keyPress('A', 300))).toEqual({ at: 300, digits: 0, scanner: true });
+    expect(trackTyping(trackTyping(INITIAL_TYPING_STATE, keyPress('4', 0)), keyPress('A', 5))).toEqual({ at: 5, digits: 1, scanner: true });
+    expect(trackTyping(trackTyping(INITIAL_TYPING_STATE, keyPress('4', 0)), keyPress('A', 300))).toEqual({
+      at: 300,
+      digits: 0,
+      scanner: true,
+    });
   });
 
   it('is not confused with a person who types an order', () => {

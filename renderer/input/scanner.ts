@@ -22,7 +22,7 @@ const SCAN_TIMEOUT_MS = 1_000;
 /** No ticket code is shorter than this. */
 const CODE_LENGTH_MIN = 120;
 /** All ticket codes of a site start with the same characters: the prefix and part of the site's hash. This is their count. */
-const CODE_START_LENGTH = 6;
+const SITE_PREFIX_LENGTH = 6;
 const CODE_PATTERN = new RegExp(`(?:${CODE_PREFIX}|${OLD_CODE_PREFIX})[A-Z\\d]*`, 'g');
 /** Matches a complete or partly typed ticket number (12) or sale number (34.1). */
 const NUMBER_PATTERN = /^\d{0,7}([.,]\d{0,5})?$/;
@@ -32,7 +32,7 @@ const EXTRA_TERMINATORS_MAX = 2;
 type Key = Pick<KeyboardEvent, 'key' | 'code' | 'timeStamp'> & Partial<Pick<KeyboardEvent, 'ctrlKey' | 'repeat'>>;
 
 /** Returns the letter or digit that this physical key has on a US keyboard, or an empty string for any other key. */
-function usKeyLabel({ key, code }: Key): string {
+function getUsLayoutCharacter({ key, code }: Key): string {
   return key.length === 1 || key === 'Dead' ? (/^(?:Key|Digit|Numpad)([A-Z\d])$/.exec(code)?.[1] ?? '') : '';
 }
 
@@ -46,7 +46,7 @@ export interface TypingState {
   readonly scanner: boolean;
 }
 
-export const NO_TYPING: TypingState = { at: Number.NEGATIVE_INFINITY, digits: 0, scanner: false };
+export const INITIAL_TYPING_STATE: TypingState = { at: Number.NEGATIVE_INFINITY, digits: 0, scanner: false };
 
 /**
  * Returns the state after a key press. A letter, or more digits than a quantity can have, marks the input as coming from a scanner until
@@ -55,7 +55,7 @@ export const NO_TYPING: TypingState = { at: Number.NEGATIVE_INFINITY, digits: 0,
 export function trackTyping(state: TypingState, key: Key): TypingState {
   const at = key.timeStamp;
   const isSameBurst = at - state.at < HUMAN_PAUSE_MS;
-  const character = usKeyLabel(key);
+  const character = getUsLayoutCharacter(key);
   const isDigit = /\d/.test(character);
   const digits = character === '' ? 0 : (isSameBurst ? state.digits : 0) + Number(isDigit);
   return { at, digits, scanner: (isSameBurst && state.scanner) || (character !== '' && !isDigit) || digits > DIGITS_MAX };
@@ -89,7 +89,7 @@ export class ScanReader {
   /** The characters of the current burst, and when each arrived. */
   private burst = { us: '', local: '', times: [] as number[] };
   /** Used to swallow extra terminator keys after a scan. Up to `keysLeft` of them are ignored until the time `until`. */
-  private tail = { until: 0, keysLeft: 0 };
+  private trailingKeys = { until: 0, keysLeft: 0 };
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly listener: ScanListener) {}
@@ -101,8 +101,8 @@ export class ScanReader {
       this.finish(key.timeStamp);
       return true;
     }
-    if (isTerminator(key) && key.timeStamp < this.tail.until && this.tail.keysLeft > 0) {
-      this.tail.keysLeft -= 1;
+    if (isTerminator(key) && key.timeStamp < this.trailingKeys.until && this.trailingKeys.keysLeft > 0) {
+      this.trailingKeys.keysLeft -= 1;
       return true;
     }
     if (!key.ctrlKey && (key.key.length === 1 || key.key === 'Dead')) this.addCharacter(key, expected);
@@ -119,31 +119,31 @@ export class ScanReader {
       this.listener.onBurst();
     }
     const { burst } = this;
-    burst.us += usKeyLabel(key) || ' ';
+    burst.us += getUsLayoutCharacter(key) || ' ';
     burst.local += key.key === 'Dead' ? ' ' : key.key;
     burst.times.push(at);
-    this.tail.keysLeft = 0;
+    this.trailingKeys.keysLeft = 0;
     if (!this.isReading) {
       if (!this.isScan(expected)) return;
       this.isReading = true;
       this.listener.onStart();
     }
     // Use a shorter timeout if a fast scanner has already sent enough characters for a whole code, so that the guest is not kept waiting.
-    const quietMs = this.hasPace(CODE_LENGTH_MIN, FAST_PAUSE_MS) ? HUMAN_PAUSE_MS : SCAN_TIMEOUT_MS;
+    const quietMs = this.isFasterThan(CODE_LENGTH_MIN, FAST_PAUSE_MS) ? HUMAN_PAUSE_MS : SCAN_TIMEOUT_MS;
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.finish(at + quietMs), quietMs);
   }
 
   private isScan(expected: ExpectedInput): boolean {
     const { us, local } = this.burst;
-    if (this.hasPace(BARCODE_LENGTH.min, FAST_PAUSE_MS)) return true;
-    if (expected === 'numbers') return !NUMBER_PATTERN.test(local) && this.hasPace(CODE_PREFIX.length, SLOW_PAUSE_MS);
-    if (findCodes(us).length + findCodes(local).length > 0) return this.hasPace(CODE_START_LENGTH, SLOW_PAUSE_MS);
-    return expected !== 'date' && /^\d+$/.test(us.slice(-BARCODE_LENGTH.usual)) && this.hasPace(BARCODE_LENGTH.usual, SLOW_PAUSE_MS);
+    if (this.isFasterThan(BARCODE_LENGTH.min, FAST_PAUSE_MS)) return true;
+    if (expected === 'numbers') return !NUMBER_PATTERN.test(local) && this.isFasterThan(CODE_PREFIX.length, SLOW_PAUSE_MS);
+    if (findCodes(us).length + findCodes(local).length > 0) return this.isFasterThan(SITE_PREFIX_LENGTH, SLOW_PAUSE_MS);
+    return expected !== 'date' && /^\d+$/.test(us.slice(-BARCODE_LENGTH.usual)) && this.isFasterThan(BARCODE_LENGTH.usual, SLOW_PAUSE_MS);
   }
 
   /** Reports whether the last `count` characters came with an average pause below `pauseMs`. */
-  private hasPace(count: number, pauseMs: number): boolean {
+  private isFasterThan(count: number, pauseMs: number): boolean {
     const { times } = this.burst;
     return times.length >= count && times.at(-1)! - times.at(-count)! < pauseMs * (count - 1);
   }
@@ -158,7 +158,7 @@ export class ScanReader {
     clearTimeout(this.timer);
     this.clear();
     this.isReading = false;
-    this.tail = { until: at + HUMAN_PAUSE_MS, keysLeft: EXTRA_TERMINATORS_MAX };
+    this.trailingKeys = { until: at + HUMAN_PAUSE_MS, keysLeft: EXTRA_TERMINATORS_MAX };
     this.listener.onEnd(readings.length > 0 ? readings : [{ us: text, local: text }]);
   }
 
@@ -182,6 +182,6 @@ function findCodes(text: string): string[] {
   // Split back-to-back codes where their common first characters repeat. Splitting at the prefix alone would not work, because about one
   // code in a hundred contains the prefix by chance.
   return (text.toUpperCase().match(CODE_PATTERN) ?? []).flatMap((run) =>
-    run.length < CODE_START_LENGTH ? run : run.split(new RegExp(`(?=${run.slice(0, CODE_START_LENGTH)})`)),
+    run.length < SITE_PREFIX_LENGTH ? run : run.split(new RegExp(`(?=${run.slice(0, SITE_PREFIX_LENGTH)})`)),
   );
 }

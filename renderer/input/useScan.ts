@@ -2,7 +2,7 @@ import type { RefObject } from 'react';
 import { send } from '../api/call';
 import { isDialogOpen } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
-import { type ExpectedInput, NO_TYPING, type ScannedText, ScanReader, trackTyping } from './scanner';
+import { type ExpectedInput, INITIAL_TYPING_STATE, type ScannedText, ScanReader, trackTyping } from './scanner';
 import { writeField } from './writeField';
 
 interface ScanOptions {
@@ -69,14 +69,14 @@ export function isScanning(): boolean {
 
 /** Intercepts a scanner's key presses, so that they type nothing, submit nothing, press no button and leave the focus where it is. */
 export function interceptScans(): void {
-  let typing = NO_TYPING;
+  let typing = INITIAL_TYPING_STATE;
   document.addEventListener(
     'keydown',
     (event) => {
       if (event.metaKey || event.altKey) return;
       const { activeElement: element } = document;
-      if (reader.read(event, expectedInput(element))) {
-        typing = NO_TYPING;
+      if (reader.read(event, getExpectedInput(element))) {
+        typing = INITIAL_TYPING_STATE;
         event.preventDefault();
         event.stopPropagation();
         return;
@@ -84,14 +84,14 @@ export function interceptScans(): void {
       if (event.ctrlKey || event.repeat) return;
       // While a button has the focus, nobody is typing text, so any letter or long number can be attributed to a scanner. This keeps a
       // barcode that is too short or too slow for `reader` from pressing the button.
-      typing = element instanceof HTMLButtonElement ? trackTyping(typing, event) : NO_TYPING;
+      typing = element instanceof HTMLButtonElement ? trackTyping(typing, event) : INITIAL_TYPING_STATE;
       if (typing.scanner && ['Enter', 'Tab', ' '].includes(event.key)) event.preventDefault();
     },
     true,
   );
 }
 
-function expectedInput(element: Element | null): ExpectedInput {
+function getExpectedInput(element: Element | null): ExpectedInput {
   if (element instanceof HTMLInputElement && element.type.startsWith('date')) return 'date';
   return screen?.numbersOnly && !isDialogOpen() ? 'numbers' : 'anything';
 }

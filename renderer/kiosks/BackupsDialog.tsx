@@ -32,19 +32,19 @@ export function BackupsDialog({ view, onClose }: { view: KioskView; onClose: () 
   const back = () => setStep('state');
   // A backup can't be opened without the recovery sheet, so have the manager keep a copy of it before backups are first set up.
   const needsSheet = view.backup.target === null && !isSheetKept;
-  if (step === 'state') return <StateDialog view={view} onStep={setStep} onClose={onClose} />;
+  if (step === 'state') return <BackupStatusDialog view={view} onStep={setStep} onClose={onClose} />;
   return (
     <ManagerPinGuard title={step === 'sheet' ? messages.recoverySheet.title : messages.backups.choose} onClose={back}>
       {(approval) => {
         const props = { approval: approval ?? null, onClose: back };
         if (step === 'sheet') return <SheetDialog {...props} view={view} />;
-        return needsSheet ? <SheetDialog {...props} view={view} onKept={() => setSheetKept(true)} /> : <TargetDialog {...props} />;
+        return needsSheet ? <SheetDialog {...props} view={view} onCopyConfirmed={() => setSheetKept(true)} /> : <TargetDialog {...props} />;
       }}
     </ManagerPinGuard>
   );
 }
 
-function StateDialog({ view, onStep, onClose }: { view: KioskView; onStep: (step: Step) => void; onClose: () => void }) {
+function BackupStatusDialog({ view, onStep, onClose }: { view: KioskView; onStep: (step: Step) => void; onClose: () => void }) {
   const texts = messages.backups;
   const { target, isOnOwnDisk, lastGoodAt, error, isRunning } = view.backup;
   const backUp = useCall('backUpNow');
@@ -119,10 +119,10 @@ function TargetDialog({ approval, onClose }: ApprovedDialogProps) {
 interface SheetDialogProps extends ApprovedDialogProps {
   readonly view: KioskView;
   /** If set, the user must confirm that they have a copy of the sheet. This is called when they continue. */
-  readonly onKept?: () => void;
+  readonly onCopyConfirmed?: () => void;
 }
 
-function SheetDialog({ view, approval, onKept, onClose }: SheetDialogProps) {
+function SheetDialog({ view, approval, onCopyConfirmed, onClose }: SheetDialogProps) {
   const texts = messages.recoverySheet;
   const [isKept, setKept] = useState(false);
   const maySee = hasAccess(view.session, ['clerks']);
@@ -138,12 +138,12 @@ function SheetDialog({ view, approval, onKept, onClose }: SheetDialogProps) {
         {maySee ? texts.purpose : texts.askManager} {texts.keep}
       </p>
       {maySee && lacksPrinter && <p>{texts.copy}</p>}
-      {onKept !== undefined && <Checkbox label={texts.kept} checked={isKept} onChecked={setKept} />}
+      {onCopyConfirmed !== undefined && <Checkbox label={texts.kept} checked={isKept} onChecked={setKept} />}
       {print.isSuccess && <StatusLine tone="good">{texts.printed}</StatusLine>}
       <ErrorLine error={sheet.error ?? print.error} />
       <DialogActions
         close={messages.common.close}
-        {...(onKept && { confirm: messages.common.continue, disabled: !isKept, onConfirm: onKept })}
+        {...(onCopyConfirmed && { confirm: messages.common.continue, disabled: !isKept, onConfirm: onCopyConfirmed })}
       >
         {!lacksPrinter && (
           <Button icon={Printer} disabled={!maySee || print.isPending} onClick={() => print.mutate({ approval })}>

@@ -6,10 +6,10 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorText, refusalError } from '../ui/errors';
 import { StatusLine } from '../ui/layout';
-import { type ChangeController, type ChangeRequest, getChangeKind, listSteps, type Progress } from './useMembershipChange';
+import { type ChangeController, type ChangeRequest, getChangeKind, type JoinProgress, listSteps } from './useMembershipChange';
 
 const STAGE_CLASSES = { done: 'step-done', now: 'step-now', later: '' } as const;
-const OTHER_CHANGE_DELAY_MS = 2_000;
+const UNTRACKED_CHANGE_DELAY_MS = 2_000;
 
 export function ChangeStatus({ change }: { change: ChangeController }) {
   const { state } = change;
@@ -51,13 +51,13 @@ export function ChangeStatus({ change }: { change: ChangeController }) {
 }
 
 /** Lists the pending membership changes that this screen is not tracking, such as those requested on the console or before a reload. */
-export function OtherChanges({ pending, change }: { pending: readonly PendingRequestView[]; change: ChangeController }) {
+export function UntrackedChanges({ pending, change }: { pending: readonly PendingRequestView[]; change: ChangeController }) {
   const { state } = change;
   const ownRequestId = state.kind === 'working' ? state.id : undefined;
-  const now = useNow(OTHER_CHANGE_DELAY_MS);
+  const now = useNow(UNTRACKED_CHANGE_DELAY_MS);
   const withdrawnIds = new Set(pending.flatMap(({ target }) => target ?? []));
   return pending
-    .filter(({ op, requestId, at }) => op === 'change' && requestId !== ownRequestId && (now < at || now - at >= OTHER_CHANGE_DELAY_MS))
+    .filter(({ op, requestId, at }) => op === 'change' && requestId !== ownRequestId && (now < at || now - at >= UNTRACKED_CHANGE_DELAY_MS))
     .map(({ requestId }) => (
       <StatusLine key={requestId} icon={Hourglass} data-testid="other-change">
         <span>{messages.kiosks.otherChangePending}</span>
@@ -70,7 +70,7 @@ export function OtherChanges({ pending, change }: { pending: readonly PendingReq
     ));
 }
 
-function ChangeProgress({ request, progress }: { request: ChangeRequest; progress: Progress | null }) {
+function ChangeProgress({ request, progress }: { request: ChangeRequest; progress: JoinProgress | null }) {
   const kind = getChangeKind(request);
   const title = <strong className="job-title">{messages.kiosks.working[kind](request.kiosk)}</strong>;
   if (kind === 'remove' && progress?.progress === 'catching_up')
@@ -91,7 +91,7 @@ function ChangeProgress({ request, progress }: { request: ChangeRequest; progres
 }
 
 /** Shows the steps that a joining kiosk goes through to become a member, and highlights the current step. */
-export function JoinSteps({ progress }: { progress: Progress | null }) {
+export function JoinSteps({ progress }: { progress: JoinProgress | null }) {
   return (
     <ol className="steps cluster">
       {listSteps(progress).map(({ step, stage, percent }) => (

@@ -10,7 +10,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 import { formatTime, formatTimestamp } from '../ui/format';
-import { ChangeStatus, OtherChanges } from './ChangeStatus';
+import { ChangeStatus, UntrackedChanges } from './ChangeStatus';
 import { canWriteOff, describeFailureRisk, type Flow, findSuccessor, lacksMajority } from './flows/flow';
 import { KioskCard } from './KioskCard';
 import { MeshDiagram } from './MeshDiagram';
@@ -72,7 +72,7 @@ export function KiosksScreen({ view, change, activity, onFlow: openFlow, onReady
       <MembershipHistory view={view} />
       <section className="kiosks-changes">
         <ChangeStatus change={change} />
-        <OtherChanges pending={view.pending} change={change} />
+        <UntrackedChanges pending={view.pending} change={change} />
       </section>
     </div>
   );

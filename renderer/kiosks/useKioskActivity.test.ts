@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { KioskSummary } from '../../shared/api/service';
-import { replicationState } from '../features/AgreementDots';
+import { getReplicationState } from '../features/AgreementDots';
 import { diffKiosks } from './useKioskActivity';
 
 const kiosk = (id: number, overrides: Partial<KioskSummary> = {}) =>
@@ -26,5 +26,5 @@ it('tells once of a kiosk that joins or leaves, and not of the other members', (
 });
 
 it('a kiosk agrees once it has the slot, and is away if it is linked but silent', () => {
-  expect([8, 7, 6, null].map((commitIndex) => replicationState(kiosk(1, { commitIndex }), 7))).toEqual(['has', 'has', 'behind', 'away']);
+  expect([8, 7, 6, null].map((commitIndex) => getReplicationState(kiosk(1, { commitIndex }), 7))).toEqual(['has', 'has', 'behind', 'away']);
 });

@@ -49,9 +49,9 @@ interface ChangeStep {
   readonly percent: number | null;
 }
 
-export type Progress = Pick<ProgressResponse, 'progress' | 'percent'>;
+export type JoinProgress = Pick<ProgressResponse, 'progress' | 'percent'>;
 
-export function listSteps(progress: Progress | null): readonly ChangeStep[] {
+export function listSteps(progress: JoinProgress | null): readonly ChangeStep[] {
   const currentIndex = STEPS.indexOf(progress?.progress ?? 'contacting');
   return STEPS.map((step, index) => {
     const stage = index < currentIndex ? 'done' : index === currentIndex ? 'now' : 'later';

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import { AUTO_CLERK } from '../../shared/constants';
 import { describeCommand, describePrintRun, describeResult, eventName, type SiteContext } from '../features/commandText';
-import { isAlarm } from '../features/notes';
+import { isConflictNote } from '../features/notes';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -34,7 +34,7 @@ export function LogRow({ slot, entry, site, onPrint, onDetails }: LogRowProps) {
         {slot}
       </span>
       {entry === null ? <EntryLabel quiet>{messages.log.loading}</EntryLabel> : <EntryText entry={entry} site={site} />}
-      {first !== undefined && <Origin command={first} site={site} />}
+      {first !== undefined && <CommandOrigin command={first} site={site} />}
       <span className="log-actions flex-row">
         {entry !== null && rest.length > 0 ? (
           <Button
@@ -53,7 +53,7 @@ export function LogRow({ slot, entry, site, onPrint, onDetails }: LogRowProps) {
   );
 }
 
-function Origin({ command: { requestId, at, kiosk, clerk }, site }: { command: LoggedCommand; site: SiteContext }) {
+function CommandOrigin({ command: { requestId, at, kiosk, clerk }, site }: { command: LoggedCommand; site: SiteContext }) {
   return (
     <span className="log-origin quiet" title={requestId}>
       <span className="log-time numeric">{formatTimestamp(at, site.timeZone)}</span>
@@ -98,7 +98,7 @@ export function PrintRunRow({ from, to, entries, site, onDetails }: PrintRunRowP
         <span className="log-arrow"> → </span>
         {outcome}
       </span>
-      <Origin command={commands.at(-1)!} site={site} />
+      <CommandOrigin command={commands.at(-1)!} site={site} />
       <span className="log-actions flex-row">
         <Button className="log-button" icon={List} aria-label={`${slotCount}: ${from}–${to}`} onClick={() => onDetails(entries)}>
           {slotCount}
@@ -157,7 +157,7 @@ function CommandText({ command, site }: { command: LoggedCommand; site: SiteCont
   const describeRefusal =
     op === 'admit' && command.change === 'in' && command.offline !== undefined ? messages.log.conflict : messages.log.refused;
   const isWaiting = !result.ok && result.reason === 'lent';
-  const isGood = result.ok && !('notes' in result && result.notes.some(isAlarm));
+  const isGood = result.ok && !('notes' in result && result.notes.some(isConflictNote));
   const text = describeCommand(command, site);
   const outcome = result.ok
     ? describeResult(command, result, site)

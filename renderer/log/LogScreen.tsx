@@ -7,8 +7,8 @@ import type { Slot } from '../../shared/ballot';
 import type { EventState } from '../../shared/domain/events';
 import { isMember } from '../../shared/readiness/members';
 import { siteTime } from '../api/clock';
-import { ALL, eventOptions, Picker } from '../features/filters';
-import { eventsOnSale } from '../features/stock';
+import { ALL, listEventOptions, Picker } from '../features/filters';
+import { listEventsOnSale } from '../features/stock';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
@@ -18,7 +18,7 @@ import { TextField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { ScrollRegion, StatusLine } from '../ui/layout';
 import { LogDetails, LogRow, PrintRunRow } from './LogRow';
-import { createFilteredRows, createFoldedRows, findAnchor, findLogWindow, listNeededSlots, NO_OPS, type RowSlots } from './rows';
+import { createFilteredRows, createFoldedRows, findAnchor, findLogSection, listNeededSlots, NO_OPS, type RowSlots } from './rows';
 import type { Freshness } from './useFreshness';
 import { LOG_KINDS, toKindFilter, useLogFilter } from './useLogFilter';
 import { type LogLayout, useLogPages } from './useLogPages';
@@ -51,7 +51,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const [matchLimit, setMatchLimit] = useState(PREFETCH_MATCH_COUNT);
   const [details, setDetails] = useState<readonly LogEntryView[] | null>(null);
   const [logLayout, setLogLayout] = useState<LogLayout>({ firstSlot: 1, folds: [] });
-  const section = findLogWindow(logLayout.firstSlot, view.applied, anchor);
+  const section = findLogSection(logLayout.firstSlot, view.applied, anchor);
   const search = useLogFilter(filter, view.applied, logLayout.firstSlot, matchLimit, targetSlot ?? view.applied);
   const matches = filter === null ? null : (search.scan?.matches ?? []);
   const rows = matches === null ? createFoldedRows(section, logLayout.folds) : createFilteredRows(matches);
@@ -200,7 +200,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
 function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Freshness | null; event: string | null }) {
   const [isStockOpen, setStockOpen] = useState(false);
   const members = view.kiosks.filter(isMember).map(({ id }) => id);
-  const onSaleEvents = eventsOnSale(view.events, siteTime());
+  const onSaleEvents = listEventsOnSale(view.events, siteTime());
   const events = [...onSaleEvents, ...view.events.filter((other) => !onSaleEvents.includes(other))];
   const shown = events.find(({ id }) => id === event) ?? events[0];
   const formatLeft = ({ remaining, capacity }: EventState) => messages.sell.left(formatNumber(remaining), formatNumber(capacity));
@@ -277,7 +277,10 @@ function LogToolbar({ events, filter, onFilter, onNewest, onOldest, onJump }: Lo
         value={filter ?? ALL}
         all={messages.log.allEntries}
         onChange={(id) => onFilter(id === ALL ? null : id)}
-        options={[...LOG_KINDS.map((kind) => ({ value: toKindFilter(kind), label: messages.log.kinds[kind] })), ...eventOptions(events)]}
+        options={[
+          ...LOG_KINDS.map((kind) => ({ value: toKindFilter(kind), label: messages.log.kinds[kind] })),
+          ...listEventOptions(events),
+        ]}
       />
       <Button icon={ArrowUpToLine} disabled={onNewest === null} onClick={() => onNewest?.()}>
         {messages.log.newest}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LoggedCommand } from '../../shared/api/log';
-import { addFolds, createFilteredRows, createFoldedRows, findAnchor, findLogWindow, listNeededSlots, NO_OPS, ROWS_MAX } from './rows';
+import { addFolds, createFilteredRows, createFoldedRows, findAnchor, findLogSection, listNeededSlots, NO_OPS, ROWS_MAX } from './rows';
 
 const noOps = (...slots: number[]) => slots.map((slot) => ({ slot, kind: 'no-op', commands: [] }) as const);
 
@@ -51,14 +51,14 @@ const BROWSER_MAX_PX = 2 ** 25;
 
 describe('the listed section of the log', () => {
   it('is the whole log if a browser can scroll that far', () => {
-    expect(findLogWindow(1, 100_000, null)).toEqual({ newest: 100_000, oldest: 1 });
-    expect(findLogWindow(500, 1_000, null)).toEqual({ newest: 1_000, oldest: 500 });
-    expect(findLogWindow(1, 0, null)).toEqual({ newest: 0, oldest: 1 });
+    expect(findLogSection(1, 100_000, null)).toEqual({ newest: 100_000, oldest: 1 });
+    expect(findLogSection(500, 1_000, null)).toEqual({ newest: 1_000, oldest: 500 });
+    expect(findLogSection(1, 0, null)).toEqual({ newest: 0, oldest: 1 });
     expect(ROWS_MAX * ROW_PX).toBeLessThan(BROWSER_MAX_PX);
   });
 
   it('leaves out the oldest of a million entries', () => {
-    const { newest, oldest } = findLogWindow(1, 1_000_000, null);
+    const { newest, oldest } = findLogSection(1, 1_000_000, null);
     expect(newest).toBe(1_000_000);
     expect(newest - oldest + 1).toBe(ROWS_MAX);
   });
@@ -67,7 +67,7 @@ describe('the listed section of the log', () => {
     expect(findAnchor(999_000, 1, 1_000_000, null)).toBeNull();
     for (const slot of [1, 2, 300_000, 500_000]) {
       const anchor = findAnchor(slot, 1, 1_000_000, null);
-      const { newest, oldest } = findLogWindow(1, 1_000_000, anchor);
+      const { newest, oldest } = findLogSection(1, 1_000_000, anchor);
       expect(slot >= oldest && slot <= newest).toBe(true);
     }
     const oldestAnchor = findAnchor(1, 1, 1_000_000, null);

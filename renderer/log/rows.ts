@@ -8,7 +8,7 @@ import type { SlotRange } from './useLogFilter';
 export const ROWS_MAX = 400_000;
 
 /** The slots in the scrolling list, from `newest` down to `oldest`. */
-interface LogWindow {
+interface LogSection {
   readonly newest: Slot;
   readonly oldest: Slot;
 }
@@ -17,14 +17,14 @@ interface LogWindow {
  * Returns the section of the log to display. It ends at the slot `anchor`, or at the last applied slot if `anchor` is null. For an empty
  * log, `newest` is 0 and `oldest` is 1.
  */
-export function findLogWindow(firstSlot: Slot, applied: Slot, anchor: Slot | null): LogWindow {
+export function findLogSection(firstSlot: Slot, applied: Slot, anchor: Slot | null): LogSection {
   const newest = Math.min(anchor ?? applied, applied);
   return { newest, oldest: Math.max(firstSlot, newest - ROWS_MAX + 1) };
 }
 
-/** Returns an anchor for `findLogWindow` such that the listed section contains `slot`. The current anchor is kept if possible. */
+/** Returns an anchor for `findLogSection` such that the listed section contains `slot`. The current anchor is kept if possible. */
 export function findAnchor(slot: Slot, firstSlot: Slot, applied: Slot, anchor: Slot | null): Slot | null {
-  const { newest, oldest } = findLogWindow(firstSlot, applied, anchor);
+  const { newest, oldest } = findLogSection(firstSlot, applied, anchor);
   if (slot >= oldest && slot <= newest) return anchor;
   const next = slot + ROWS_MAX / 2;
   return next >= applied ? null : next;
@@ -97,7 +97,7 @@ export interface Rows {
 }
 
 /** Returns the rows for a section of the log, with each fold collapsed into one row. */
-export function createFoldedRows({ newest, oldest }: LogWindow, folds: Folds): Rows {
+export function createFoldedRows({ newest, oldest }: LogSection, folds: Folds): Rows {
   const visibleFolds = folds
     .map(({ from, to, group }) => ({ from: Math.max(from, oldest), to: Math.min(to, newest), group }))
     .filter(({ from, to }) => from < to);

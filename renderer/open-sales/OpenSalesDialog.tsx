@@ -8,7 +8,7 @@ import { RefundDue } from '../features/LargeAmount';
 import { isOffline } from '../features/offline';
 import { findName, formatSale } from '../features/orderText';
 import { UnprintedRow } from '../features/UnprintedRow';
-import { acknowledge, checkingText, useAction } from '../features/useAction';
+import { acknowledge, getCheckingText, useAction } from '../features/useAction';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -73,7 +73,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
   const { command, response } = action;
   const cancelAction = useAction();
   const sale = useSaleView(response?.ok && response.op === 'buy' ? response.sale : null);
-  const state = actionState(action);
+  const state = getActionState(action);
   const { clerks } = view.session;
   return (
     <li className={`open-row open-row-${state}`} data-testid="delayed-action" data-state={state}>
@@ -107,7 +107,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
   );
 }
 
-function actionState({ response, cancelling }: ActionView) {
+function getActionState({ response, cancelling }: ActionView) {
   if (response === null) return cancelling ? 'cancelling' : 'checking';
   if (response.ok) return 'done';
   return response.said?.code === 'outcome_forgotten' ? 'unknown' : 'refused';
@@ -115,7 +115,7 @@ function actionState({ response, cancelling }: ActionView) {
 
 /** Describes the outcome of an action, and what the clerk still has to do. */
 function describeOutcome({ response, cancelling }: ActionView, currency: string): ReactNode {
-  if (response === null) return cancelling ? messages.openSales.cancellingText : checkingText();
+  if (response === null) return cancelling ? messages.openSales.cancellingText : getCheckingText();
   if (!response.ok)
     return response.op === 'buy' && response.reason === 'cancelled' ? (
       messages.result.cancelledText

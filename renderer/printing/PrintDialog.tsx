@@ -19,12 +19,12 @@ import { useRoute } from '../api/queries';
 import { describeJobs, findJobError, findPrinterName, toPrinterError } from '../features/PrintJobRow';
 import { usePaperOptions } from '../features/paperOptions';
 import {
+  confirmsPages,
   countTickets,
   findBlockingPrinter,
   findOutcome,
   findPrintStage,
   formatPrinterName,
-  givesProof,
   mayHavePrinted,
   type PrintStage,
 } from '../features/printStage';
@@ -364,7 +364,7 @@ function JobLine({ jobs, stage, queue, selectedPrinter, error, onError, children
     .find((cause) => cause !== null);
   const doneCount = countTickets(jobs.filter(({ state }) => state === 'done'));
   const waitingCount = countTickets(jobs.filter(isInProgress));
-  const countText = givesProof(queue.printers.find(({ name }) => name === first.printer))
+  const countText = confirmsPages(queue.printers.find(({ name }) => name === first.printer))
     ? messages.print.printedCount
     : messages.print.sentCount;
   return (

@@ -6,7 +6,7 @@ import type { ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
 import type { SessionView } from '../../shared/api/session';
 import { useCall } from '../api/queries';
 import { usePaperOptions } from '../features/paperOptions';
-import { describeRemedy, formatPrinterName, givesProof } from '../features/printStage';
+import { confirmsPages, describeRemedy, formatPrinterName } from '../features/printStage';
 import { ReceiptPrinterDialog, TestResult } from '../features/ReceiptPrinterDialog';
 import { messages, useLanguage } from '../messages';
 import { Button } from '../ui/Button';
@@ -71,7 +71,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
   const isUsable = isPrinterUsable(state);
   const Icon = name === null ? FileText : Printer;
   const StateIcon = state === 'ready' ? CircleCheck : isUsable ? CircleHelp : TriangleAlert;
-  const proof = receipt?.proof === null ? texts.untested : givesProof(printer) ? texts.confirms : texts.neverConfirms;
+  const proof = receipt?.proof === null ? texts.untested : confirmsPages(printer) ? texts.confirms : texts.neverConfirms;
   // A printer that has stopped in the middle of a page is silent, so the kiosk does not notice if its cable is then pulled.
   const isSilent = receipt !== undefined && (state === 'out_of_paper' || state === 'cover_open');
   return (

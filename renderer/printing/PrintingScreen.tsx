@@ -56,7 +56,7 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
         {elsewhere.length > 0 && (
           <Section title={messages.print.elsewhere}>
             {elsewhere.map(({ sale, away }) => (
-              <UnprintedRow key={sale} id={sale} view={view} away={away} onPrint={onPrint} />
+              <UnprintedRow key={sale} id={sale} view={view} isKioskUnreachable={away} onPrint={onPrint} />
             ))}
           </Section>
         )}

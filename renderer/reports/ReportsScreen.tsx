@@ -6,7 +6,7 @@ import { toDateInput } from '../../shared/domain/day';
 import { siteTime, useNow } from '../api/clock';
 import { routeQuery } from '../api/queries';
 import { CsvButton, PdfButton } from '../features/ExportButton';
-import { ALL, createPeriod, DayField, eventOptions, PERIOD_KINDS, type Period, Picker, resolvePeriod } from '../features/filters';
+import { ALL, createPeriod, DayField, listEventOptions, PERIOD_KINDS, type Period, Picker, resolvePeriod } from '../features/filters';
 import { messages } from '../messages';
 import { ErrorLine } from '../ui/errors';
 import { SegmentedControl, toOptions } from '../ui/fields';
@@ -20,7 +20,7 @@ const CLOCK_INTERVAL_MS = 30_000;
 export function ReportsScreen({ view }: { view: KioskView }) {
   const texts = messages.reports;
   const { currency, timeZone } = view.site;
-  const [period, setPeriod] = useState<Period>({ span: 'today', date: '' });
+  const [period, setPeriod] = useState<Period>({ kind: 'today', date: '' });
   const [event, setEvent] = useState(ALL);
   const query: ReportQuery = { ...resolvePeriod(period, siteTime(), timeZone), ...(event === ALL ? {} : { event }) };
   const { data: report = null, error } = useQuery({ ...routeQuery('report', query), placeholderData: keepPreviousData });
@@ -32,15 +32,21 @@ export function ReportsScreen({ view }: { view: KioskView }) {
       <div className="page-head not-printed">
         <SegmentedControl
           label={messages.sales.period}
-          value={period.span}
+          value={period.kind}
           options={toOptions(PERIOD_KINDS, messages.sales.periods)}
-          onChange={(span) => setPeriod(createPeriod(span, siteTime(), timeZone))}
+          onChange={(kind) => setPeriod(createPeriod(kind, siteTime(), timeZone))}
         />
-        {period.span === 'day' && <DayField timeZone={timeZone} period={period} onPeriod={setPeriod} />}
-        <Picker label={messages.sales.event} value={event} onChange={setEvent} all={texts.allEvents} options={eventOptions(view.events)} />
+        {period.kind === 'day' && <DayField timeZone={timeZone} period={period} onPeriod={setPeriod} />}
+        <Picker
+          label={messages.sales.event}
+          value={event}
+          onChange={setEvent}
+          all={texts.allEvents}
+          options={listEventOptions(view.events)}
+        />
         <div className="page-actions cluster">
           <CsvButton query={{ what: 'report', query }} />
-          <PdfButton name={`report-${query.from === undefined ? period.span : toDateInput(query.from, timeZone)}`} />
+          <PdfButton name={`report-${query.from === undefined ? period.kind : toDateInput(query.from, timeZone)}`} />
         </div>
       </div>
       <ErrorLine error={error} />
@@ -65,7 +71,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
             <Tile label={texts.refunded} value={formatMoney(report.totals.refundedCents, currency)} />
           </ul>
           {report.totals.tickets === 0 && report.totals.refundedTickets === 0 ? (
-            <EmptyState title={texts.none} hint={period.span === 'all' && event === ALL ? texts.noneYet : texts.noneHint} />
+            <EmptyState title={texts.none} hint={period.kind === 'all' && event === ALL ? texts.noneYet : texts.noneHint} />
           ) : (
             <div className="reports-tables">
               <div className="stack-wide">

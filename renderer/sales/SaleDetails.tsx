@@ -7,7 +7,7 @@ import { siteTime } from '../api/clock';
 import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline } from '../features/offline';
 import { findName, formatCount, groupByEvent } from '../features/orderText';
-import { findInvalidation } from '../features/TicketChoice';
+import { findSupersedingReplacement } from '../features/TicketChoice';
 import { useAction } from '../features/useAction';
 import { OldCodeWarning, VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
@@ -150,7 +150,7 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   const { event, tickets, states } = item;
   const isReplaced = (number: number) => findReplacements(sale, { event, number }).length > 0;
   const isScanned = (number: number) =>
-    scans.some((scan) => scan.event === event && scan.number === number && !findInvalidation(sale, scan));
+    scans.some((scan) => scan.event === event && scan.number === number && !findSupersedingReplacement(sale, scan));
   // Show no print count for a replaced ticket, because the count includes its old codes, which may never have been printed.
   const claims = Math.max(...item.printed);
   const isUnfinished = claims > 0 && item.confirmed.some((isIssued, index) => !isIssued && item.states[index] !== 'void');

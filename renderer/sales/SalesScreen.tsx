@@ -12,7 +12,7 @@ import {
   ALL,
   createPeriod,
   DayField,
-  eventOptions,
+  listEventOptions,
   PERIOD_KINDS,
   type Period,
   type PeriodKind,
@@ -49,7 +49,7 @@ interface Filters {
   readonly status: string;
 }
 
-const NO_FILTERS: Filters = { text: '', time: { span: 'all', date: '' }, event: ALL, clerk: ALL, kiosk: ALL, payment: ALL, status: ALL };
+const NO_FILTERS: Filters = { text: '', time: { kind: 'all', date: '' }, event: ALL, clerk: ALL, kiosk: ALL, payment: ALL, status: ALL };
 
 /** Finds sales by number, event, time, clerk or a scanned ticket. */
 export function SalesScreen({ view, onPrint }: SalesScreenProps) {
@@ -126,17 +126,17 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
 
           {filters !== NO_FILTERS && <IconButton icon={X} label={messages.sales.reset} onClick={reset} />}
         </div>
-        <div className="sales-filters strip" data-open={showsAllFilters || filters.time.span !== 'all' || filters.event !== ALL}>
+        <div className="sales-filters strip" data-open={showsAllFilters || filters.time.kind !== 'all' || filters.event !== ALL}>
           <Picker
             label={messages.sales.period}
-            value={filters.time.span}
-            onChange={(span) => update({ time: createPeriod(span as PeriodKind, siteTime(), view.site.timeZone) })}
+            value={filters.time.kind}
+            onChange={(kind) => update({ time: createPeriod(kind as PeriodKind, siteTime(), view.site.timeZone) })}
             options={toOptions(PERIOD_KINDS, messages.sales.periods)}
           />
-          {filters.time.span === 'day' && (
+          {filters.time.kind === 'day' && (
             <DayField timeZone={view.site.timeZone} period={filters.time} onPeriod={(time) => update({ time })} />
           )}
-          {renderPicker('event', eventOptions(view.events))}
+          {renderPicker('event', listEventOptions(view.events))}
         </div>
         <Button icon={SlidersHorizontal} aria-expanded={showsAllFilters} onClick={() => setExpanded(!isExpanded)}>
           {messages.sales.filters}

@@ -5,7 +5,7 @@ import { eventPhase } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/clock';
 import { windowMode } from '../api/queries';
 import { isOffline, lacksReserve } from '../features/offline';
-import { canBeSold, type Stock, stockLevel } from '../features/stock';
+import { canBeSold, getStockLevel, type StockLevel } from '../features/stock';
 import { messages } from '../messages';
 import { formatEventDate, formatFullDate, formatNumber } from '../ui/format';
 import { EventName } from './EventName';
@@ -22,7 +22,7 @@ interface EventTileProps {
 /** An event's button, styled as a ticket. The stub shows the date, and the body shows the name and the number of tickets left. */
 export function EventTile({ event, view, school, selected, onSelect }: EventTileProps) {
   const reserveWarning = findTileWarning(view, event);
-  const stock = stockLevel(event);
+  const stock = getStockLevel(event);
   const phase = eventPhase(event, siteTime());
   return (
     <button type="button" className={`event event-${stock}`} aria-pressed={selected} disabled={!canBeSold(event)} onClick={onSelect}>
@@ -73,7 +73,7 @@ function Stub({ event: { starts, allDay }, timeZone }: { event: EventState; time
   );
 }
 
-function describeStock({ id, remaining, capacity, cancelled }: EventState, stock: Stock, view: KioskView): string {
+function describeStock({ id, remaining, capacity, cancelled }: EventState, stock: StockLevel, view: KioskView): string {
   if (cancelled) return messages.events.phases.cancelled;
   if (isOffline(view) && stock === 'sold_out') return lacksReserve(view, id) ? messages.reserve.none : messages.reserve.noneLeft;
   if (isOffline(view) && stock !== 'closed') return messages.reserve.left(formatNumber(remaining));

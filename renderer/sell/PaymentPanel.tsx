@@ -1,7 +1,7 @@
 import { Banknote, CreditCard, Keyboard } from 'lucide-react';
 import { type CSSProperties, useState } from 'react';
 import { roundToCoins } from '../../shared/domain/money';
-import { findLargestNote } from '../features/denominations';
+import { findLargestBanknote } from '../features/denominations';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
@@ -145,7 +145,7 @@ function CashDialog({ kind, total, currency, onCents, onClose }: CashDialogProps
         {messages.common.total} <strong>{formatMoney(total, currency)}</strong>
       </p>
       <DialogForm className="form-beside" onSubmit={() => isValid && onCents(cents)}>
-        <AmountPad label={title} currency={currency} usualMax={total + findLargestNote(currency)} onCents={setCents} />
+        <AmountPad label={title} currency={currency} plausibleMax={total + findLargestBanknote(currency)} onCents={setCents} />
         <p className="given-change bold">{kind === 'cash' ? changeText : charge(remainder)}</p>
       </DialogForm>
       <DialogActions confirm={messages.payment.apply} disabled={!isValid} />

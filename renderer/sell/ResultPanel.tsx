@@ -7,10 +7,10 @@ import { computeRefund, computeTakings } from '../../shared/domain/takings';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { AgreementDots } from '../features/AgreementDots';
 import { LargeAmount, RefundDue } from '../features/LargeAmount';
-import { isOffline, localTicketsLeft } from '../features/offline';
+import { countLocalStock, isOffline } from '../features/offline';
 import { findLineNames, findName, formatCount, formatOrder, groupByEvent } from '../features/orderText';
 import type { PrintProgress } from '../features/printStage';
-import { includeHeld } from '../features/stock';
+import { addHoldToStock } from '../features/stock';
 import { toast } from '../features/Toast';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
@@ -65,7 +65,7 @@ function Content(props: ResultPanelProps) {
   );
   switch (state.kind) {
     case 'idle':
-      if (offline ? localTicketsLeft(view) === 0 : view.connection !== 'selling')
+      if (offline ? countLocalStock(view) === 0 : view.connection !== 'selling')
         return (
           <>
             <h2>{messages.result.notNow}</h2>
@@ -120,7 +120,7 @@ function Content(props: ResultPanelProps) {
     }
     case 'refused': {
       const { items, payment, hold } = state.pending.order;
-      const offer = reducedOffer(state, includeHeld(view.events, hold));
+      const offer = reducedOffer(state, addHoldToStock(view.events, hold));
       return (
         <>
           <ResultHeading icon={CircleX} title={messages.result.refused} />

@@ -3,10 +3,10 @@ import { findSchoolPrefix } from '../../shared/calendar/games';
 import type { EventState } from '../../shared/domain/events';
 import { useSaleView } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
-import { localEvents } from '../features/offline';
-import { includeHeld } from '../features/stock';
+import { getEventsWithLocalStock } from '../features/offline';
+import { addHoldToStock } from '../features/stock';
 import { VoidDialog } from '../features/VoidDialog';
-import { NO_TYPING, trackTyping } from '../input/scanner';
+import { INITIAL_TYPING_STATE, trackTyping } from '../input/scanner';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
 import { isDialogOpen } from '../ui/Dialog';
@@ -42,7 +42,7 @@ interface OrderDraft {
 /** The Sell screen. It reports a sale as sold only once it is recorded in the log or, while offline, in the kiosk's own ledger. */
 export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps) {
   const { category, cart, hold } = order;
-  const events = includeHeld(localEvents(view), hold?.id);
+  const events = addHoldToStock(getEventsWithLocalStock(view), hold?.id);
   const event = events.find(({ id }) => id === order.event?.id) ?? null;
   const school = useMemo(() => findSchoolPrefix(view.events.map(({ name }) => name)), [view.events]);
   const { currency } = view.site;
@@ -202,7 +202,7 @@ function needsWideButtons({ categories }: EventState, currency: string): boolean
 /** Installs the keyboard shortcuts: digits set the quantity, the arrow keys select, Escape empties the cart and Enter sells. */
 function useShortcuts(order: OrderEditor, onSell: () => void): void {
   const { event, category, quantity } = order;
-  const typing = useRef(NO_TYPING);
+  const typing = useRef(INITIAL_TYPING_STATE);
   /** The quantity before the current burst of digits. It is restored if the digits turn out to come from a scanner. */
   const previousQuantity = useRef(quantity);
 

@@ -3,7 +3,7 @@ import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
 import type { EventState } from '../../shared/domain/events';
 import type { ShiftView } from '../../shared/domain/shifts';
-import { localEvents } from '../features/offline';
+import { getEventsWithLocalStock } from '../features/offline';
 import { findDisabledReason, type SellContext } from './sellCheck';
 import { EXACT_CASH } from './tender';
 import type { SaleState } from './useSale';
@@ -97,7 +97,12 @@ describe('Sell', () => {
     const reserve = { alone: true, left: [{ event: 'demo', n: 3 }], unreported: [], scans: 0, inside: [], reported: null };
     const view = { ...SELLING_VIEW, connection: 'cut_off', reserve } as const;
     const checkOffline = (overrides: Partial<SellContext>, change: Partial<EventState> = {}) =>
-      reasonFor({ view, events: localEvents({ ...view, events: [{ ...demo, ...change }, cup] }), cart: [line(3)], ...overrides });
+      reasonFor({
+        view,
+        events: getEventsWithLocalStock({ ...view, events: [{ ...demo, ...change }, cup] }),
+        cart: [line(3)],
+        ...overrides,
+      });
     expect(checkOffline({})).toBeNull();
     expect(checkOffline({ cart: [line(2), line(2, 'demo', 'child')] })).toBe('few_here');
     expect(checkOffline({ cart: [line(1, 'cup')] })).toBe('no_reserve');

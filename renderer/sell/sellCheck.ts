@@ -3,8 +3,8 @@ import type { SessionView } from '../../shared/api/session';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { roundToCoins } from '../../shared/domain/money';
-import { isOffline, lacksReserve, unreachableTickets } from '../features/offline';
-import { canBeSold, stockLevel } from '../features/stock';
+import { countUnreachableTickets, isOffline, lacksReserve } from '../features/offline';
+import { canBeSold, getStockLevel } from '../features/stock';
 import { messages } from '../messages';
 import { type Cart, countTickets, findCategory, findShortage, hasNewPrice, totalPrice } from './cart';
 import { isUnderpaid, type Tender } from './tender';
@@ -81,7 +81,7 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
   if (offline && hold !== null) return 'hold_offline';
   const cartEvents = cart.length === 0 && event !== null ? [event] : events.filter(({ id }) => cart.some((line) => line.event === id));
   for (const cartEvent of cartEvents) {
-    const stock = stockLevel(cartEvent);
+    const stock = getStockLevel(cartEvent);
     if (offline && stock === 'sold_out')
       return cartEvents.length > 1 ? 'line_not_here' : lacksReserve(view, cartEvent.id) ? 'no_reserve' : 'none_here';
     if (stock === 'sold_out' || stock === 'closed') return stock;
@@ -98,7 +98,7 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
 
 /** Returns a warning if an event's last tickets are in the reserves of unreachable kiosks, or null if plenty of others are left. */
 export function findTileWarning(view: KioskView, event: EventState): string | null {
-  return canBeSold(event) && stockLevel(withoutUnreachable(view, event)) !== 'plenty' ? describeUnreachable(view, event) : null;
+  return canBeSold(event) && getStockLevel(withoutUnreachable(view, event)) !== 'plenty' ? describeUnreachable(view, event) : null;
 }
 
 /** Returns a warning if the cart needs tickets from the reserves of unreachable kiosks, and otherwise null. */
@@ -110,10 +110,10 @@ export function findCartWarning(view: KioskView, cart: Cart, events: readonly Ev
 }
 
 function withoutUnreachable(view: KioskView, event: EventState): EventState {
-  return { ...event, remaining: Math.max(0, event.remaining - unreachableTickets(view, event.id).n) };
+  return { ...event, remaining: Math.max(0, event.remaining - countUnreachableTickets(view, event.id).n) };
 }
 
 function describeUnreachable(view: KioskView, event: EventState): string | null {
-  const { n, kiosks } = unreachableTickets(view, event.id);
+  const { n, kiosks } = countUnreachableTickets(view, event.id);
   return n === 0 ? null : messages.reserve[kiosks.length === 1 ? 'atKiosk' : 'atKiosks'](n, kiosks.join(', '));
 }

@@ -5,7 +5,7 @@ import type { EventState, Hold } from '../../shared/domain/events';
 import { notify } from '../api/call';
 import { useNow } from '../api/clock';
 import { getCached, queryClient } from '../api/queries';
-import { canBeSold, eventsOnSale } from '../features/stock';
+import { canBeSold, listEventsOnSale } from '../features/stock';
 import { useEffect } from '../ui/effects';
 import { type Cart, lineQuantity, withLine } from './cart';
 import type { Quantity } from './quantity';
@@ -20,7 +20,7 @@ export type OrderEditor = ReturnType<typeof useOrder>;
 /** Holds the cart. It survives a change of screen, and also a reload, because the main process keeps a copy. */
 export function useOrder(allEvents: readonly EventState[]) {
   const now = useNow(MS_PER_MINUTE);
-  const events = eventsOnSale(allEvents, now);
+  const events = listEventsOnSale(allEvents, now);
   const [cart, setCart] = useState<Cart>(() => savedTill().cart);
   const [holdId, setHoldId] = useState(() => savedTill().hold);
   const [selection, setSelection] = useState<{ event: string; category?: string | undefined } | null>(cart.at(-1) ?? null);

@@ -7,7 +7,7 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import type { EventState } from '../../shared/domain/events';
 import { invariant } from '../../shared/invariant';
 import { useSaleView } from '../api/queries';
-import { replicationState } from '../features/AgreementDots';
+import { getReplicationState } from '../features/AgreementDots';
 import { toastRefund } from '../features/LargeAmount';
 import { isOffline } from '../features/offline';
 import { playSound } from '../features/sound';
@@ -200,7 +200,7 @@ function useAgreedKiosks(kiosks: readonly KioskSummary[], slot: Slot | null): re
   const [agreement, setAgreement] = useState<{ readonly slot: Slot; readonly ids: readonly KioskId[] }>();
   if (slot === null) return [];
   const ids = agreement?.slot === slot ? agreement.ids : [];
-  const newlyAgreedKiosks = kiosks.filter((kiosk) => replicationState(kiosk, slot) === 'has' && !ids.includes(kiosk.id));
+  const newlyAgreedKiosks = kiosks.filter((kiosk) => getReplicationState(kiosk, slot) === 'has' && !ids.includes(kiosk.id));
   if (newlyAgreedKiosks.length > 0) setAgreement({ slot, ids: [...ids, ...newlyAgreedKiosks.map(({ id }) => id)] });
   return ids;
 }

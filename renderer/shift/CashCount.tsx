@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
 import { findDenominations } from '../features/denominations';
 import { createAmountKey, NumberField, TypedAmount } from '../input/AmountPad';
-import { readAmount, typeAmountKey } from '../input/amount';
+import { applyAmountKey, parseTypedAmount } from '../input/amount';
 import { Keypad } from '../input/Keypad';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
@@ -16,7 +16,7 @@ const PIECES_PATTERN = /^\d{0,4}$/;
 
 /** Returns the counted total in cents. Returns null if nothing has been typed, or if the other amount is invalid. */
 export function sumCounts(counts: Counts, currency: string): number | null {
-  const other = readAmount(counts[OTHER] ?? '', currency);
+  const other = parseTypedAmount(counts[OTHER] ?? '', currency);
   if (other === null || Object.values(counts).every((typed) => typed === '')) return null;
   return Object.entries(counts).reduce((sum, [faceValue, typed]) => sum + (Number(faceValue) * Number(typed) || 0), other);
 }
@@ -42,7 +42,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
   const setTyped = (faceValue: number, typed: string) => {
     if (faceValue === OTHER || PIECES_PATTERN.test(typed)) onCounts({ ...counts, [faceValue]: typed });
   };
-  const press = (key: string) => setTyped(active, typeAmountKey(counts[active] ?? '', key)!);
+  const press = (key: string) => setTyped(active, applyAmountKey(counts[active] ?? '', key)!);
   const onKey = (event: KeyboardEvent<HTMLElement>) => {
     if (event.key === 'ArrowDown' || event.key === 'ArrowRight') moveFocus(1);
     else if (event.key === 'ArrowUp' || event.key === 'ArrowLeft') moveFocus(-1);
@@ -83,7 +83,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
   const sumPieces = (group: readonly number[]) => group.reduce((sum, faceValue) => sum + faceValue * countPieces(faceValue), 0);
   const otherLabel = notes.length > 0 ? texts.other : messages.shift.steps.in.amount;
   const otherTyped = counts[OTHER] ?? '';
-  const otherCents = readAmount(otherTyped, currency);
+  const otherCents = parseTypedAmount(otherTyped, currency);
   return (
     <div className="count" ref={root}>
       <div className="count-sheet">

@@ -2,14 +2,14 @@ import { useState } from 'react';
 import type { ClerkRequest } from '../../shared/commands/clerk';
 import { PERMISSIONS } from '../../shared/constants';
 import { makeSlug } from '../../shared/domain/slug';
-import { isManagerComplete, ManagerFields, NO_MANAGER } from '../features/ManagerFields';
+import { EMPTY_MANAGER_FORM, isManagerComplete, ManagerFields } from '../features/ManagerFields';
 import { useAction } from '../features/useAction';
 import { messages } from '../messages';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 
 export function SetUpDialog({ onClose }: { onClose: () => void }) {
-  const [manager, setManager] = useState(NO_MANAGER);
+  const [manager, setManager] = useState(EMPTY_MANAGER_FORM);
   const { name, pin } = manager;
   const { run, busy, error, dialog } = useAction(onClose);
   const isValid = isManagerComplete(manager);

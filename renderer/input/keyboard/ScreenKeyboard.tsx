@@ -5,7 +5,7 @@ import { messages } from '../../messages';
 import { useLayoutEffect } from '../../ui/effects';
 import { DateKeys } from './DateKeys';
 import { Key } from './Key';
-import { useTypingField } from './useTypingField';
+import { useKeyboardTarget } from './useKeyboardTarget';
 import './keyboard.css';
 
 /** The characters of each keyboard layer, with spaces between the three rows. A layer's name is the label of the key that selects it. */
@@ -18,7 +18,7 @@ type Layer = keyof typeof LAYERS;
 
 /** The on-screen keyboard for all text and date fields of a page. */
 export function ScreenKeyboard() {
-  const [field, focusField] = useTypingField();
+  const [field, focusField] = useKeyboardTarget();
   useLayoutEffect(() => {
     field?.scrollIntoView({ block: 'nearest' });
   }, [field]);

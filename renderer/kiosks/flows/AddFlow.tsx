@@ -48,11 +48,11 @@ function Invitation({ old, onNewCode }: { old: KioskSummary | undefined; onNewCo
   const [opened, setOpened] = useState<OpenInvitation | null>(null);
   const [error, setError] = useState<DisplayError | null>(null);
   useEffect(() => {
-    void enqueue({ op: 'invite', ...(name === undefined ? {} : { name }) }, approval).then((response) => {
+    void sendInOrder({ op: 'invite', ...(name === undefined ? {} : { name }) }, approval).then((response) => {
       if (!response.ok) setError(refusalError(response));
       else if ('code' in response && response.op === 'invite') setOpened(response);
     });
-    return () => void enqueue({ op: 'invite', cancel: true });
+    return () => void sendInOrder({ op: 'invite', cancel: true });
   }, [name, approval]);
   const query = { ...routeQuery('invitation'), queryKey: ['invitation', opened?.expiresAt] };
   const invitation = useQuery({ ...query, enabled: opened !== null, refetchInterval: POLL_MS, refetchIntervalInBackground: true }).data;
@@ -78,7 +78,7 @@ let lastRequest: Promise<unknown> = Promise.resolve();
  * Sends a request once all earlier ones have completed. Opening an invitation is slow because of the PIN check, so without this queue a
  * later request to cancel the invitation could overtake it.
  */
-const enqueue: typeof send = (...request) => {
+const sendInOrder: typeof send = (...request) => {
   const response = lastRequest.then(() => send(...request));
   lastRequest = response;
   return response;

@@ -107,7 +107,7 @@ export function MajorityWarning() {
  * Returns `fields`, with one ticket number input per event, and the `numbers` entered in them. The fields start empty, and `numbers` is
  * null until all of them are valid.
  */
-export function useTicketNumbers(events: readonly { readonly event: string; readonly label: string }[]) {
+export function useTicketNumberFields(events: readonly { readonly event: string; readonly label: string }[]) {
   const [texts, setTexts] = useState<ReadonlyMap<string, string>>(new Map());
   const numbers = events.map(({ event }) => ({ event, upTo: Number.parseInt(texts.get(event) ?? '', 10) }));
   const fields = events.map(({ event, label }) => (

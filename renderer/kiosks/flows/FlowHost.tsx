@@ -35,7 +35,7 @@ export function FlowHost({ flow, view, onFlow, onScreen: showScreen }: FlowHostP
     showScreen(screen);
   };
   return (
-    <ManagerPinGuard title={title} isOpen={flow.kind === 'menu'} onClose={() => onFlow(null)}>
+    <ManagerPinGuard title={title} skipsPin={flow.kind === 'menu'} onClose={() => onFlow(null)}>
       {(approval) => (
         <FlowContext.Provider value={{ view, title, approval, action, onFlow, onScreen }}>
           <CurrentFlow key={JSON.stringify(flow)} flow={flow} />
@@ -67,12 +67,12 @@ function CurrentFlow({ flow }: { flow: PinProtectedFlow }) {
     case 'retire':
       return <RetireFlow kiosk={findKiosk(view, flow.kiosk)} isStolen={flow.isStolen ?? false} />;
     case 'menu':
-      return <Menu kiosk={findKiosk(view, flow.kiosk)} />;
+      return <FlowMenu kiosk={findKiosk(view, flow.kiosk)} />;
   }
 }
 
 /** Lists the guided flows that apply to a kiosk, each with a short description. */
-function Menu({ kiosk }: { kiosk: KioskSummary }) {
+function FlowMenu({ kiosk }: { kiosk: KioskSummary }) {
   const { view, onFlow } = useFlow();
   const isInstalled = useRoute('machine').data?.isInstalled === true;
   const { id, self, stolen } = kiosk;

@@ -7,8 +7,8 @@ import { send } from '../../api/call';
 import { messages } from '../../messages';
 import { refusalError } from '../../ui/errors';
 import { Checkbox } from '../../ui/fields';
-import { BlockedStep, FlowDialog, Success, useCheckedKiosks, useFlow, useTicketNumbers, Warning } from './FlowDialog';
-import { describeKiosk, findKioskAhead } from './flow';
+import { BlockedStep, FlowDialog, Success, useCheckedKiosks, useFlow, useTicketNumberFields, Warning } from './FlowDialog';
+import { describeKiosk, findMemberWithLongerLog } from './flow';
 
 /**
  * Recovers a site that has lost its majority, with this kiosk as the only member. A manager must first confirm that the missing kiosks are
@@ -19,7 +19,7 @@ export function RecoverFlow() {
   const texts = messages.flows.recover;
   const [checkedIds, checkbox] = useCheckedKiosks();
   const [hasContinued, setHasContinued] = useState(false);
-  const { fields, numbers } = useTicketNumbers(
+  const { fields, numbers } = useTicketNumberFields(
     view.events
       .filter((event) => event.remaining + countHeld(event) > 0)
       .map(({ id, name, downward }) => ({ event: id, label: downward ? texts.lowest(name) : texts.highest(name) })),
@@ -27,7 +27,7 @@ export function RecoverFlow() {
   const { mutate, data: response, isPending } = useMutation({ mutationFn: (request: RecoverRequest) => send(request, approval) });
   if (response?.ok) return <NextSteps />;
 
-  const kioskAhead = findKioskAhead(view);
+  const kioskAhead = findMemberWithLongerLog(view);
   if (!isPending && view.connection === 'selling') return <BlockedStep reason={texts.notNeeded} />;
   if (!isPending && kioskAhead !== undefined) return <BlockedStep reason={texts.otherKioskAhead(describeKiosk(kioskAhead))} />;
 

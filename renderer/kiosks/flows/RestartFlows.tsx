@@ -9,7 +9,7 @@ import { messages } from '../../messages';
 import { messageError } from '../../ui/errors';
 import { Checkbox, SegmentedControl, toOptions } from '../../ui/fields';
 import { BlockedStep, FlowDialog, useFlow, Warning } from './FlowDialog';
-import { findRemedy, isMajorityDependentOn } from './flow';
+import { findRemedyFlow, isMajorityDependentOn } from './flow';
 
 const DATA_CHOICES = ['keep', 'erase'] as const;
 
@@ -44,7 +44,7 @@ export function LeaveFlow() {
   if (isPending || isSuccess) return <Restarting />;
   const isStillMember =
     view.memberCount > 0 &&
-    findRemedy(view)?.kind !== 'leave' &&
+    findRemedyFlow(view)?.kind !== 'leave' &&
     view.role !== 'removed' &&
     view.kiosks.some((kiosk) => kiosk.self && isMember(kiosk));
   const membershipWarning = view.memberCount === 1 ? texts.onlyKiosk : texts.member;

@@ -14,7 +14,7 @@ import { messageError } from '../../ui/errors';
 import { Checkbox } from '../../ui/fields';
 import { ChangeStatus } from '../ChangeStatus';
 import { useMembershipChange } from '../useMembershipChange';
-import { BlockedStep, FlowDialog, MajorityWarning, Success, useFlow, useTicketNumbers, Warning } from './FlowDialog';
+import { BlockedStep, FlowDialog, MajorityWarning, Success, useFlow, useTicketNumberFields, Warning } from './FlowDialog';
 import { describeFailureRisk, describeKiosk } from './flow';
 
 /** How often the connected drives are searched for the lost kiosk's ledger of offline sales. */
@@ -92,7 +92,7 @@ export function WriteOffFlow({ id }: { id: string }) {
   const [outcome, setOutcome] = useState<string | null>(null);
   const ledgers = useQuery({ ...routeQuery('ledgers'), refetchInterval: LEDGER_POLL_MS }).data ?? [];
   const reserve = view.reserves.find((other) => other.id === id);
-  const { fields, numbers } = useTicketNumbers(
+  const { fields, numbers } = useTicketNumberFields(
     (reserve?.items ?? []).map(({ event, tickets }) => ({
       event,
       label: writeOff.number(findName(view.events, event), formatTicketRanges(tickets)),

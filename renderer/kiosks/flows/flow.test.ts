@@ -6,8 +6,8 @@ import {
   findInheritedName,
   findInvitedKiosk,
   findJoinProgress,
-  findKioskAhead,
-  findRemedy,
+  findMemberWithLongerLog,
+  findRemedyFlow,
   findSuccessor,
   isMajorityDependentOn,
 } from './flow';
@@ -32,17 +32,17 @@ function view(fields: Partial<KioskView>): KioskView {
 
 it('offers a recovery only to a healthy member without a majority', () => {
   const cutOff = { connection: 'cut_off', reached: 1 } as const;
-  for (const memberCount of [2, 3]) expect(findRemedy(view({ ...cutOff, memberCount }))).toEqual({ kind: 'recover' });
+  for (const memberCount of [2, 3]) expect(findRemedyFlow(view({ ...cutOff, memberCount }))).toEqual({ kind: 'recover' });
   for (const fields of [{ reached: 2 }, { role: 'removed' }, { problem: 'disk' }, { memberCount: 0 }, { connection: 'starting' }] as const)
-    expect(findRemedy(view({ ...cutOff, ...fields })), JSON.stringify(fields)).toBeNull();
+    expect(findRemedyFlow(view({ ...cutOff, ...fields })), JSON.stringify(fields)).toBeNull();
   const why = { kind: 'problem', said: localized('older_generation', 2, 2, 1) } as const;
-  expect(findRemedy(view({ ...cutOff, why }))).toEqual({ kind: 'rejoin' });
+  expect(findRemedyFlow(view({ ...cutOff, why }))).toEqual({ kind: 'rejoin' });
 });
 
 it('sends a recovery to the member with the longest log', () => {
   const others = [kiosk(2, { commitIndex: 11 }), kiosk(3, { commitIndex: 12 }), kiosk(4, { commitIndex: 13, standing: 'learner' })];
-  expect(findKioskAhead(view({ kiosks: [kiosk(1), ...others] }))?.id).toBe(3);
-  expect(findKioskAhead(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { commitIndex: null })] }))).toBeUndefined();
+  expect(findMemberWithLongerLog(view({ kiosks: [kiosk(1), ...others] }))?.id).toBe(3);
+  expect(findMemberWithLongerLog(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { commitIndex: null })] }))).toBeUndefined();
 });
 
 it('keeps a kiosk from rejoining while the majority depends on it', () => {

@@ -4,7 +4,7 @@ import type { ReserveView } from '../../../shared/domain/reserves';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import { isMember, isOnline } from '../../../shared/readiness/members';
 import { messages } from '../../messages';
-import type { Progress } from '../useMembershipChange';
+import type { JoinProgress } from '../useMembershipChange';
 
 /**
  * A guided flow: a step-by-step dialog for a maintenance task, shown by `FlowHost`. The kind `menu` lists the flows for one kiosk. Where
@@ -18,7 +18,7 @@ export type Flow =
   | { readonly kind: 'backups' };
 
 /** Returns the guided flow that fixes the problem described by a message, or null if there is none. */
-export function findFlowFor({ code, values }: LocalizedMessage): Flow | null {
+export function findFlowForMessage({ code, values }: LocalizedMessage): Flow | null {
   switch (code) {
     case 'snapshot_damaged':
     case 'history_contradicts':
@@ -42,14 +42,14 @@ export function findFlowFor({ code, values }: LocalizedMessage): Flow | null {
 }
 
 /** Returns the flow that may get a kiosk selling again, or null if there is none. */
-export function findRemedy(view: KioskView): Flow | null {
+export function findRemedyFlow(view: KioskView): Flow | null {
   if (view.why?.kind === 'no_sales') return { kind: 'leave' };
-  const flow = view.why !== null && 'said' in view.why ? findFlowFor(view.why.said) : null;
+  const flow = view.why !== null && 'said' in view.why ? findFlowForMessage(view.why.said) : null;
   return flow ?? (lacksMajority(view) ? { kind: 'recover' } : null);
 }
 
 /** Returns the label of the button that opens a flow from a notice. */
-export function formatFlowButton({ kind }: Flow): string {
+export function getFlowButtonLabel({ kind }: Flow): string {
   if (kind === 'recover') return messages.flows.recover.offer;
   if (kind === 'backups') return messages.backups.title;
   return kind === 'add' || kind === 'menu' ? messages.common.open : messages.flows[kind].open;
@@ -68,7 +68,7 @@ export function isMajorityDependentOn({ connection, kiosks, memberCount }: Kiosk
 }
 
 /** Returns the connected member with the longest log, if its log is longer than this kiosk's. A recovery must be run on that member. */
-export function findKioskAhead({ kiosks }: KioskView): KioskSummary | undefined {
+export function findMemberWithLongerLog({ kiosks }: KioskView): KioskSummary | undefined {
   const ownSlot = kiosks.find(({ self }) => self)?.commitIndex ?? 0;
   const ahead = kiosks.filter(({ standing, commitIndex }) => standing === 'member' && (commitIndex ?? 0) > ownSlot);
   return ahead.toSorted((a, b) => b.commitIndex! - a.commitIndex!)[0];
@@ -93,7 +93,7 @@ export function findInheritedName({ name }: KioskSummary): string | undefined {
 }
 
 /** Returns an invited kiosk's progress towards becoming a voting member, or null once it is one. */
-export function findJoinProgress({ applied, kiosks }: KioskView, id: KioskId): Progress | null {
+export function findJoinProgress({ applied, kiosks }: KioskView, id: KioskId): JoinProgress | null {
   const kiosk = kiosks.find((other) => other.id === id);
   if (kiosk?.standing === 'member') return null;
   if (kiosk?.standing === 'joining') return { progress: 'voting', percent: 0 };

@@ -8,7 +8,7 @@ const HUMAN_KEY_INTERVAL_MS = { min: 60, max: 1_000 };
 const KEYBOARD_DETECTION_KEY_COUNT = 3;
 
 /** Returns the focused text or date field, or null. PIN fields are excluded, because they have their own keypad. */
-function focusedField(): HTMLInputElement | null {
+function getFocusedField(): HTMLInputElement | null {
   const { activeElement: field } = document;
   return field instanceof HTMLInputElement && ['text', 'date', 'datetime-local'].includes(field.type) ? field : null;
 }
@@ -20,7 +20,7 @@ function focusedField(): HTMLInputElement | null {
  * Touching a field always opens the keyboard. A mouse click opens it too, because some touchscreens report themselves as a mouse. Once a
  * physical keyboard has been detected, mouse clicks no longer open it.
  */
-export function useTypingField(): readonly [HTMLInputElement | null, (next: HTMLElement | null) => void] {
+export function useKeyboardTarget(): readonly [HTMLInputElement | null, (next: HTMLElement | null) => void] {
   const [field, setField] = useState<HTMLInputElement | null>(null);
   useEffect(() => {
     let hasPhysicalKeyboard = false;
@@ -32,7 +32,7 @@ export function useTypingField(): readonly [HTMLInputElement | null, (next: HTML
     const onClick = ({ target, pointerType }: PointerEvent) => {
       if (pointerType === '' || !(target instanceof Element)) return;
       const isTouch = pointerType !== 'mouse';
-      const activeField = focusedField();
+      const activeField = getFocusedField();
       const didOpenDialog = activeField?.closest('dialog')?.contains(target) === false && target.isConnected;
       const needsKeyboard = target === activeField ? isTouch || !hasPhysicalKeyboard : isTouch && didOpenDialog;
       setField(needsKeyboard ? activeField : null);
@@ -53,7 +53,7 @@ export function useTypingField(): readonly [HTMLInputElement | null, (next: HTML
   }, []);
   const focusField = (next: HTMLElement | null) => {
     next?.focus();
-    setField(next === null ? null : focusedField());
+    setField(next === null ? null : getFocusedField());
   };
   return [field, focusField];
 }
