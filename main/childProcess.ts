@@ -31,8 +31,8 @@ const WATCHDOG_SCRIPT = 'sleep $2 & while kill -0 $1 && kill -0 $!; do sleep 0.1
 /**
  * Kills this process if it is still running after `limitMs` milliseconds.
  *
- * A separate watchdog process does the timing, because no timer fires while Node and Chromium are exiting, and both then wait for threads
- * that may be stuck on a disk, a name server or a child process. Windows has no `sh`, so a plain timer is used there.
+ * Node and Chromium can hang while exiting, because they wait for threads that may be stuck on a disk, a DNS lookup or a child process.
+ * Timers no longer fire at that point, so a separate watchdog process does the timing. Windows has no `sh`, so a plain timer is used there.
  */
 export function killSelfAfter(limitMs: number, signal: 'ALRM' | 'KILL'): void {
   const startTimer = () => setTimeout(() => process.kill(process.pid, 'SIGKILL'), limitMs).unref();

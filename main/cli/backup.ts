@@ -44,7 +44,7 @@ export function define(command: Command, installedSite?: string): void {
     });
 }
 
-/** Runs one of `BACKUP_JOBS` for the kiosk that started this process. */
+/** Runs one of `BACKUP_JOBS` and prints its result as JSON. A kiosk uses the hidden `--job` option to run such a job in a child process. */
 async function runJob(json: string): Promise<void> {
   const [name, argument] = JSON.parse(json) as [keyof BackupJobs, never];
   // Lower the priority of a backup so that it does not slow down sales, but not so far that it starves on a busy machine. The other jobs

@@ -44,7 +44,7 @@ export function define(command: Command, installedSite?: string): void {
     });
 }
 
-/** Sends `line`, or every line of standard input if it is null, and returns the exit status. */
+/** Sends the command in `line` to the kiosk and returns the exit status. If `line` is null, commands are read from standard input. */
 async function runClient(kiosk: KioskId, line: string | null, options: Options): Promise<number> {
   // Exit quietly if the reader closes the pipe, as in `show | head`.
   process.stdout.on('error', () => process.exit());

@@ -38,8 +38,9 @@ export function printError(line: string): void {
 }
 
 /**
- * Creates a command that throws instead of ending the process, and leaves error messages to `runProgram`. Its subcommands inherit that.
- * @param name what the user types to start it, for example `npm run fuzz --`
+ * Creates a Commander program that throws on an error instead of exiting, and lets `runProgram` print the message. Subcommands inherit
+ * these settings.
+ * @param name what the user types to start the program, for example `npm run fuzz --`
  */
 export function createProgram(name: string): Command {
   return new Command(name)
@@ -51,8 +52,8 @@ export function createProgram(name: string): Command {
 }
 
 /**
- * Parses the arguments and runs the action that they select. An action that has printed a negative result sets `process.exitCode`.
- * @returns the exit status, which is also left in `process.exitCode`
+ * Parses the arguments and runs the selected action. An action that prints its own failure message must also set `process.exitCode`.
+ * @returns the exit status, which is also stored in `process.exitCode`
  * @throws whatever the action throws, except a `UsageError` or a `CommandError`
  */
 export async function runProgram(program: Command, args: readonly string[] = process.argv.slice(2)): Promise<number> {
@@ -86,7 +87,7 @@ function formatInvocation(command: Command): string {
   return parent.parent === null ? toolCommand(command.name()) : `${formatInvocation(parent)} ${command.name()}`;
 }
 
-/** Returns the innermost subcommand that the first arguments name, or the command itself. */
+/** Returns the subcommand that the leading arguments select, such as `site create`, or `command` itself if they select none. */
 function findSubcommand(command: Command, [name, ...rest]: readonly string[]): Command {
   const subcommand = command.commands.find((other) => other.name() === name);
   return subcommand === undefined ? command : findSubcommand(subcommand, rest);

@@ -36,7 +36,7 @@ export interface KioskOptions extends PathOptions {
 const USAGE =
   '[<kiosk_id> [--site FILE] | --join ADDRESS --code-file FILE [--name NAME]] [--data DIR] [--headless] [--rejoin] [--metrics [HOST:]PORT]';
 
-/** Adds the argument and the options that run a kiosk. `resolveKioskOptions` checks their values. */
+/** Adds the kiosk id argument and the options for running a kiosk. Pass the parsed values to `resolveKioskOptions` to validate them. */
 export function addKioskOptions(command: Command): Command {
   return command
     .argument('[kiosk_id]', "the kiosk's number (default: the kiosk that has joined with --join)", parseKioskId)
@@ -71,8 +71,8 @@ export function resolveKioskOptions(kiosk: KioskId | undefined, options: KioskOp
 }
 
 /**
- * Returns the kiosk to run in a source checkout when the command line has no kiosk id. With `--join`, it joins the site first. Otherwise it
- * returns the kiosk that joined earlier, or null if there is none.
+ * Determines which kiosk to run when the app is started from a source checkout without a kiosk id. With `--join`, this machine first joins
+ * the site as a new kiosk. Otherwise the kiosk from an earlier `--join` is used, and the result is null if there is none.
  */
 export async function findJoinedKiosk({ base, join }: ArgumentsWithoutId): Promise<Result<KioskArguments> | null> {
   const result = join === null ? null : await (await import('../pairing/unattended')).joinCheckout(join);

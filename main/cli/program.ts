@@ -3,7 +3,7 @@ import { createProgram, runProgram } from './command';
 
 export interface Subcommand {
   readonly summary: string;
-  /** Loads the module whose `define` gives the subcommand its arguments, its help and its action. */
+  /** Imports the subcommand's module. The module's `define` function sets up the arguments, help text and action. */
   readonly load: () => Promise<{ define(command: Command, installedSite?: string): void }>;
 }
 
@@ -19,8 +19,8 @@ export const OPERATOR_COMMANDS: Readonly<Record<string, Subcommand>> = {
 };
 
 /**
- * Runs the subcommand that the first argument names. Only its code is loaded, so that no subcommand slows the start of another.
- * @param installedSite the site file that this machine was set up with. It is the default of `--site`.
+ * Runs the subcommand named by the first argument. Only that subcommand's module is loaded, which keeps startup fast.
+ * @param installedSite the path of this machine's site file, used as the default for `--site`
  * @returns the exit status
  */
 export async function runCli(

@@ -78,7 +78,10 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options): P
   print(`next: start kiosk ${kiosk}${otherKiosks.length === 0 ? '' : otherSteps}`);
 }
 
-/** @param oldSite the contents of `siteFile` if version 0.1.0 wrote it, or null if the file does not exist */
+/**
+ * Restores a backup as a kiosk with newly generated keys. This is needed if the site file is lost or was written by version 0.1.0.
+ * @param oldSite the site file from version 0.1.0, or null if `siteFile` does not exist
+ */
 async function restoreWithNewKeys(
   siteFile: string,
   oldSite: SiteFile | null,

@@ -3,8 +3,8 @@ import { readInstallation, readOldInstallation } from '../site/installation';
 import { OPERATOR_COMMANDS, runCli } from './program';
 
 /**
- * Runs `quorum-kiosk-tool`, the command line of an installed app, which has no npm. Its subcommands work on the installed site by default.
- * @param home the folder with the user's sites
+ * Runs `quorum-kiosk-tool`, which replaces the npm scripts in an installed app. Its subcommands use the installed site by default.
+ * @param home the folder that contains the user's sites
  * @returns the exit status
  */
 export async function runTool(args: readonly string[], home?: string): Promise<number> {

@@ -20,9 +20,9 @@ function fitsSocketPath(file: string): boolean {
 }
 
 /**
- * Returns the path for the local clients' socket. If the data folder's path is too long for a socket, it creates a private folder
- * elsewhere, and records the socket's path in `<data>/endpoint`.
- * @throws Error with a message for the operator if there is no private folder with a short path
+ * Returns the path of the socket on which the kiosk listens for local clients. The socket is normally in the data folder. If that path
+ * would be too long, the socket goes in a private temporary folder, and its path is recorded in `<data>/endpoint`.
+ * @throws Error with a message for the operator if the temporary folder's path is also too long, or the folder is not private
  */
 export async function prepareEndpoint(dataFolder: string): Promise<string> {
   if (process.platform === 'win32') return pipeName(dataFolder);
@@ -45,7 +45,10 @@ export async function prepareEndpoint(dataFolder: string): Promise<string> {
   return file;
 }
 
-/** Returns the socket path for a data folder. @throws ENOENT if the path is too long to derive, and no kiosk has recorded it yet */
+/**
+ * Returns the path of the socket on which the kiosk with this data folder listens.
+ * @throws ENOENT if the socket has to be outside the data folder, and no kiosk has recorded its path yet
+ */
 export async function findEndpoint(dataFolder: string): Promise<string> {
   if (process.platform === 'win32') return pipeName(dataFolder);
   const socketPath = path.join(dataFolder, SOCKET_FILE);

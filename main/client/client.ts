@@ -28,7 +28,7 @@ export interface ClientOptions {
   readonly printProgress: (text: string) => void;
 }
 
-/** Sends typed commands to a running kiosk and prints the responses as they arrive. */
+/** Sends the user's commands to a running kiosk and prints the responses as they arrive. */
 export class Client {
   private status = 0;
   /** Everything is printed through this queue, so that the responses of concurrent commands are not interleaved. */
@@ -127,7 +127,9 @@ export class Client {
     return `${this.clientId}:${this.idCounter}`;
   }
 
-  /** Returns the connection that all lines share, so that they arrive in order. It reconnects after the kiosk has restarted. */
+  /**
+   * Returns the connection to the kiosk, and reopens it if it was closed. All commands share one connection so that they arrive in order.
+   */
   private async connect(): Promise<Result<Connection>> {
     for (;;) {
       this.pendingOpen ??= this.open();
@@ -149,7 +151,7 @@ export class Client {
     }
   }
 
-  /** Prints the state and the log: as one line of JSON, or as text, page by page. */
+  /** Prints the kiosk's state and log. JSON output is a single line. Text output is streamed one page at a time. */
   private async show(connection: Connection, line: number, request: ShowRequest): Promise<void> {
     const execute = (page: ShowRequest) => connection.execute(page);
     if (this.options.json) return this.printResponse(line, await collectShowResponse(execute, request));

@@ -113,7 +113,7 @@ function missingResponse(request: Request, cause: string): Response {
   return clientRefusal(request, 'timeout', `${cause}: outcome unknown, the request may still complete; ${advice}`);
 }
 
-/** Returns a refusal that the client makes itself, because the kiosk did not respond. */
+/** Builds a refusal on the client side, for a request that the kiosk did not answer. */
 export function clientRefusal(request: Request, reason: 'timeout' | 'unreachable', message: string): Response {
   return { ok: false, op: request.op, ...('id' in request && request.id !== undefined ? { requestId: request.id } : {}), reason, message };
 }

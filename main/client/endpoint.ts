@@ -106,7 +106,7 @@ class ClientConnection {
     this.inFlight += 1;
     this.applyBackpressure();
     const response = await this.service.handle(request, { kind: 'operator' }, (progress) => {
-      // Progress is optional, so it is dropped for a client that does not keep up.
+      // Progress updates are optional, so drop them if the client is reading too slowly.
       if (!this.socket.writableNeedDrain) this.reply({ seq, progress });
     });
     this.inFlight -= 1;

@@ -33,15 +33,15 @@ const OPTIONS = ['match', 'place', ...TEMPLATE_OPTIONS, ...FLAGS, 'timeout', 'cl
 interface GameReport extends CalendarEntry {
   readonly status: Game['status'];
   readonly venue: Venue;
-  /** The id that the event has, or would get. */
+  /** The id of the matching event. For a new game, this is the id that the import will assign. */
   readonly event?: string;
-  /** For `moved`: the event's start before the import. */
+  /** The event's start time before the import. It is set only if `status` is `moved`. */
   readonly from?: Pick<EventState, 'starts' | 'allDay'>;
-  /** How many tickets of an existing event are sold. */
+  /** The number of tickets sold so far, if the event already exists. */
   readonly sold?: number;
-  /** For `new`: the id of an event that was typed by hand and might be this game. */
+  /** The id of a manually entered event that might be the same game. It is set only if `status` is `new`. */
   readonly similar?: string;
-  /** Set if the event exists, although the calendar lists the game as away or at another place. */
+  /** Set if the site has an event for this game, but the calendar lists it as an away game or at another venue. */
   readonly notHere?: true;
   /** `chosen` means that the game is still to be imported: this is a dry run, or the import stopped at an error. */
   outcome: 'imported' | 'chosen' | 'skipped';
@@ -52,12 +52,12 @@ interface ImportReport {
   readonly dryRun: boolean;
   /** The entries that pass the filters. */
   readonly games: readonly GameReport[];
-  /** The ids of upcoming imported events that the file lacks. */
+  /** The ids of upcoming events that were imported earlier but are no longer in the calendar file. */
   readonly missing: readonly string[];
   readonly unreadable: Calendar['unreadable'];
 }
 
-/** An import that stops halfway returns the refusal together with the report. */
+/** The result of `event import`. If the import fails partway through, this contains both the refusal and the report so far. */
 export type ImportResponse = ({ readonly ok: true } & ImportReport) | (Refusal & Partial<ImportReport>);
 
 type Execute = (request: Request) => Promise<Response>;
@@ -103,7 +103,7 @@ async function runImport({ file, options }: ReturnType<typeof parseArguments>, e
   return { ok: true, ...report };
 }
 
-/** Parses the file and the options. Each value runs up to the next option, so it may contain spaces. @throws ParseError */
+/** Parses the file name and the options. A value extends to the next option, so it may contain spaces. @throws ParseError */
 function parseArguments(text: string): { file: string; options: ReadonlyMap<string, string> } {
   const unquote = (value: string) => value.trim().replace(/^(["'])(.*)\1$/, '$2');
   const [file = '', ...parts] = ` ${text}`.split(/\s--/).map(unquote);
@@ -120,7 +120,7 @@ function parseArguments(text: string): { file: string; options: ReadonlyMap<stri
   return { file, options };
 }
 
-/** Returns the settings of new events, or null unless both the capacity and the prices are given. @throws ParseError */
+/** Returns the settings for newly created events, or null if `--capacity` or `--price` is missing. @throws ParseError */
 function parseTemplate(options: ReadonlyMap<string, string>, currency: string) {
   if (!options.has('capacity') || !options.has('price')) return null;
   const words = TEMPLATE_OPTIONS.flatMap((option) => (options.has(option) ? `--${option} ${options.get(option)}` : []));
@@ -152,7 +152,7 @@ function reportGame(game: Game, isChosen: boolean): GameReport {
   };
 }
 
-/** Formats a response as text: a line for each game that is not past, a summary, and the error if there was one. */
+/** Formats the result of an import as text: one line per game (past games are omitted), then a summary and any error. */
 export function formatImport(response: ImportResponse): string {
   const { games, missing = [], unreadable = [], dryRun } = response;
   const error = response.ok ? [] : [`event: ${response.reason}: ${response.message}`];

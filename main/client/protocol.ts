@@ -11,7 +11,7 @@ export interface LineHandlers {
   readonly onTooLong: () => void;
 }
 
-/** Splits a byte stream into lines of UTF-8, with limited memory. */
+/** Splits a byte stream into UTF-8 lines. It buffers at most `maxBytes` per line. */
 export class LineReader {
   private pieces: Buffer[] = [];
   private byteCount = 0;
@@ -56,11 +56,14 @@ export class LineReader {
 
 export const REQUEST_LINE_MAX_BYTES = 64 * 1024;
 
-/** One line from a client to its kiosk. The response has the same `seq`. */
+/** A request from a client to its kiosk, sent as one line of JSON. The reply carries the same sequence number (`seq`). */
 export const endpointRequestSchema = z.strictObject({ seq: z.int().min(0), request: requestSchema });
 export type EndpointRequest = z.infer<typeof endpointRequestSchema>;
 
-/** One line from a kiosk to its client. Progress lines may precede the response. `currency` applies to all amounts. */
+/**
+ * A reply from a kiosk to its client, sent as one line of JSON. Any number of `progress` replies may precede the final one, which has the
+ * response in `answer` and the currency of its amounts in `currency`.
+ */
 export type EndpointReply =
   | { readonly seq: number; readonly currency: string; readonly answer: Response }
   | { readonly seq: number; readonly progress: ProgressResponse };

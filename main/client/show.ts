@@ -7,7 +7,7 @@ const SHOW_PAGE_SIZE = 250;
 
 type Execute = (request: ShowRequest) => Promise<Response>;
 
-/** The response to a `show` request, whose log is read page by page so that it is never in memory as a whole. */
+/** The response to a `show` request. The log is fetched one page at a time, so that it does not have to fit in memory. */
 interface PagedShow {
   readonly ok: true;
   /** The response to the first request, which contains the kiosk's state. */
@@ -19,8 +19,9 @@ interface PagedShow {
 }
 
 /**
- * Fetches the kiosk's state, and prepares to read the log, by default from the first slot. The log is read only up to the slot of that
- * state, even if more is committed meanwhile. Only the first page has to be confirmed by a majority, because applied entries never change.
+ * Fetches the kiosk's state and returns it with an iterator over the pages of the log. By default the pages start at slot 1. They end no
+ * later than the last slot that the state includes, even if more entries are committed meanwhile. Only the first request has to be
+ * confirmed by a majority, because applied entries never change.
  */
 export async function startShow(execute: Execute, request: ShowRequest): Promise<PagedShow | Refusal> {
   const { from: requestedFrom, last, ...query } = request;

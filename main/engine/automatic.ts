@@ -2,13 +2,16 @@ import type { Command } from '../../shared/commands';
 import { AUTO_CLERK } from '../../shared/constants';
 import type { EngineDeps } from './effects';
 
-/** The request id prefix that, with `AUTO_CLERK`, marks a command as issued by the kiosk itself rather than by a person. */
+/** A command that the kiosk issues by itself has this prefix in its request id, and `AUTO_CLERK` as its clerk. */
 const AUTO_ID_PREFIX = 'auto:';
 
 /** A command without the fields that all commands have. */
 export type CommandBody<C = Command> = C extends Command ? Omit<C, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at'> : never;
 
-/** Reports whether a kiosk issued this command by itself. Such a command is not resumed after a restart, and no clerk is asked about it. */
+/**
+ * Reports whether a command was issued by the kiosk itself rather than by a person. This includes reports of offline work. Automatic
+ * commands are not resumed after a restart, and are not shown to the clerk as pending.
+ */
 export function isAutomatic(command: Command): boolean {
   return (command.requestId.startsWith(AUTO_ID_PREFIX) && command.clerk === AUTO_CLERK) || 'offline' in command;
 }

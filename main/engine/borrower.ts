@@ -16,15 +16,13 @@ type Shares = ReadonlyMap<string, number>;
  * is derived from the applied log and the ledger alone, so the work resumes after a restart.
  */
 export class Borrower {
-  /**
-   * How many offline sales were reported from the most recently settled reserve, and any notes on them. It is null before the first report.
-   */
+  /** The most recent report of offline sales to the log: the reserve, the number of sales, and any notes. Null before the first report. */
   reported: LocalReserveView['reported'] = null;
   /** Set when the kiosk is shutting down. It then returns its reserve and borrows no other. */
   isStopping = false;
   /** The automatic command (such as `lend` or `settle`) that is in flight, and the fair shares at the time it was proposed. */
   private inFlight: { readonly command: Command; readonly shares: string } | null = null;
-  /** The last reserve borrowed since this kiosk started, and the fair shares at the time it was requested. */
+  /** The last reserve that was borrowed since startup, and this kiosk's fair shares (its target reserve sizes) when it asked for it. */
   private lastLoan: { readonly reserve: string | null; readonly shares: string } | null = null;
   private commandCount = 0;
   private readonly ledger: Ledger;
@@ -49,8 +47,8 @@ export class Borrower {
     this.inFlight = null;
     if (result.ok && result.op === 'lend') {
       this.lastLoan = { reserve: result.reserve, shares };
-      // If the ledger has lost records, mark it as complete again from the slot of this `lend` on. That is safe because the records were
-      // lost in earlier runs, before this `lend` was proposed, so none of them can refer to its slot or a later one.
+      // If the ledger has lost records, write `resumed` to mark it as complete from this slot on. The loss happened in an earlier run,
+      // before this `lend` was proposed, so no lost record can refer to this slot or a later one.
       if (this.ledger.mustResume) this.writer.write({ t: 'resumed', reserve: result.reserve ?? `${result.slot}.1` });
     }
     if (command.op !== 'settle' || !result.ok || result.op !== 'settle' || result.sales.length + result.notes.length === 0) return;
@@ -60,7 +58,9 @@ export class Borrower {
     this.reported = { reserve, sales: previous.sales + result.sales.length, notes: [...previous.notes, ...result.notes] };
   }
 
-  /** Abandons the command in flight, because the installed snapshot may have skipped its entry. */
+  /**
+   * Called after a snapshot is installed. Abandons the command in flight, because its result may be in a slot that the snapshot skipped.
+   */
   onInstalled(): void {
     if (this.inFlight !== null) this.deps.enqueueInput({ type: 'withdraw', requestId: this.inFlight.command.requestId });
     this.inFlight = null;
@@ -128,7 +128,10 @@ export class Borrower {
     return null;
   }
 
-  /** Returns the command that reports the oldest unreported sales or ends a closed reserve; null if there is nothing to do. */
+  /**
+   * Returns the next `settle` command, or null if none is needed. The command reports the oldest offline sales that are not in the log yet.
+   * Once a closed reserve has no more sales to report, the command also returns its unsold tickets to the pool.
+   */
   private settle(): CommandBody | null {
     const { ledger, heldReserves } = this;
     // Shifts must be reported before their sales, because the log assigns the shift numbers.
@@ -151,25 +154,28 @@ export class Borrower {
   }
 
   /**
-   * Compares the unsold tickets of a reserve with the kiosk's fair share, event by event. The reserve is too large if it has more than
-   * twice the share, or more than the event's maximum reserve size (`keep`). It is too small if it has less than half the share and the
-   * pool can lend more. When the share equals `keep`, any shortfall makes it too small. See "An idle site writes nothing" in
-   * docs/reserves.md.
+   * Compares the number of unsold tickets in a reserve with the kiosk's fair share. The reserve is:
+   * - `large` if any event has more than twice the share, or more than the maximum reserve size (`keep`);
+   * - `small` if any event has less than half the share, and the pool could lend more than the reserve has. If the share equals `keep`, the
+   *   threshold is the whole share instead of half;
+   * - `right` otherwise.
+   *
+   * See "An idle site writes nothing" in docs/reserves.md.
    */
   private classifySize(reserve: Reserve, shares: Shares): 'large' | 'small' | 'right' {
     const { ledger, lastLoan } = this;
     const countUnsold = (event: string) => ledger.unsoldNumbers(reserve, event).length;
     const reserveLimit = (event: string) => this.deps.tickets().inventory.get(event)!.spec.keep ?? 0;
     if (reserve.items.some(({ event }) => countUnsold(event) > Math.min(reserveLimit(event), 2 * (shares.get(event) ?? 0)))) return 'large';
-    // Keep a reserve that this run has borrowed if nothing has been sold from it and the shares have not changed. The pool has already lent
-    // all that it could, so borrowing again would not help.
+    // Keep a reserve that was borrowed since startup if nothing has been sold from it and the shares are unchanged. The pool has already
+    // lent all that it could, so borrowing again would not help.
     if (lastLoan?.reserve === reserve.id && lastLoan.shares === [...shares].join() && !ledger.hasSoldFrom(reserve.id)) return 'right';
     return [...shares].some(([event, n]) => countUnsold(event) < this.countLendable(event, n === reserveLimit(event) ? n : n / 2))
       ? 'small'
       : 'right';
   }
 
-  /** Returns how many of `n` numbers the pool of an event can lend now. */
+  /** Returns how many tickets of an event can be lent right now, up to `n`. */
   private countLendable(event: string, n: number): number {
     return Math.min(n, this.deps.tickets().inventory.get(event)!.available);
   }

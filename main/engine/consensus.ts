@@ -10,7 +10,7 @@ import type { Bootstrap, Shop } from '../log/values';
 import type { BootstrapStatus, ReplicaConfig, ReplicaView } from '../paxos';
 import { findCancelTarget } from '../tickets';
 
-/** The callbacks in the replica's configuration that need only the command, and no application state. */
+/** Callbacks that tell the replica how to treat a command. They depend only on the command, not on the application's state. */
 export const COMMAND_TRAITS = {
   cancels: findCancelTarget,
   // When a buy is committed, only the kiosk that submitted it is notified at once. Any other command is announced to all kiosks
@@ -42,7 +42,7 @@ export function createBootstrapCompleter(
 /** The state of the replica, as status responses and screens show it. */
 export interface EngineView extends Omit<ReplicaView<Shop>, 'role' | 'bootstrap'> {
   readonly role: Exclude<Role, 'faulty'>;
-  /** What the kiosk is waiting for in order to learn the site's first log entry (slot 1); null once it has that entry. */
+  /** Why the kiosk does not have the site's first log entry (slot 1) yet; null once it has that entry. */
   readonly bootstrap: BootstrapWait | null;
 }
 

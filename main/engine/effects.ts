@@ -22,18 +22,19 @@ export interface EngineConfig
   readonly events: readonly EventSpec[];
   readonly locality: Locality;
   readonly manager?: FirstManager | undefined;
-  /** A snapshot is taken after `snapshotSlots` slots or `snapshotCommands` commands. This limits how much a restart has to replay. */
+  /** The number of slots after which a snapshot is taken. This limits how much a restart has to replay. */
   readonly snapshotSlots: number;
+  /** The number of commands after which a snapshot is taken, even if `snapshotSlots` has not been reached. */
   readonly snapshotCommands: number;
-  /** Creates the application, either empty or from a snapshot. */
+  /** Creates the ticket state machine, either empty or from a snapshot. */
   readonly application: (snapshot: Snapshot | null) => Tickets;
-  /** Returns the kiosks that this kiosk's keyring lists as stolen. The log may lack some of them. */
+  /** Returns the ids of the kiosks marked as stolen in the local keyring. Some of these thefts may not be in the log yet. */
   readonly listStolen: () => readonly KioskId[];
   /** The path of the data folder. The engine uses it only in messages. */
   readonly dataFolder: string;
 }
 
-/** A client asks for a command to be executed. The engine gives exactly one `response` with the same handle. */
+/** A client's request to execute a command. The engine emits exactly one `response` effect with the same handle. */
 export interface RequestEvent {
   readonly type: 'request';
   /** Identifies the waiting client. The request id can't do that, because several clients may use the same one. */
@@ -42,7 +43,7 @@ export interface RequestEvent {
   readonly timeoutMs: Millis;
 }
 
-/** A client asks whether this kiosk is up to date. The engine gives exactly one `read-response` with the same id. */
+/** A client's request to confirm that this kiosk is up to date. The engine emits exactly one `read-response` effect with the same id. */
 export interface ReadEvent {
   readonly type: 'read';
   /** Must be unique in the site, across restarts. */
@@ -50,7 +51,7 @@ export interface ReadEvent {
   readonly timeoutMs: Millis;
 }
 
-/** The inputs that only the engine gives to the replica. */
+/** The types of replica input that the engine generates itself. Callers can't pass them in as events. */
 type InternalInput = 'durable' | 'applied' | 'snapshot' | 'installed' | 'save-commit-index' | 'read' | 'withdraw-read' | 'suspend';
 
 export type Event =
@@ -58,23 +59,23 @@ export type Event =
   | { readonly type: 'message'; readonly from: Identity; readonly message: Message }
   | RequestEvent
   | ReadEvent
-  /** The last append is durable. */
+  /** The journal write requested by the last `append` effect is durable. */
   | { readonly type: 'appended' }
   /** The last ledger write is durable, and so is the ledger's record count, which is stored outside the data folder. */
   | { readonly type: 'recorded' }
   /** The last snapshot is durable, and so is the archive of log entries up to the snapshot's slot. */
   | { readonly type: 'saved' }
-  /** These fences are durable. */
+  /** The `save-fences` effect has completed: these fences (reasons not to sell) are now on disk. */
   | { readonly type: 'fences-saved'; readonly fences: FencesByKind }
   /** This kiosk has learned that it was removed from the site or reported as stolen, so it must stop selling. */
   | { readonly type: 'fence'; readonly kind: FenceKind; readonly cause: { reason: LocalizedMessage } | { removedFrom: Slot } }
   /** Code outside the engine has found a reason not to sell. A null `reason` clears it. The reason is not saved across restarts. */
   | { readonly type: 'blocker'; readonly reason: LocalizedMessage | null }
-  /** A peer has described its log in a handshake. The two kiosks do not link if their logs have diverged through a recovery. */
+  /** A peer has sent the status of its log in a handshake. `linked` is true if the link has been established. */
   | { readonly type: 'handshake'; readonly from: Identity; readonly status: LogStatus; readonly linked: boolean }
-  /** The time of the newest command in the archive, in ms since 1970. It is needed only if the journal holds no command. */
+  /** Supplies the time of the newest archived command, in ms since 1970. It is ignored if the engine found a command in the journal. */
   | { readonly type: 'last-sale'; readonly at: number }
-  /** The kiosk is about to stop in an orderly way, so it returns its reserve. */
+  /** The kiosk is about to shut down gracefully, and should return its offline reserve to the pool. */
   | { readonly type: 'stopping' }
   /** The kiosk has failed, or is shutting down if `failure` is null. All pending and future requests and reads end immediately. */
   | { readonly type: 'halt'; readonly failure: LocalizedMessage | null };
@@ -90,14 +91,14 @@ export type Effect =
   | { readonly type: 'record'; readonly records: readonly LedgerRecord[] }
   /** Write the snapshot, and report `saved` once it is durable. */
   | { readonly type: 'save'; readonly snapshot: Snapshot }
-  /** Replace the fences on the disk after all earlier such writes, and report `fences-saved` once they are durable. */
+  /** Overwrite the fence file once all earlier writes to it have finished, and report `fences-saved` when it is durable. */
   | { readonly type: 'save-fences'; readonly fences: FencesByKind }
   | { readonly type: 'send'; readonly to: KioskId; readonly message: Message }
   | { readonly type: 'applied'; readonly entry: AppliedEntry }
   /** The application's state was replaced by a snapshot from another kiosk. */
   | { readonly type: 'installed'; readonly snapshot: Snapshot }
   | { readonly type: 'response'; readonly handle: number; readonly outcome: Outcome }
-  /** If `confirmed`, the application has every entry that was chosen before the read began. */
+  /** The response to a `read` event. If `confirmed` is true, this kiosk has applied every entry that was chosen before the read began. */
   | { readonly type: 'read-response'; readonly id: RequestId; readonly confirmed: boolean }
   | { readonly type: 'log'; readonly line: string }
   /** The engine has stopped itself and will send nothing more. Waiting clients get their responses when the `halt` event arrives. */
@@ -115,7 +116,10 @@ export type Outcome =
       /** The result comes from this kiosk's ledger, not from the log. */
       readonly fromLedger?: true;
     }
-  /** The command never left this kiosk, so it will never take effect: no leader was reached, or the kiosk has halted. */
+  /**
+   * The command never left this kiosk, so it will never take effect. The kind is `no_majority` if no leader was reachable, and `faulty` if
+   * the kiosk has halted.
+   */
   | { readonly kind: 'no_majority' | 'faulty' }
   /** The outcome is unknown. The command may still take effect. */
   | { readonly kind: 'timeout' };
@@ -123,9 +127,9 @@ export type Outcome =
 export type StopReason =
   /** The disk has lost some of this kiosk's Paxos votes or its ledger, so the kiosk must not vote again. */
   | { readonly kind: 'amnesia'; readonly why: LocalizedMessage }
-  /** A majority of the members has a different application state from this kiosk, so this kiosk's data must not be used again. */
+  /** This kiosk's application state differs from the majority's, so its data must not be used again. */
   | { readonly kind: 'divergence'; readonly why: string }
-  /** The log holds commands that this version does not know. */
+  /** The log contains commands that require a newer version of the app. */
   | { readonly kind: 'too_old'; readonly version: number };
 
 /** The dependencies that the engine passes to each of its components. */
@@ -133,7 +137,7 @@ export interface EngineDeps {
   readonly config: EngineConfig;
   readonly rules: EngineRules;
   readonly replica: Pick<Replica<Shop>, 'canPropose' | 'electing' | 'clusterTime' | 'view' | 'isSending' | 'fencedFrom'>;
-  /** Returns the application. Installing a snapshot replaces that object, so do not keep it. */
+  /** Returns the ticket state machine. Do not cache the result, because installing a snapshot replaces the object. */
   readonly tickets: () => Tickets;
   readonly now: () => Millis;
   /** Gives an input to the replica before the current step ends. */

@@ -31,14 +31,16 @@ import { SplitBrainGuard } from './splitBrainGuard';
 interface WriteBatch {
   readonly writes: Lsn[];
   readonly records: Extract<Effect, { type: 'append' }>['records'][number][];
-  /** True if this batch repeats every older journal record that is still needed, so that the journal below the snapshot can be deleted. */
+  /** True if this batch rewrites all older journal records that are still needed, so that the old journal segments can be deleted. */
   readonly checkpoint: boolean;
 }
 
 /**
- * The logic of one kiosk, free of I/O and clocks: events go in, and effects come out. A client's request is an event, and its response
- * is an effect. A message that depends on a record leaves only once that record is durable. One append runs at a time, and records
- * that arrive meanwhile share the next one. Real kiosks and the simulator run this same engine.
+ * The logic of one kiosk, as a deterministic state machine with no I/O: events go in, and effects come out. For example, a client's request
+ * is an event, and the response is an effect. Real kiosks and the simulator run the same engine.
+ *
+ * A message that depends on a journal record is held back until that record is durable. Only one journal write runs at a time, and records
+ * produced meanwhile are batched into the next write.
  */
 export class Engine {
   // Code outside the engine may read the following components, but must change them only through `step`.
@@ -122,14 +124,14 @@ export class Engine {
     this.requests.restore(this.view(0).pending);
   }
 
-  /** The application. Installing a snapshot replaces this object. */
+  /** The ticket state machine. Installing a snapshot replaces this object. */
   get tickets(): Tickets {
     return this.application;
   }
 
   /**
    * Handles events in order, and returns the effects, which the caller must execute in order.
-   * @param now the time by a monotonic clock
+   * @param now the current time on a monotonic clock
    * @throws InvariantError if the kiosk is in a state that should be impossible; the engine must not be used again
    */
   step(now: Millis, ...events: readonly Event[]): readonly Effect[] {
@@ -160,14 +162,14 @@ export class Engine {
     return toShiftView(createOpenShift(0, this.application.applied, opening, opening.action.float));
   }
 
-  /** Returns the secret in a ticket's valid code, or null if neither the ledger nor the log has the sale. */
+  /** Returns the secret that a ticket's QR code must contain to be valid, or null if neither the ledger nor the log has the sale. */
   ticketSecret(ticket: Omit<TicketCode, 'secret'>): number | null {
     return this.escrow.ledger.unreportedSale(ticket.sale)?.secret ?? this.application.ticketSecrets(ticket).at(-1) ?? null;
   }
 
   /**
-   * Returns the log's result for a command, or null if there is none. It also returns null if the ledger has a result, because the ledger's
-   * result takes precedence.
+   * Returns a command's result from the log, or null if it has none yet. If the command was served offline, this also returns null, because
+   * the result in the ledger takes precedence.
    */
   findResult(command: Command): CommandResult | null {
     return this.escrow.ledger.knownResult(command) === null ? this.application.knownResult(command) : null;
@@ -187,7 +189,7 @@ export class Engine {
     return this.replica.clusterTime;
   }
 
-  /** Whether this kiosk reaches a serving leader. It equals `view().canPropose`, but is cheaper. */
+  /** Whether this kiosk can reach a leader that accepts commands. This is a cheaper equivalent of `view().canPropose`. */
   get canPropose(): boolean {
     return this.replica.canPropose;
   }
@@ -197,7 +199,7 @@ export class Engine {
     return this.guard.problem;
   }
 
-  /** Whether this kiosk may sell and reaches a serving leader. */
+  /** Whether this kiosk is allowed to sell and can reach a leader that accepts commands. */
   get online(): boolean {
     return this.problem === null && this.replica.canPropose;
   }
@@ -207,7 +209,7 @@ export class Engine {
     return this.replica.tickMs;
   }
 
-  /** Returns the time within which a peer almost always responds to a small message; 0 if unknown. */
+  /** Returns a conservative estimate of the round-trip time to a peer, or 0 if it is unknown. */
   responseMs(kiosk: KioskId): Millis {
     return this.replica.responseMs(kiosk);
   }
@@ -226,12 +228,12 @@ export class Engine {
     return this.replica.observedVotes(kiosk);
   }
 
-  /** The slot from which a kiosk is excluded from the site; null if it is not. */
+  /** Returns the slot at which a kiosk's removal from the site took effect, or null if it has not been removed. */
   fencedFrom(identity: Identity): Slot | null {
     return this.replica.fencedFrom(identity);
   }
 
-  /** Handles client events, which get a response even from a stopped engine, and dispatches all other events. */
+  /** Routes an event to its handler. Once the engine has stopped, only `request`, `read` and `halt` events are still handled. */
   private handle(event: Event): void {
     if (event.type === 'request') this.requests.start({ ...event, command: this.escrow.withLedgerFields(event.command) });
     else if (event.type === 'read') this.reads.start(event);
@@ -289,7 +291,7 @@ export class Engine {
     if (!this.stopped) this.inputs.push(input);
   }
 
-  /** Steps the replica and the escrow alternately until both are idle. See `drain` for `checkpoint`. */
+  /** Steps the replica and the escrow alternately until both are idle. `checkpoint` is true if a snapshot was just saved. */
   private advance(checkpoint: boolean): void {
     this.replica.step(this.now, ...this.inputs.splice(0));
     this.drain(checkpoint);
@@ -300,9 +302,10 @@ export class Engine {
   }
 
   /**
-   * Makes the decisions that depend on the outcome of a step, such as timing out requests. This has to run after the replica, so that every
-   * command that the replica has sent is already marked as in flight and can't be refused by mistake. A refused command is withdrawn from
-   * the replica within the same step, so it is never sent afterwards.
+   * Runs the checks that follow each step, such as timing out requests.
+   *
+   * This must run after the replica has stepped. By then, every command that was sent is marked as in flight, so it can't be refused by
+   * mistake. A command that is refused here is withdrawn from the replica in the same step, so it is never sent later.
    */
   private afterStep(isTick: boolean): void {
     const { replica, guard, requests } = this;
@@ -375,7 +378,7 @@ export class Engine {
       }
       this.write(ready.writes, isCheckpoint);
       for (const envelope of ready.messages) this.send(envelope);
-      // Start the journal append first, so that the disk works while the committed entries are being applied.
+      // Emit the `append` effect before the effects of the committed entries, so that the driver starts the disk write first.
       this.append();
       for (const { id, index } of ready.reads) this.reads.onReadIndex(id, index);
       for (const committed of ready.committed) if (!this.apply(committed)) return;
@@ -469,7 +472,7 @@ export class Engine {
     if (toInstall === null && (!isDue || application.applied === this.snapshotSlot)) return;
     this.commandsSinceSnapshot = 0;
     const snapshot = toInstall ?? application.snapshot();
-    // This is true only in a mutation test that breaks the `mayInstall` rule.
+    // `installsEarly` is always false in production. A mutation test breaks the `mayInstall` rule to make it true.
     const installsEarly = toInstall !== null && this.rules.mayInstall(false);
     this.activeSave = { snapshot, installs: toInstall !== null && !installsEarly };
     this.effects.push({ type: 'save', snapshot });

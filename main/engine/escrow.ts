@@ -17,8 +17,8 @@ import { Seller } from './seller';
 import type { SplitBrainGuard } from './splitBrainGuard';
 
 /**
- * The commands whose effects a kiosk must know in order to work offline. After applying one of them, the kiosk writes its commit index to
- * the journal. After a power cut it can then apply the command again without reaching any peer.
+ * The commands that affect how a kiosk works offline. After applying one, the kiosk saves its commit index in the journal, so that it can
+ * replay the command after a power cut without contacting a peer.
  */
 const OPS_NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set([
   'lend',
@@ -39,10 +39,11 @@ export class Escrow {
   private readonly seller: Seller;
   private readonly borrower: Borrower;
   private readonly recalls: Recalls;
-  /** Whether `borrower` and `recalls` must run after this step. An ordinary sale does not set this flag, which keeps sales cheap. */
+  /** Whether `borrower` and `recalls` must run in the next `tick`. A successful sale does not set this flag, which keeps sales fast. */
   private isDue = false;
-  /** The slots of this kiosk's last sale in the current tick interval and in the previous one. Each is 0 if there was no such sale. */
+  /** The slot of this kiosk's latest sale since the last tick, or 0 if there was none. */
   private lastSaleSlot: Slot = 0;
+  /** The value that `lastSaleSlot` had at the last tick. */
   private lastSaleSlotAtTick: Slot = 0;
 
   constructor(
@@ -71,7 +72,7 @@ export class Escrow {
     return this.ledger.length === 0 && this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation).length > 0;
   }
 
-  /** This kiosk's open reserve whose sales may be missing from the ledger, or null. The operator has to write such a reserve off. */
+  /** An open reserve of this kiosk whose ledger records may have been lost, or null if there is none. The operator must write it off. */
   get lostReserve(): Reserve | null {
     const reserves = this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation);
     return reserves.find(({ id, state }) => state === 'open' && this.ledger.isLost(id)) ?? null;
@@ -99,7 +100,10 @@ export class Escrow {
     return this.seller.findRefusal(command);
   }
 
-  /** Adds what only the ledger knows to a client's command. A buy gets `own`, which lets this kiosk print the sale offline. */
+  /**
+   * Fills in the fields of a client's command that depend on the ledger. For example, a `buy` gets the flag `own`, which allows this kiosk
+   * to print the sale offline.
+   */
   withLedgerFields(command: Command): Command {
     return this.seller.withLedgerFields(command);
   }
@@ -116,16 +120,16 @@ export class Escrow {
     return this.recalls.reachesHolder(reserve);
   }
 
-  /** Returns the client commands with an unknown outcome: those pending at the replica, and those waiting for a recall. */
+  /** Returns the client commands whose outcome is still unknown. They are pending at the replica or waiting for reserves to be returned. */
   pendingCommands(replicaPending: readonly Command[]): readonly Command[] {
     const byId = new Map([...replicaPending, ...this.recalls.pending].map((command) => [command.requestId, command]));
     return [...byId.values()].filter((command) => !isAutomatic(command) && !this.ledger.has(command.requestId));
   }
 
   /**
-   * Handles an event before the replica does, and returns true if the event must not be passed on. That happens only for a command that
-   * depends on offline work or is already being retried. Other buys are passed on, and are also remembered here so that they can be sold
-   * offline if no leader responds.
+   * Inspects an event before the replica gets it. Returns true if the event must be withheld from the replica, which is the case for a
+   * command that depends on offline work or is already being retried. All other purchases go to the replica, but are also tracked here so
+   * that they can be served offline if no leader responds.
    */
   intercept(event: Event): boolean {
     if (event.type === 'propose') return this.seller.intercept(event.command) || this.recalls.intercept(event.command);
@@ -172,8 +176,8 @@ export class Escrow {
   }
 
   /**
-   * Journals that this kiosk's sales are chosen, so that it can print them after a restart without a network. The write is delayed by one
-   * tick, because on a busy site the next vote journals the commit index anyway, which saves a sync.
+   * Saves the commit index in the journal after a sale, so that this kiosk can still print the sale if it restarts without a network. The
+   * write is delayed by one tick. On a busy site the next vote saves the commit index anyway, so no extra fsync is needed.
    */
   private saveLastSale(): void {
     if (this.lastSaleSlotAtTick > 0) this.deps.enqueueInput({ type: 'save-commit-index', slot: this.lastSaleSlotAtTick });

@@ -5,22 +5,24 @@ import type { Millis } from '../paxos';
 import type { EngineDeps } from './effects';
 
 /**
- * A fence is kept for at least this long after its cause was last seen. A peer that refuses to link repeats its refusal every two seconds,
- * so this is long enough to keep the fence up between refusals.
+ * The minimum time that a fence (a ban on selling) stays in place after its cause was last seen. It must exceed the two seconds after which
+ * a peer repeats its refusal to link, or the fence would be lifted between refusals.
  */
 export const FENCE_MS = 5_000;
 
 /**
- * A fence is a reason not to sell that a kiosk has learned outside its log, for example from a handshake. A fence stops offline sales at
- * once, is shown only when it is durable, and survives restarts. It is lifted when the kiosk is a member and has caught up with a leader,
- * because from then on the log tells the kiosk whether its reserve is still valid.
+ * Tracks this kiosk's fences. A fence bars the kiosk from selling for a reason that is not in its own log, for example because a peer says
+ * that the kiosk was removed.
+ *
+ * A fence stops offline sales immediately and survives restarts, but is shown to the user only once it is on disk. It is lifted when the
+ * kiosk is a member and has caught up with a leader. From then on, the log determines whether the kiosk's reserve is still valid.
  */
 export class Fences {
   private current: FencesByKind;
-  /** When each fence was last raised in this run. */
+  /** When each kind of fence was last raised. Fences that were loaded from disk and not raised again have no entry. */
   private readonly raisedAt = new Map<FenceKind, Millis>();
 
-  /** @param durable the fences that earlier runs have written */
+  /** @param durable the fences that were read from disk at startup */
   constructor(
     private readonly deps: EngineDeps,
     private durable: FencesByKind,
@@ -28,7 +30,7 @@ export class Fences {
     this.current = durable;
   }
 
-  /** Whether any fence applies, durable or not. */
+  /** Whether any fence bars this kiosk from selling, including one that has not been saved yet. */
   get isFenced(): boolean {
     return Object.values(this.current).some((fence) => this.applies(fence));
   }
@@ -39,7 +41,7 @@ export class Fences {
     return removed !== undefined && this.applies(removed) ? (removed.removedFrom ?? null) : null;
   }
 
-  /** The reason for a fence other than a removal; null if none applies. */
+  /** The message that explains an active fence, or null if there is none. The fence for a removal has no message: see `removedFrom`. */
   get reason(): LocalizedMessage | null {
     return Object.values(this.durable).find((fence) => fence.reason !== undefined && this.applies(fence))?.reason ?? null;
   }
@@ -63,7 +65,7 @@ export class Fences {
     if (!isKnown || previous?.liftedAt !== undefined) this.save(kind, fence);
   }
 
-  /** Lifts the fences whose cause is gone. Call it while this kiosk reaches a serving leader. */
+  /** Lifts the fences whose cause is gone. Call it only while this kiosk can reach a leader that accepts commands. */
   lift(): void {
     for (const [kind, fence] of Object.entries(this.current) as [FenceKind, Fence][]) {
       if (fence.liftedAt !== undefined || !this.isMember) continue;
@@ -74,7 +76,10 @@ export class Fences {
     }
   }
 
-  /** A lifted fence still applies while the commit index is below `liftedAt`, as it may be during catch-up or after a power cut. */
+  /**
+   * Reports whether a fence is active. A lifted fence remains active until the commit index reaches the slot `liftedAt`. The commit index
+   * can be lower than that while the kiosk is catching up, or after a power cut.
+   */
   private applies({ liftedAt }: Fence): boolean {
     return liftedAt === undefined || this.replicaView.commitIndex < liftedAt;
   }

@@ -6,16 +6,16 @@ import type { Millis } from '../paxos';
 /** A kiosk with a diverged log is assumed to be running for this long after it was last heard from. */
 export const OTHER_LOG_TTL_MS = 15_000;
 /**
- * A kiosk normally stops selling when it learns that a peer has started a new log by a forced recovery. The exception is when the kiosk's
- * own side of the site has already been selling for this long.
+ * If a kiosk has been selling for at least this long, it keeps selling when it learns that a peer has started a new log by a forced
+ * recovery. If it has only just started, it stops.
  */
 export const MIN_ESTABLISHED_MS = 10_000;
 
-/** When a log was in use, by the monotonic clock. */
+/** Timestamps that show when kiosks were selling from a log. They are on the monotonic clock. */
 interface LogUsage {
   /** When the site started selling from this log; null if it has not started. */
   readonly openSince: number | null;
-  /** When the site last sold from this log before the kiosk's current run; null if it never did. */
+  /** The time of the log's last command before the kiosk started, or null if there was none. */
   readonly soldAt: number | null;
 }
 
@@ -26,7 +26,7 @@ interface RecoveryInfo {
 
 export interface OwnLog extends LogUsage {
   readonly kiosk: KioskId;
-  /** The log's recoveries, oldest first. `before` lists the members before each recovery, including the recovered kiosk. */
+  /** The forced recoveries in this log, oldest first. In each, `before` lists the kiosks that were members until that recovery. */
   readonly recoveries: readonly (RecoveryInfo & { readonly before: readonly KioskId[] })[];
 }
 
@@ -37,11 +37,12 @@ interface OtherLog extends LogUsage {
 
 /**
  * Detects a split brain after a forced recovery. If the majority was not lost after all, the site has two logs. Kiosks with different logs
- * refuse to link, but learn of each other in the handshake, and one side stops selling until the other is gone.
+ * refuse to link, but they learn of each other in the handshake, and one side stops selling until the other is gone.
  *
- * The first recovery that the two logs do not share decides which side stops. If the old majority has kept selling since that recovery, the
- * recovered kiosk stops. If the old majority has only just come back, it stops instead. If both sides were recovered, the one that was
- * recovered later stops.
+ * Which side stops depends on the first recovery in which the logs differ:
+ * - If the old majority has kept selling since that recovery, the recovered kiosk stops.
+ * - If the old majority has only just come back, the old majority stops.
+ * - If both sides were recovered, the side that was recovered later stops.
  */
 export class OtherLogs {
   private readonly peerLogs = new Map<KioskId, OtherLog>();
@@ -74,7 +75,7 @@ export class OtherLogs {
     return localized('recovery_was_needless', kiosks, localLog.kiosk);
   }
 
-  /** Returns a message naming a kiosk whose log has superseded this one through a recovery; null if none was heard from recently. */
+  /** Looks for a peer that has started a newer log by a recovery. Returns a message that names that peer, or null if there is none. */
   findSuccessor(localLog: OwnLog, now: Millis): LocalizedMessage | null {
     const newerLog = this.listForks(localLog, now).find(
       ({ localRecovery, peerRecovery }) => localRecovery === undefined && peerRecovery !== undefined,
@@ -84,7 +85,7 @@ export class OtherLogs {
       : localized('older_generation', newerLog.kiosk, newerLog.other.recoveries.length + 1, localLog.kiosk);
   }
 
-  /** Lists the kiosks with a diverged log, each with the first recovery in which its log differs from ours. */
+  /** Lists the peers whose log has diverged from ours. `fork` is the index of the first recovery in which the two logs differ. */
   private listForks(localLog: OwnLog, now: Millis) {
     for (const [kiosk, { heardAt }] of this.peerLogs) if (now - heardAt > OTHER_LOG_TTL_MS) this.peerLogs.delete(kiosk);
     return [...this.peerLogs].map(([kiosk, other]) => {
@@ -104,7 +105,10 @@ function firstDifference(a: readonly RecoveryInfo[], b: readonly RecoveryInfo[])
   return differingIndex === -1 ? a.length : differingIndex;
 }
 
-/** Reports whether a log was still in use after a recovery made at `recoveredAt`. A log whose kiosks have only just restarted was not. */
+/**
+ * Reports whether kiosks kept selling from a log after a recovery at `recoveredAt`. Kiosks that started selling after the recovery count
+ * only once they have been selling for `MIN_ESTABLISHED_MS`.
+ */
 function wasUsedSince({ openSince, soldAt }: LogUsage, recoveredAt: number, now: number): boolean {
   if (soldAt !== null && soldAt > recoveredAt) return true;
   return openSince !== null && (openSince < recoveredAt || now - openSince >= MIN_ESTABLISHED_MS);

@@ -24,7 +24,7 @@ interface PendingRequest {
   chosen: { readonly slot: Slot; readonly leader: KioskId | null } | null;
 }
 
-/** Where results are looked up. The engine implements this. */
+/** Looks up the results of commands in the log and the ledger. `Engine` implements this interface. */
 export interface ResultLookup {
   /** Returns the applied log's result for the command. Returns null if the log has none, or if the ledger has a result instead. */
   findResult(command: Command): CommandResult | null;
@@ -33,8 +33,10 @@ export interface ResultLookup {
 }
 
 /**
- * The requests for which this kiosk's clients are waiting. A request ends with its result, with `no_majority` or `faulty` if its
- * command never left this kiosk, or with `timeout` if the outcome is unknown.
+ * Tracks the requests that this kiosk's clients are waiting for. Each request ends in one of three ways:
+ * - with its result;
+ * - with `no_majority` or `faulty`, if its command never left this kiosk;
+ * - with `timeout`, if the outcome is unknown.
  */
 export class PendingRequests {
   /** The waiting requests, by request id. Each id has a list, because several clients may wait for the same id. */
@@ -42,8 +44,8 @@ export class PendingRequests {
   /** The requests whose membership change is chosen but not yet in force. */
   private readonly chosenChanges = new Set<PendingRequest>();
   /**
-   * The commands without a result that have left this kiosk or entered its journal or ledger. They may take effect at any time, so
-   * no client may be told that nothing was done. A command stays here after its client has stopped waiting.
+   * The commands that have been sent to another kiosk or written to the journal or ledger, but have no result yet. They may take effect at
+   * any time, so they must not be reported as refused. A command stays here even after its client has stopped waiting.
    */
   private readonly inFlight = new Map<RequestId, Command>();
 
@@ -57,7 +59,7 @@ export class PendingRequests {
     for (const command of commands) this.inFlight.set(command.requestId, command);
   }
 
-  /** Returns the `issued` slot of an in-flight command, which its retries must reuse; null if the command is not in flight. */
+  /** Returns the slot at which an in-flight command was first issued, or null if it is not in flight. A retry must use the same slot. */
   findIssuedSlot(id: RequestId): Slot | null {
     return this.inFlight.get(id)?.issued ?? null;
   }
@@ -68,7 +70,7 @@ export class PendingRequests {
     return null;
   }
 
-  /** Reports whether a cancel of this request has started here and has no result yet. */
+  /** Reports whether a `cancel` command for this request is in flight from this kiosk. */
   isBeingCancelled(id: RequestId): boolean {
     for (const command of this.inFlight.values()) if (command.op === 'cancel' && command.target === id) return true;
     return false;
@@ -101,7 +103,7 @@ export class PendingRequests {
     for (const { command } of this.byId.get(id) ?? []) this.inFlight.set(id, command);
   }
 
-  /** Responds with a result that the ledger has made durable. */
+  /** Responds to a request that was served offline. It is called once the ledger records behind the result are durable. */
   onLedgerResult(command: Command, result: CommandResult): void {
     this.inFlight.delete(command.requestId);
     for (const request of this.byId.get(command.requestId) ?? []) {
@@ -131,9 +133,9 @@ export class PendingRequests {
   }
 
   /**
-   * Completes the requests that an applied command decides.
+   * Completes the requests that were waiting for a command that has just been applied.
    * @param isConfiguration whether the command's log entry sets a new configuration
-   * @param finalResult the command's result, if no later command in the batch can have changed it
+   * @param finalResult the command's result; omitted if a later command in the same batch may have changed it
    */
   onApplied(command: Command, slot: Slot, isConfiguration: boolean, finalResult?: CommandResult): void {
     this.complete(command.requestId, command, slot, isConfiguration, finalResult);
@@ -148,8 +150,8 @@ export class PendingRequests {
   }
 
   /**
-   * Responds to the membership changes that have come into force.
-   * @param inForce whether all chosen configurations are in force
+   * Responds to the requests whose membership change has taken effect.
+   * @param inForce whether all chosen configurations have taken effect
    * @param leader the current leader
    */
   onMembershipStatus(inForce: boolean, leader: KioskId | null): void {
@@ -162,7 +164,7 @@ export class PendingRequests {
 
   /**
    * Ends the requests that have waited too long.
-   * @param expectsLeader whether this kiosk may sell, and a leader is reached or is being elected
+   * @param expectsLeader true if this kiosk is allowed to sell, and a leader is reachable or an election is in progress
    * @param offline whether this kiosk is selling from its reserve
    */
   tick(expectsLeader: boolean, offline: boolean): void {
@@ -220,8 +222,8 @@ export class PendingRequests {
   }
 
   /**
-   * Whether the client may be told that nothing was done. This is false for a command that is in flight or already has a result, such as a
-   * membership change that is chosen but not yet in force.
+   * Reports whether it is safe to tell the client that its command had no effect. It is not safe if the command is in flight or already has
+   * a result, as a membership change does between being chosen and taking effect.
    */
   private mayRefuse(command: Command): boolean {
     return this.deps.rules.mayRefuse(this.inFlight.has(command.requestId)) && this.results.findResult(command) === null;

@@ -7,7 +7,7 @@ import { NO_MAJORITY_MS } from './pendingRequests';
 interface Read {
   readonly startedAt: Millis;
   readonly timeoutMs: Millis;
-  /** The leader's commit index after the read began; null until a majority has confirmed that leader. */
+  /** The slot that this kiosk must apply before it can confirm the read. It is null until the leader has supplied its commit index. */
   index: Slot | null;
 }
 
@@ -17,7 +17,7 @@ interface Read {
  */
 export class Reads {
   private readonly pendingReads = new Map<RequestId, Read>();
-  /** When this kiosk was last known to be up to date, or else when it started; null before the first tick. */
+  /** When this kiosk was last known to be up to date. It starts as the time of the first tick, and is null before that. */
   private upToDateAt: Millis | null = null;
 
   constructor(private readonly deps: EngineDeps) {}
@@ -57,7 +57,7 @@ export class Reads {
     for (const id of this.pendingReads.keys()) this.respond(id, false);
   }
 
-  /** Returns the whole seconds since this kiosk last reached a serving leader. */
+  /** Returns how long ago this kiosk was last known to be up to date, in whole seconds. */
   ageSeconds(now: Millis): number {
     return Math.max(0, Math.floor((now - (this.upToDateAt ?? now)) / 1_000));
   }

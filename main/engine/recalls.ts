@@ -17,16 +17,16 @@ interface Recall {
   /** The command as it was last proposed. */
   command: RecallingCommand;
   startedAt: Millis;
-  /** The reserves that the last attempt recalled, and when; null while an attempt is in flight. */
+  /** The reserves that the command is waiting for, and when the wait began. It is null while a retry is in flight. */
   awaited: { readonly reserves: readonly string[]; readonly since: Millis } | null;
 }
 
 /**
- * Retries the commands that were refused as `lent`, until the log has a final result. That refusal means that the tickets are in other
- * kiosks' reserves, which are now being recalled.
+ * Retries commands that the log has refused with the reason `lent`, until they have a final result. That reason means that the command
+ * needs tickets from the kiosks' offline reserves, and that those kiosks have been asked to return them.
  */
 export class Recalls {
-  /** The pending commands that may be refused as `lent`, and whether each has left this kiosk. */
+  /** The pending commands that could trigger a recall of reserves, by request id. `inFlight` is set once a command may take effect. */
   private readonly tracked = new Map<RequestId, { readonly command: RecallingCommand; inFlight: boolean }>();
   private readonly recalls = new Map<RequestId, Recall>();
   /** Reserves that were not returned within SETTLE_TIMEOUT_MS. They count as unreachable, so that later buys do not wait for them again. */
@@ -62,7 +62,7 @@ export class Recalls {
     if (entry !== undefined) entry.inFlight = true;
   }
 
-  /** Forgets a withdrawn command, unless it is in flight. The client of an in-flight command was told that it may still take effect. */
+  /** Stops tracking a withdrawn command. A command that is in flight is kept, because its client was told that it may still take effect. */
   onWithdrawn(id: RequestId): void {
     const recall = this.recalls.get(id);
     if (recall !== undefined) recall.awaited ??= { reserves: [], since: this.deps.now() };
@@ -79,7 +79,7 @@ export class Recalls {
     const tickets = this.deps.tickets();
     for (const [id, { command, inFlight }] of this.tracked) {
       if (tickets.knownResult(command) !== null) this.forget(id);
-      // Do not retry an `event` command before OFFLINE_VERSION: it recalls no reserves then, and older kiosks would reject the retry.
+      // Before OFFLINE_VERSION, an `event` command does not recall reserves. Do not retry it, because older kiosks would reject the retry.
       else if (command.op === 'event' && tickets.commandsVersion < OFFLINE_VERSION) continue;
       else if (inFlight && tickets.reserves.state() !== null && this.deps.replica.isSending(id)) this.waitFor(id, []);
     }
@@ -91,14 +91,14 @@ export class Recalls {
       // Stop retrying if the command has meanwhile been cancelled, or sold from this kiosk's own reserve.
       if (tickets().knownResult(recall.command) !== null || this.ledger.findByRequest(id) !== undefined) this.forget(id);
       else if (replica.canPropose) this.retryIfDue(recall);
-      // No kiosk can return its reserve without a leader, so restart the timeout.
+      // Reserves can't be returned while there is no leader, so that time does not count towards the timeout. Restart it.
       else recall.startedAt = this.deps.now();
     }
   }
 
   /**
-   * Reports whether the holder of a reserve is this kiosk, or is reachable directly or through one other kiosk. This kiosk's own reserve
-   * counts as unreachable if its ledger records were lost.
+   * Reports whether the kiosk that holds a reserve can be asked to return it. A peer must be reachable directly or through one other kiosk.
+   * For this kiosk's own reserve, the result is true unless its ledger records were lost.
    */
   reachesHolder({ id, kiosk, incarnation }: Reserve): boolean {
     const { config, replica, now, tickets } = this.deps;
@@ -113,8 +113,8 @@ export class Recalls {
     const command = this.tracked.get(id)?.command;
     if (command === undefined) return;
     const now = this.deps.now();
-    // Mark the command as in flight, because this kiosk will retry it and so it may take effect. This applies even if this kiosk has not
-    // sent it yet, which happens when the `lent` result was for another kiosk's attempt with the same id.
+    // The command will be retried and may take effect, so mark it as in flight. It may not be marked yet, because the `lent` result may
+    // belong to another kiosk's attempt with the same request id.
     this.onInFlight(id);
     this.requests.onInFlight(id);
     this.recalls.set(id, { command, startedAt: now, ...this.recalls.get(id), awaited: { reserves, since: now } });
@@ -133,7 +133,7 @@ export class Recalls {
     const isDue = (someAreBack && noMoreWillCome) || now() - awaited.since >= RECALL_WAIT_MS;
     if (!isDue) return;
     const skippedReserves = waitedMs >= RECALL_WAIT_MS ? unreachable : [];
-    // Increment `at`, or the leader would drop the retry as a duplicate of the last attempt.
+    // Increment the timestamp, or the leader would drop the retry as a duplicate of the last attempt.
     recall.command = { ...command, at: command.at + 1, without: skippedReserves.map(({ id }) => id) };
     recall.awaited = null;
     enqueueInput({ type: 'withdraw', requestId: command.requestId });

@@ -5,7 +5,7 @@ import { checkTheft } from '../tickets';
 import { type CommandBody, createAutomatic } from './automatic';
 import type { EngineDeps } from './effects';
 
-/** A step that is still needed is proposed again after this time, which doubles with every attempt. */
+/** The exponential backoff for proposing a step again. The delay starts at `first` and doubles with every attempt, up to `max`. */
 const RETRY_MS = { first: 2_000, max: 60_000 };
 
 interface Attempt {
@@ -16,12 +16,15 @@ interface Attempt {
 }
 
 /**
- * Finishes enrolments and the handling of stolen kiosks in the background. It has three kinds of steps: logging a theft that is only in
- * this kiosk's keyring, removing a stolen member, and adding this kiosk to the members after its enrolment. The steps are derived from the
- * applied log and the keyring alone, so they resume after a crash. No step waits for another.
+ * Proposes the commands that must follow an enrolment or a theft. There are three independent kinds of steps:
+ * - If the keyring lists a kiosk as stolen but the log does not, record the theft in the log.
+ * - If a member is stolen, remove it.
+ * - If this kiosk is enrolled but is not a member yet, add it.
+ *
+ * The steps are derived from the applied log and the keyring alone, so they resume after a crash.
  */
 export class Reconciler {
-  /** The latest attempt at each step that is needed, by the step's JSON. */
+  /** The latest attempt at each outstanding step. The key is the step's command body as JSON. */
   private readonly attempts = new Map<string, Attempt>();
   private commandCount = 0;
 
@@ -37,7 +40,7 @@ export class Reconciler {
     }
     for (const [key, body] of steps) {
       // When a clerk reports a theft, the keyring is updated just before the clerk's `stolen` command is sent. Delay the automatic command,
-      // so that the clerk's gets into the log first and the log shows who reported the theft.
+      // so that the clerk's command reaches the log first and the log shows who reported the theft.
       const dueAt = body.op === 'stolen' ? now + RETRY_MS.first : now;
       const attempt = this.attempts.get(key) ?? { command: null, dueAt, retryMs: RETRY_MS.first };
       this.attempts.set(key, now < attempt.dueAt ? attempt : this.propose(body, attempt));
@@ -68,8 +71,8 @@ export class Reconciler {
     const { replica, enqueueInput, now } = this.deps;
     this.commandCount += 1;
     const fresh = createAutomatic(this.deps, body, `r${this.commandCount}`);
-    // If the previous attempt is still being sent, reuse its request id. That attempt may be queued at the leader, and with a new id each
-    // time the leader would queue every retry as well.
+    // If the previous attempt is still being sent, it may be queued at the leader. Reuse its request id, so that the leader does not queue
+    // a second copy.
     const command = previous !== null && replica.isSending(previous.requestId) ? { ...fresh, requestId: previous.requestId } : fresh;
     this.withdraw(previous);
     enqueueInput({ type: 'propose', command });

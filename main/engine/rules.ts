@@ -4,35 +4,38 @@ import { type Lsn, RULES, type Rules } from '../paxos';
 
 /** The engine's safety-critical decisions. Mutation tests break one rule at a time, and check that the error is detected. */
 export interface EngineRules extends Rules {
-  /** Whether a message may be sent: only once the journal records that it depends on, up to `after`, are durable. */
+  /** A message may be sent only once the journal is durable up to `after`, the last record that the message depends on. */
   maySend(after: Lsn, durable: Lsn): boolean;
-  /** Whether the application may be restored from another kiosk's snapshot: only once that snapshot is on disk. */
+  /** A snapshot from another kiosk may be installed only once it has been saved to disk. */
   mayInstall(saved: boolean): boolean;
-  /** Whether a response may be sent: only once the ledger records that it reveals, up to `after`, are durable. */
+  /** The response to an offline request may be sent only once the ledger is durable up to `after`, the last record that it depends on. */
   mayRespond(after: number, durable: number): boolean;
-  /** Whether a closed reserve may be given back: only once the whole ledger is durable (Barbará and Garcia-Molina, 1992). */
+  /** A reserve may be settled only once every record written to the ledger is durable (Barbará and Garcia-Molina, 1992). */
   maySettle(written: number, durable: number): boolean;
-  /** Whether a kiosk may return a reserve whose sales may be missing from its ledger: only if the reserve has no ticket numbers left. */
+  /** If the ledger may have lost sales from a reserve, the kiosk may return that reserve only if it has no tickets left. */
   mayEndLost(isEmpty: boolean): boolean;
-  /** Whether an offline kiosk may claim a sale's tickets for printing: only if it owns the sale. */
+  /** An offline kiosk may print a sale's tickets only if it owns the sale. */
   mayPrintOffline(isOwner: boolean): boolean;
-  /** Whether a kiosk may act as the owner of a sale: only if its ledger still records every print of that sale. */
+  /** A kiosk may act as the owner of a sale only if its ledger can't have lost any record of printing that sale. */
   actsAsOwner(isComplete: boolean): boolean;
-  /** Whether the owner of a sale may propose to cancel it: only if its ledger has no print claim for that sale. */
+  /** The owner of a sale may cancel it only if its ledger shows no attempt to print that sale. */
   mayCancel(isClaimed: boolean): boolean;
-  /** Selects the in-flight commands that the kiosk must treat as applied when it decides a command offline. The rule is to select all. */
+  /** Returns the in-flight commands that an offline decision must treat as already applied. The correct rule returns all of them. */
   countsInFlight(commands: readonly Command[]): readonly Command[];
-  /** Whether a scan may be sent to the leader: only if no other scan of the same ticket at this kiosk is waiting for its result. */
+  /** A scan may be sent to the leader only if no other scan of the same ticket at this kiosk is waiting for its result. */
   maySendScan(isOtherWaiting: boolean): boolean;
   /** Whether a command must be journaled before it is sent, so that after a crash the kiosk still knows that it is in flight. */
   journalsFirst(command: Command): boolean;
-  /** Whether a client may be told that nothing was done: only if its command is not in flight. */
+  /** A client may be told that its command had no effect only if the command is not in flight. */
   mayRefuse(isInFlight: boolean): boolean;
-  /** Whether this kiosk must stop selling, even offline, because the members in `by` have a different state and no side has a majority. */
+  /**
+   * A kiosk must stop selling, even offline, if the members disagree on the state and neither side has a majority. `by` lists the members
+   * whose state differs from this kiosk's.
+   */
   isDisputed(by: readonly KioskId[]): boolean;
-  /** Whether the leader may add or readmit a kiosk: never one that is stolen. */
+  /** The leader may add or readmit a kiosk only if that kiosk is not marked as stolen. */
   mayAdd(isStolen: boolean): boolean;
-  /** Whether a kiosk may be added at its own request: only while it is joining. Otherwise a delayed request could undo its removal. */
+  /** A kiosk may add itself to the members only while it is joining. Otherwise a delayed request could undo its removal. */
   mayAddItself(isJoining: boolean): boolean;
 }
 

@@ -32,16 +32,19 @@ interface TimedCommand<C = Command> {
  * and opens shifts. Even if the kiosk wrongly believes that it is offline, no ticket is sold twice or printed twice as an original.
  */
 export class Seller {
-  /** The commands that were passed on to the replica, but that the ledger can serve if no leader responds. */
+  /** Commands that were proposed to the replica and have no result yet. They are served offline if no leader responds in time. */
   private readonly proposed = new Map<RequestId, TimedCommand<BuyCommand | OfflineCommand>>();
   /** The commands that are withheld from the replica, because they depend on offline work in the ledger or on an earlier scan. */
   private deferred: TimedCommand[] = [];
-  /** When a leader was last reached, or else when this run began. */
+  /** When a leader was last reachable. It starts as the time of the first tick. */
   private leaderSeenAt: Millis | null = null;
-  /** The site's time minus the monotonic clock, as measured at `leaderSeenAt`. It is null if the local wall clock was correct then. */
+  /**
+   * The offset to add to the monotonic clock to get the site's time, measured when a leader was last reachable. It is null if the local
+   * wall clock was accurate, in which case no correction is needed.
+   */
   private clockOffsetMs: number | null = null;
   private readonly ledger: Ledger;
-  /** Requests that were already pending at startup. An earlier run may have responded to them, so they are never sold offline. */
+  /** Requests that were already pending at startup. They may have been answered before the restart, so they are never sold offline. */
   private readonly inheritedRequests: ReadonlySet<RequestId>;
 
   constructor(
@@ -56,7 +59,7 @@ export class Seller {
     this.inheritedRequests = new Set(deps.replica.view(0).pending.map(({ requestId }) => requestId));
   }
 
-  /** This kiosk's newest reserve if it may still sell from it, and otherwise null. */
+  /** The reserve that this kiosk can sell from while offline, or null if it has none. Only the newest reserve qualifies. */
   get reserve(): Reserve | null {
     const { config, tickets } = this.deps;
     const { incarnation } = config.self;
@@ -97,7 +100,10 @@ export class Seller {
     return sale !== null && !isReplaced && tickets().findOwner(sale) === config.self.incarnation;
   }
 
-  /** Fills in the fields of a command that depend on the ledger: the owner of the sale, and a shift that was opened offline. */
+  /**
+   * Fills in the fields of a command that depend on the ledger. These mark this kiosk as the sale's owner, and supply the number of a shift
+   * that was opened offline.
+   */
   withLedgerFields(command: Command): Command {
     const { ledger, deps } = this;
     const tickets = deps.tickets();
@@ -144,7 +150,7 @@ export class Seller {
     for (const [id, { command }] of this.proposed) if (this.deps.tickets().knownResult(command) !== null) this.proposed.delete(id);
   }
 
-  /** Serves the waiting commands that are due. It runs after every step. */
+  /** Retries the deferred commands, and serves commands offline if they have waited too long for a leader. It runs after every step. */
   tick(): void {
     const { replica, config, now } = this.deps;
     const { canPropose } = replica;
@@ -162,7 +168,7 @@ export class Seller {
     for (const [id, timedCommand] of this.proposed) if (this.serveIfDue(timedCommand)) this.proposed.delete(id);
   }
 
-  /** Whether this kiosk should work offline: it reaches no leader, expects none soon, and the guard allows offline sales. */
+  /** Whether this kiosk should work offline: no leader is reachable, no election is about to produce one, and offline sales are allowed. */
   private get isCutOff(): boolean {
     const { replica } = this.deps;
     if (replica.canPropose || (replica.electing && this.leaderlessMs < ELECTION_WAIT_MS)) return false;
@@ -233,8 +239,8 @@ export class Seller {
   /** Serves a command offline if it has waited long enough. Returns false if it goes on waiting for a leader. */
   private serveIfDue({ command, since }: TimedCommand<BuyCommand | OfflineCommand>): boolean {
     const { tickets, now } = this.deps;
-    // Serve the command at once if the ledger has an unreported command for the same ticket, sale or drawer. If the new command waited and
-    // a leader came back, the log could apply the two commands in the wrong order.
+    // If the ledger has an unreported command for the same ticket, sale or cash drawer, serve this command at once. If it waited and a
+    // leader came back, the log could apply the two commands in the wrong order.
     const isDue =
       Math.max(this.leaderlessMs, now() - since) >= OFFLINE_AFTER_MS || (command.op !== 'buy' && this.ledger.mustDecide(command));
     if (!isDue || !this.isCutOff) return false;
@@ -252,8 +258,8 @@ export class Seller {
     if (reserve === null || this.inheritedRequests.has(requestId) || this.requests.isBeingCancelled(requestId)) return false;
     const record = this.ledger.planSale(command, reserve, this.siteTime);
     if ('ok' in record) return false;
-    // The request may already have been sent to the leader. If so, set `gaveUp`, so that any sale that it makes in the log is cancelled
-    // when this offline sale is reported.
+    // If the request was already sent to the leader, it may still produce a second sale in the log. Setting `gaveUp` makes the log cancel
+    // that sale when this offline sale is reported.
     this.finish(command, this.recalls.isInFlight(requestId) ? { ...record, sale: { ...record.sale, gaveUp: true } } : record);
     return true;
   }
@@ -262,8 +268,8 @@ export class Seller {
     const tickets = this.deps.tickets();
     if (command.op === 'print' || command.op === 'confirm') return this.deps.rules.mayPrintOffline(this.owns(command.sale));
     if (tickets.commandsVersion < OFFLINE_VERSION) return false;
-    // A scan can be decided only if its event is known, because the date has to be checked. A shift is opened only if the kiosk has a
-    // reserve, because there is nothing to sell otherwise.
+    // A scan requires a known event, because the event's date has to be checked. Opening a shift requires a reserve, because there would be
+    // nothing to sell without one.
     return command.op === 'admit' ? tickets.inventory.get(command.event) !== undefined : this.reserve !== null;
   }
 
@@ -282,21 +288,27 @@ export class Seller {
     this.finish(command, ledger.planCommand(request, this.siteTime, deps.rules.countsInFlight(inFlight)));
   }
 
-  /** Withdraws a command from the replica and responds with its offline outcome. If that is a ledger record, it is made durable first. */
+  /**
+   * Withdraws a command from the replica and responds with its offline outcome. A successful outcome is a ledger record, which is made
+   * durable before the response is sent.
+   */
   private finish(command: Command, outcome: LedgerRecord | Refused): void {
     this.deps.enqueueInput({ type: 'withdraw', requestId: command.requestId });
     if (!('ok' in outcome)) this.writer.write(outcome);
     this.writer.respond(command, 'ok' in outcome ? outcome : this.ledger.knownResult(command)!);
   }
 
-  /** Returns a refusal if the sale to cancel was claimed for printing offline, or if the log could not find it. Otherwise returns null. */
+  /**
+   * Checks whether a `cancel` may be sent to the leader, and returns null if so. It returns a refusal if printing of the sale has started
+   * offline, or if the sale was made offline and can't be found in the log.
+   */
   private refuseCancel({ target }: CancelCommand): Refused | null {
     const { ledger, deps } = this;
     const offlineSale = ledger.findByRequest(target);
     const loggedSale =
       offlineSale === undefined ? deps.tickets().sales.findByRequest(target) : deps.tickets().sales.findReported(offlineSale);
-    // The log finds the sale to cancel by its request id. Refuse the cancel if that lookup would fail: either the offline sale is not in
-    // the log and no leader is reachable, or the sale was logged under another request id.
+    // A cancel identifies its sale by request id. That does not work for an offline sale that can't be reported because no leader is
+    // reachable, or for one that was logged under a different request id.
     if (offlineSale !== undefined && (loggedSale === null ? !deps.replica.canPropose : loggedSale.requestId !== target))
       return refuse('cancel', 'not_allowed', 'sold_alone', offlineSale.sale);
     const id = offlineSale?.sale ?? (loggedSale === null ? '' : formatSaleId(loggedSale));
@@ -305,13 +317,18 @@ export class Seller {
     return deps.rules.mayCancel(isClaimed) ? null : refuse('cancel', 'printed', 'printed', id);
   }
 
-  /** Marks a command as coming from the sale's owner by adding this kiosk's incarnation, unless the ledger may have lost print claims. */
+  /**
+   * Adds this kiosk's incarnation to a command, which identifies it as coming from the sale's owner. The command is returned unchanged if
+   * the ledger may have lost records of printing that sale.
+   */
   private asOwner<C extends Command>(command: C, sale: string): C {
     const { config, rules } = this.deps;
     return rules.actsAsOwner(this.ledger.isComplete(sale)) ? { ...command, incarnation: config.self.incarnation } : command;
   }
 
-  /** Adds the shift number to a command that lacks one, if its clerk opened the shift offline and the log has since numbered it. */
+  /**
+   * Fills in a missing shift number. This is needed for a shift that was opened offline, which gets its number only once it is reported.
+   */
   private withShift<C extends Extract<Command, { op: 'buy' | 'void' }>>(command: C): C {
     const shift = command.shift === undefined ? this.ledger.findOpenedShift(command.clerk) : null;
     return shift === null ? command : { ...command, shift };

@@ -15,30 +15,37 @@ export const DISK_STALL_MS = 800;
 const DECISION_INTERVAL_MS = 100;
 
 /**
- * Decides whether this kiosk may sell. It must not sell while the site uses another log (see `OtherLogs`), while the members' states
- * differ, while its disk does not respond, or while a `blocker` event has given a reason not to. All times are by the monotonic clock,
- * except `soldAt`.
+ * Decides whether this kiosk may sell. It must not sell while any of these holds:
+ * - The site is selling from a different log (see `OtherLogs`).
+ * - The members disagree on the application's state.
+ * - The disk is not responding.
+ * - A `blocker` event has given a reason not to sell.
+ *
+ * All times are on the monotonic clock, except `soldAt`.
  */
 export class SplitBrainGuard {
   /** The reason, other than the network, why this kiosk must not sell; null if there is none. The engine sets it on a failure. */
   problem: LocalizedMessage | null = null;
-  /** When the site last sold from this log before this run, in ms since 1970; null if unknown. */
+  /** The time of the log's last command before this kiosk started, in ms since 1970; null if unknown. */
   soldAt: number | null;
   private readonly otherLogs = new OtherLogs();
   /** Whether the replica is suspended, because the site sells from another log. */
   private isSuspended = false;
   /**
-   * If the previous run ended while the replica was suspended because of another log, this run stays suspended until this time. That gives
-   * the kiosks with the other log time to make contact again.
+   * If the kiosk was suspended because of a diverged log when it last exited, it stays suspended after the restart until this time. The
+   * delay gives the kiosks with the other log a chance to reconnect.
    */
   private suspendedUntil: Millis = 0;
   private leaderReachedAt: Millis = 0;
   private decidedAt: Millis = 0;
   private isLeaving = false;
   private blocker: LocalizedMessage | null = null;
-  /** When the site started selling from this log; null if it has not sold since this run began or since the last recovery. */
+  /** When the site started selling from this log; null if it has not been seen selling since startup, system sleep or a recovery. */
   private openSince: Millis | null = null;
-  /** When this kiosk first saw each recovery. This is an upper bound on the recovery's time that does not depend on any wall clock. */
+  /**
+   * When this kiosk first saw each recovery, keyed by the recovered incarnation. A recovery can't be later than this, even if a wrong wall
+   * clock says so.
+   */
   private readonly seenAt = new Map<Incarnation, Millis>();
 
   constructor(
@@ -62,7 +69,7 @@ export class SplitBrainGuard {
     this.reevaluate();
   }
 
-  /** Returns what this kiosk tells others about its log in a handshake. */
+  /** Returns the status of this kiosk's log, which is sent to peers in the handshake. */
   logStatus(now: Millis): LogStatus {
     const { generation, recovery } = this.deps.replica.view(now);
     const { openSince, soldAt, recoveries } = this.ownLog(now);
@@ -97,7 +104,7 @@ export class SplitBrainGuard {
     this.isLeaving = true;
   }
 
-  /** Takes into account what a linked kiosk, which has the same log as this one, knows about when that log was in use. */
+  /** Updates `openSince` and `soldAt` from a linked peer's handshake. The peer has the same log, and may know more about its use. */
   onLinked({ generation, openMs, soldMs }: LogStatus): void {
     const { replica, config, now } = this.deps;
     if (generation !== replica.view(now()).generation) return;
@@ -107,8 +114,8 @@ export class SplitBrainGuard {
   }
 
   /**
-   * Records a peer's log status from a handshake that did not lead to a link. A peer that was removed from the site is ignored, unless it
-   * lost its membership through a recovery.
+   * Records a peer's log status from a handshake, if its log has diverged from ours. A peer that was removed from the site is ignored,
+   * unless it lost its membership through a recovery.
    */
   onStatus(from: Identity, status: LogStatus): void {
     const now = this.deps.now();
@@ -158,9 +165,10 @@ export class SplitBrainGuard {
   }
 
   /**
-   * Returns the saved reason for a suspension that continues although no kiosk with the other log is being heard from, or null. Such a
-   * suspension normally ends at `suspendedUntil`. For a recovered kiosk that is the only member of its log, it lasts until the kiosk
-   * rejoins the site. That kiosk is a majority by itself, and would otherwise sell again whenever its network failed.
+   * Returns the saved reason why this kiosk was suspended for a diverged log, or null if that reason has expired.
+   *
+   * The reason normally expires at `suspendedUntil`. If this is a recovered kiosk and the only member, it stays valid until the kiosk
+   * rejoins the site. Such a kiosk is a majority by itself, so it would otherwise resume selling whenever its network failed.
    */
   private rememberedOtherLog(memberCount: number): LocalizedMessage | null {
     const reason = this.fences.reasonFor('other_log');
@@ -192,8 +200,8 @@ export class SplitBrainGuard {
 }
 
 /**
- * Returns the time to record for a recovery. This is `now`, unless a slow wall clock would put the recovery before the last known sale
- * (`soldAt`). All times are in ms since 1970.
+ * Returns the timestamp for a new recovery, which is normally `now`. If the wall clock is behind the last known command (`soldAt`), it
+ * returns a time shortly after that command instead. All times are in ms since 1970.
  */
 export function chooseRecoveryTime(soldAt: number | null, now: number): number {
   return soldAt === null || soldAt < now ? now : soldAt + MIN_ESTABLISHED_MS;

@@ -6,8 +6,8 @@ import { ChunkSizer } from '../paxos';
 import type { History } from './history';
 
 /**
- * Fetches the entries that the archive lacks after a snapshot was installed or a file was damaged, and answers the same requests from other
- * kiosks. Only one page is in flight in each direction, so that sales are not delayed.
+ * Fetches missing log entries from other kiosks, and serves their requests in turn. The archive can lack entries after a snapshot was
+ * installed or a file was damaged. Only one page is in flight in each direction, so that sales are not delayed.
  */
 export class HistoryExchange {
   private request: { readonly kiosk: KioskId; readonly to: number; readonly at: number } | null = null;
@@ -33,7 +33,7 @@ export class HistoryExchange {
     this.requestPage();
   }
 
-  /** Handles a request for history or a page of it. Returns false for any other message. */
+  /** Handles a `history-request` or `history-page` message and returns true. Returns false for any other message. */
   onMessage(from: KioskId, message: Message): boolean {
     if (message.t === 'history-request') {
       void this.sendPage(from, message);

@@ -20,15 +20,16 @@ const QUEUE_MAX = 512;
 /** The maximum size of a page that is sent to another kiosk. It leaves room for the other fields of the message. */
 const PEER_PAGE_BYTES = PAGE_BYTES - 4 * 1024;
 
-/** The slot and state hash of a snapshot. This kiosk may lack the log entries up to that slot. */
+/** The last slot that a snapshot covers, and the state hash at that slot. The archive may lack the entries up to that slot. */
 export interface SnapshotBase {
   readonly slot: Slot;
   readonly hash: string;
 }
 
 /**
- * The log of applied entries, as the `show` command and the window read it. The newest entries come from memory, and older ones from the
- * archive. History that is missing below a snapshot is fetched from other kiosks, newest page first, and verified against the hash chain.
+ * Provides the applied log entries to the `show` command and the window. The newest entries come from memory, and older ones from the
+ * archive. Entries that were skipped by installing a snapshot are fetched from other kiosks, newest first, and verified against the hash
+ * chain.
  */
 export class History {
   private queue: AppliedEntry[] = [];
@@ -43,7 +44,7 @@ export class History {
     private readonly onFault: (error: Error) => void,
   ) {}
 
-  /** Queues the entry of the next slot for the archive. A failed write is reported to `onFault`. */
+  /** Queues an entry to be written to the archive. Entries must be added in slot order. A failed write is reported to `onFault`. */
   add(entry: AppliedEntry): void {
     this.queue.push(entry);
     if (this.queue.length === QUEUE_MAX) void this.flush();
@@ -60,7 +61,7 @@ export class History {
     return this.writes.run(() => this.write());
   }
 
-  /** The newest slot that was added or that a snapshot includes. */
+  /** The last slot in the history, whether its entry is queued, archived or covered by the snapshot. */
   get last(): Slot {
     return Math.max(this.queue.at(-1)?.slot ?? 0, this.archive.last, this.base.slot);
   }
@@ -76,7 +77,7 @@ export class History {
     return null;
   }
 
-  /** The first slot of the unbroken run of entries that ends at the newest one. */
+  /** The oldest slot from which the history is complete. It is 1 if no entries are missing. */
   get firstSlot(): Slot {
     return this.archive.last >= Math.max(1, this.base.slot) ? this.archive.firstSlot : this.base.slot + 1;
   }
@@ -86,7 +87,7 @@ export class History {
     return (await this.readEntries(Math.max(from, this.firstSlot, 1), to)).map(toLogEntryView);
   }
 
-  /** Returns the entries in slots [from, to] that have commands for the event. Their other commands are left out. */
+  /** Like `range`, but keeps only the commands that concern the given event. Entries without such a command are omitted. */
   async rangeForEvent(event: string, from: Slot, to: Slot): Promise<readonly LogEntryView[]> {
     return (await this.range(from, to)).flatMap((view) => {
       const commands = view.commands.filter((command) => listItems(command).some((item) => item.event === event));
@@ -167,7 +168,7 @@ export class History {
   }
 }
 
-/** Returns the items that a command sold, lent to a kiosk's offline reserve, or took back from one. */
+/** Returns the items (tickets, grouped by event) that a command sold, lent to an offline reserve, or returned to the pool. */
 function listItems(command: LoggedCommand): readonly { readonly event: string }[] {
   const { op, result } = command;
   if (op === 'buy') return command.items;

@@ -11,8 +11,9 @@ import { type Store, writeFences } from '../storage';
 
 /** The default timeout of `confirm`. If there is no leader, the engine gives up sooner, after `NO_MAJORITY_MS`. */
 const CONFIRM_TIMEOUT_MS = 5_000;
-/** If at least `BATCH_MIN` requests arrive in one turn of the event loop, the driver waits another turn, until it has `BATCH_MAX`. */
+/** If at least this many requests arrive in one turn of the event loop, the driver waits another turn to batch more of them. */
 const BATCH_MIN = 2;
+/** The driver stops waiting for more requests once the batch has this many. */
 const BATCH_MAX = 256;
 
 /** The effects that the driver does not execute itself, but passes to its listener. */
@@ -22,16 +23,17 @@ export interface DriverListener {
   readonly links: { send(to: KioskId, message: Message): void };
   onEffect(effect: KioskEffect): void;
   onStep(): void;
-  /** The kiosk has failed, and the engine has halted. This is called at most once. */
+  /** Called at most once, after the kiosk has failed and the engine has halted. */
   onFault(error: Error): void;
-  /** An invariant is broken, so this process must end. */
+  /** Called when the engine or one of its effects throws, for example on a broken invariant. The process must then exit. */
   onFatal(error: Error): void;
 }
 
 /** Runs the engine on a real clock, disk and network, and turns its responses into promises. */
 export class Driver {
-  /** The callbacks of pending requests, keyed by handle. `reads` holds those of pending reads, keyed by id. */
+  /** The callbacks of pending requests, keyed by handle. */
   private readonly requests = new Map<number, (outcome: Outcome) => void>();
+  /** The callbacks of pending reads, keyed by id. */
   private readonly reads = new Map<RequestId, (confirmed: boolean) => void>();
   private readonly readPrefix = `r-${randomBytes(6).toString('hex')}`;
   private lastId = 0;
@@ -64,7 +66,7 @@ export class Driver {
     return this.tickMs > TICK_MS;
   }
 
-  /** Returns the engine's time: milliseconds of a monotonic clock. */
+  /** Returns the current time in milliseconds, on the monotonic clock that the engine uses. */
   now(): number {
     return performance.now();
   }
@@ -86,7 +88,10 @@ export class Driver {
     });
   }
 
-  /** Resolves to true if a majority confirms, after this call, that this kiosk is up to date. Never rejects. */
+  /**
+   * Performs a linearizable read. Resolves to true if this kiosk has applied every entry that was chosen before the call, and to false if
+   * that can't be confirmed in time. Never rejects.
+   */
   confirm(timeoutMs = CONFIRM_TIMEOUT_MS): Promise<boolean> {
     this.lastId += 1;
     const id = `${this.readPrefix}:${this.lastId}`;
@@ -134,8 +139,8 @@ export class Driver {
   }
 
   /**
-   * Collects the requests of one turn of the event loop so that they share a slot, because the overhead of a slot is as high as the cost of
-   * ten commands. If several arrived in this turn, it waits another turn for more. A lone request does not wait that extra turn.
+   * Batches the requests that arrive in one turn of the event loop, so that they share a log slot. A slot has about as much overhead as ten
+   * commands. If several requests arrived in this turn, it waits one more turn for others. A single request is not delayed further.
    */
   private collectBatch(previousLength: number): void {
     setImmediate(() => {

@@ -26,8 +26,8 @@ export function createEngineConfig(files: SiteFiles, self: KioskSpec, { incarnat
     locality: pickLocality(site),
     manager: site.manager,
     firstRound: randomInt(FIRST_ROUND_MAX) * ROUNDS_PER_PROCESS,
-    // A kiosk must not bootstrap a site that already has a log. Enrolments in the saved keyring come from the log, so they prove that one
-    // exists even if this kiosk has lost its data folder.
+    // A kiosk must not bootstrap a site that already has a log. The keyring copies its enrolments from the log, so any enrolment proves
+    // that a log exists, even if this kiosk has lost its data folder.
     mayBootstrap: !rejoins && files.keyring.save().enrolments.length === 0,
     random: Math.random,
     clock: Date.now,

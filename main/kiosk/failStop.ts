@@ -37,10 +37,10 @@ export function flushLog(): void {
 let isShuttingDown = false;
 
 /**
- * Makes sure that this process ends within `STOP_KILL_MS` of the first call, whatever hangs. Being killed loses nothing, because the kiosk
- * acknowledges only what is on its disk.
- * @param status the intended exit status. If it is 0, the watchdog kills with SIGALRM instead of SIGKILL, so that systemd does not restart
- * the kiosk.
+ * Ensures that this process exits within `STOP_KILL_MS` of the first call, even if shutdown hangs. Killing the process loses no data,
+ * because the kiosk acknowledges only what is already on disk.
+ * @param status the intended exit status. If it is 0, the watchdog uses SIGALRM instead of SIGKILL, so that systemd does not restart the
+ * kiosk.
  */
 export function armShutdownWatchdog(status = 0): void {
   if (!isShuttingDown) killSelfAfter(STOP_KILL_MS, status === 0 ? 'ALRM' : 'KILL');
@@ -48,8 +48,8 @@ export function armShutdownWatchdog(status = 0): void {
 }
 
 /**
- * Ends the process at the first uncaught error: a kiosk in an unknown state must not vote. By default Electron continues after an
- * unhandled rejection.
+ * Installs handlers that end the process on the first uncaught error, because a kiosk in an unknown state must not vote. Without them,
+ * Electron would continue after an unhandled rejection.
  */
 export function installFailStop(exit: (status: number) => void = process.exit): void {
   const die = (error: unknown) => {

@@ -59,7 +59,7 @@ export interface KioskOptions {
   readonly log: (line: string) => void;
   /** The address at which to serve metrics, or null to disable them. */
   readonly metrics: MetricsAddress | null;
-  /** Called once the data folder is locked, so that files may be opened in it. If it returns a promise, the start waits for it. */
+  /** Called once the data folder is locked and it is safe to open files in it. If the callback returns a promise, startup waits for it. */
   readonly onFolderLocked: (folder: string) => unknown;
   /** Called as soon as the window can show the kiosk. At that point the kiosk has no links yet, and may still fail to start. */
   readonly onCreated?: (kiosk: Pick<RunningKiosk, 'service' | 'session' | 'dataFolder'>) => void;
@@ -193,7 +193,7 @@ class Kiosk implements DriverListener {
     return listAddresses({ self: this.self, files: this.files, links: this.links });
   }
 
-  /** Makes the next start quarantine this kiosk's data and join the site as a new incarnation. @throws StorageError */
+  /** Marks this kiosk's data as unusable. The next start quarantines the data and rejoins as a new incarnation. @throws StorageError */
   abandonData(): Promise<void> {
     return this.store.retire('a manager asked for it');
   }
@@ -207,7 +207,7 @@ class Kiosk implements DriverListener {
     this.service.reprinter.enqueue = enqueue;
   }
 
-  /** Sets the function that is called when an action of the clerk at this kiosk's window moves cash. */
+  /** Sets the callback that opens the cash drawer. It is called whenever the clerk takes in or pays out cash at this kiosk. */
   setDrawerHandler(openDrawer: () => void): void {
     this.service.openDrawer = openDrawer;
   }
@@ -244,16 +244,16 @@ class Kiosk implements DriverListener {
     return owner !== null && owner !== config.self.incarnation;
   }
 
-  /** Registers work that must finish before the kiosk stops, such as printing, which needs the log. `work` is passed its time limit. */
+  /** Registers a task that must finish while the kiosk is still running, such as printing. The task receives its time limit in ms. */
   beforeStop(work: (limitMs: number) => Promise<void>): void {
     this.finishWork = work;
   }
 
-  /** Opens the links, the client's socket and the metrics. @throws if the kiosk can't listen */
+  /** Opens the links to other kiosks, the socket for local clients, and the metrics server. @throws if the kiosk can't listen */
   async open(): Promise<void> {
     const { engine, driver } = this;
-    // Handshakes describe this kiosk's log to its peers, so the split-brain guard must be ready before the links open. The tick gives the
-    // guard its saved fences, and `last-sale` gives it the time of the last sale.
+    // The split-brain guard supplies the log status for handshakes, so it must be initialized before the links open. The first tick starts
+    // the guard, and the `last-sale` event tells it when the log was last used.
     driver.input({ type: 'tick' });
     const lastSoldAt = engine.guard.soldAt ?? (await this.history.lastSoldAt());
     if (lastSoldAt !== null) driver.input({ type: 'last-sale', at: lastSoldAt });
@@ -330,7 +330,8 @@ class Kiosk implements DriverListener {
     const { driver, store } = this;
     switch (stop.kind) {
       case 'amnesia':
-        // Mark the data as unusable first, because the message tells the operator to restart the kiosk.
+        // Mark the data as unusable before showing the error. The error asks the operator to restart, and that restart must not reuse the
+        // data.
         await store.retire(toEnglish(stop.why)).catch((error: Error) => driver.fail(error));
         return driver.fail(appError('start_again', stop.why, this.options.kiosk));
       case 'divergence':
@@ -341,15 +342,16 @@ class Kiosk implements DriverListener {
     }
   }
 
-  /** Copies the enrolled keys and the stolen kiosks from the log to the keyring, and the enrolled addresses to the address book. */
+  /** Updates the keyring with the log's enrolments and thefts, and adds the enrolled kiosks' addresses to the address book. */
   private learnRoster(): void {
     void learnRoster({ files: this.files, engine: this.engine });
     this.links.learnEnrolled();
   }
 
   /**
-   * Tells the engine when sales become blocked or unblocked. There are two causes: a kiosk from before a restore is still running, or
-   * the site's clock shows a time before `EARLIEST_TIME`.
+   * Tells the engine when sales become blocked or unblocked. Sales are blocked in two cases:
+   * - The site was restored from a backup, but one of its old kiosks is still running.
+   * - The site's clock shows a time before `EARLIEST_TIME`.
    */
   private checkBlockers(): void {
     const lostKiosk = this.links.findLostKiosk();
@@ -369,8 +371,8 @@ class Kiosk implements DriverListener {
   }
 
   /**
-   * Sends this kiosk's report if it has changed, starts a backup if one is due, rereads the site's files if they have changed, and closes
-   * the links that are no longer allowed.
+   * Runs the periodic tasks. It sends this kiosk's status report and rereads the site's files if they have changed, starts a backup if one
+   * is due, and closes links that are no longer allowed.
    */
   private async reload(): Promise<void> {
     this.status.announce();

@@ -14,7 +14,7 @@ export async function openStore(options: StoreOptions, log: (line: string) => vo
   }
 }
 
-/** Opens the store, retrying for up to `LOCK_WAIT_MS` while another process, such as this kiosk's previous one, holds its lock. */
+/** Opens the store. If another process holds its lock, as an exiting kiosk may, this retries for up to `LOCK_WAIT_MS`. */
 async function openWhenUnlocked(options: StoreOptions, log: (line: string) => void): Promise<Store> {
   const deadline = performance.now() + LOCK_WAIT_MS;
   for (let attempt = 0; ; attempt += 1) {

@@ -1,9 +1,12 @@
 /** How often new warnings are logged and missing history is requested. */
 export const HOUSEKEEPING_MS = 500;
-/** A snapshot is taken after this many slots or commands, whichever comes first. That bounds what a restart has to replay. */
+/** A snapshot is taken after this many slots or `SNAPSHOT_COMMANDS` commands. That limits how much a restart has to replay. */
 export const SNAPSHOT_SLOTS = 4_096;
 export const SNAPSHOT_COMMANDS = 8_192;
-/** How many slots below the snapshot stay in memory, so that a kiosk that is slightly behind can catch up without the snapshot. */
+/**
+ * How many log entries are kept in memory after a snapshot covers them. A peer that is slightly behind can catch up from these entries
+ * instead of fetching the snapshot.
+ */
 export const KEPT_SLOTS = 512;
 /** How many batches may be in flight at once. With two, the next batch is proposed while the disks are writing the previous one. */
 export const BATCHES_IN_FLIGHT = 2;
@@ -14,19 +17,19 @@ export const RESERVE_RETURN_TIMEOUT_MS = 1_500;
 /** `stop` waits at most this long for the hand-over of leadership. */
 export const HAND_OVER_MS = 2_000;
 export const STOP_POLL_MS = 20;
-/** Before the hand-over, `stop` waits at most this long for pages that are being printed, and for a backup that is due. */
+/** How long `stop` waits for printing and for a due backup to finish, before it hands over leadership. */
 export const STOP_WORK_MS = 4_000;
-/** This long after `stop`, the kiosk exits without waiting for anything else. */
+/** The time limit for a graceful shutdown. When it expires, the kiosk exits without waiting for anything else. */
 export const STOP_TIMEOUT_MS = 8_000;
-/** This long after `stop`, a process that has not managed to exit is killed. The documented limit is 10 s. */
+/** The process is killed if it is still running this long after `stop`. The docs promise that it ends within 10 s. */
 export const STOP_KILL_MS = 9_000;
-/** A starting kiosk waits at most this long for its earlier process to end. */
+/** How long a starting kiosk waits for a previous process to release the lock on the data folder. */
 export const LOCK_WAIT_MS = 5_000;
 export const LOCK_POLL_MS = 100;
-/** How often the kiosk updates its report, looks for a backup that is due, and checks the site's files and its links. */
+/** The interval of the kiosk's periodic tasks: sending its status report, starting due backups, and checking its site files and links. */
 export const RELOAD_INTERVAL_MS = 2_000;
 /**
  * The earliest plausible time, in ms since 1970. Kiosks refuse to sell if the site's clock shows an earlier time, because such a clock was
- * never set or has an empty battery.
+ * never set or has a dead battery.
  */
 export const EARLIEST_TIME = Date.UTC(2025, 0, 1);

@@ -13,13 +13,16 @@ export type OfflineCommand = z.infer<typeof offlineCommandSchema>;
 
 /** A record of the ledger, in which a kiosk writes what it does offline. Records are only appended and never deleted. */
 export const ledgerRecordSchema = z.discriminatedUnion('t', [
-  /** The first record, written before any `lend`, so that a kiosk with a reserve always has a ledger. `uid` identifies the site. */
+  /**
+   * The first record. It is written before the kiosk borrows any tickets, so a kiosk with a reserve never has an empty ledger. `uid`
+   * identifies the site.
+   */
   z.strictObject({ t: z.literal('begun'), uid: z.string() }),
   /** All offline work has reached the log, and the kiosk has no reserve. While this is the last record, the data folder may be moved. */
   z.strictObject({ t: z.literal('ended') }),
   /** An offline sale. If its shift had no number yet, `opening` is the request id of the command that opened the shift. */
   z.strictObject({ t: z.literal('sale'), sale: reserveSaleSchema, opening: requestIdSchema.optional() }),
-  /** A command that succeeded offline, in the form in which it will be reported to the log, and the result that its client got. */
+  /** A command that succeeded offline. `command` is what will be reported to the log, and `result` is what the client was told. */
   z.strictObject({ t: z.literal('command'), command: offlineCommandSchema, result: z.custom<CommandResult>() }),
   /** Older versions wrote this record for a print claim or a confirmation. `marks` is the sale's print state after that action. */
   z.strictObject({
@@ -32,23 +35,26 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
   /** The kiosk has stopped selling from this reserve. */
   z.strictObject({ t: z.literal('closed'), reserve: reserveIdSchema }),
   /**
-   * Records may be missing before this one. Every earlier reserve that is not closed now counts as lost, which means that the kiosk neither
-   * sells its numbers nor returns them to the pool.
+   * Marks that earlier records may be missing. Every reserve that was still open at this point counts as lost: the kiosk neither sells its
+   * tickets nor returns them to the pool.
    */
   z.strictObject({ t: z.literal('lost') }),
-  /** The ledger is complete again from the slot in which this reserve was lent. That `lend` was proposed after the last `lost` record. */
+  /**
+   * Ends the effect of a `lost` record. `reserve` is the first reserve that was borrowed after the loss, and the ledger is complete from
+   * the slot of that loan on.
+   */
   z.strictObject({ t: z.literal('resumed'), reserve: reserveIdSchema }),
 ]);
 export type LedgerRecord = z.infer<typeof ledgerRecordSchema>;
 
-/** The ledger as it is found on disk at startup, with the facts that are needed to check whether it is complete. */
+/** The ledger as read from disk at startup, with the information needed to check that it is complete. */
 export interface LedgerOnDisk {
   readonly records: readonly LedgerRecord[];
-  /** The number of ledger records according to the counter that is kept outside the data folder, or null if the counter is missing. */
+  /** The expected number of records, read from a counter outside the data folder; null if the counter is missing. */
   readonly counted: number | null;
   /** False if the data folder is a copy. */
   readonly original: boolean;
-  /** True if the high-water mark confirms that the journal is complete. */
+  /** True if the journal has every record up to its high-water mark, which is stored outside the data folder. */
   readonly journalIsCurrent: boolean;
 }
 
@@ -56,7 +62,11 @@ export interface LedgerOnDisk {
 export interface LedgerFault {
   /** A phrase that completes the sentence "the ledger ...". */
   readonly reason: string;
-  /** What is discarded. `reserve`: the kiosk appends a `lost` record, but remains a voter. `folder`: it quarantines all of its data. */
+  /**
+   * What the kiosk must give up:
+   * - `reserve`: only its reserve. It appends a `lost` record to the ledger, and remains a voter.
+   * - `folder`: all of its data, which are quarantined.
+   */
   readonly loses: 'reserve' | 'folder';
 }
 
@@ -67,7 +77,7 @@ export function findLedgerFault({ records, counted, original, journalIsCurrent }
   if (records.length < (counted ?? 0)) return { reason: 'lacks records that were written to it', loses: 'folder' };
   if (records.length === 0) return null;
   const loses = journalIsCurrent ? 'reserve' : 'folder';
-  // A copied folder is accepted only if its ledger has ended. The kiosk then has no reserve, so the folder may be moved to another disk.
+  // Accept a copied folder only if the last record is `ended`. The kiosk then has no reserve, so it is safe to move it to another disk.
   if (!original && records.at(-1)?.t !== 'ended') return { reason: 'is a copy', loses };
   return counted === null ? { reason: 'has no counter outside the data folder', loses } : null;
 }

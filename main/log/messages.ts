@@ -8,12 +8,12 @@ import { SHOP_SCHEMAS } from './values';
 
 const HISTORY_ENTRIES_MAX = 1_024;
 
-/** All messages between kiosks: the Paxos messages and four others. They have no sender field, because the link identifies the sender. */
+/** All messages between kiosks, including those of Paxos. They have no sender field, because the link identifies the sender. */
 export const messageSchema = z.discriminatedUnion('t', [
   ...createMessageSchema(SHOP_SCHEMAS, PAGE_BYTES).options,
   /** Requests roughly `bytes` bytes of applied entries, ending at slot `to`. The peer reads them from its archive. */
   z.object({ t: z.literal('history-request'), to: slotSchema, bytes: z.int().min(1).max(PAGE_BYTES) }),
-  /** Consecutive applied entries up to slot `to`, and the state hash before the first. */
+  /** The response to `history-request`: consecutive entries ending at slot `to`. `before` is the state hash before the first entry. */
   z.object({
     t: z.literal('history-page'),
     to: slotSchema,
@@ -30,25 +30,25 @@ export const messageSchema = z.discriminatedUnion('t', [
 ]);
 export type Message = z.infer<typeof messageSchema>;
 
-/** The maximum number of a kiosk's incarnations that a handshake lists. */
+/** The maximum length of a handshake's `recoveries` and `remembers` lists, which have one item per incarnation. */
 const INCARNATIONS_MAX = 1_000;
 
 /** Identifies the log that a kiosk has, and says when that log was in use. Each forced recovery starts a new log. */
 export const logStatusSchema = z.object({
   /** The site's generation; 0 for a kiosk without a log. */
   generation: z.int().min(0),
-  /** Names the recovery that began the generation by slot, kiosk and incarnation. Empty for the first generation. */
+  /** Identifies the recovery that started this generation by its slot, kiosk and incarnation. It is empty for the first generation. */
   recovery: z.string().max(80),
   /** How long the site has been selling from this log; null if it has not started selling. */
   openMs: z.number().min(0).nullable(),
-  /** The age of the last sale that was made before this kiosk started, or null if there was none. */
+  /** The age in ms of the log's last command before this kiosk started, or null if there was none. */
   soldMs: z.number().min(0).nullable(),
   /** The recoveries in this log, oldest first: which incarnation was recovered, and how long ago. */
   recoveries: z.array(z.object({ incarnation: incarnationSchema, ms: z.number().min(0) })).max(INCARNATIONS_MAX),
 });
 export type LogStatus = z.infer<typeof logStatusSchema>;
 
-/** The handshake of a new link. It need not prove the kiosk's id, because the key that authenticated the link has already done so. */
+/** The message that each side sends when a link opens. It carries no credentials, because TLS has already authenticated the kiosk. */
 export const helloSchema = logStatusSchema.extend({
   site: z.string().max(64),
   uid: z.string().max(64),
@@ -64,8 +64,8 @@ export const helloSchema = logStatusSchema.extend({
   /** The newest version of the command set that the kiosk supports. */
   supports: z.int().min(1),
   /**
-   * For each incarnation of the receiver, the highest ballot and slot in which the sender has seen it vote. The receiver compares them with
-   * its disk to detect lost votes.
+   * The highest ballot and slot in which the sender has seen the receiver vote, with one item per incarnation of the receiver. The receiver
+   * compares them with its journal to detect lost votes.
    */
   remembers: z
     .array(z.object({ kiosk: kioskIdSchema, incarnation: z.string().max(32), ballot: ballotSchema, slot: slotSchema }))

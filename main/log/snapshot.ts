@@ -28,6 +28,7 @@ const openShiftSchema = z.strictObject({
   float: centsSchema,
   totals: z.strictObject({
     sold: byPaymentSchema,
+    /** The refunds made in this shift. */
     back: byPaymentSchema,
     cashIn: z.int().min(0),
     cashOut: z.int().min(0),
@@ -37,10 +38,10 @@ const openShiftSchema = z.strictObject({
 export type OpenShift = z.infer<typeof openShiftSchema>;
 const countSchema = z.int().min(1).optional();
 
-/** The tickets of one event. `Pool` describes the fields. An optional field is omitted if it is zero, false or empty. */
+/** The saved state of one event's ticket pool. See `Pool` for the fields. An optional field is omitted if it is zero, false or empty. */
 const poolSchema = z.strictObject({
   spec: eventSchema.extend({
-    /** The categories, oldest first. One that is no longer on sale is kept as retired, because old sales refer to it by index. */
+    /** The ticket categories, oldest first. A removed category stays in the list as `retired`, because old sales refer to it by index. */
     categories: z.array(categorySchema.extend({ retired: z.literal(true).optional() })).min(1),
   }),
   open: z.boolean(),
@@ -48,36 +49,58 @@ const poolSchema = z.strictObject({
   past: z.enum(['ended', 'reopened']).optional(),
   cancelled: z.literal(true).optional(),
   free: rangesSchema,
+  /** The number of tickets sold in each category. */
   taken: z.array(z.int().min(0)),
   inside: countSchema,
   heldBack: countSchema,
   downward: z.literal(true).optional(),
   holds: z.array(holdSchema).readonly().optional(),
   lent: countSchema,
-  /** The current recall of reserves: `left` tickets remained when it began, `at` is the log's time then, and it lasts for `ms`. */
-  recalled: z.strictObject({ left: z.int().min(0), at: z.int().min(0), ms: z.int().min(1).optional() }).optional(),
+  /** Present while the kiosks are being asked to return their reserves for this event. */
+  recalled: z
+    .strictObject({
+      /** The number of tickets that were for sale when the recall began. */
+      left: z.int().min(0),
+      /** When the recall began, in ms since 1970. */
+      at: z.int().min(0),
+      /** How long the recall lasts. Older versions omit this, and their recalls last a minute. */
+      ms: z.int().min(1).optional(),
+    })
+    .optional(),
   /** The ticket numbers that were removed when the capacity was lowered. */
   gaps: rangesSchema.optional(),
   soldTwice: z.array(z.int().min(1)).optional(),
 });
 export type PoolState = z.infer<typeof poolSchema>;
 
-/** A kiosk that was enrolled through the log. `clerk` approved the enrolment, and `at` is when it was logged, in ms since 1970. */
-const enrolledKioskSchema = z.strictObject({ ...newKioskFields, clerk: clerkSchema, at: z.int().min(0) });
+/** A kiosk that was added to the site by an `enrol` command. */
+const enrolledKioskSchema = z.strictObject({
+  ...newKioskFields,
+  /** The clerk who approved the enrolment. */
+  clerk: clerkSchema,
+  /** When the enrolment was logged, in ms since 1970. */
+  at: z.int().min(0),
+});
 export type EnrolledKiosk = Readonly<z.infer<typeof enrolledKioskSchema>>;
 
+/** The kiosks that were enrolled or marked as stolen. This is not the list of voting members, which is in `membership`. */
 const rosterSchema = z.strictObject({
   enrolled: z.array(enrolledKioskSchema),
+  /** The enrolled kiosks that are still waiting to become members. */
   joining: z.array(kioskIdSchema),
   stolen: z.array(kioskIdSchema),
 });
 export type RosterState = z.infer<typeof rosterSchema>;
 
-/** Ticket `ticketIndex` of the sale in `row` was given a new `secret`. `ReplacementView` describes the other fields. */
+/** Records that a ticket was replaced, which gives it a new QR code and invalidates the old one. */
 const replacementSchema = z.strictObject({
+  /** The sale's row in the sales table. */
   row: rowSchema,
+  /** The ticket's position within the sale. */
   ticketIndex: rowSchema,
+  /** The secret in the new QR code. */
   secret: saleSecretSchema,
+  /** The copy number of the first print with the new code. */
   copy: z.int().min(1),
   slot: z.int().min(1),
   at: z.int().min(0),
@@ -86,7 +109,7 @@ const replacementSchema = z.strictObject({
 });
 export type Replacement = Readonly<z.infer<typeof replacementSchema>>;
 
-/** The head of a snapshot, which holds all state except the row tables. */
+/** The head of a snapshot. It holds all state except the large tables, such as sales, which are stored in separate parts. */
 export const snapshotHeadSchema = z.strictObject({
   format: z.int(),
   slot: z.int().min(1),
@@ -111,12 +134,13 @@ export const snapshotHeadSchema = z.strictObject({
   clerks: z.array(clerkRecordSchema),
   openShifts: z.array(openShiftSchema),
   lastShift: rowSchema,
-  /** This field and `reportedSince` are absent until the site uses reserves. */
+  /** The kiosks' offline reserves. This field is absent until the site uses reserves. */
   reserves: reservesSchema.optional(),
+  /** For each closed shift, by number, the totals of offline sales that were reported after it closed. Absent if there are none. */
   reportedSince: z.array(z.tuple([z.int().min(1), byPaymentSchema])).optional(),
-  /** This field is absent until a kiosk is enrolled or stolen. */
+  /** The enrolled kiosks and the stolen kiosks. This field is absent if there are none. */
   roster: rosterSchema.optional(),
-  /** This field is absent until a ticket is replaced. */
+  /** The tickets that were replaced. This field is absent if there are none. */
   replacements: z.array(replacementSchema).readonly().optional(),
   /** The number of the oldest row in each table. */
   firstRows: z.record(z.enum(SNAPSHOT_PART_KINDS).exclude(['head']), rowSchema),

@@ -23,7 +23,7 @@ export type Member = paxos.Member;
 
 export const bootstrapSchema = z.strictObject({
   kind: z.literal('founding'),
-  /** The uid of the site file. It tells the logs of two sites apart. */
+  /** The site's unique id, from the site file. It distinguishes the logs of different sites. */
   uid: z.string().max(64),
   locality: localitySchema,
   members: z.array(memberSchema).min(1).max(paxos.MEMBERS_MAX),

@@ -13,8 +13,9 @@ interface NamedAddress extends PeerAddress {
 const ADDRESSES_PER_KIOSK = 4;
 
 /**
- * The known addresses of the kiosks, from the site file, the log, the operator and the kiosks themselves. Any of them may be out of
- * date (after all kiosks have moved, the log is wrong until there is a majority), so the newest few are all tried.
+ * The known addresses of the kiosks. They come from the site file, the log, the operator and the kiosks themselves. Any of them may be out
+ * of date, so the newest few addresses of each kiosk are all dialled. For example, if all kiosks get new IP addresses, the log can't be
+ * corrected until a majority has reconnected.
  */
 export class AddressBook {
   /** The trusted addresses of each kiosk, newest first. */
@@ -54,9 +55,7 @@ export class AddressBook {
     this.learn(changed.map((spec) => ({ ...spec, kiosk: spec.id })));
   }
 
-  /**
-   * Learns the addresses that kiosks had when they were enrolled. A kiosk that already has an address is skipped, because that is newer.
-   */
+  /** Learns the addresses recorded at enrolment. Kiosks that already have an address are skipped, because the existing one is newer. */
   learnFromEnrolled(kiosks: readonly EnrolledKiosk[]): void {
     const addresses = kiosks.map(({ enrolment, ...address }) => ({ kiosk: enrolment.kiosk, ...address }));
     this.learn(addresses.filter(({ kiosk }) => !this.trustedAddresses.has(kiosk)));
@@ -75,8 +74,7 @@ export class AddressBook {
   }
 
   /**
-   * Learns addresses that a peer has shared. Addresses of unknown kiosks are ignored, because each would otherwise be probed until the next
-   * restart.
+   * Learns addresses that a peer has shared. Unknown kiosks are ignored, because their addresses would be probed until the next restart.
    */
   learnFromPeer(addresses: readonly PeerAddress[]): void {
     this.learnFromNetwork(addresses.filter(({ kiosk }) => this.trustedAddresses.has(kiosk)));
@@ -122,14 +120,15 @@ export function isLoopback(host: string): boolean {
 }
 
 /**
- * Returns the address to listen on: loopback if the whole site is on one machine, and otherwise undefined, meaning all interfaces. The host
- * in the site file is unsuitable, because this machine may resolve its own name to 127.0.1.1, or get its address only later.
+ * Returns the host to listen on: loopback if the whole site runs on one machine, and otherwise undefined, which means all interfaces.
+ * Binding to the host name from the site file would be unreliable: the name may resolve to 127.0.1.1 locally, or the machine may not have
+ * its IP address yet.
  */
 export function chooseListenHost({ kiosks }: SiteFile, self: KioskSpec): string | undefined {
   return kiosks.every(({ host }) => isLoopback(host)) ? self.host : undefined;
 }
 
-/** Listens on a port for a moment. Returns the system's error if that fails, and otherwise null. Without a host, it uses all interfaces. */
+/** Tests whether a port can be bound, on all interfaces if `host` is omitted. Returns the system's error, or null on success. */
 export async function tryListen(port: number, host?: string): Promise<NodeJS.ErrnoException | null> {
   const server = net.createServer().listen(port, host);
   const error = await once(server, 'listening').then(

@@ -8,8 +8,8 @@ import { sanitizeForLog } from './refusals';
 type Refused = { readonly ok: false } & LinkRefusal;
 
 /**
- * The result of `checkKey`: the kiosk that owns the key. If `refusal` is set, that kiosk may not link, but it may still send its hello, so
- * that it can be told the reason.
+ * The result of `checkKey`. If `ok` is true, `kiosk` is the owner of the key. If `refusal` is also set, that kiosk may not link, but the
+ * handshake continues so that it can be told why.
  */
 export type KeyCheck = { readonly ok: true; readonly kiosk: KioskId; readonly refusal: LinkRefusal | null } | Refused;
 
@@ -17,7 +17,7 @@ export type Admission = { readonly ok: true; readonly hello: Hello } | Refused;
 
 type KeyOptions = Pick<MeshOptions, 'keyring' | 'acceptsVouched' | 'onLostKey'>;
 
-/** Decides, right after the TLS handshake, whether to exchange anything with a peer. */
+/** Checks a peer's key against the keyring. It is first called right after the TLS handshake, before any data is exchanged. */
 export function checkKey({ keyring, acceptsVouched, onLostKey }: KeyOptions, peer: PeerKey | null): KeyCheck {
   if (peer === null) return refused('it is not a kiosk: it shows no key');
   const identity = keyring.identify(peer.link, peer.chain);
@@ -48,8 +48,8 @@ export function findKeyRefusal(check: KeyCheck): LinkRefusal | null {
 }
 
 /**
- * Decides whether to link with a peer. It must have the same protocol version, site and uid, and the key of the kiosk that it claims to
- * be. Membership is checked elsewhere, where votes are counted.
+ * Validates a peer's hello and decides whether to link with it. The peer must have the same protocol version and belong to the same site,
+ * and its key must match the kiosk id that it claims. Membership is not checked here, but when votes are counted.
  */
 export function admit({ hello: self, onUnlisted }: Pick<MeshOptions, 'hello' | 'onUnlisted'>, value: unknown, check: KeyCheck): Admission {
   if (!check.ok) return check;

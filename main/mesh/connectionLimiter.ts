@@ -14,8 +14,9 @@ interface TokenBucket {
 }
 
 /**
- * Limits unauthenticated connections, so that a flood can't lock out the kiosks. At the limit the oldest connection is evicted, idle ones
- * first. The addresses of known kiosks have a separate quota. TLS handshakes are expensive, so they are also rate-limited per address.
+ * Limits unauthenticated connections, so that a flood can't lock out the site's kiosks. When a limit is reached, the oldest idle connection
+ * is evicted, or the oldest of all if none is idle. The addresses of known kiosks have a separate quota. TLS handshakes are expensive, so
+ * they are also rate-limited per address.
  */
 export class ConnectionLimiter {
   private readonly connections = new Map<string, PendingConnection>();
@@ -52,7 +53,7 @@ export class ConnectionLimiter {
     socket.once('close', () => this.connections.delete(key));
   }
 
-  /** Takes a token for a TLS handshake. If there is none, it closes the connection and returns false. */
+  /** Applies the per-address rate limit to a new TLS handshake. If the limit is exceeded, it closes the connection and returns false. */
   startHandshake(socket: Socket): boolean {
     const connection = this.connections.get(connectionKey(socket));
     if (connection === undefined) return false;

@@ -118,7 +118,8 @@ export class Dialer {
   private probe(): void {
     const { kiosk, host, port, isUnverified } = this.peer;
     this.dialAfter(PROBE_INTERVAL_MS);
-    // Probe an unverified address with one socket at a time. Anybody can announce addresses, and could otherwise exhaust our descriptors.
+    // Probe an unverified address with one socket at a time. Anybody can announce addresses, so an attacker could otherwise exhaust our
+    // file descriptors.
     if (isUnverified === true && !this.wasLinked && this.probes.size > 0) return;
     const addresses = this.resolver.find(host);
     if (this.resolver.isUnresolvable(host)) this.callbacks.onRefused(`no link with kiosk ${kiosk}: the name ${host} is not known`);
@@ -132,7 +133,7 @@ export class Dialer {
     probe.on('timeout', () => probe.destroy());
     probe.on('close', () => this.probes.delete(probe));
     probe.on('error', ({ code }: NodeJS.ErrnoException) => {
-      // Back off if the machine refuses the connection and we have never linked at this address. The peer will dial us when it starts.
+      // Nothing is listening at this address, and it has never worked before, so back off. If the peer starts later, it will dial us.
       if (code === 'ECONNREFUSED' && !this.wasLinked && addresses.length === 1 && this.probes.has(probe)) this.fail();
     });
     probe.on('connect', () => {
@@ -153,12 +154,12 @@ export class Dialer {
     const check = checkKey(this.options, connection.peer);
     if (!check.ok) return this.failBecause(check.message);
     if (check.kiosk !== kiosk) return this.failBecause(`kiosk ${check.kiosk} answers there: correct the address of one of them`);
-    // The right kiosk has responded, so give a slow network more time.
+    // The expected kiosk has answered, so extend the timeout in case the network is slow.
     this.failAfter(CONNECT_TIMEOUT_MS);
     this.sendHello(connection, address);
   }
 
-  /** Opens the WebSocket over a connection whose peer is identified, and sends the hello. */
+  /** Opens a WebSocket over the authenticated TLS connection, and sends the hello. */
   private sendHello({ socket: tlsSocket, peer: key }: TlsConnection, address: string): void {
     const { peer, options } = this;
     const { kiosk } = peer;
@@ -206,9 +207,9 @@ export class Dialer {
     callbacks.onLink(socket, admission.hello, address, key);
   }
 
-  /** Describes an error after the TLS handshake for the log. Returns null if the connection was merely lost. */
+  /** Returns a log message for an error that occurred after the TLS handshake, or null if the connection was merely lost. */
   private describeFailure(error: Error): string | null {
-    // Unwrap the original error of the `ws` library, which engine.io nests inside an event inside its own error.
+    // engine.io wraps errors from the `ws` library. The original error is in `description.error`.
     const { description } = error as { readonly description?: { readonly error?: Error } };
     if (isOtherProgram(description?.error ?? error)) return OTHER_PROGRAM;
     // The peer checks our key after the handshake, so a rejection looks like a lost connection.

@@ -14,8 +14,9 @@ const SITE_HASH_LENGTH = 16;
 const QUERY_INTERVAL_MS = 15_000;
 const UNPUBLISH_TIMEOUT_MS = 500;
 const LOOPBACK_OPTIONS = { interface: '127.0.0.1', bind: '0.0.0.0' };
-/** A search sends this many queries, because one may be lost, and waits this long after each. */
+/** How many queries a search sends. Several are needed because multicast packets can be lost. */
 const SEARCH_QUERIES = 4;
+/** How long a search waits for answers after each query. */
 const SEARCH_WAIT_MS = 750;
 /** The maximum number of addresses that one search reports. The limit is needed because anybody can forge mDNS answers. */
 const SEARCH_RESULTS_MAX = 100;
@@ -59,7 +60,7 @@ export class Discovery {
       const parsedId = kioskIdSchema.safeParse(Number(namePattern.exec(name)?.[1]));
       if (parsedId.success && parsedId.data !== self.id) options.onFound({ kiosk: parsedId.data, ...address });
     };
-    // A site on one machine is announced only on that machine.
+    // If the site runs on a single machine, announce this kiosk on the loopback interface only.
     const { bonjour, sendQuery } = openMdns(isLoopback(self.host), onKiosk, (error) => this.fail(error));
     this.bonjour = bonjour;
     this.bonjour.publish({
@@ -89,7 +90,10 @@ export class Discovery {
   }
 }
 
-/** Searches the network and this machine for kiosks of any site, and reports each address once. It ends after 3 s, or on `signal`. */
+/**
+ * Searches the network and this machine for kiosks of any site, and calls `onFound` once for each address. The search ends after 3 seconds,
+ * or when `signal` is aborted.
+ */
 export async function searchKiosks(signal: AbortSignal, onFound: (address: Address) => void): Promise<void> {
   const found = new Set<string>();
   const onKiosk = (_name: string, address: Address) => {

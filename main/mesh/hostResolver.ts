@@ -8,7 +8,7 @@ export class HostResolver {
   /** When each name may be looked up again. A lookup occupies a thread until it ends, so only one runs at a time for each name. */
   private readonly dueAt = new Map<string, number>();
 
-  /** Returns the addresses of a host as last known, which may be none, and starts a new lookup if one is due. */
+  /** Returns the cached addresses of a host, which may be an empty list. If a refresh is due, it starts a lookup in the background. */
   find(host: string): readonly string[] {
     if (isIP(host) !== 0) return [host];
     if (performance.now() >= (this.dueAt.get(host) ?? 0)) void this.lookUp(host);

@@ -24,8 +24,8 @@ const DISCOVERY_DELAY_MS = 500;
 /** A linked kiosk counts as running if it was heard from within this time. That is long enough for the slow heartbeats of an idle site. */
 const ALIVE_MS = 3_000;
 /**
- * A lost kiosk (one from before a restore) counts as running for this long after its last TLS handshake with this kiosk. That is long
- * enough, because kiosks redial every few seconds.
+ * After a site is restored from a backup, its old kiosks are considered lost. A lost kiosk is assumed to be running for this long after its
+ * last TLS handshake with this kiosk. A running kiosk redials every few seconds, so this leaves a wide margin.
  */
 const LOST_ALIVE_MS = 15_000;
 
@@ -36,7 +36,7 @@ export interface LinksDeps {
   readonly engine: Engine;
   readonly driver: Driver;
   readonly feed: ViewFeed;
-  /** Called whenever a lost kiosk (one from before a restore) completes a TLS handshake with this kiosk. */
+  /** Called after each TLS handshake with a lost kiosk, which is one that belonged to the site before it was restored from a backup. */
   readonly onLostKiosk: () => void;
   readonly log: (line: string) => void;
 }
@@ -50,20 +50,18 @@ export class Links {
   private discovery: Discovery | null = null;
   private discoveryTimer: NodeJS.Timeout | undefined;
   private closePromise: Promise<void> | null = null;
-  /** Kiosks that are being added. They may link even if they were removed earlier, or if their keys are only `vouched` (see `Trust`). */
+  /** Kiosks that are being added to the site. They may link even if they were removed earlier, or if their key is not in the log yet. */
   private readonly joiningKiosks = new Set<KioskId>();
   /** When each disconnected kiosk was last heard from, by the monotonic clock. */
   private readonly heardAt = new Map<KioskId, number>();
   /** The hello and the IP address of each linked kiosk. */
   private readonly linkedPeers = new Map<KioskId, { readonly hello: Hello; readonly address: string }>();
-  /** When each lost kiosk (one from before a restore) last completed a TLS handshake with this kiosk, by the monotonic clock. */
+  /** The time of the last TLS handshake with each lost kiosk (one that predates a restore from backup), on the monotonic clock. */
   private readonly lostSeenAt = new Map<KioskId, number>();
   private hasDuplicateId = false;
-  /**
-   * Whether the demo is simulating an unplugged network cable. Changes run one at a time on `plugQueue`, because the port must be released
-   * before it is reopened.
-   */
+  /** Whether the demo is simulating an unplugged network cable. */
   isUnplugged = false;
+  /** Serializes unplugging and plugging in, because the port must be released before it can be bound again. */
   private plugQueue: Promise<void> = Promise.resolve();
   /** Handles the connections of machines that want to join. */
   onPairing: PairingHandler = (socket) => socket.destroy();
@@ -145,7 +143,7 @@ export class Links {
         if (this.reports.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
         driver.input({ type: 'message', from, message });
       },
-      // A refusal may say that this kiosk has stopped selling. Log it only once the fence that records this is on disk.
+      // The message may announce that this kiosk has stopped selling. Wait until that state is saved in the fence file before logging it.
       onRefused: (message) => void driver.flushFences().then(() => log(message)),
     });
     // If `close` was called while the mesh was starting, for example because the kiosk failed, close the new mesh too.
@@ -161,7 +159,7 @@ export class Links {
     return engine.fences.reason ?? (this.hasDuplicateId ? localized('runs_twice', self.id) : null) ?? this.mesh?.linkError ?? null;
   }
 
-  /** Returns a lost kiosk (one from before a restore) that is still running, or null. Such a kiosk may be selling the same tickets. */
+  /** Returns the id of a kiosk that predates a restore from backup but is still running, or null. It may be selling the same tickets. */
   findLostKiosk(): KioskId | null {
     const { keyring } = this.deps.files;
     for (const [kiosk, seenAt] of this.lostSeenAt)
@@ -169,7 +167,7 @@ export class Links {
     return null;
   }
 
-  /** Returns the time since a disconnected kiosk was last heard, or null if it never was. */
+  /** Returns the milliseconds since a disconnected kiosk was last heard from, or null if it has not been heard from since startup. */
   msSinceHeard(kiosk: KioskId): number | null {
     const lastHeardAt = this.heardAt.get(kiosk);
     return lastHeardAt === undefined ? null : performance.now() - lastHeardAt;
@@ -200,7 +198,9 @@ export class Links {
     if (value.kind === 'configuration') for (const { kiosk } of value.members) this.joiningKiosks.delete(kiosk);
   }
 
-  /** Learns the members' addresses from the current state, because entries below a snapshot are not applied again. */
+  /**
+   * Learns the members' addresses from the application's state. `onApplied` would miss them if their log entries are covered by a snapshot.
+   */
   learnMembers(): void {
     this.addresses.learn(this.deps.engine.tickets.memberships.flatMap(({ members }) => members));
   }
@@ -209,14 +209,16 @@ export class Links {
     this.addresses.learnFromEnrolled(this.deps.engine.tickets.roster.enrolled);
   }
 
-  /** Learns an address from a command that adds or moves a kiosk, before it is in the log. */
+  /**
+   * Learns a kiosk's address from a command that adds the kiosk or changes its address, without waiting for the command to be committed.
+   */
   learnAddress(command: Command): void {
     if (command.op !== 'change') return;
     const { change } = command;
     const { kind, kiosk } = change;
     if (kind === 'add' || kind === 'readmit') this.joiningKiosks.add(kiosk);
-    // Dial a moved kiosk's new address at once, because the site may have no majority without that kiosk. There is no need to if the kiosk
-    // is still linked.
+    // A new address is normally dialled at once, because the site may need that kiosk for a majority. Skip this if the kiosk is still
+    // linked.
     if (kind === 'address' && this.mesh?.linkedKiosks().includes(kiosk)) return;
     if ((kind !== 'add' && kind !== 'address') || change.host === undefined || change.port === undefined) return;
     this.addresses.learn([{ kiosk, name: this.addresses.get(kiosk)?.name ?? `Kiosk ${kiosk}`, host: change.host, port: change.port }]);
@@ -228,9 +230,10 @@ export class Links {
   }
 
   /**
-   * Reports whether a kiosk whose key is only `vouched` (see `Trust`) may link. Normally it must be a member or be in the process of being
-   * added, as after `site add`. But while this kiosk can't propose, any vouched kiosk may link: this kiosk may have missed the enrolment in
-   * the log, and may need that peer for a majority.
+   * Reports whether a kiosk may link although its key is only vouched for by another kiosk, and is not in the site file or the log.
+   *
+   * Normally such a kiosk must be a member or be in the process of being added. While no leader is reachable, any vouched kiosk may link,
+   * because this kiosk may have missed the peer's enrolment and may need the peer for a majority.
    */
   private acceptsVouched(kiosk: KioskId): boolean {
     const { engine, driver } = this.deps;
@@ -242,7 +245,7 @@ export class Links {
     driver.input({ type: 'fence', kind: 'revoked', cause: { reason: localized('own_certificate_revoked', self.id) } });
   }
 
-  /** Tells the engine which log a kiosk has. This is deferred, because the mesh is in the middle of a handshake. */
+  /** Passes a peer's log status to the engine. The call is deferred, because the mesh is in the middle of a handshake. */
   private reportLog(from: Identity, status: LogStatus): void {
     setImmediate(() => this.deps.driver.input({ type: 'handshake', from, status, linked: false }));
   }

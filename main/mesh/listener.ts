@@ -25,7 +25,9 @@ import {
 } from './settings';
 import { PAIRING_PROTOCOL, tlsOptions } from './tls';
 
-/** Accepts connections from other kiosks. Each must pass the limiter, prove a key of the site, and send a valid hello. */
+/**
+ * Accepts connections from other kiosks. A peer must pass the connection limiter, authenticate with a known key, and send a valid hello.
+ */
 export class Listener {
   /** Accepts TCP connections, and hands those that pass the limiter to `tlsServer`. */
   private readonly tcpServer = net.createServer({ noDelay: true }, (socket) => this.onConnection(socket));
@@ -85,7 +87,10 @@ export class Listener {
     return this.listenError;
   }
 
-  /** Resolves after the first attempt, and retries in the background if the port is in use. @throws Error with a remedy otherwise */
+  /**
+   * Starts listening, and resolves after the first attempt. If the port is in use, it keeps retrying in the background.
+   * @throws Error with advice for the operator if listening fails for any other reason
+   */
   async listen(): Promise<void> {
     const { host, port } = this.options.listen;
     this.tcpServer.listen(port, host);
@@ -96,7 +101,8 @@ export class Listener {
     if (error === null) {
       this.listenError = null;
       this.boundPort = (this.tcpServer.address() as AddressInfo).port;
-      // From now on, only accepting a connection can fail (too many open files). Logging that is enough, because the peer will dial again.
+      // From now on, errors come only from accepting a connection, such as too many open files. Just log them, because the peer will
+      // redial.
       this.tcpServer.on('error', (acceptError) => this.callbacks.onRefused(`can't accept a link: ${acceptError.message}`));
       return;
     }
@@ -146,7 +152,7 @@ export class Listener {
   }
 
   private refuseHandshake({ code }: NodeJS.ErrnoException, socket: TLSSocket): void {
-    // Any other error means that the connection was lost.
+    // Log only TLS protocol errors. Any other error just means that the connection was lost.
     if (code?.startsWith('ERR_SSL')) this.refuse(socket, `it is not a kiosk: it shows no key (${code})`);
     else socket.destroy();
   }
@@ -195,8 +201,8 @@ export class Listener {
     });
     const tlsSocket = socket.request.socket as TLSSocket;
     const key = readPeerKey(tlsSocket);
-    // A peer can keep a connection waiting before it makes it the link. The mesh does not close such a connection when the peer is
-    // reported as stolen, so check the key again before acting on anything that the peer sends.
+    // A peer can leave this connection pending for a while before choosing it as the link. If the peer is marked as stolen meanwhile, the
+    // mesh does not close pending connections, so check the key again before acting on anything that the peer sends.
     const ifStillTrusted = (act: (value: unknown) => void) => (value?: unknown) => {
       if (findKeyRefusal(checkKey(this.options, key)) === null) act(value);
       else socket.disconnect(true);
