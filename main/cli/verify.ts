@@ -26,11 +26,11 @@ async function verify(code: string, options: { readonly site?: string; readonly 
   const siteFile = options.site ?? demoSiteFile();
   const site = unwrap(await loadSite(siteFile), USAGE_STATUS);
   const keyring = buildKeyring(site, ...site.kiosks.map(({ id }) => unwrap(readKeyring(path.dirname(siteFile), id), USAGE_STATUS)));
-  const checked = verifyCode(code, keyring, site.oldTicketKeys);
+  const verification = verifyCode(code, keyring, site.oldTicketKeys);
   const result =
-    checked.ok && checked.signer !== null && keyring.trust(checked.signer) === 'stolen'
-      ? ({ ok: false, reason: 'stolen_signer', ...messageFields('signer_stolen', checked.signer) } as const)
-      : checked;
+    verification.ok && verification.signer !== null && keyring.trust(verification.signer) === 'stolen'
+      ? ({ ok: false, reason: 'stolen_signer', ...messageFields('signer_stolen', verification.signer) } as const)
+      : verification;
   if (!result.ok) {
     const verdict = result.reason === 'stolen_signer' || result.reason === 'unknown_signer' ? 'NOT CHECKED' : 'NOT VALID';
     print(options.json ? JSON.stringify(result) : `${verdict}: ${result.message}`);

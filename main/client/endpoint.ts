@@ -97,7 +97,7 @@ class ClientConnection {
    */
   private async handle(line: string): Promise<void> {
     if (line.trim() === '' || this.isFinishing) return;
-    const parsed = readRequest(line);
+    const parsed = parseRequest(line);
     if (!parsed.ok) {
       this.respond(parsed.seq, parsed.response);
       return;
@@ -134,7 +134,7 @@ class ClientConnection {
 type ParsedRequest =
   { readonly ok: true; readonly value: EndpointRequest } | { readonly ok: false; readonly seq: number; readonly response: Response };
 
-function readRequest(line: string): ParsedRequest {
+function parseRequest(line: string): ParsedRequest {
   const value = tryParseJson(line);
   if (value === undefined) return { ok: false, seq: 0, response: badRequest('this line is not JSON') };
   const parsed = endpointRequestSchema.safeParse(value);

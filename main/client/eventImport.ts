@@ -87,7 +87,7 @@ async function runImport({ file, options }: ReturnType<typeof parseArguments>, e
   const chosen = games.filter(
     (game) => canImport(game) && (isSuggested(game, filter) || options.has(game.status === 'moved' ? 'moves' : 'all')),
   );
-  const reports = new Map(games.map((game) => [game, reportGame(game, chosen.includes(game))]));
+  const reports = new Map(games.map((game) => [game, toGameReport(game, chosen.includes(game))]));
   const dryRun = options.has('dry-run');
   const report = { op: 'event', dryRun, games: [...reports.values()], missing: plan.missing.map(({ id }) => id), unreadable } as const;
   const noRoom = checkRoom(chosen, events);
@@ -138,7 +138,7 @@ export function readCalendarWithTimeout(bytes: Uint8Array, timeZone: string, tim
   }
 }
 
-function reportGame(game: Game, isChosen: boolean): GameReport {
+function toGameReport(game: Game, isChosen: boolean): GameReport {
   const report = { ...game.entry, status: game.status, venue: game.venue, outcome: isChosen ? 'chosen' : 'skipped' } as const;
   if (game.status === 'new') return { ...report, event: game.id, ...(game.similar ? { similar: game.similar.id } : {}) };
   if (game.event === undefined) return report;

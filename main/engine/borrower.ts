@@ -69,8 +69,8 @@ export class Borrower {
   tick(): void {
     const { replica, tickets, rules, enqueueInput } = this.deps;
     if (!replica.canPropose || tickets().commandsVersion < RESERVES_VERSION) return;
-    if (!rules.maySettle(this.ledger.length, this.writer.durable)) return;
-    for (const command of this.isUpgraded ? this.ledger.nextReports(MAX_SALES_PER_SETTLE) : [])
+    if (!rules.maySettle(this.ledger.length, this.writer.durableCount)) return;
+    for (const command of this.supportsOfflineVersion ? this.ledger.nextReports(MAX_SALES_PER_SETTLE) : [])
       if (!replica.isSending(command.requestId)) enqueueInput({ type: 'propose', command });
     if (this.inFlight !== null) return;
     const { shares } = this;
@@ -100,10 +100,10 @@ export class Borrower {
     // Settle the old reserve before borrowing another, so that a kiosk holds at most two. Skip a reserve whose ledger records were lost,
     // because the operator has to write it off.
     const oldReserve = heldReserves.find((reserve) => reserve !== current && !ledger.isLost(reserve.id));
-    if (oldReserve === undefined && size !== 'right' && this.isUpgraded) {
+    if (oldReserve === undefined && size !== 'right' && this.supportsOfflineVersion) {
       const requested = [...shares].map(([event, n]) => ({ event, n: this.countLendable(event, n) })).filter(({ n }) => n > 0);
       // A ledger that has lost records is usable again only after a new `lend`, so propose one even if no tickets are wanted.
-      if (requested.length > 0 || ledger.mustResume) return this.lend(requested);
+      if (requested.length > 0 || ledger.mustResume) return this.nextLendCommand(requested);
     }
     const reserveToClose = oldReserve ?? (size === 'large' ? current : null);
     if (reserveToClose !== null && !ledger.isClosed(reserveToClose.id)) {
@@ -111,10 +111,10 @@ export class Borrower {
       return null;
     }
     if (ledger.inUse && heldReserves.length === 0 && shares.size === 0 && this.hasReturnedAll) this.writer.write({ t: 'ended' });
-    return this.settle();
+    return this.nextSettleCommand();
   }
 
-  private lend(requested: { event: string; n: number }[]): CommandBody | null {
+  private nextLendCommand(requested: { event: string; n: number }[]): CommandBody | null {
     const { config, tickets } = this.deps;
     const { kiosk, incarnation } = config.self;
     if (this.ledger.inUse)
@@ -132,25 +132,26 @@ export class Borrower {
    * Returns the next `settle` command, or null if none is needed. The command reports the oldest offline sales that are not in the log yet.
    * Once a closed reserve has no more sales to report, the command also returns its unsold tickets to the pool.
    */
-  private settle(): CommandBody | null {
+  private nextSettleCommand(): CommandBody | null {
     const { ledger, heldReserves } = this;
     // Shifts must be reported before their sales, because the log assigns the shift numbers.
     if (ledger.hasUnreportedOpening) return null;
     const unreported = ledger.unreportedSales();
     // Take the reserve id from the sale, because the applied log may lack that reserve after a restart or a recovery.
-    const reserve = unreported[0] === undefined ? heldReserves.find((item) => this.mayEnd(item))?.id : deriveReserveId(unreported[0].sale);
+    const reserve =
+      unreported[0] === undefined ? heldReserves.find((item) => this.mayReturnUnsold(item))?.id : deriveReserveId(unreported[0].sale);
     if (reserve === undefined) return null;
     const reserveSales = unreported.filter(({ sale }) => deriveReserveId(sale) === reserve);
     const sales = reserveSales.slice(0, MAX_SALES_PER_SETTLE).map((sale) => (sale.own ? sale : ledger.toStandaloneSale(sale)));
-    const isLast = sales.length === reserveSales.length && heldReserves.some((item) => item.id === reserve && this.mayEnd(item));
+    const isLast = sales.length === reserveSales.length && heldReserves.some((item) => item.id === reserve && this.mayReturnUnsold(item));
     return { op: 'settle', reserve, incarnation: this.deps.config.self.incarnation, sales, last: isLast };
   }
 
   /** Reports whether the unsold numbers of a reserve may be returned. */
-  private mayEnd({ id, items }: Reserve): boolean {
+  private mayReturnUnsold({ id, items }: Reserve): boolean {
     const { rules } = this.deps;
     if (!this.ledger.isClosed(id)) return false;
-    return !this.ledger.isLost(id) || rules.mayEndLost(items.every(({ tickets }) => tickets.length === 0));
+    return !this.ledger.isLost(id) || rules.mayReturnLostReserve(items.every(({ tickets }) => tickets.length === 0));
   }
 
   /**
@@ -197,7 +198,7 @@ export class Borrower {
    * Whether all members support OFFLINE_VERSION. Until they do, this kiosk only settles reserves: it does not borrow new ones, and does not
    * report offline commands other than sales.
    */
-  private get isUpgraded(): boolean {
+  private get supportsOfflineVersion(): boolean {
     return this.deps.tickets().commandsVersion >= OFFLINE_VERSION;
   }
 }

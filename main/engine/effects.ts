@@ -27,7 +27,7 @@ export interface EngineConfig
   /** The number of commands after which a snapshot is taken, even if `snapshotSlots` has not been reached. */
   readonly snapshotCommands: number;
   /** Creates the ticket state machine, either empty or from a snapshot. */
-  readonly application: (snapshot: Snapshot | null) => Tickets;
+  readonly createApplication: (snapshot: Snapshot | null) => Tickets;
   /** Returns the ids of the kiosks marked as stolen in the local keyring. Some of these thefts may not be in the log yet. */
   readonly listStolen: () => readonly KioskId[];
   /** The path of the data folder. The engine uses it only in messages. */
@@ -62,9 +62,9 @@ export type Event =
   /** The journal write requested by the last `append` effect is durable. */
   | { readonly type: 'appended' }
   /** The last ledger write is durable, and so is the ledger's record count, which is stored outside the data folder. */
-  | { readonly type: 'recorded' }
+  | { readonly type: 'ledger-appended' }
   /** The last snapshot is durable, and so is the archive of log entries up to the snapshot's slot. */
-  | { readonly type: 'saved' }
+  | { readonly type: 'snapshot-saved' }
   /** The `save-fences` effect has completed: these fences (reasons not to sell) are now on disk. */
   | { readonly type: 'fences-saved'; readonly fences: FencesByKind }
   /** This kiosk has learned that it was removed from the site or reported as stolen, so it must stop selling. */
@@ -74,7 +74,7 @@ export type Event =
   /** A peer has sent the status of its log in a handshake. `linked` is true if the link has been established. */
   | { readonly type: 'handshake'; readonly from: Identity; readonly status: LogStatus; readonly linked: boolean }
   /** Supplies the time of the newest archived command, in ms since 1970. It is ignored if the engine found a command in the journal. */
-  | { readonly type: 'last-sale'; readonly at: number }
+  | { readonly type: 'last-command-time'; readonly at: number }
   /** The kiosk is about to shut down gracefully, and should return its offline reserve to the pool. */
   | { readonly type: 'stopping' }
   /** The kiosk has failed, or is shutting down if `failure` is null. All pending and future requests and reads end immediately. */
@@ -87,10 +87,10 @@ export type Effect =
    * that the newest snapshot replaces.
    */
   | { readonly type: 'append'; readonly records: readonly JournalRecord[]; readonly checkpoint: boolean }
-  /** Append the records to the ledger, and report `recorded` once they and the ledger's new record count are durable. */
-  | { readonly type: 'record'; readonly records: readonly LedgerRecord[] }
-  /** Write the snapshot, and report `saved` once it is durable. */
-  | { readonly type: 'save'; readonly snapshot: Snapshot }
+  /** Append the records to the ledger, and report `ledger-appended` once they and the ledger's new record count are durable. */
+  | { readonly type: 'append-ledger'; readonly records: readonly LedgerRecord[] }
+  /** Write the snapshot, and report `snapshot-saved` once it is durable. */
+  | { readonly type: 'save-snapshot'; readonly snapshot: Snapshot }
   /** Overwrite the fence file once all earlier writes to it have finished, and report `fences-saved` when it is durable. */
   | { readonly type: 'save-fences'; readonly fences: FencesByKind }
   | { readonly type: 'send'; readonly to: KioskId; readonly message: Message }

@@ -78,7 +78,7 @@ export class Engine {
     persisted: PersistedState & { readonly fences?: FencesByKind },
     private readonly rules: EngineRules = ENGINE_RULES,
   ) {
-    this.application = config.application(persisted.snapshot);
+    this.application = config.createApplication(persisted.snapshot);
     if (this.application.commandsVersion > config.supports) throw appError('too_old', this.application.commandsVersion);
     this.snapshotSlot = persisted.snapshot?.slot ?? 0;
     this.replica = new Replica<Shop>(
@@ -139,7 +139,7 @@ export class Engine {
     if (!this.started) this.guard.start();
     this.started = true;
     for (const event of events) this.handle(event);
-    if (!this.stopped) this.advance(events.some(({ type }) => type === 'saved'));
+    if (!this.stopped) this.advance(events.some(({ type }) => type === 'snapshot-saved'));
     if (!this.stopped) this.afterStep(events.some(({ type }) => type === 'tick'));
     if (this.halted) {
       this.requests.fail();
@@ -243,13 +243,13 @@ export class Engine {
 
   private dispatch(event: Exclude<Event, { type: 'request' | 'read' | 'halt' }>): void {
     switch (event.type) {
-      case 'recorded':
+      case 'ledger-appended':
       case 'stopping':
         return;
       case 'appended':
         this.enqueueInput(this.onAppended());
         return;
-      case 'saved':
+      case 'snapshot-saved':
         this.inputs.push(...this.onSnapshotSaved());
         return;
       case 'fence':
@@ -264,14 +264,14 @@ export class Engine {
         return;
       case 'handshake':
         if (event.linked) this.guard.onLinked(event.status);
-        else this.guard.onStatus(event.from, event.status);
+        else this.guard.onPeerLogStatus(event.from, event.status);
         return;
-      case 'last-sale':
-        this.guard.soldAt ??= event.at;
+      case 'last-command-time':
+        this.guard.lastCommandAt ??= event.at;
         return;
       case 'message': {
         const { type, from, message } = event;
-        this.compareVersions(message);
+        this.stopIfOutdated(message);
         if (message.t !== 'history-request' && message.t !== 'history-page' && message.t !== 'report' && message.t !== 'addresses')
           this.enqueueInput({ type, from, message });
         return;
@@ -315,7 +315,7 @@ export class Engine {
     }
     // If a stalled disk has stopped sales, check after every step whether it has recovered, instead of waiting for the next tick.
     if (guard.problem?.code === 'disk_silent') guard.reevaluate();
-    if (requests.awaitsChange) {
+    if (requests.awaitsMembershipChange) {
       const { inForce, leader } = replica.view(this.now);
       requests.onMembershipStatus(inForce, leader);
     }
@@ -355,7 +355,7 @@ export class Engine {
   }
 
   private install(snapshot: Snapshot): Input<Shop> {
-    this.application = this.config.application(snapshot);
+    this.application = this.config.createApplication(snapshot);
     this.commandsSinceSnapshot = 0;
     this.effects.push({ type: 'installed', snapshot });
     this.escrow.onInstalled();
@@ -376,10 +376,10 @@ export class Engine {
         this.requests.onInFlight(id);
         this.escrow.onInFlight(id);
       }
-      this.write(ready.writes, isCheckpoint);
+      this.queueWrites(ready.writes, isCheckpoint);
       for (const envelope of ready.messages) this.send(envelope);
       // Emit the `append` effect before the effects of the committed entries, so that the driver starts the disk write first.
-      this.append();
+      this.startNextAppend();
       for (const { id, index } of ready.reads) this.reads.onReadIndex(id, index);
       for (const committed of ready.committed) if (!this.apply(committed)) return;
       this.reads.onApplied(this.application.applied);
@@ -387,14 +387,14 @@ export class Engine {
       if (ready.committed.length === 0) break;
       this.replica.step(this.now, { type: 'applied', slot: this.application.applied });
     }
-    this.save();
+    this.saveSnapshotIfDue();
   }
 
   /**
    * Stops this kiosk if a peer's log needs a newer version of the app. An outdated kiosk would drop the messages that it can't parse, and
    * so would never catch up.
    */
-  private compareVersions(message: Message): void {
+  private stopIfOutdated(message: Message): void {
     if (message.t !== 'ping' && message.t !== 'pong') return;
     const { version } = message.status;
     if (version > this.config.supports) this.stop({ kind: 'too_old', version });
@@ -417,7 +417,7 @@ export class Engine {
     this.effects.push({ type: 'stop', why });
   }
 
-  private write(writes: Ready<Shop>['writes'], checkpoint: boolean): void {
+  private queueWrites(writes: Ready<Shop>['writes'], checkpoint: boolean): void {
     if (writes.length === 0 && !checkpoint) return;
     let batch = this.queuedBatches.at(-1);
     if (checkpoint || batch === undefined || batch.checkpoint) {
@@ -430,7 +430,7 @@ export class Engine {
     }
   }
 
-  private append(): void {
+  private startNextAppend(): void {
     if (this.activeBatch !== null) return;
     const batch = this.queuedBatches.shift();
     if (batch === undefined) return;
@@ -464,7 +464,7 @@ export class Engine {
    * Starts saving a snapshot if one is due and none is being saved. A snapshot from another kiosk takes priority. The previous snapshot is
    * kept until the new one is durable.
    */
-  private save(): void {
+  private saveSnapshotIfDue(): void {
     if (this.activeSave !== null) return;
     const { snapshotToInstall: toInstall, application, config } = this;
     this.snapshotToInstall = null;
@@ -475,7 +475,7 @@ export class Engine {
     // `installsEarly` is always false in production. A mutation test breaks the `mayInstall` rule to make it true.
     const installsEarly = toInstall !== null && this.rules.mayInstall(false);
     this.activeSave = { snapshot, installs: toInstall !== null && !installsEarly };
-    this.effects.push({ type: 'save', snapshot });
+    this.effects.push({ type: 'save-snapshot', snapshot });
     if (!installsEarly) return;
     this.replica.step(this.now, this.install(snapshot));
     this.drain(false);

@@ -40,7 +40,7 @@ export class Escrow {
   private readonly borrower: Borrower;
   private readonly recalls: Recalls;
   /** Whether `borrower` and `recalls` must run in the next `tick`. A successful sale does not set this flag, which keeps sales fast. */
-  private isDue = false;
+  private isUpkeepDue = false;
   /** The slot of this kiosk's latest sale since the last tick, or 0 if there was none. */
   private lastSaleSlot: Slot = 0;
   /** The value that `lastSaleSlot` had at the last tick. */
@@ -116,8 +116,8 @@ export class Escrow {
     return this.borrower.hasReturnedAll;
   }
 
-  reachesHolder(reserve: Reserve): boolean {
-    return this.recalls.reachesHolder(reserve);
+  isHolderReachable(reserve: Reserve): boolean {
+    return this.recalls.isHolderReachable(reserve);
   }
 
   /** Returns the client commands whose outcome is still unknown. They are pending at the replica or waiting for reserves to be returned. */
@@ -137,10 +137,10 @@ export class Escrow {
       this.seller.onWithdrawn(event.requestId);
       this.recalls.onWithdrawn(event.requestId);
     }
-    if (event.type === 'tick') this.saveLastSale();
+    if (event.type === 'tick') this.saveCommitIndexAfterSale();
     if (event.type === 'stopping') this.borrower.isStopping = true;
-    if (event.type === 'recorded') this.writer.onRecorded();
-    this.isDue ||= event.type === 'tick' || event.type === 'recorded';
+    if (event.type === 'ledger-appended') this.writer.onAppended();
+    this.isUpkeepDue ||= event.type === 'tick' || event.type === 'ledger-appended';
     return false;
   }
 
@@ -155,7 +155,7 @@ export class Escrow {
     const slot = this.deps.tickets().applied;
     if (OPS_NEEDED_OFFLINE.has(command.op)) this.deps.enqueueInput({ type: 'save-commit-index', slot });
     if (command.op === 'buy' && command.kiosk === this.deps.config.self.kiosk) this.lastSaleSlot = slot;
-    this.isDue ||= !result.ok || result.op !== 'buy';
+    this.isUpkeepDue ||= !result.ok || result.op !== 'buy';
   }
 
   onInstalled(): void {
@@ -167,8 +167,8 @@ export class Escrow {
   /** Runs after every step of the replica. */
   tick(): void {
     this.seller.tick();
-    if (this.isDue) {
-      this.isDue = false;
+    if (this.isUpkeepDue) {
+      this.isUpkeepDue = false;
       this.recalls.tick();
       this.borrower.tick();
     }
@@ -179,7 +179,7 @@ export class Escrow {
    * Saves the commit index in the journal after a sale, so that this kiosk can still print the sale if it restarts without a network. The
    * write is delayed by one tick. On a busy site the next vote saves the commit index anyway, so no extra fsync is needed.
    */
-  private saveLastSale(): void {
+  private saveCommitIndexAfterSale(): void {
     if (this.lastSaleSlotAtTick > 0) this.deps.enqueueInput({ type: 'save-commit-index', slot: this.lastSaleSlotAtTick });
     this.lastSaleSlotAtTick = this.lastSaleSlot;
     this.lastSaleSlot = 0;

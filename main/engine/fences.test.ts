@@ -5,7 +5,7 @@ import { localized } from '../../shared/i18n/messages';
 import { tempPath } from '../../shared/testing/folder';
 import { readFences, writeFences } from '../storage';
 import type { EngineDeps } from './effects';
-import { FENCE_MS, Fences } from './fences';
+import { FENCE_MIN_DURATION_MS, Fences } from './fences';
 
 const reason = localized('own_certificate_revoked', 3);
 
@@ -41,11 +41,11 @@ it('a fence stays, without further writes, while one kiosk refuses this one and 
   const { fences, log, writes } = await start();
   for (let refusal = 0; refusal < 5; refusal += 1) {
     fences.raise('revoked', { reason });
-    log.now += FENCE_MS / 2;
+    log.now += FENCE_MIN_DURATION_MS / 2;
     fences.lift();
   }
   expect(writes).toHaveLength(1);
-  log.now += FENCE_MS;
+  log.now += FENCE_MIN_DURATION_MS;
   fences.lift();
   expect(fences.isFenced).toBe(false);
   fences.raise('revoked', { reason });

@@ -8,7 +8,7 @@ import type { EngineDeps } from './effects';
  * The minimum time that a fence (a ban on selling) stays in place after its cause was last seen. It must exceed the two seconds after which
  * a peer repeats its refusal to link, or the fence would be lifted between refusals.
  */
-export const FENCE_MS = 5_000;
+export const FENCE_MIN_DURATION_MS = 5_000;
 
 /**
  * Tracks this kiosk's fences. A fence bars the kiosk from selling for a reason that is not in its own log, for example because a peer says
@@ -32,18 +32,18 @@ export class Fences {
 
   /** Whether any fence bars this kiosk from selling, including one that has not been saved yet. */
   get isFenced(): boolean {
-    return Object.values(this.current).some((fence) => this.applies(fence));
+    return Object.values(this.current).some((fence) => this.isActive(fence));
   }
 
-  /** The slot at which this kiosk's removal takes effect, as reported by another kiosk; null if no such fence applies. */
+  /** The slot at which this kiosk's removal takes effect, as reported by another kiosk; null if no such fence is active. */
   get removedFrom(): Slot | null {
     const { removed } = this.durable;
-    return removed !== undefined && this.applies(removed) ? (removed.removedFrom ?? null) : null;
+    return removed !== undefined && this.isActive(removed) ? (removed.removedFrom ?? null) : null;
   }
 
   /** The message that explains an active fence, or null if there is none. The fence for a removal has no message: see `removedFrom`. */
   get reason(): LocalizedMessage | null {
-    return Object.values(this.durable).find((fence) => fence.reason !== undefined && this.applies(fence))?.reason ?? null;
+    return Object.values(this.durable).find((fence) => fence.reason !== undefined && this.isActive(fence))?.reason ?? null;
   }
 
   /** Returns the reason for the fence of this kind, or null if there is no such fence on disk or it has been lifted. */
@@ -58,7 +58,7 @@ export class Fences {
 
   /** Raises a fence. Call it every time that the cause is seen. Raising the same fence again does not write to the disk. */
   raise(kind: FenceKind, fence: { reason: LocalizedMessage } | { removedFrom: Slot }): void {
-    if (this.wasAddedAgain(fence)) return;
+    if (this.wasReaddedAfterRemoval(fence)) return;
     this.raisedAt.set(kind, this.deps.now());
     const previous = this.current[kind];
     const isKnown = 'reason' in fence ? fence.reason.code === previous?.reason?.code : fence.removedFrom <= (previous?.removedFrom ?? -1);
@@ -69,8 +69,8 @@ export class Fences {
   lift(): void {
     for (const [kind, fence] of Object.entries(this.current) as [FenceKind, Fence][]) {
       if (fence.liftedAt !== undefined || !this.isMember) continue;
-      const isRecent = this.deps.now() - (this.raisedAt.get(kind) ?? Number.NEGATIVE_INFINITY) < FENCE_MS;
-      if (isRecent && !this.wasAddedAgain(fence)) continue;
+      const isRecent = this.deps.now() - (this.raisedAt.get(kind) ?? Number.NEGATIVE_INFINITY) < FENCE_MIN_DURATION_MS;
+      if (isRecent && !this.wasReaddedAfterRemoval(fence)) continue;
       const { commitIndex, peers } = this.replicaView;
       this.save(kind, { ...fence, liftedAt: Math.max(commitIndex, ...peers.map((peer) => peer.commitIndex)) });
     }
@@ -80,11 +80,11 @@ export class Fences {
    * Reports whether a fence is active. A lifted fence remains active until the commit index reaches the slot `liftedAt`. The commit index
    * can be lower than that while the kiosk is catching up, or after a power cut.
    */
-  private applies({ liftedAt }: Fence): boolean {
+  private isActive({ liftedAt }: Fence): boolean {
     return liftedAt === undefined || this.replicaView.commitIndex < liftedAt;
   }
 
-  private wasAddedAgain({ removedFrom }: Fence): boolean {
+  private wasReaddedAfterRemoval({ removedFrom }: Fence): boolean {
     return removedFrom !== undefined && this.replicaView.commitIndex >= removedFrom && this.isMember;
   }
 

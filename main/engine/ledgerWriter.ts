@@ -8,7 +8,7 @@ import type { PendingRequests } from './pendingRequests';
 /** The ledger's only writer. It runs one write at a time, and delays each response until all earlier records are durable. */
 export class LedgerWriter {
   /** The number of ledger records that are on disk. */
-  durable: number;
+  durableCount: number;
   private writingCount = 0;
   private queuedRecords: LedgerRecord[] = [];
   private responses: { readonly command: Command; readonly result: CommandResult; readonly after: number }[] = [];
@@ -18,7 +18,7 @@ export class LedgerWriter {
     readonly ledger: Ledger,
     private readonly requests: Pick<PendingRequests, 'onInFlight' | 'onLedgerResult'>,
   ) {
-    this.durable = ledger.length;
+    this.durableCount = ledger.length;
   }
 
   write(record: LedgerRecord): void {
@@ -34,20 +34,20 @@ export class LedgerWriter {
     this.responses.push({ command, result: result.ok ? result : { ...result, offline: true }, after: this.ledger.length });
   }
 
-  onRecorded(): void {
-    this.durable += this.writingCount;
+  onAppended(): void {
+    this.durableCount += this.writingCount;
     this.writingCount = 0;
   }
 
   /** Sends the responses whose records are durable, and starts the next write. */
   flush(): void {
     const { rules, emit } = this.deps;
-    while (this.responses.length > 0 && rules.mayRespond(this.responses[0]!.after, this.durable)) {
+    while (this.responses.length > 0 && rules.mayRespond(this.responses[0]!.after, this.durableCount)) {
       const { command, result } = this.responses.shift()!;
       this.requests.onLedgerResult(command, result);
     }
     if (this.writingCount > 0 || this.queuedRecords.length === 0) return;
-    emit({ type: 'record', records: this.queuedRecords });
+    emit({ type: 'append-ledger', records: this.queuedRecords });
     this.writingCount = this.queuedRecords.length;
     this.queuedRecords = [];
   }

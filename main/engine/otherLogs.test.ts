@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LogStatus } from '../log/messages';
-import { MIN_ESTABLISHED_MS, OTHER_LOG_TTL_MS, OtherLogs, type OwnLog } from './otherLogs';
+import { type LocalLog, MIN_ESTABLISHED_MS, OTHER_LOG_TTL_MS, OtherLogs } from './otherLogs';
 
 const HOUR = 3_600_000;
 const NEVER_RECOVERED = { generation: 1, recovery: '', openMs: null, soldMs: null, recoveries: [] };
@@ -12,15 +12,20 @@ function recoveredLog(ageMs: number, incarnation = 'one', ...earlier: LogStatus[
 }
 
 /** Kiosk 1 was recovered half an hour ago. Its site had the kiosks 1, 2 and 3. */
-const RECOVERED: OwnLog = { kiosk: 1, openSince: 0, soldAt: null, recoveries: [{ incarnation: 'one', at: 0, before: [1, 2, 3] }] };
-const OLD_MEMBER: OwnLog = { kiosk: 2, openSince: null, soldAt: null, recoveries: [] };
+const RECOVERED: LocalLog = {
+  kiosk: 1,
+  sellingSince: 0,
+  lastCommandAt: null,
+  recoveries: [{ incarnation: 'one', at: 0, before: [1, 2, 3] }],
+};
+const OLD_MEMBER: LocalLog = { kiosk: 2, sellingSince: null, lastCommandAt: null, recoveries: [] };
 
 /** Returns the detector of a kiosk that has received these log statuses from its peers. */
 function withPeerLogs(...others: readonly (readonly [kiosk: number, LogStatus])[]) {
   const clock = { now: HOUR / 2 };
   const logs = new OtherLogs();
   for (const [kiosk, status] of others) logs.record(kiosk, status, clock.now);
-  return { findReasonToStop: (own: OwnLog) => logs.findReasonToStop(own, clock.now), clock };
+  return { findReasonToStop: (own: LocalLog) => logs.findReasonToStop(own, clock.now), clock };
 }
 
 describe('if a site has two logs', () => {
@@ -39,8 +44,11 @@ describe('if a site has two logs', () => {
       code: 'recovery_was_needless',
     });
     const { findReasonToStop, clock } = withPeerLogs([1, recoveredLog(HOUR / 2)]);
-    expect(findReasonToStop({ ...OLD_MEMBER, soldAt: clock.now - HOUR / 4 })).toBeNull();
-    expect(findReasonToStop({ ...OLD_MEMBER, soldAt: clock.now - HOUR })).toMatchObject({ code: 'older_generation', values: [1, 2, 2] });
+    expect(findReasonToStop({ ...OLD_MEMBER, lastCommandAt: clock.now - HOUR / 4 })).toBeNull();
+    expect(findReasonToStop({ ...OLD_MEMBER, lastCommandAt: clock.now - HOUR })).toMatchObject({
+      code: 'older_generation',
+      values: [1, 2, 2],
+    });
   });
 
   it('exactly one side holds back, whenever the old members came back', () => {
@@ -48,7 +56,7 @@ describe('if a site has two logs', () => {
       const returnedStatus = { ...NEVER_RECOVERED, openMs };
       const recoveredReason = withPeerLogs([2, returnedStatus], [3, returnedStatus]).findReasonToStop(RECOVERED);
       const { findReasonToStop, clock } = withPeerLogs([1, recoveredLog(HOUR / 2)]);
-      const oldMemberReason = findReasonToStop({ ...OLD_MEMBER, openSince: clock.now - openMs });
+      const oldMemberReason = findReasonToStop({ ...OLD_MEMBER, sellingSince: clock.now - openMs });
       const sellingSides = [recoveredReason, oldMemberReason].filter((reason) => reason === null);
       expect(sellingSides, String(openMs)).toHaveLength(1);
       expect(oldMemberReason === null).toBe(openMs >= MIN_ESTABLISHED_MS);

@@ -14,9 +14,9 @@ export const MIN_ESTABLISHED_MS = 10_000;
 /** Timestamps that show when kiosks were selling from a log. They are on the monotonic clock. */
 interface LogUsage {
   /** When the site started selling from this log; null if it has not started. */
-  readonly openSince: number | null;
+  readonly sellingSince: number | null;
   /** The time of the log's last command before the kiosk started, or null if there was none. */
-  readonly soldAt: number | null;
+  readonly lastCommandAt: number | null;
 }
 
 interface RecoveryInfo {
@@ -24,13 +24,13 @@ interface RecoveryInfo {
   readonly at: number;
 }
 
-export interface OwnLog extends LogUsage {
+export interface LocalLog extends LogUsage {
   readonly kiosk: KioskId;
   /** The forced recoveries in this log, oldest first. In each, `before` lists the kiosks that were members until that recovery. */
   readonly recoveries: readonly (RecoveryInfo & { readonly before: readonly KioskId[] })[];
 }
 
-interface OtherLog extends LogUsage {
+interface PeerLog extends LogUsage {
   readonly recoveries: readonly RecoveryInfo[];
   readonly heardAt: number;
 }
@@ -45,19 +45,19 @@ interface OtherLog extends LogUsage {
  * - If both sides were recovered, the side that was recovered later stops.
  */
 export class OtherLogs {
-  private readonly peerLogs = new Map<KioskId, OtherLog>();
+  private readonly peerLogs = new Map<KioskId, PeerLog>();
 
   record(kiosk: KioskId, { openMs, soldMs, recoveries }: LogStatus, now: Millis): void {
     this.peerLogs.set(kiosk, {
-      openSince: openMs === null ? null : now - openMs,
-      soldAt: soldMs === null ? null : now - soldMs,
+      sellingSince: openMs === null ? null : now - openMs,
+      lastCommandAt: soldMs === null ? null : now - soldMs,
       recoveries: recoveries.map(({ incarnation, ms }) => ({ incarnation, at: now - ms })),
       heardAt: now,
     });
   }
 
   /** Returns why this kiosk must stop selling, or null if it may sell. */
-  findReasonToStop(localLog: OwnLog, now: Millis): LocalizedMessage | null {
+  findReasonToStop(localLog: LocalLog, now: Millis): LocalizedMessage | null {
     const survivors = localLog.recoveries.map((): KioskId[] => []);
     let reason: LocalizedMessage | null = null;
     for (const { kiosk, other, fork, localRecovery, peerRecovery } of this.listForks(localLog, now)) {
@@ -76,7 +76,7 @@ export class OtherLogs {
   }
 
   /** Looks for a peer that has started a newer log by a recovery. Returns a message that names that peer, or null if there is none. */
-  findSuccessor(localLog: OwnLog, now: Millis): LocalizedMessage | null {
+  findNewerLog(localLog: LocalLog, now: Millis): LocalizedMessage | null {
     const newerLog = this.listForks(localLog, now).find(
       ({ localRecovery, peerRecovery }) => localRecovery === undefined && peerRecovery !== undefined,
     );
@@ -86,7 +86,7 @@ export class OtherLogs {
   }
 
   /** Lists the peers whose log has diverged from ours. `fork` is the index of the first recovery in which the two logs differ. */
-  private listForks(localLog: OwnLog, now: Millis) {
+  private listForks(localLog: LocalLog, now: Millis) {
     for (const [kiosk, { heardAt }] of this.peerLogs) if (now - heardAt > OTHER_LOG_TTL_MS) this.peerLogs.delete(kiosk);
     return [...this.peerLogs].map(([kiosk, other]) => {
       const fork = firstDifference(localLog.recoveries, other.recoveries);
@@ -109,7 +109,7 @@ function firstDifference(a: readonly RecoveryInfo[], b: readonly RecoveryInfo[])
  * Reports whether kiosks kept selling from a log after a recovery at `recoveredAt`. Kiosks that started selling after the recovery count
  * only once they have been selling for `MIN_ESTABLISHED_MS`.
  */
-function wasUsedSince({ openSince, soldAt }: LogUsage, recoveredAt: number, now: number): boolean {
-  if (soldAt !== null && soldAt > recoveredAt) return true;
-  return openSince !== null && (openSince < recoveredAt || now - openSince >= MIN_ESTABLISHED_MS);
+function wasUsedSince({ sellingSince, lastCommandAt }: LogUsage, recoveredAt: number, now: number): boolean {
+  if (lastCommandAt !== null && lastCommandAt > recoveredAt) return true;
+  return sellingSince !== null && (sellingSince < recoveredAt || now - sellingSince >= MIN_ESTABLISHED_MS);
 }

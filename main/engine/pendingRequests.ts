@@ -14,7 +14,7 @@ interface PendingRequest {
   readonly handle: number;
   readonly command: Command;
   /** True if no earlier request with this id is waiting or in flight at this kiosk. */
-  readonly first: boolean;
+  readonly isFirst: boolean;
   readonly startedAt: Millis;
   readonly deadlineAt: Millis;
   /**
@@ -77,7 +77,7 @@ export class PendingRequests {
   }
 
   /** Whether a client waits for a chosen membership change to come into force. */
-  get awaitsChange(): boolean {
+  get awaitsMembershipChange(): boolean {
     return this.chosenChanges.size > 0;
   }
 
@@ -92,7 +92,7 @@ export class PendingRequests {
     const startedAt = this.deps.now();
     const others = this.byId.get(requestId) ?? [];
     const isFirst = others.length === 0 && !this.inFlight.has(requestId);
-    this.byId.set(requestId, [...others, { handle, command, first: isFirst, startedAt, deadlineAt: startedAt + timeoutMs, chosen: null }]);
+    this.byId.set(requestId, [...others, { handle, command, isFirst, startedAt, deadlineAt: startedAt + timeoutMs, chosen: null }]);
     // A cancel is written to the journal at once, even without a leader.
     if (command.op === 'cancel') this.inFlight.set(requestId, command);
     this.deps.submit({ type: 'propose', command });
@@ -202,7 +202,7 @@ export class PendingRequests {
     this.inFlight.delete(id);
     for (const request of this.byId.get(id) ?? []) {
       const { command } = request;
-      const isOwn = appliedCommand !== null && request.first && isSameAttempt(command, appliedCommand);
+      const isOwn = appliedCommand !== null && request.isFirst && isSameAttempt(command, appliedCommand);
       // Two requests may use the same id for different commands, so each request gets the log's result for its own command.
       const hasFinalResult =
         isOwn && finalResult !== undefined && finalResult.duplicate === undefined && !this.results.wasServedOffline(id);

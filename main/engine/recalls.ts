@@ -49,7 +49,8 @@ export class Recalls {
 
   /** Tracks a client's command. Returns true if it is already being retried, and so must not be passed to the replica. */
   intercept(command: Command): boolean {
-    if (mayRecall(command) && !this.tracked.has(command.requestId)) this.tracked.set(command.requestId, { command, inFlight: false });
+    if (mayTriggerRecall(command) && !this.tracked.has(command.requestId))
+      this.tracked.set(command.requestId, { command, inFlight: false });
     return this.recalls.has(command.requestId);
   }
 
@@ -100,7 +101,7 @@ export class Recalls {
    * Reports whether the kiosk that holds a reserve can be asked to return it. A peer must be reachable directly or through one other kiosk.
    * For this kiosk's own reserve, the result is true unless its ledger records were lost.
    */
-  reachesHolder({ id, kiosk, incarnation }: Reserve): boolean {
+  isHolderReachable({ id, kiosk, incarnation }: Reserve): boolean {
     const { config, replica, now, tickets } = this.deps;
     if (!tickets().isMember(incarnation)) return false;
     if (kiosk === config.self.kiosk) return incarnation === config.self.incarnation && !this.ledger.isLost(id);
@@ -127,10 +128,10 @@ export class Recalls {
     const unreturnedReserves = tickets().reserves.open.filter(({ id }) => awaited.reserves.includes(id));
     const waitedMs = now() - startedAt;
     if (waitedMs >= SETTLE_TIMEOUT_MS) for (const { id } of unreturnedReserves) this.stuckReserves.add(id);
-    const unreachable = unreturnedReserves.filter((reserve) => this.stuckReserves.has(reserve.id) || !this.reachesHolder(reserve));
-    const someAreBack = unreturnedReserves.length === 0 || unreturnedReserves.length < awaited.reserves.length;
-    const noMoreWillCome = unreachable.length === unreturnedReserves.length;
-    const isDue = (someAreBack && noMoreWillCome) || now() - awaited.since >= RECALL_WAIT_MS;
+    const unreachable = unreturnedReserves.filter((reserve) => this.stuckReserves.has(reserve.id) || !this.isHolderReachable(reserve));
+    const someWereReturned = unreturnedReserves.length === 0 || unreturnedReserves.length < awaited.reserves.length;
+    const allOthersUnreachable = unreachable.length === unreturnedReserves.length;
+    const isDue = (someWereReturned && allOthersUnreachable) || now() - awaited.since >= RECALL_WAIT_MS;
     if (!isDue) return;
     const skippedReserves = waitedMs >= RECALL_WAIT_MS ? unreachable : [];
     // Increment the timestamp, or the leader would drop the retry as a duplicate of the last attempt.
@@ -146,7 +147,7 @@ export class Recalls {
   }
 }
 
-function mayRecall(command: Command): command is RecallingCommand {
+function mayTriggerRecall(command: Command): command is RecallingCommand {
   if (command.op === 'change') return command.change.kind === 'remove';
   return command.op === 'buy' || command.op === 'hold' || (command.op === 'event' && 'capacity' in command.action);
 }

@@ -13,15 +13,15 @@ export interface EngineRules extends Rules {
   /** A reserve may be settled only once every record written to the ledger is durable (Barbará and Garcia-Molina, 1992). */
   maySettle(written: number, durable: number): boolean;
   /** If the ledger may have lost sales from a reserve, the kiosk may return that reserve only if it has no tickets left. */
-  mayEndLost(isEmpty: boolean): boolean;
+  mayReturnLostReserve(isEmpty: boolean): boolean;
   /** An offline kiosk may print a sale's tickets only if it owns the sale. */
   mayPrintOffline(isOwner: boolean): boolean;
   /** A kiosk may act as the owner of a sale only if its ledger can't have lost any record of printing that sale. */
-  actsAsOwner(isComplete: boolean): boolean;
+  mayActAsOwner(isComplete: boolean): boolean;
   /** The owner of a sale may cancel it only if its ledger shows no attempt to print that sale. */
   mayCancel(isClaimed: boolean): boolean;
   /** Returns the in-flight commands that an offline decision must treat as already applied. The correct rule returns all of them. */
-  countsInFlight(commands: readonly Command[]): readonly Command[];
+  selectInFlight(commands: readonly Command[]): readonly Command[];
   /** A scan may be sent to the leader only if no other scan of the same ticket at this kiosk is waiting for its result. */
   maySendScan(isOtherWaiting: boolean): boolean;
   /** Whether a command must be journaled before it is sent, so that after a crash the kiosk still knows that it is in flight. */
@@ -45,11 +45,11 @@ export const ENGINE_RULES: EngineRules = {
   mayInstall: (saved) => saved,
   mayRespond: (after, durable) => after <= durable,
   maySettle: (written, durable) => written <= durable,
-  mayEndLost: (isEmpty) => isEmpty,
+  mayReturnLostReserve: (isEmpty) => isEmpty,
   mayPrintOffline: (isOwner) => isOwner,
-  actsAsOwner: (isComplete) => isComplete,
+  mayActAsOwner: (isComplete) => isComplete,
   mayCancel: (isClaimed) => !isClaimed,
-  countsInFlight: (commands) => commands,
+  selectInFlight: (commands) => commands,
   maySendScan: (isOtherWaiting) => !isOtherWaiting,
   journalsFirst: (command) => ['print', 'cancel', 'admit'].includes(command.op) && !('offline' in command),
   mayRefuse: (isInFlight) => !isInFlight,

@@ -45,7 +45,7 @@ export class Seller {
   private clockOffsetMs: number | null = null;
   private readonly ledger: Ledger;
   /** Requests that were already pending at startup. They may have been answered before the restart, so they are never sold offline. */
-  private readonly inheritedRequests: ReadonlySet<RequestId>;
+  private readonly requestsPendingAtStartup: ReadonlySet<RequestId>;
 
   constructor(
     private readonly deps: EngineDeps,
@@ -56,7 +56,7 @@ export class Seller {
     private readonly fences: Pick<Fences, 'isFenced'>,
   ) {
     this.ledger = writer.ledger;
-    this.inheritedRequests = new Set(deps.replica.view(0).pending.map(({ requestId }) => requestId));
+    this.requestsPendingAtStartup = new Set(deps.replica.view(0).pending.map(({ requestId }) => requestId));
   }
 
   /** The reserve that this kiosk can sell from while offline, or null if it has none. Only the newest reserve qualifies. */
@@ -129,9 +129,9 @@ export class Seller {
   intercept(command: Command): boolean {
     if ('offline' in command) return false;
     const since = this.deps.now();
-    const isDeferred = this.followsOtherScan(command) || (this.ledger.length > 0 && this.concernsLedger(command));
+    const isDeferred = this.mustWaitForOtherScan(command) || (this.ledger.length > 0 && this.dependsOnLedger(command));
     if (isDeferred) this.deferred.push({ command, since });
-    else if ((command.op === 'buy' || worksOffline(command)) && !this.proposed.has(command.requestId))
+    else if ((command.op === 'buy' || isOfflineCommand(command)) && !this.proposed.has(command.requestId))
       this.proposed.set(command.requestId, { command, since });
     return isDeferred;
   }
@@ -163,7 +163,7 @@ export class Seller {
       // lost, nothing would notice, whereas the loss of a ledger record is detected.
       this.writer.write({ t: 'closed', reserve: this.reserve.id });
     }
-    for (const timedCommand of this.deferred.splice(0)) if (!this.handle(timedCommand)) this.deferred.push(timedCommand);
+    for (const timedCommand of this.deferred.splice(0)) if (!this.retryDeferred(timedCommand)) this.deferred.push(timedCommand);
     if (canPropose) return;
     for (const [id, timedCommand] of this.proposed) if (this.serveIfDue(timedCommand)) this.proposed.delete(id);
   }
@@ -185,17 +185,17 @@ export class Seller {
     return Math.max(tickets().now, this.clockOffsetMs === null ? replica.clusterTime : Math.round(this.clockOffsetMs + now()));
   }
 
-  private concernsLedger(command: Command): boolean {
+  private dependsOnLedger(command: Command): boolean {
     const { ledger } = this;
-    if (ledger.has(command.requestId) || (worksOffline(command) && ledger.mustDecide(command))) return true;
-    return this.awaitsReport(command) || (command.op === 'cancel' && this.refuseCancel(command) !== null);
+    if (ledger.has(command.requestId) || (isOfflineCommand(command) && ledger.mustDecide(command))) return true;
+    return this.mustWaitForReport(command) || (command.op === 'cancel' && this.findCancelRefusal(command) !== null);
   }
 
   /**
    * Reports whether a command is a scan that must wait for the result of another scan of the same ticket. If both were sent, the log could
    * admit one and the ledger the other, which would look like a conflict.
    */
-  private followsOtherScan(scan: Command): boolean {
+  private mustWaitForOtherScan(scan: Command): boolean {
     if (scan.op !== 'admit') return false;
     const { rules, tickets } = this.deps;
     const isOtherScan = ({ command }: TimedCommand) =>
@@ -207,7 +207,7 @@ export class Seller {
   }
 
   /** Reports whether a command must wait until related offline work has been reported to the log. */
-  private awaitsReport(command: Command): boolean {
+  private mustWaitForReport(command: Command): boolean {
     const { ledger } = this;
     switch (command.op) {
       case 'buy':
@@ -225,13 +225,13 @@ export class Seller {
   }
 
   /** Serves a deferred command from the ledger, or passes it on to the replica. Returns false if the command has to keep waiting. */
-  private handle(timedCommand: TimedCommand): boolean {
+  private retryDeferred(timedCommand: TimedCommand): boolean {
     const { command, since } = timedCommand;
-    const result = this.ledger.knownResult(command) ?? (command.op === 'cancel' ? this.refuseCancel(command) : null);
+    const result = this.ledger.knownResult(command) ?? (command.op === 'cancel' ? this.findCancelRefusal(command) : null);
     if (result !== null) this.writer.respond(command, result);
-    else if (this.followsOtherScan(command)) return false;
-    else if (worksOffline(command) && this.ledger.mustDecide(command)) this.execute(command);
-    else if (this.awaitsReport(command)) return command.op === 'buy' && this.serveIfDue({ command, since });
+    else if (this.mustWaitForOtherScan(command)) return false;
+    else if (isOfflineCommand(command) && this.ledger.mustDecide(command)) this.execute(command);
+    else if (this.mustWaitForReport(command)) return command.op === 'buy' && this.serveIfDue({ command, since });
     else this.deps.submit({ type: 'propose', command: this.withLedgerFields(command) });
     return true;
   }
@@ -255,7 +255,7 @@ export class Seller {
   private sell(command: BuyCommand): boolean {
     const { requestId } = command;
     const { reserve } = this;
-    if (reserve === null || this.inheritedRequests.has(requestId) || this.requests.isBeingCancelled(requestId)) return false;
+    if (reserve === null || this.requestsPendingAtStartup.has(requestId) || this.requests.isBeingCancelled(requestId)) return false;
     const record = this.ledger.planSale(command, reserve, this.siteTime);
     if ('ok' in record) return false;
     // If the request was already sent to the leader, it may still produce a second sale in the log. Setting `gaveUp` makes the log cancel
@@ -285,7 +285,7 @@ export class Seller {
       !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().knownResult(other) === null;
     const inFlight = deps.replica.view(deps.now()).pending.filter((other) => other.requestId !== command.requestId && isUndecided(other));
     const request = command.op === 'print' ? this.asOwner(command, command.sale) : command;
-    this.finish(command, ledger.planCommand(request, this.siteTime, deps.rules.countsInFlight(inFlight)));
+    this.finish(command, ledger.planCommand(request, this.siteTime, deps.rules.selectInFlight(inFlight)));
   }
 
   /**
@@ -302,7 +302,7 @@ export class Seller {
    * Checks whether a `cancel` may be sent to the leader, and returns null if so. It returns a refusal if printing of the sale has started
    * offline, or if the sale was made offline and can't be found in the log.
    */
-  private refuseCancel({ target }: CancelCommand): Refused | null {
+  private findCancelRefusal({ target }: CancelCommand): Refused | null {
     const { ledger, deps } = this;
     const offlineSale = ledger.findByRequest(target);
     const loggedSale =
@@ -323,7 +323,7 @@ export class Seller {
    */
   private asOwner<C extends Command>(command: C, sale: string): C {
     const { config, rules } = this.deps;
-    return rules.actsAsOwner(this.ledger.isComplete(sale)) ? { ...command, incarnation: config.self.incarnation } : command;
+    return rules.mayActAsOwner(this.ledger.isComplete(sale)) ? { ...command, incarnation: config.self.incarnation } : command;
   }
 
   /**
@@ -336,7 +336,7 @@ export class Seller {
 }
 
 /** Reports whether a command other than a buy can be executed offline. */
-function worksOffline(command: Command): command is OfflineCommand {
+function isOfflineCommand(command: Command): command is OfflineCommand {
   const { op } = command;
   return op === 'print' || op === 'confirm' || op === 'admit' || (op === 'shift' && command.action.kind === 'open');
 }

@@ -78,7 +78,7 @@ it('a kiosk that was offline during a recovery stops its offline sales as soon a
   guard.onSelling();
   clock.now += 1_000;
   const status = { generation: 2, recovery: 'two', openMs: 0, soldMs: null, recoveries: [{ incarnation: 'two', ms: 0 }] };
-  guard.onStatus({ kiosk: 2, incarnation: 'two' }, status);
+  guard.onPeerLogStatus({ kiosk: 2, incarnation: 'two' }, status);
   expect(fences.isFenced).toBe(true);
   expect(inputs).toEqual([]);
 });

@@ -7,12 +7,12 @@ import { commandsIn } from '../log/values';
 import type { Identity, Millis } from '../paxos';
 import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
-import { haveLogsDiverged, MIN_ESTABLISHED_MS, OTHER_LOG_TTL_MS, OtherLogs, type OwnLog } from './otherLogs';
+import { haveLogsDiverged, type LocalLog, MIN_ESTABLISHED_MS, OTHER_LOG_TTL_MS, OtherLogs } from './otherLogs';
 
 /** If a disk write takes longer than this, the kiosk stops selling and reports the problem until the write completes. */
 export const DISK_STALL_MS = 800;
 /** The minimum interval between routine checks of whether this kiosk may sell. A new handshake or fence triggers a check at once. */
-const DECISION_INTERVAL_MS = 100;
+const REEVALUATE_INTERVAL_MS = 100;
 
 /**
  * Decides whether this kiosk may sell. It must not sell while any of these holds:
@@ -21,13 +21,13 @@ const DECISION_INTERVAL_MS = 100;
  * - The disk is not responding.
  * - A `blocker` event has given a reason not to sell.
  *
- * All times are on the monotonic clock, except `soldAt`.
+ * All times are on the monotonic clock, except `lastCommandAt`.
  */
 export class SplitBrainGuard {
   /** The reason, other than the network, why this kiosk must not sell; null if there is none. The engine sets it on a failure. */
   problem: LocalizedMessage | null = null;
   /** The time of the log's last command before this kiosk started, in ms since 1970; null if unknown. */
-  soldAt: number | null;
+  lastCommandAt: number | null;
   private readonly otherLogs = new OtherLogs();
   /** Whether the replica is suspended, because the site sells from another log. */
   private isSuspended = false;
@@ -37,11 +37,11 @@ export class SplitBrainGuard {
    */
   private suspendedUntil: Millis = 0;
   private leaderReachedAt: Millis = 0;
-  private decidedAt: Millis = 0;
+  private evaluatedAt: Millis = 0;
   private isLeaving = false;
   private blocker: LocalizedMessage | null = null;
   /** When the site started selling from this log; null if it has not been seen selling since startup, system sleep or a recovery. */
-  private openSince: Millis | null = null;
+  private sellingSince: Millis | null = null;
   /**
    * When this kiosk first saw each recovery, keyed by the recovered incarnation. A recovery can't be later than this, even if a wrong wall
    * clock says so.
@@ -53,7 +53,7 @@ export class SplitBrainGuard {
     private readonly fences: Fences,
     journal: readonly JournalRecord[],
   ) {
-    this.soldAt = findLastSaleTime(journal);
+    this.lastCommandAt = findLastCommandTime(journal);
   }
 
   /** Whether this kiosk may sell from its reserve, which requires that it has no `problem` and no fence. */
@@ -72,26 +72,26 @@ export class SplitBrainGuard {
   /** Returns the status of this kiosk's log, which is sent to peers in the handshake. */
   logStatus(now: Millis): LogStatus {
     const { generation, recovery } = this.deps.replica.view(now);
-    const { openSince, soldAt, recoveries } = this.ownLog(now);
+    const { sellingSince, lastCommandAt, recoveries } = this.describeLocalLog(now);
     return {
       generation,
       recovery,
-      openMs: openSince === null ? null : now - openSince,
-      soldMs: soldAt === null ? null : now - soldAt,
+      openMs: sellingSince === null ? null : now - sellingSince,
+      soldMs: lastCommandAt === null ? null : now - lastCommandAt,
       recoveries: recoveries.map(({ incarnation, at }) => ({ incarnation, ms: now - at })),
     };
   }
 
   onSelling(): void {
-    this.openSince ??= this.deps.now();
+    this.sellingSince ??= this.deps.now();
   }
 
   /**
-   * Resets `openSince`, the time at which the site started selling. After a system sleep or a recovery, this kiosk does not know whether
+   * Resets `sellingSince`, the time at which the site started selling. After a system sleep or a recovery, this kiosk does not know whether
    * the site is selling until it reaches a leader again.
    */
   onInterrupted(): void {
-    this.openSince = null;
+    this.sellingSince = null;
   }
 
   onBlocker(reason: LocalizedMessage | null): void {
@@ -104,29 +104,29 @@ export class SplitBrainGuard {
     this.isLeaving = true;
   }
 
-  /** Updates `openSince` and `soldAt` from a linked peer's handshake. The peer has the same log, and may know more about its use. */
+  /** Updates `sellingSince` and `lastCommandAt` from a linked peer's handshake. The peer has the same log, and may have seen more of it. */
   onLinked({ generation, openMs, soldMs }: LogStatus): void {
     const { replica, config, now } = this.deps;
     if (generation !== replica.view(now()).generation) return;
     if (openMs !== null && this.problem === null && !this.isSuspended)
-      this.openSince = Math.min(this.openSince ?? Number.POSITIVE_INFINITY, now() - openMs);
-    if (soldMs !== null) this.soldAt = Math.max(this.soldAt ?? 0, config.clock() - soldMs);
+      this.sellingSince = Math.min(this.sellingSince ?? Number.POSITIVE_INFINITY, now() - openMs);
+    if (soldMs !== null) this.lastCommandAt = Math.max(this.lastCommandAt ?? 0, config.clock() - soldMs);
   }
 
   /**
    * Records a peer's log status from a handshake, if its log has diverged from ours. A peer that was removed from the site is ignored,
    * unless it lost its membership through a recovery.
    */
-  onStatus(from: Identity, status: LogStatus): void {
+  onPeerLogStatus(from: Identity, status: LogStatus): void {
     const now = this.deps.now();
-    const wasDropped = this.ownLog(now).recoveries.some(({ before: formerMembers }) => formerMembers.includes(from.kiosk));
+    const wasDropped = this.describeLocalLog(now).recoveries.some(({ before: formerMembers }) => formerMembers.includes(from.kiosk));
     if ((this.deps.replica.fencedFrom(from) !== null && !wasDropped) || !haveLogsDiverged(status, this.logStatus(now))) return;
     this.otherLogs.record(from.kiosk, status, now);
     this.reevaluate();
   }
 
   tick(): void {
-    if (this.deps.now() - this.decidedAt >= DECISION_INTERVAL_MS) this.reevaluate();
+    if (this.deps.now() - this.evaluatedAt >= REEVALUATE_INTERVAL_MS) this.reevaluate();
   }
 
   /** Updates `problem`, raises fences as needed, and suspends or resumes the replica. */
@@ -136,19 +136,19 @@ export class SplitBrainGuard {
     const { kiosk } = config.self;
     const now = this.deps.now();
     const previousProblem = this.problem;
-    const localLog = this.ownLog(now);
+    const localLog = this.describeLocalLog(now);
     const { disputedBy, canPropose, diskMs, members } = replica.view(now);
-    this.decidedAt = now;
+    this.evaluatedAt = now;
     if (canPropose) this.leaderReachedAt = now;
-    const otherLogReason = this.rememberedOtherLog(members.length) ?? this.otherLogs.findReasonToStop(localLog, now);
-    const successorReason = this.fence('newer_generation', canPropose ? null : this.otherLogs.findSuccessor(localLog, now));
+    const otherLogReason = this.findSavedSuspensionReason(members.length) ?? this.otherLogs.findReasonToStop(localLog, now);
+    const newerLogReason = this.raiseFence('newer_generation', canPropose ? null : this.otherLogs.findNewerLog(localLog, now));
     this.problem =
-      this.fence('other_log', otherLogReason) ??
-      this.fence('states_differ', rules.isDisputed(disputedBy) ? localized('states_differ', kiosk, disputedBy) : null) ??
+      this.raiseFence('other_log', otherLogReason) ??
+      this.raiseFence('states_differ', rules.isDisputed(disputedBy) ? localized('states_differ', kiosk, disputedBy) : null) ??
       this.blocker ??
       (diskMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null) ??
-      (now - this.leaderReachedAt > OTHER_LOG_TTL_MS ? successorReason : null);
-    if (otherLogReason !== null) this.openSince = null;
+      (now - this.leaderReachedAt > OTHER_LOG_TTL_MS ? newerLogReason : null);
+    if (otherLogReason !== null) this.sellingSince = null;
     if (this.isSuspended !== (otherLogReason !== null)) {
       this.isSuspended = otherLogReason !== null;
       enqueueInput({ type: 'suspend', on: this.isSuspended });
@@ -158,7 +158,7 @@ export class SplitBrainGuard {
   }
 
   /** Raises a fence if there is a reason. Returns that reason once the fence is durable, and otherwise null. */
-  private fence(kind: FenceKind, reason: LocalizedMessage | null): LocalizedMessage | null {
+  private raiseFence(kind: FenceKind, reason: LocalizedMessage | null): LocalizedMessage | null {
     if (reason === null) return null;
     this.fences.raise(kind, { reason });
     return this.fences.reasonFor(kind) === null ? null : reason;
@@ -170,13 +170,13 @@ export class SplitBrainGuard {
    * The reason normally expires at `suspendedUntil`. If this is a recovered kiosk and the only member, it stays valid until the kiosk
    * rejoins the site. Such a kiosk is a majority by itself, so it would otherwise resume selling whenever its network failed.
    */
-  private rememberedOtherLog(memberCount: number): LocalizedMessage | null {
+  private findSavedSuspensionReason(memberCount: number): LocalizedMessage | null {
     const reason = this.fences.reasonFor('other_log');
     const isFinal = memberCount === 1 && reason?.code !== 'older_generation';
     return isFinal || this.deps.now() < this.suspendedUntil ? reason : null;
   }
 
-  private ownLog(now: Millis): OwnLog {
+  private describeLocalLog(now: Millis): LocalLog {
     const { config, tickets } = this.deps;
     const { memberships } = tickets();
     // The wall clock can be changed at any time, so times are converted to the monotonic clock before they are compared.
@@ -188,8 +188,8 @@ export class SplitBrainGuard {
     };
     return {
       kiosk: config.self.kiosk,
-      openSince: this.openSince,
-      soldAt: this.soldAt === null ? null : toMonotonic(this.soldAt),
+      sellingSince: this.sellingSince,
+      lastCommandAt: this.lastCommandAt === null ? null : toMonotonic(this.lastCommandAt),
       recoveries: memberships.flatMap(({ kind, members, at = 0 }, index) => {
         if (kind !== 'recovery') return [];
         const { incarnation } = members[0]!;
@@ -200,15 +200,15 @@ export class SplitBrainGuard {
 }
 
 /**
- * Returns the timestamp for a new recovery, which is normally `now`. If the wall clock is behind the last known command (`soldAt`), it
- * returns a time shortly after that command instead. All times are in ms since 1970.
+ * Returns the timestamp for a new recovery, which is normally `now`. If the wall clock is behind `lastCommandAt`, the time of the last
+ * known command, it returns a time shortly after that command instead. All times are in ms since 1970.
  */
-export function chooseRecoveryTime(soldAt: number | null, now: number): number {
-  return soldAt === null || soldAt < now ? now : soldAt + MIN_ESTABLISHED_MS;
+export function chooseRecoveryTime(lastCommandAt: number | null, now: number): number {
+  return lastCommandAt === null || lastCommandAt < now ? now : lastCommandAt + MIN_ESTABLISHED_MS;
 }
 
 /** Returns the time of the newest command in the journal; null if there is none since the last snapshot. */
-function findLastSaleTime(records: readonly JournalRecord[]): number | null {
+function findLastCommandTime(records: readonly JournalRecord[]): number | null {
   for (const record of records.toReversed()) {
     const command = record.t === 'accept' || record.t === 'learn' ? commandsIn(record.value).at(-1) : undefined;
     if (command !== undefined) return command.at;

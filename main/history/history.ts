@@ -10,13 +10,13 @@ import { chainHash, FIRST_HASH } from '../tickets';
 import { toLogEntryView } from './logEntryView';
 
 /** The size of a page that is read from the archive, in bytes of JSON. */
-const READ_BYTES = 512 * 1024;
+const ARCHIVE_PAGE_BYTES = 512 * 1024;
 /** Writes to the archive are delayed by this long, so that they can be batched. The entries are safe in the journal meanwhile. */
 const WRITE_DELAY_MS = 100;
 /** How many entries are written per turn of the event loop. The number is small so that a sale never has to wait long. */
 const WRITE_BATCH_SIZE = 8;
 /** If this many entries are queued, they are written without further delay. */
-const QUEUE_MAX = 512;
+const FLUSH_THRESHOLD = 512;
 /** The maximum size of a page that is sent to another kiosk. It leaves room for the other fields of the message. */
 const PEER_PAGE_BYTES = PAGE_BYTES - 4 * 1024;
 
@@ -47,7 +47,7 @@ export class History {
   /** Queues an entry to be written to the archive. Entries must be added in slot order. A failed write is reported to `onFault`. */
   add(entry: AppliedEntry): void {
     this.queue.push(entry);
-    if (this.queue.length === QUEUE_MAX) void this.flush();
+    if (this.queue.length === FLUSH_THRESHOLD) void this.flush();
     else this.timer ??= setTimeout(() => void this.flush(), WRITE_DELAY_MS);
   }
 
@@ -67,7 +67,7 @@ export class History {
   }
 
   /** Returns the wall-clock time of the newest command in the archive, or null if there is none. */
-  async lastSoldAt(): Promise<number | null> {
+  async findLastCommandTime(): Promise<number | null> {
     for (let to = this.archive.last; to > 0; ) {
       const entries = await this.archive.readBack(to, PEER_PAGE_BYTES);
       const command = entries.flatMap(({ value }) => commandsIn(value)).at(-1);
@@ -135,7 +135,7 @@ export class History {
   private async readEntries(from: Slot, to: Slot): Promise<readonly AppliedEntry[]> {
     const result: AppliedEntry[] = [];
     for (let slot = from; slot <= to; ) {
-      const page = await this.archive.read(slot, READ_BYTES);
+      const page = await this.archive.read(slot, ARCHIVE_PAGE_BYTES);
       if (page.length === 0) {
         if (this.firstSlot <= slot) break;
         // The archive has just discarded a damaged file, which leaves a gap in the history. Start again from the first slot after that gap.

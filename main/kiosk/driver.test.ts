@@ -63,7 +63,7 @@ async function bootstrapDriver() {
       listStolen: () => [],
       // This path is a file rather than a folder, so every write to the data folder fails.
       dataFolder: import.meta.filename,
-      application: (snapshot) => new Tickets(snapshot),
+      createApplication: (snapshot) => new Tickets(snapshot),
     },
     { snapshot: null, promised: ZERO_BALLOT, records: [] },
   );
@@ -183,7 +183,7 @@ describe('a driver', () => {
   it.each<[string, Effect, Partial<typeof STORE>]>([
     ['an append', { type: 'append', records: [], checkpoint: false }, { append: failDiskFull }],
     ['a checkpoint', { type: 'append', records: [], checkpoint: true }, { checkpoint: failDiskFull }],
-    ['a snapshot', { type: 'save', snapshot }, { saveSnapshot: failDiskFull }],
+    ['a snapshot', { type: 'save-snapshot', snapshot }, { saveSnapshot: failDiskFull }],
   ])('reports a disk fault and ends if %s fails, and never reports it as durable', async (_, effect, store) => {
     const { events, faults } = createScriptedDriver([effect], store);
     await nextTurn();

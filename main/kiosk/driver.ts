@@ -106,7 +106,7 @@ export class Driver {
     if (this.stopped) return;
     // Most events must enter the engine after the batched requests: a tick, for example, could time out a request whose retry is still in
     // the batch. Messages and disk events can't cause a timeout, so they go ahead while the batch keeps filling.
-    const mayOvertake = event.type === 'message' || event.type === 'appended' || event.type === 'saved';
+    const mayOvertake = event.type === 'message' || event.type === 'appended' || event.type === 'snapshot-saved';
     this.step(mayOvertake ? [event] : [...this.takeBatch(), event]);
   }
 
@@ -197,12 +197,12 @@ export class Driver {
       case 'append':
         void this.write(() => (effect.checkpoint ? store.checkpoint(effect.records) : store.append(effect.records)), 'appended');
         return;
-      case 'record':
-        void this.write(() => store.appendToLedger(effect.records), 'recorded');
+      case 'append-ledger':
+        void this.write(() => store.appendToLedger(effect.records), 'ledger-appended');
         return;
-      case 'save':
+      case 'save-snapshot':
         // Flush the history to the archive first, because the journal entries that a snapshot covers will be deleted.
-        void this.write(() => this.history.flush().then(() => store.saveSnapshot(effect.snapshot)), 'saved');
+        void this.write(() => this.history.flush().then(() => store.saveSnapshot(effect.snapshot)), 'snapshot-saved');
         return;
       case 'save-fences':
         this.saveFences(effect.fences);
@@ -213,7 +213,7 @@ export class Driver {
     this.listener.onEffect(effect);
   }
 
-  private async write(work: () => Promise<void>, doneEvent: 'appended' | 'recorded' | 'saved'): Promise<void> {
+  private async write(work: () => Promise<void>, doneEvent: 'appended' | 'ledger-appended' | 'snapshot-saved'): Promise<void> {
     try {
       await work();
     } catch (error) {

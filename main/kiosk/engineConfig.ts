@@ -12,7 +12,7 @@ import { BATCHES_IN_FLIGHT, KEPT_SLOTS, SNAPSHOT_COMMANDS, SNAPSHOT_SLOTS } from
  * earlier process. It would take years to count up to the next multiple.
  */
 const ROUNDS_PER_PROCESS = 2 ** 32;
-const FIRST_ROUND_MAX = 2 ** 20;
+const FIRST_ROUND_MULTIPLIER_MAX = 2 ** 20;
 
 /** Returns the configuration of a real kiosk's engine, with the real clock and random numbers. */
 export function createEngineConfig(files: SiteFiles, self: KioskSpec, { incarnation, rejoins }: Store, dataFolder: string): EngineConfig {
@@ -25,7 +25,7 @@ export function createEngineConfig(files: SiteFiles, self: KioskSpec, { incarnat
     events: site.events,
     locality: pickLocality(site),
     manager: site.manager,
-    firstRound: randomInt(FIRST_ROUND_MAX) * ROUNDS_PER_PROCESS,
+    firstRound: randomInt(FIRST_ROUND_MULTIPLIER_MAX) * ROUNDS_PER_PROCESS,
     // A kiosk must not bootstrap a site that already has a log. The keyring copies its enrolments from the log, so any enrolment proves
     // that a log exists, even if this kiosk has lost its data folder.
     mayBootstrap: !rejoins && files.keyring.save().enrolments.length === 0,
@@ -40,6 +40,6 @@ export function createEngineConfig(files: SiteFiles, self: KioskSpec, { incarnat
     batchesInFlight: BATCHES_IN_FLIGHT,
     snapshotSlots: SNAPSHOT_SLOTS,
     snapshotCommands: SNAPSHOT_COMMANDS,
-    application: (snapshot) => new Tickets(snapshot),
+    createApplication: (snapshot) => new Tickets(snapshot),
   };
 }

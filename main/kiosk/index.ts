@@ -38,14 +38,14 @@ import { createEngineConfig } from './engineConfig';
 import { FATAL_STATUS } from './failStop';
 import { openStore } from './openStore';
 import {
-  EARLIEST_TIME,
-  HAND_OVER_MS,
-  HOUSEKEEPING_MS,
-  RELOAD_INTERVAL_MS,
+  EARLIEST_PLAUSIBLE_TIME,
+  FINISH_WORK_TIMEOUT_MS,
+  HAND_OVER_TIMEOUT_MS,
+  HOUSEKEEPING_INTERVAL_MS,
+  PERIODIC_TASKS_INTERVAL_MS,
   RESERVE_RETURN_TIMEOUT_MS,
   STOP_POLL_MS,
   STOP_TIMEOUT_MS,
-  STOP_WORK_MS,
 } from './timing';
 
 export interface KioskOptions {
@@ -114,7 +114,7 @@ class Kiosk implements DriverListener {
   private endpoint: Endpoint | null = null;
   private metrics: MetricsServer | null = null;
   private housekeepingTimer: NodeJS.Timeout | undefined;
-  private reloadTimer: NodeJS.Timeout | undefined;
+  private periodicTasksTimer: NodeJS.Timeout | undefined;
   private hasFailed = false;
   private blocker: LocalizedMessage | null = null;
   private finishWork: (limitMs: number) => Promise<void> = () => Promise.resolve();
@@ -253,13 +253,13 @@ class Kiosk implements DriverListener {
   async open(): Promise<void> {
     const { engine, driver } = this;
     // The split-brain guard supplies the log status for handshakes, so it must be initialized before the links open. The first tick starts
-    // the guard, and the `last-sale` event tells it when the log was last used.
+    // the guard, and the `last-command-time` event tells it when the log was last used.
     driver.input({ type: 'tick' });
-    const lastSoldAt = engine.guard.soldAt ?? (await this.history.lastSoldAt());
-    if (lastSoldAt !== null) driver.input({ type: 'last-sale', at: lastSoldAt });
+    const lastCommandAt = engine.guard.lastCommandAt ?? (await this.history.findLastCommandTime());
+    if (lastCommandAt !== null) driver.input({ type: 'last-command-time', at: lastCommandAt });
     this.learnRoster();
     this.checkBlockers();
-    void this.reload();
+    void this.runPeriodicTasks();
     this.status.onOpen();
     try {
       await this.links.open();
@@ -273,13 +273,13 @@ class Kiosk implements DriverListener {
     const renderMetrics = () => this.service.metrics.render(this.feed.view, process.memoryUsage.rss());
     if (metrics !== null) this.metrics = await startMetrics(metrics, renderMetrics, log);
     this.tick();
-    this.housekeepingTimer = setInterval(() => this.tick(), HOUSEKEEPING_MS);
-    this.reloadTimer = setInterval(() => void this.reload(), RELOAD_INTERVAL_MS);
+    this.housekeepingTimer = setInterval(() => this.tick(), HOUSEKEEPING_INTERVAL_MS);
+    this.periodicTasksTimer = setInterval(() => void this.runPeriodicTasks(), PERIODIC_TASKS_INTERVAL_MS);
   }
 
   /** Hands over leadership and stops. Resolves within `STOP_TIMEOUT_MS`, even if the printer, the network or the disk hangs. */
   stop(): Promise<void> {
-    this.stopPromise ??= this.stopInTime();
+    this.stopPromise ??= this.stopWithTimeout();
     return this.stopPromise;
   }
 
@@ -351,13 +351,15 @@ class Kiosk implements DriverListener {
   /**
    * Tells the engine when sales become blocked or unblocked. Sales are blocked in two cases:
    * - The site was restored from a backup, but one of its old kiosks is still running.
-   * - The site's clock shows a time before `EARLIEST_TIME`.
+   * - The site's clock shows a time before `EARLIEST_PLAUSIBLE_TIME`.
    */
   private checkBlockers(): void {
     const lostKiosk = this.links.findLostKiosk();
     const { siteTime } = this.engine;
     const clockError =
-      siteTime < EARLIEST_TIME ? localized('not_valid_now', this.options.kiosk, new Date(siteTime).toISOString().slice(0, 10)) : null;
+      siteTime < EARLIEST_PLAUSIBLE_TIME
+        ? localized('not_valid_now', this.options.kiosk, new Date(siteTime).toISOString().slice(0, 10))
+        : null;
     const reason = lostKiosk === null ? clockError : localized('lost_kiosk_runs', lostKiosk);
     if (isDeepStrictEqual(reason, this.blocker)) return;
     this.blocker = reason;
@@ -374,7 +376,7 @@ class Kiosk implements DriverListener {
    * Runs the periodic tasks. It sends this kiosk's status report and rereads the site's files if they have changed, starts a backup if one
    * is due, and closes links that are no longer allowed.
    */
-  private async reload(): Promise<void> {
+  private async runPeriodicTasks(): Promise<void> {
     this.status.announce();
     if (this.hasFailed) return;
     this.backups.tick();
@@ -382,15 +384,15 @@ class Kiosk implements DriverListener {
     this.links.tick();
   }
 
-  private async stopInTime(): Promise<void> {
+  private async stopWithTimeout(): Promise<void> {
     this.options.onStopping?.();
     const logTimeout = (error: unknown) => {
       if (!(error instanceof TimeoutError)) throw error;
       this.options.log(`${error.message}; the kiosk stops anyway`);
     };
     const workDone = Promise.all([
-      withTimeout(this.finishWork(STOP_WORK_MS), STOP_WORK_MS, 'printing').catch(logTimeout),
-      withTimeout(this.backups.finish(), STOP_WORK_MS, 'the backup').catch(logTimeout),
+      withTimeout(this.finishWork(FINISH_WORK_TIMEOUT_MS), FINISH_WORK_TIMEOUT_MS, 'printing').catch(logTimeout),
+      withTimeout(this.backups.finish(), FINISH_WORK_TIMEOUT_MS, 'the backup').catch(logTimeout),
     ]);
     const closed = workDone.then(() => this.close());
     await withTimeout(closed, STOP_TIMEOUT_MS, 'closing the links and the data folder').catch(logTimeout);
@@ -407,9 +409,9 @@ class Kiosk implements DriverListener {
     driver.input({ type: 'stopping' });
     await waitWhile(() => engine.canPropose && !engine.escrow.hasReturnedAll, RESERVE_RETURN_TIMEOUT_MS);
     driver.input({ type: 'leave' });
-    await waitWhile(() => driver.view().role === 'leader' && driver.view().members.length > 1, HAND_OVER_MS);
+    await waitWhile(() => driver.view().role === 'leader' && driver.view().members.length > 1, HAND_OVER_TIMEOUT_MS);
     clearInterval(this.housekeepingTimer);
-    clearInterval(this.reloadTimer);
+    clearInterval(this.periodicTasksTimer);
     driver.halt();
     await this.backups.abort();
     await this.endpoint?.close();

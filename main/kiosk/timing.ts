@@ -1,5 +1,5 @@
 /** How often new warnings are logged and missing history is requested. */
-export const HOUSEKEEPING_MS = 500;
+export const HOUSEKEEPING_INTERVAL_MS = 500;
 /** A snapshot is taken after this many slots or `SNAPSHOT_COMMANDS` commands. That limits how much a restart has to replay. */
 export const SNAPSHOT_SLOTS = 4_096;
 export const SNAPSHOT_COMMANDS = 8_192;
@@ -15,10 +15,10 @@ export const OPEN_WARNING_MS = 10_000;
 /** `stop` waits at most this long for the kiosk's offline reserve to be returned to the site. */
 export const RESERVE_RETURN_TIMEOUT_MS = 1_500;
 /** `stop` waits at most this long for the hand-over of leadership. */
-export const HAND_OVER_MS = 2_000;
+export const HAND_OVER_TIMEOUT_MS = 2_000;
 export const STOP_POLL_MS = 20;
 /** How long `stop` waits for printing and for a due backup to finish, before it hands over leadership. */
-export const STOP_WORK_MS = 4_000;
+export const FINISH_WORK_TIMEOUT_MS = 4_000;
 /** The time limit for a graceful shutdown. When it expires, the kiosk exits without waiting for anything else. */
 export const STOP_TIMEOUT_MS = 8_000;
 /** The process is killed if it is still running this long after `stop`. The docs promise that it ends within 10 s. */
@@ -27,9 +27,9 @@ export const STOP_KILL_MS = 9_000;
 export const LOCK_WAIT_MS = 5_000;
 export const LOCK_POLL_MS = 100;
 /** The interval of the kiosk's periodic tasks: sending its status report, starting due backups, and checking its site files and links. */
-export const RELOAD_INTERVAL_MS = 2_000;
+export const PERIODIC_TASKS_INTERVAL_MS = 2_000;
 /**
  * The earliest plausible time, in ms since 1970. Kiosks refuse to sell if the site's clock shows an earlier time, because such a clock was
  * never set or has a dead battery.
  */
-export const EARLIEST_TIME = Date.UTC(2025, 0, 1);
+export const EARLIEST_PLAUSIBLE_TIME = Date.UTC(2025, 0, 1);

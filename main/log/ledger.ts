@@ -51,9 +51,9 @@ export type LedgerRecord = z.infer<typeof ledgerRecordSchema>;
 export interface LedgerOnDisk {
   readonly records: readonly LedgerRecord[];
   /** The expected number of records, read from a counter outside the data folder; null if the counter is missing. */
-  readonly counted: number | null;
+  readonly expectedCount: number | null;
   /** False if the data folder is a copy. */
-  readonly original: boolean;
+  readonly isOriginal: boolean;
   /** True if the journal has every record up to its high-water mark, which is stored outside the data folder. */
   readonly journalIsCurrent: boolean;
 }
@@ -67,17 +67,17 @@ export interface LedgerFault {
    * - `reserve`: only its reserve. It appends a `lost` record to the ledger, and remains a voter.
    * - `folder`: all of its data, which are quarantined.
    */
-  readonly loses: 'reserve' | 'folder';
+  readonly discards: 'reserve' | 'folder';
 }
 
 /** Checks a ledger against its counter. Returns null if the ledger can be trusted. */
-export function findLedgerFault({ records, counted, original, journalIsCurrent }: LedgerOnDisk): LedgerFault | null {
+export function findLedgerFault({ records, expectedCount, isOriginal, journalIsCurrent }: LedgerOnDisk): LedgerFault | null {
   // If the ledger has fewer records than were counted, the whole folder has lost data. Ignore `journalIsCurrent` in this case, because it
   // relies on a high-water mark that is not synced and may be out of date.
-  if (records.length < (counted ?? 0)) return { reason: 'lacks records that were written to it', loses: 'folder' };
+  if (records.length < (expectedCount ?? 0)) return { reason: 'lacks records that were written to it', discards: 'folder' };
   if (records.length === 0) return null;
-  const loses = journalIsCurrent ? 'reserve' : 'folder';
+  const discards = journalIsCurrent ? 'reserve' : 'folder';
   // Accept a copied folder only if the last record is `ended`. The kiosk then has no reserve, so it is safe to move it to another disk.
-  if (!original && records.at(-1)?.t !== 'ended') return { reason: 'is a copy', loses };
-  return counted === null ? { reason: 'has no counter outside the data folder', loses } : null;
+  if (!isOriginal && records.at(-1)?.t !== 'ended') return { reason: 'is a copy', discards };
+  return expectedCount === null ? { reason: 'has no counter outside the data folder', discards } : null;
 }

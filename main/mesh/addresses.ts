@@ -110,7 +110,7 @@ export function formatAddress({ host, port }: Address): string {
 }
 
 /** Returns this machine's IPv4 addresses, except loopback. The list is empty if it has no network. */
-export function listOwnHosts(): readonly string[] {
+export function listLocalIpAddresses(): readonly string[] {
   const entries = Object.values(os.networkInterfaces()).flat();
   return entries.flatMap((entry) => (entry?.family === 'IPv4' && !entry.internal ? [entry.address] : []));
 }

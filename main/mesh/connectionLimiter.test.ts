@@ -69,7 +69,7 @@ describe('the connection limiter', () => {
 
   it('reserves places for addresses of the site that strangers cannot take', () => {
     const { limiter, connect, startHandshake } = createLimiter();
-    limiter.reserve('10.0.0.1');
+    limiter.addKioskAddress('10.0.0.1');
     // A dual-stack socket reports an IPv4 address in this form.
     const kioskSocket = connect('::ffff:10.0.0.1');
     expect(startHandshake(kioskSocket)).toBe(true);

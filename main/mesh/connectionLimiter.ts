@@ -31,7 +31,7 @@ export class ConnectionLimiter {
   }
 
   /** Exempts a kiosk's address from the limit that all unknown addresses share. */
-  reserve(address: string): void {
+  addKioskAddress(address: string): void {
     const normalized = normalizeAddress(address);
     this.kioskAddresses.delete(normalized);
     dropOldestIfFull(this.kioskAddresses);
@@ -74,7 +74,7 @@ export class ConnectionLimiter {
    */
   markAuthenticated(socket: Socket): void {
     const address = peerAddress(socket);
-    this.reserve(address);
+    this.addKioskAddress(address);
     const bucket = this.refillBucket(address);
     bucket.tokens = Math.min(HANDSHAKES_BURST, bucket.tokens + 1);
     this.connections.delete(connectionKey(socket));

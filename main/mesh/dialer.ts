@@ -26,7 +26,7 @@ import {
 } from './settings';
 import { connectTls, createAgent, type TlsConnection } from './tls';
 
-const OTHER_PROGRAM = 'the program that answers there is not a kiosk: correct the address, or end that program';
+const NOT_A_KIOSK_MESSAGE = 'the program that answers there is not a kiosk: correct the address, or end that program';
 
 /**
  * Dials a kiosk at one address until there is a link with it. It first probes the port with plain TCP connections, which are cheap enough
@@ -104,7 +104,7 @@ export class Dialer {
   }
 
   /** Logs why the attempt failed, and dials again later. `cause` is null if the peer is merely unreachable, which is not logged. */
-  private failBecause(cause: string | null, retryMs?: number): void {
+  private logAndFail(cause: string | null, retryMs?: number): void {
     const { kiosk, host, port } = this.peer;
     if (cause !== null) this.callbacks.onRefused(`no link with kiosk ${kiosk} at ${host}:${port}: ${cause}`);
     this.fail(retryMs);
@@ -150,10 +150,10 @@ export class Dialer {
     const { signal } = attempt;
     const connection = await connectTls({ host: address, port, keys: this.options.keys, signal }).catch((error: Error) => error);
     if (signal.aborted) return;
-    if (connection instanceof Error) return this.failBecause(isOtherProgram(connection) ? OTHER_PROGRAM : null);
+    if (connection instanceof Error) return this.logAndFail(isNonKioskError(connection) ? NOT_A_KIOSK_MESSAGE : null);
     const check = checkKey(this.options, connection.peer);
-    if (!check.ok) return this.failBecause(check.message);
-    if (check.kiosk !== kiosk) return this.failBecause(`kiosk ${check.kiosk} answers there: correct the address of one of them`);
+    if (!check.ok) return this.logAndFail(check.message);
+    if (check.kiosk !== kiosk) return this.logAndFail(`kiosk ${check.kiosk} answers there: correct the address of one of them`);
     // The expected kiosk has answered, so extend the timeout in case the network is slow.
     this.failAfter(CONNECT_TIMEOUT_MS);
     this.sendHello(connection, address);
@@ -183,10 +183,10 @@ export class Dialer {
     socket.on('connect_error', (error) => {
       if (this.activeSocket !== socket) return;
       // socket.io deactivates a socket only if the server has rejected it explicitly, and not after a transport error.
-      if (socket.active) return this.failBecause(this.describeFailure(error));
+      if (socket.active) return this.logAndFail(this.describeFailure(error));
       // The refusal may claim that this kiosk was removed or stolen. Act on it only if the peer's own key is trusted.
       if (findKeyRefusal(checkKey(options, key)) === null) this.callbacks.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
-      this.failBecause(`it refused: ${sanitizeForLog(error.message)}`, REFUSED_RETRY_MS);
+      this.logAndFail(`it refused: ${sanitizeForLog(error.message)}`, REFUSED_RETRY_MS);
     });
     socket.on(HELLO_EVENT, (value: unknown) => this.onHello(socket, value, key, address));
     socket.connect();
@@ -211,7 +211,7 @@ export class Dialer {
   private describeFailure(error: Error): string | null {
     // engine.io wraps errors from the `ws` library. The original error is in `description.error`.
     const { description } = error as { readonly description?: { readonly error?: Error } };
-    if (isOtherProgram(description?.error ?? error)) return OTHER_PROGRAM;
+    if (isNonKioskError(description?.error ?? error)) return NOT_A_KIOSK_MESSAGE;
     // The peer checks our key after the handshake, so a rejection looks like a lost connection.
     this.hangUpCount += 1;
     if (this.hangUpCount < HANG_UPS_BEFORE_LOG) return null;
@@ -219,6 +219,6 @@ export class Dialer {
   }
 }
 
-function isOtherProgram({ code = '', message }: NodeJS.ErrnoException): boolean {
+function isNonKioskError({ code = '', message }: NodeJS.ErrnoException): boolean {
   return /^(EPROTO|ERR_SSL|HPE_)/.test(code) || message.startsWith('Unexpected server response');
 }

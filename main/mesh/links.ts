@@ -22,12 +22,12 @@ import type { LinkRefusal, MeshOptions, PairingHandler, PeerAddress } from './op
 /** mDNS discovery starts after this delay, so that it does not slow down the kiosk's start. */
 const DISCOVERY_DELAY_MS = 500;
 /** A linked kiosk counts as running if it was heard from within this time. That is long enough for the slow heartbeats of an idle site. */
-const ALIVE_MS = 3_000;
+const PEER_SILENCE_TIMEOUT_MS = 3_000;
 /**
  * After a site is restored from a backup, its old kiosks are considered lost. A lost kiosk is assumed to be running for this long after its
  * last TLS handshake with this kiosk. A running kiosk redials every few seconds, so this leaves a wide margin.
  */
-const LOST_ALIVE_MS = 15_000;
+const LOST_KIOSK_TTL_MS = 15_000;
 
 export interface LinksDeps {
   readonly self: KioskSpec;
@@ -113,7 +113,7 @@ export class Links {
       buildDynamicHello: (to) => ({ ...engine.guard.logStatus(driver.now()), remembers: [...engine.observedVotes(to)] }),
       findLinkRefusal: (hello) => {
         const removedFrom = this.joiningKiosks.has(hello.kiosk) ? null : engine.fencedFrom(hello);
-        this.reportLog(hello, hello);
+        this.reportPeerLogStatus(hello, hello);
         return findLinkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.refuseDuplicate(hello);
       },
       acceptsVouched: (kiosk) => this.acceptsVouched(kiosk),
@@ -129,7 +129,7 @@ export class Links {
         this.hasDuplicateId = true;
         feed.changed();
       },
-      onOtherLog: (kiosk, status) => this.reportLog({ kiosk, incarnation: '' }, status),
+      onOtherLog: (kiosk, status) => this.reportPeerLogStatus({ kiosk, incarnation: '' }, status),
       listen: { port: self.port, host: chooseListenHost(files.site, self) },
       keys: files.keys,
       keyring: files.keyring,
@@ -163,7 +163,7 @@ export class Links {
   findLostKiosk(): KioskId | null {
     const { keyring } = this.deps.files;
     for (const [kiosk, seenAt] of this.lostSeenAt)
-      if (performance.now() - seenAt < LOST_ALIVE_MS && keyring.trust(kiosk) === 'lost') return kiosk;
+      if (performance.now() - seenAt < LOST_KIOSK_TTL_MS && keyring.trust(kiosk) === 'lost') return kiosk;
     return null;
   }
 
@@ -246,7 +246,7 @@ export class Links {
   }
 
   /** Passes a peer's log status to the engine. The call is deferred, because the mesh is in the middle of a handshake. */
-  private reportLog(from: Identity, status: LogStatus): void {
+  private reportPeerLogStatus(from: Identity, status: LogStatus): void {
     setImmediate(() => this.deps.driver.input({ type: 'handshake', from, status, linked: false }));
   }
 
@@ -264,7 +264,7 @@ export class Links {
     const members = engine.tickets.memberships.at(-1)?.members ?? [];
     if (members.some((member) => member.kiosk === kiosk && member.incarnation === incarnation)) return null;
     const linkedPeer = engine.view(performance.now()).peers.find((peer) => peer.kiosk === kiosk);
-    if (linkedPeer === undefined || linkedPeer.incarnation === incarnation || linkedPeer.heardMs > ALIVE_MS) return null;
+    if (linkedPeer === undefined || linkedPeer.incarnation === incarnation || linkedPeer.heardMs > PEER_SILENCE_TIMEOUT_MS) return null;
     return { message: `kiosk ${kiosk} runs twice, with two data folders: end the one that says so`, isDouble: true };
   }
 

@@ -125,8 +125,8 @@ export class Listener {
     clearTimeout(forceCloseTimer);
   }
 
-  reserve(address: string): void {
-    this.limiter.reserve(address);
+  addKioskAddress(address: string): void {
+    this.limiter.addKioskAddress(address);
   }
 
   private onConnection(socket: TcpSocket): void {

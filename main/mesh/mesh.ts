@@ -36,7 +36,7 @@ export class Mesh {
   private readonly resolver = new HostResolver();
   private readonly callbacks: LinkCallbacks = {
     shouldAccept: (hello) => this.shouldAccept(hello),
-    onFound: (address) => this.listener.reserve(address),
+    onFound: (address) => this.listener.addKioskAddress(address),
     onLink: (socket, hello, address, key) => this.link(socket, hello, address, key),
     onUnlink: (kiosk, socket) => this.unlink(kiosk, socket),
     onRefused: (message) => this.refusals.add(message),

@@ -4,7 +4,7 @@ import { KIOSK_NAME_LENGTH_MAX } from '../../shared/constants';
 import { OPERATOR } from '../../shared/domain/clerks';
 import type { KioskSpec } from '../../shared/domain/site';
 import { type MessageFields, messageFields, toEnglish } from '../../shared/i18n/messages';
-import { chooseListenHost, formatAddress, isLoopback, listOwnHosts } from '../mesh/addresses';
+import { chooseListenHost, formatAddress, isLoopback, listLocalIpAddresses } from '../mesh/addresses';
 import type { PeerAddress } from '../mesh/options';
 import { MEMBERS_MAX } from '../paxos';
 import { explainNotSent, type HandlerDeps } from '../requests/handlers/handler';
@@ -49,7 +49,7 @@ export async function handleInvite(
 
 /** Returns the addresses at which this kiosk listens, as host:port. The host in the site file is used only if there is no other. */
 export function listAddresses({ self, files, links }: Pick<HandlerDeps, 'self' | 'files' | 'links'>): readonly string[] {
-  const hosts = chooseListenHost(files.site, self) === undefined ? listOwnHosts() : [];
+  const hosts = chooseListenHost(files.site, self) === undefined ? listLocalIpAddresses() : [];
   return (hosts.length > 0 ? hosts : [self.host]).map((host) => formatAddress({ host, port: links.port }));
 }
 

@@ -62,9 +62,9 @@ export interface World {
 }
 
 /** Where a crash can be injected: before each effect, and after each disk operation but before the engine is told that it finished. */
-export const CRASH_POINTS = ['append', 'save', 'send', 'applied', 'installed', 'response', 'on disk', 'saved', 'dropped'] as const;
+export const CRASH_POINTS = ['append', 'save-snapshot', 'send', 'applied', 'installed', 'response', 'on disk', 'saved', 'dropped'] as const;
 /** The crash points of the ledger. Only runs with reserves reach them. */
-export const LEDGER_CRASH_POINTS = ['record', 'in ledger', 'counted', 'ledger response'] as const;
+export const LEDGER_CRASH_POINTS = ['append-ledger', 'in ledger', 'counted', 'ledger response'] as const;
 export type CrashPoint = (typeof CRASH_POINTS | typeof LEDGER_CRASH_POINTS)[number];
 
 /** What survives a crash. */
@@ -137,7 +137,7 @@ export class SimulatedKiosk {
   constructor(
     readonly id: KioskId,
     member: Member,
-    private readonly config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'application'>,
+    private readonly config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'createApplication'>,
     private readonly rules: EngineRules,
     private readonly variant: InjectedBugs,
     private readonly site: World,
@@ -211,7 +211,7 @@ export class SimulatedKiosk {
         firstRound: this.epoch * 1_000_000,
         random: () => this.random.next(),
         clock: () => this.wallClock(),
-        application: (snapshot) => {
+        createApplication: (snapshot) => {
           const tickets = new Tickets(snapshot);
           variant.corrupt?.(tickets);
           return tickets;
@@ -287,7 +287,12 @@ export class SimulatedKiosk {
 
   private get ledgerFault(): LedgerFault | null {
     const { ledger: records, original } = this.disk;
-    const ledgerState = { records, counted: this.ledgerCounter, original, journalIsCurrent: original && this.highWaterMark > 0 };
+    const ledgerState = {
+      records,
+      expectedCount: this.ledgerCounter,
+      isOriginal: original,
+      journalIsCurrent: original && this.highWaterMark > 0,
+    };
     return this.variant.trustsLedger?.(ledgerState) === true ? null : findLedgerFault(ledgerState);
   }
 
@@ -298,7 +303,7 @@ export class SimulatedKiosk {
 
   /** Whether the disk lacks data that was written to it. A real kiosk then quarantines its data and rejoins as a new incarnation. */
   get hasLostData(): boolean {
-    if (this.ledgerFault?.loses === 'folder') return true;
+    if (this.ledgerFault?.discards === 'folder') return true;
     return this.disk.written < this.highWaterMark && this.variant.trustsCopies !== true;
   }
 
@@ -328,18 +333,18 @@ export class SimulatedKiosk {
   }
 
   private execute(effect: Effect): void {
-    if (effect.type === 'append' || effect.type === 'record' || effect.type === 'save') this.wroteAt = this.site.now;
+    if (effect.type === 'append' || effect.type === 'append-ledger' || effect.type === 'save-snapshot') this.wroteAt = this.site.now;
     switch (effect.type) {
       case 'append':
         this.append(effect);
         return;
-      case 'record':
+      case 'append-ledger':
         this.record(effect.records);
         return;
       case 'save-fences':
         this.saveFences(effect.fences);
         return;
-      case 'save':
+      case 'save-snapshot':
         this.save(effect.snapshot);
         return;
       case 'send':
@@ -405,7 +410,7 @@ export class SimulatedKiosk {
       this.later(this.site.syncMs(this), () => {
         if (this.crashIfDiskFailing()) return;
         this.ledgerCounter = this.disk.ledger.length;
-        if (!this.site.crashPoint(this, 'counted')) this.input({ type: 'recorded' });
+        if (!this.site.crashPoint(this, 'counted')) this.input({ type: 'ledger-appended' });
       });
     });
   }
@@ -432,7 +437,7 @@ export class SimulatedKiosk {
       // A snapshot from another kiosk skips entries that this one never applied, so its history now starts after the snapshot.
       if (snapshot.slot > this.applied) this.disk.firstSlot = snapshot.slot + 1;
       this.site.checker.onSnapshot(this, snapshot.slot);
-      if (!this.site.crashPoint(this, 'saved')) this.input({ type: 'saved' });
+      if (!this.site.crashPoint(this, 'saved')) this.input({ type: 'snapshot-saved' });
     });
   }
 

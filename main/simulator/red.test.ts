@@ -290,14 +290,14 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   {
     name: 'ignores the counter of its ledger',
     firstSeed: 7,
-    variant: { trustsLedger: ({ original }) => original },
+    variant: { trustsLedger: ({ isOriginal }) => isOriginal },
     faults: { wipeRate: 0.01 },
     caughtBy: /no ticket twice|two originals/,
   },
   {
     name: 'sells from a copied folder',
     firstSeed: 73,
-    variant: { trustsLedger: ({ original }) => !original },
+    variant: { trustsLedger: ({ isOriginal }) => !isOriginal },
     faults: { wipeRate: 0.01 },
     caughtBy: /no ticket twice|two originals/,
   },
@@ -455,11 +455,11 @@ describe('red variants', () => {
 
   it('frees the numbers of a lost reserve: caught by the scenario', () => {
     loseCounter(1, 'old');
-    expect(() => loseCounter(1, 'old', { rules: { mayEndLost: () => true } })).toThrow(/is freed, but was sold/);
+    expect(() => loseCounter(1, 'old', { rules: { mayReturnLostReserve: () => true } })).toThrow(/is freed, but was sold/);
   });
 
   it('prints originals from a ledger that may lack claims: caught by the scenario', () => {
-    expect(() => loseCounter(1, 'old', { rules: { actsAsOwner: () => true } })).toThrow(/two originals/);
+    expect(() => loseCounter(1, 'old', { rules: { mayActAsOwner: () => true } })).toThrow(/two originals/);
   });
 
   it('adds a stolen kiosk: caught by the scenario', () => {

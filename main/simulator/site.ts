@@ -28,7 +28,7 @@ const REDIAL_MS = 2_000;
 const SNAPSHOT_EVERY = 100;
 const KEPT_SLOTS = 20;
 /** The crash points that are rarely reached. The others are reached so often that their crash probability is scaled by COMMON_WEIGHT. */
-const RARE_POINTS: ReadonlySet<CrashPoint> = new Set(['save', 'installed', 'saved', 'dropped', ...LEDGER_CRASH_POINTS]);
+const RARE_POINTS: ReadonlySet<CrashPoint> = new Set(['save-snapshot', 'installed', 'saved', 'dropped', ...LEDGER_CRASH_POINTS]);
 const COMMON_WEIGHT = 0.02;
 /** Scales the probability of a crash before a response. Responses are less common than messages and writes, but not rare. */
 const RESPONSE_WEIGHT = 0.2;
@@ -452,7 +452,7 @@ export class Site implements World {
     const { options } = this;
     const { keep } = options;
     const capacity = options.mismatched?.kiosk === id ? options.mismatched.capacity : (options.capacity ?? 1_000);
-    const config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'application'> = {
+    const config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'createApplication'> = {
       uid: 'uid00000',
       // Swiss francs exercise cash rounding.
       locality: { ...LOCALITY, currency: 'CHF' },

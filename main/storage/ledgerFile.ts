@@ -8,7 +8,7 @@ import { markPaths } from './highWaterMark';
 import { salvage, scan } from './line';
 
 export const LEDGER_FILE = 'ledger.db';
-const DAMAGED_FAULT = { reason: 'is damaged', loses: 'folder' } as const;
+const DAMAGED_FAULT = { reason: 'is damaged', discards: 'folder' } as const;
 
 /**
  * Reads all intact records of a ledger. Its kiosk may be running, so this does not use NeDB, which would rewrite the file.
@@ -64,14 +64,14 @@ export class LedgerFile {
    * @param notes receives a message if the reserve is lost
    * @throws StorageError `damaged` if the whole data folder can't be trusted
    */
-  async load(folder: Pick<LedgerOnDisk, 'original' | 'journalIsCurrent'>, notes: string[]): Promise<readonly LedgerRecord[]> {
+  async load(folder: Pick<LedgerOnDisk, 'isOriginal' | 'journalIsCurrent'>, notes: string[]): Promise<readonly LedgerRecord[]> {
     const { file } = this;
     const contents = (await exists(file)) ? await readLedger(file) : null;
     const scannedRecords = contents?.records ?? [];
     const counterValue = await this.readCounter(scannedRecords.length > 0);
     const fault =
-      contents?.tail === 'damaged' ? DAMAGED_FAULT : findLedgerFault({ records: scannedRecords, counted: counterValue, ...folder });
-    if (fault?.loses === 'folder')
+      contents?.tail === 'damaged' ? DAMAGED_FAULT : findLedgerFault({ records: scannedRecords, expectedCount: counterValue, ...folder });
+    if (fault?.discards === 'folder')
       throw new StorageError('damaged', `the ledger ${file} ${fault.reason}, so this kiosk can't know what it has sold`);
     if (contents?.tail === 'torn') await backUpAndTruncate(file, contents.goodBytes, contents.bytes);
     if (scannedRecords.length === 0) return [];

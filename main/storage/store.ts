@@ -321,7 +321,7 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
   checkNotOutdated(options, marker, markReading, lastId);
   const ledgerFile = new LedgerFile(options, header.incarnation);
   const ledger = await ledgerFile.load(
-    { original: marker !== null && marker.origin !== 'copy', journalIsCurrent: markReading.original },
+    { isOriginal: marker !== null && marker.origin !== 'copy', journalIsCurrent: markReading.original },
     notes,
   );
   const archive = await Archive.open(folder);

@@ -77,7 +77,7 @@ export class EscrowRig {
   }
 
   get records(): readonly LedgerRecord[] {
-    return this.effects.flatMap((effect) => (effect.type === 'record' ? effect.records : []));
+    return this.effects.flatMap((effect) => (effect.type === 'append-ledger' ? effect.records : []));
   }
 
   get proposed(): readonly Command[] {
@@ -102,7 +102,7 @@ export class EscrowRig {
 
   /** Completes the ledger write that is in progress. */
   sync(): void {
-    this.step({ type: 'recorded' });
+    this.step({ type: 'ledger-appended' });
   }
 
   /** Asks for one ticket, and waits long enough for an offline sale and its write. */

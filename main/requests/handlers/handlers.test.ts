@@ -17,7 +17,7 @@ function createIsolatedKiosk(fetching: { readonly have: number; readonly of: num
   const deps = {
     self: { id: 1 },
     files: { site: { site: 'test' } },
-    engine: { tickets: { events: () => events, inventory: new Inventory() }, problem: null, guard: { soldAt: null } },
+    engine: { tickets: { events: () => events, inventory: new Inventory() }, problem: null, guard: { lastCommandAt: null } },
     driver: { view: () => replica, input: ({ heldBack }: { heldBack: unknown }) => recoveries.push(heldBack) },
     feed: { view: { role: 'follower' } },
     links: { relink: () => {} },

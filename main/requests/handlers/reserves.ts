@@ -22,7 +22,7 @@ export async function handleWriteOff(
 ): Promise<Response> {
   const { op, reserve: id, soldUpTo, timeoutMs } = request;
   const reserve = deps.engine.tickets.reserves.get(id);
-  if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.escrow.reachesHolder(reserve))
+  if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.escrow.isHolderReachable(reserve))
     return refusalFactory(op, base.requestId)('not_allowed', messageFields('holder_runs', reserve.kiosk));
   return submitter.submit({ op, ...base, reserve: id, soldUpTo }, timeoutMs);
 }

@@ -158,7 +158,7 @@ it('a claim that was answered just before a power cut still counts, because it w
   };
   printTwice({});
   expect(() => printTwice({ rules: { journalsFirst: () => false } }), 'a red variant').toThrow(/two originals/);
-  expect(() => printTwice({ rules: { countsInFlight: () => [] } }), 'a red variant').toThrow(/two originals/);
+  expect(() => printTwice({ rules: { selectInFlight: () => [] } }), 'a red variant').toThrow(/two originals/);
 });
 
 it('the red variant that cancels a sale which it has printed offline is caught', () => {

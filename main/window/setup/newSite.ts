@@ -1,6 +1,6 @@
 import type { NewSite } from '../../../shared/api/assistant';
 import { type KioskSpec, siteSchema } from '../../../shared/domain/site';
-import { listOwnHosts } from '../../mesh/addresses';
+import { listLocalIpAddresses } from '../../mesh/addresses';
 import { findFreePorts } from '../../pairing/joiner';
 import { hashPin } from '../../requests/pins';
 import { generateBackupCode } from '../../site/backupCode';
@@ -15,7 +15,7 @@ const UNKNOWN_HOST = 'quorum-kiosk.local';
 /** Returns the address of a site's first kiosk. It is never a loopback address, which would hide the kiosk from other machines. */
 export async function findOwnAddress(): Promise<Pick<KioskSpec, 'host' | 'port'>> {
   const [port] = await findFreePorts(1);
-  return { host: listOwnHosts()[0] ?? UNKNOWN_HOST, port: port! };
+  return { host: listLocalIpAddresses()[0] ?? UNKNOWN_HOST, port: port! };
 }
 
 /** Generates the keys and the site file for a new site with one kiosk and one manager. It writes nothing to disk. */
