@@ -56,11 +56,11 @@ export interface Desktop {
 
 /** What the routes need in order to restart this kiosk, or to take it out of its site. */
 export interface Machine {
-  /** False if the command line names the kiosk. Such a kiosk has no first screen, and so can't leave its site. */
+  /** False if the kiosk was chosen on the command line. Such a kiosk has no setup assistant to return to, so it can't leave its site. */
   readonly isInstalled: boolean;
   /** Stops the kiosk, and starts the program again. */
   restart(): Promise<void>;
-  /** Deletes the keys of an installed kiosk, and restarts the program, which then shows the first screen. */
+  /** Deletes the keys of an installed kiosk, and restarts the program, which then shows the setup assistant. */
   leaveSite(options: { readonly erase: boolean }): Promise<void>;
 }
 
@@ -83,14 +83,17 @@ export interface RouteDeps {
 export type KioskRoutes = ReturnType<typeof createStartupRoutes> & ReturnType<typeof createRunningRoutes>;
 
 const noArgument = z.void();
-/** The argument of a route that needs a manager's PIN. It is null where none is needed (see `ClerkSession.requireManager`). */
+/**
+ * The argument of a route that needs a manager's PIN. `approval` may be null in the cases in which `ClerkSession.requireManager` waives the
+ * PIN.
+ */
 const approvedSchema = z.strictObject({ approval: signInSchema.nullable() });
 const pageRequestSchema = requestSchema.refine(
   (request) => !isMutating(request) || request.id !== undefined,
   'a change needs an id',
 ) as z.ZodType<PageRequest>;
 const shownShiftSchema = z.int().min(0).max(0xffff_ffff);
-/** A printer of null means "PDF to a folder". */
+/** If `printer` is null, the pages are saved to a folder as a PDF instead of being printed. */
 const printChoiceSchema = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPERS) });
 /** Without `tickets`, all tickets of the sale are printed. */
 const printOrderSchema = printChoiceSchema.extend({
@@ -129,7 +132,10 @@ export function createStartupRoutes(
       singleSettingSchema,
       (change) => settings.set({ ...settings.get(), ...change }),
     ),
-    /** Returns the saved state of the till. A different clerk inherits the cart, but not the pending sale or the last completed one. */
+    /**
+     * Returns the saved state of the till. If another clerk saved it, the cart is kept, but the pending sale and the last completed sale
+     * are left out.
+     */
     till: route(
       ['sell'],
       noArgument,
@@ -151,7 +157,10 @@ export function createRunningRoutes(deps: RouteDeps) {
   /** Clerks see their own actions, and managers see all. Sellers also see other clerks' sales, as the customer may still be waiting. */
   const isVisible = (owner: string, op: string) =>
     owner === currentClerkId() || hasAccess(session.view(), op === 'buy' ? ['sell', 'clerks'] : ['clerks']);
-  /** A clerk without the `reports` permission does a blind count, and learns the expected cash only once the count is in the log. */
+  /**
+   * A clerk without the `reports` permission counts the drawer blind: the expected cash is hidden until the count has been recorded in the
+   * log.
+   */
   const isBlind = () => !hasAccess(session.view(), ['reports']);
   const hideExpectedCash = (response: Response): Response => {
     if (!response.ok || response.op !== 'shift' || response.closed !== undefined || !isBlind()) return response;
@@ -167,7 +176,10 @@ export function createRunningRoutes(deps: RouteDeps) {
       actions: view.actions.map((action) => ({ ...action, response: action.response && hideExpectedCash(action.response) })),
     };
   };
-  /** Returns a shift's X or Z report, or null if the clerk may not see it. The number 0 means the clerk's shift that was opened offline. */
+  /**
+   * Returns a shift's X or Z report, or null if the clerk may not see it. A shift that was opened offline has no number yet, so 0 stands
+   * for the signed-in clerk's open shift.
+   */
   const findShiftReport = async (number: number) => {
     const [shift = null] = number === 0 ? [session.findShift(currentClerkId())] : reports.shifts(number + 1, 1);
     if (shift === null || (number !== 0 && shift.shift !== number)) return null;
@@ -176,7 +188,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     if (report.clerk !== session.clerk?.id) return null;
     return report.closed === null ? toBlindReport(report) : report;
   };
-  /** Queues a shift's report for printing. It has the same figures as this clerk's screen, so a blind count stays blind. */
+  /** Queues a shift's report for printing. The printout omits whatever this clerk may not see on screen, such as the expected cash. */
   const printShiftReport = async (number: number) => {
     const clerk = currentClerkId();
     const report = await findShiftReport(number);
@@ -207,9 +219,10 @@ export function createRunningRoutes(deps: RouteDeps) {
     await machine.restart();
   };
   /**
-   * Defines a route that also needs a manager's PIN, whoever is signed in. A kiosk without a log can't verify PINs and grants everybody
-   * all permissions. On such a kiosk, only calls for which `isRepair` returns true are allowed. A repair must neither reveal nor destroy
-   * anything.
+   * Defines a route that needs a manager's PIN in addition to `access`, regardless of who is signed in.
+   *
+   * A kiosk without a log can't verify PINs, and treats every user as having all permissions. Such a kiosk therefore allows the call only
+   * if `isRepair` returns true. `isRepair` must return false for any call that reveals or destroys data.
    */
   const managerRoute = <Argument extends z.infer<typeof approvedSchema>, Result>(
     access: Access,
@@ -228,9 +241,11 @@ export function createRunningRoutes(deps: RouteDeps) {
     signOut: route('clerk', noArgument, () => session.signOut()),
     lock: route('anyone', noArgument, () => session.lock()),
 
-    /** Executes a request. Any clerk may call this route, because the session checks each command's own permission (shared/commands). */
+    /**
+     * Executes a request. Any clerk may call this route, because the session then checks the permission that the command itself requires.
+     */
     execute: route('clerk', pageRequestSchema, (request) => execute(request, null)),
-    /** Like `execute`, with a manager's PIN. Only `stop` is also accepted at a locked or signed-out screen. */
+    /** Like `execute`, but with a manager's PIN. A `stop` request is accepted even if the screen is locked or nobody is signed in. */
     approve: route(
       ({ request }) => (request.op === 'stop' ? 'anyone' : 'clerk'),
       z.strictObject({ request: pageRequestSchema, approval: signInSchema }),
@@ -256,7 +271,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       service.log(from, limit),
     ),
     membershipChanges: route(['kiosks'], noArgument, () => reports.membershipChanges()),
-    /** Returns the state of the invitation that the `invite` command has opened. Its expiry is not pushed, so a dialog must poll. */
+    /** Returns the state of the invitation that the `invite` command created. The page is not notified when it expires, and must poll. */
     invitation: route(['kiosks'], noArgument, () => kiosk.invitation),
     /** Checks a manager's PIN at the start of a guided flow. It grants nothing: each step of the flow sends the PIN again. */
     checkManager: route('clerk', signInSchema, (approval) => session.requireManager(approval)),
@@ -264,7 +279,10 @@ export function createRunningRoutes(deps: RouteDeps) {
     /** Returns the paths of the ledger files on the drives that are plugged in, for the `import` command. */
     ledgers: route('clerk', noArgument, () => findLedgers()),
     calendars: route(['events'], noArgument, () => findCalendars()),
-    /** Returns the bytes of a file that `calendars` lists, in base64. The page parses them, so that no file can stall the kiosk. */
+    /**
+     * Returns the contents of a file listed by `calendars`, in base64. Parsing is left to the page, so that a malformed file can't stall
+     * the kiosk.
+     */
     calendar: route(['events'], z.string().max(4_096), async (file) => {
       if (!(await findCalendars()).some(({ path }) => path === file)) throw appError('calendar_not_read', file);
       return (await withTimeout(readCalendarFile(file), CALENDAR_TIMEOUT_MS, file)).toString('base64');
@@ -310,8 +328,8 @@ export function createRunningRoutes(deps: RouteDeps) {
       },
       z.string().max(4_096),
       async (file) => {
-        // Open only the kiosk's own tickets and exports, because any other path could start a program. In kiosk mode, open nothing, because
-        // even a PDF viewer would let the clerk escape to the desktop.
+        // Open only the kiosk's own tickets and exports, because any other path could start a program. On a full-screen counter kiosk, open
+        // nothing, because even a PDF viewer would let the clerk escape to the desktop.
         const isAllowed =
           mode !== 'counter' && (findJobByFile(file) !== undefined || (file === lastExport?.file && currentClerkId() === lastExport.clerk));
         if (!isAllowed || (await desktop.openPath(file)) !== '') throw appError('file_not_opened', file);
@@ -338,14 +356,14 @@ export function createRunningRoutes(deps: RouteDeps) {
       ({ id, decision }) => {
         const job = queue.find(id);
         if (decision === 'copy' && job?.kind === 'report') return ['sell', 'reports'];
-        // Clerks may always finish their own failed print.
+        // Clerks may repeat their own failed print job without the `reprint` permission.
         return decision === 'copy' && job !== undefined && job.clerk !== session.clerk?.id
           ? printAccess(job.sale, job.tickets, job.kind === 'receipt')
           : PRINT_ACCESS;
       },
       z.strictObject({ id: z.string().max(60), decision: z.enum(PRINT_DECISIONS) }),
       async ({ id, decision }) => {
-        // A report is generated again, because this clerk may be allowed to see less than the one who first printed it.
+        // Generate a copy of a report from scratch, because this clerk may not be allowed to see everything that was on the original.
         const report = decision === 'copy' ? queue.find(id)?.report : undefined;
         await (report === undefined ? queue.decide(id, decision) : printShiftReport(report.shift));
       },
@@ -353,7 +371,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     printChoice: route(PRINT_ACCESS, printChoiceSchema, (choice) => queue.setChoice(choice)),
     printQueue: route(PRINT_ACCESS, noArgument, () => queue.view()),
     ...createReceiptPrinterRoutes(drivers, ['kiosks'], ['sell', 'reprint', 'kiosks']),
-    /** Opens the cash drawer without a sale, as for a count. The clerk needs an open shift, or permission to close other clerks' shifts. */
+    /** Opens the cash drawer without a sale, for example to count the cash. The clerk needs an open shift or the `clerks` permission. */
     openDrawer: route(
       () => (session.view().shift ? ['sell', 'clerks'] : ['clerks']),
       noArgument,
@@ -363,7 +381,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       },
     ),
     openSales: route(PRINT_ACCESS, noArgument, () => openSales.view()),
-    /** Returns the details of the open sales. The page requests them only while the list is visible. */
+    /** Returns the details of the sales that still have to be printed. The page requests them only while the list is visible. */
     openSaleDetails: route(PRINT_ACCESS, noArgument, () => {
       const { unprinted, elsewhere } = openSales.view();
       return [...unprinted, ...elsewhere].flatMap(({ sale }) => service.sale(sale) ?? []);
@@ -394,7 +412,7 @@ export function createRunningRoutes(deps: RouteDeps) {
   } satisfies RouteTable;
 }
 
-/** The routes for setting up receipt printers, both in a kiosk's window and on the first screen. */
+/** The routes for setting up receipt printers, both in a kiosk's window and in the setup assistant. */
 export function createReceiptPrinterRoutes(drivers: Drivers, changeAccess: Access, testAccess: Access) {
   return {
     usbPrinters: route(changeAccess, noArgument, listUsbPrinters),
@@ -405,7 +423,7 @@ export function createReceiptPrinterRoutes(drivers: Drivers, changeAccess: Acces
       ({ name, ...form }) => drivers.receipt.spooler.save(name, form),
     ),
     removeReceiptPrinter: route(changeAccess, receiptPrinterNameSchema, (name) => drivers.receipt.spooler.remove(name)),
-    /** Prints a test page, and returns how the printer has confirmed it (see `Proof`). */
+    /** Prints a test page, and returns the kind of acknowledgement that the printer sent for it, or `none`. */
     testReceiptPrinter: route(
       testAccess,
       z.strictObject({ name: receiptPrinterNameSchema, language: z.enum(LANGUAGES) }),
@@ -427,7 +445,7 @@ function redact(view: KioskView): KioskView {
   };
 }
 
-/** Responds to one call of a page. Never throws. */
+/** Handles one IPC call from the page. It never throws. */
 export type Router = (name: unknown, argument: unknown) => Promise<IpcReply>;
 
 /** Defines a route. The argument's type is inferred from the schema. */

@@ -28,7 +28,7 @@ export interface ClerkSessionDeps {
   readonly driver: Pick<Driver, 'confirm' | 'now'>;
   readonly feed: Pick<ViewFeed, 'changedUrgently'>;
   readonly requests: Pick<KioskService, 'handle'> & {
-    /** Returns a command of this kiosk whose outcome is unknown, or null. */
+    /** Returns this kiosk's pending command with the given request id, or null if there is none. */
     findOpenCommand(id: string): Command | null;
   };
 }
@@ -58,7 +58,7 @@ export class ClerkSession {
   private signedIn: SignInState | null = null;
   private readonly throttle: PinThrottle;
   private pinCheckQueue: Promise<void> = Promise.resolve();
-  /** True once a confirmed read has shown that the site has no clerks. Any that are added later arrive through the log. */
+  /** True once a majority has confirmed that the site has no clerks. It is never reset, because clerks added later show up in the log. */
   private noClerksConfirmed = false;
   private isCheckingClerks = false;
   /** For each shift, how often its clerk has tried to pay out more than the drawer holds. */
@@ -74,7 +74,7 @@ export class ClerkSession {
     const clerks = this.clerks.map(toClerkView);
     if (clerks.length === 0) return { state: 'set_up', clerk: OPERATOR_VIEW, shift: null, clerks, demo };
     const clerk = clerks.find(({ id, active }) => active && id === signedIn?.clerk && this.pinKey(id) === signedIn.pinKey) ?? null;
-    // Deactivating a clerk or changing the PIN ends the session for good.
+    // End the session if the clerk was deactivated or the PIN was changed, so that reactivating the clerk does not resume it.
     if (clerk === null) this.signedIn = null;
     if (signedIn === null || clerk === null) return { state: 'signed_out', clerk: null, shift: null, clerks, demo };
     const shift = this.findShift(clerk.id);
@@ -100,7 +100,7 @@ export class ClerkSession {
     this.deps.feed.changedUrgently();
   }
 
-  /** Authorizes a request by the clerk's permissions or a manager's approval, or else returns a refusal. */
+  /** Authorizes a request if the clerk has the required permission or a manager has approved it. Otherwise it returns a refusal. */
   async authorize(request: Request, approval: Approval | null): Promise<AuthorizedRequest | Refusal> {
     const { state, clerk } = this.view();
     const { op } = request;
@@ -109,7 +109,7 @@ export class ClerkSession {
       // Either the site has turned out to have clerks, or this kiosk can't tell yet because it is new or has been offline.
       return refusal(request, 'signed_out', messageFields(this.clerks.length === 0 ? 'clerks_unknown' : 'signed_out'));
     }
-    // Stopping the kiosk with the PIN of a clerk who has the `kiosks` permission works even when the screen is locked or signed out.
+    // Anybody with the `kiosks` permission can stop the kiosk by entering their PIN, even if the screen is locked or nobody is signed in.
     if (op === 'stop' && approval !== null) return this.checkApproval(request, 'kiosks', approval);
     if (clerk === null) return refusal(request, 'signed_out', messageFields('signed_out'));
     if (state === 'locked') return refusal(request, 'signed_out', messageFields('locked'));
@@ -118,14 +118,16 @@ export class ClerkSession {
     if (permission === 'operator')
       return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
     if (needsFreshPin(request, permission, this.clerks) && !this.deps.demo) {
-      // Managers approve the change of their own PIN with the old one, whichever of the managers' permissions they have.
+      // A manager must enter the old PIN in order to change it. That command needs no particular permission, so check the approval against
+      // one of the manager permissions that this clerk has.
       const needs = permission === 'clerk' ? (MANAGER_PERMISSIONS.find((own) => clerk.permissions.includes(own)) ?? 'kiosks') : permission;
       if (approval !== null) return this.checkApproval(clerkRequest, needs, approval);
       return { ...refusal(request, 'not_permitted', messageFields('needs_pin')), needs };
     }
     if (permission === 'clerk' || clerk.permissions.includes(permission))
       return this.checkDrawer(request, clerk) ?? { request: clerkRequest };
-    // Check the drawer before asking for a manager's PIN, and again afterwards, because it may have been closed meanwhile.
+    // Check that the clerk has an open drawer before asking for a manager's PIN. Check again afterwards, because the shift may have been
+    // closed in the meantime.
     const earlyRefusal = op === 'void' ? this.checkDrawer(request, clerk) : null;
     if (earlyRefusal !== null) return earlyRefusal;
     const approvalResult = await this.checkApproval(clerkRequest, permission, approval);
@@ -133,9 +135,10 @@ export class ClerkSession {
   }
 
   /**
-   * Checks that `approval` is the PIN of somebody who may change the kiosks. This needs no network if the kiosk knows clerks. No PIN is
-   * needed on a site that has no clerks, or from a signed-in manager in the demo.
-   * @param isRepair lets the call pass at a kiosk that can't tell whether the site has clerks, for example because it has no log
+   * Checks that `approval` holds the PIN of a clerk with the `kiosks` permission. The check is local if this kiosk knows the site's clerks.
+   * The PIN is waived if the site has no clerks, or if a manager is signed in on a demo site.
+   * @param isRepair if true, the PIN is also waived when this kiosk can't tell whether the site has clerks, for example because it has no
+   * log
    * @throws AppError if the PIN is missing or wrong, or can't be checked
    */
   async requireManager(approval: Approval | null, isRepair = false): Promise<void> {
@@ -147,11 +150,15 @@ export class ClerkSession {
     if ('ok' in result) throw new AppError(result.said!);
   }
 
-  /** Reports whether a kiosk that knows no clerks may execute a request. The site may have clerks that it has not learned of yet. */
+  /**
+   * Reports whether a request may be executed while this kiosk's list of clerks is empty. An empty list does not prove that the site has no
+   * clerks, because this kiosk's log may be behind.
+   */
   private async isAllowedWithoutClerks(request: Request): Promise<boolean> {
     if (ALWAYS_ALLOWED.has(request.op) || (await this.confirmNoClerks())) return true;
     if (this.clerks.length > 0) return false;
-    // A site that was created in the window has its manager in slot 1. At such a site, a kiosk with a log therefore never gets here.
+    // If the site was created in the setup assistant, slot 1 already contains a manager. A kiosk of such a site gets here only if its log
+    // is empty, so `hasLog` can't be used to bypass that manager's PIN.
     const hasLog = this.deps.engine.tickets.applied > 0;
     return NEEDS_MAJORITY.has(request.op) || (hasLog && restoresMajority(request));
   }
@@ -247,12 +254,15 @@ export class ClerkSession {
     this.deps.feed.changedUrgently();
   }
 
-  /** True if this kiosk knows no clerks, but no majority has confirmed yet that the site has none. */
+  /** True if this kiosk's list of clerks is empty, and no majority has confirmed yet that the site really has none. */
   get areClerksUnknown(): boolean {
     return !this.noClerksConfirmed && this.clerks.length === 0;
   }
 
-  /** Checks whether the site has clerks, so that the first sale need not wait for that. Called once this kiosk reaches a leader. */
+  /**
+   * Asks a majority in the background whether the site has clerks, so that the first sale need not wait for the answer. It is called when
+   * this kiosk reaches a leader.
+   */
   checkForClerks(): void {
     if (this.isCheckingClerks || !this.areClerksUnknown) return;
     this.isCheckingClerks = true;
@@ -294,7 +304,10 @@ export class ClerkSession {
 
 /** The operations that are allowed even before this kiosk knows whether the site has clerks. */
 const ALWAYS_ALLOWED: ReadonlySet<Operation> = new Set(['show', 'status', 'help', 'verify', 'cancel', 'stop', 'exit']);
-/** More operations that are allowed before this kiosk knows whether the site has clerks. They are safe because they need a majority. */
+/**
+ * These operations are also allowed before this kiosk knows whether the site has clerks. That is safe, because they can't succeed without a
+ * majority.
+ */
 const NEEDS_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
 
 /** Reports whether a request is meant to restore a majority. Such a request can't wait for a majority to confirm that there are no clerks. */
@@ -308,7 +321,7 @@ const MANAGER_PERMISSIONS: readonly Permission[] = ['clerks', 'kiosks'];
  * Reports whether a request needs a PIN even from a manager who is signed in. A passer-by at an unlocked screen must not be able to add or
  * remove a kiosk, redirect the backups, cause tickets to be sold twice, or obtain a manager's PIN.
  *
- * Every request that needs the `kiosks` permission is covered unless it is exempted here, so a new command can't be forgotten.
+ * Every request that needs the `kiosks` permission is covered unless it is exempted here, so new commands are protected by default.
  */
 function needsFreshPin(request: Request, permission: RequiredPermission, clerks: readonly Clerk[]): boolean {
   switch (request.op) {

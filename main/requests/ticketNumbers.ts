@@ -6,23 +6,27 @@ import { localized } from '../../shared/i18n/messages';
 import { searchSales } from '../reports/search';
 import type { Ledger, Tickets } from '../tickets';
 
-/** What a gate knows: its copy of the log, and its own offline sales. `at` is the time in ms since 1970. */
+/** The state that a gate uses to look up a ticket. */
 export interface GateState {
+  /** This kiosk's copy of the replicated state. */
   readonly tickets: Tickets;
+  /** This kiosk's offline sales. */
   readonly ledger: Ledger;
   readonly gate: Gate;
+  /** The time of the lookup, in ms since 1970. */
   readonly at: number;
 }
 
-/** A ticket with everything that its code would contain. The secret must never reach a page or a client. */
+/** A ticket together with all the fields of its QR code. These include the secret, which must never be sent to a page or a client. */
 type FoundTicket = Omit<GateTicket, 'refusal'> & TicketCode;
 
 /** The maximum number of tickets that a refusal lists. */
 const LISTED_MAX = 10;
 
 /**
- * Finds the tickets that have these printed numbers, newest sale first. Every event has a ticket 12, so a number without a sale or an event
- * is looked up only in the gate's events. It can still match several tickets, because a refunded number is sold again.
+ * Finds tickets by the numbers printed on them, newest sale first. Ticket numbers are unique only within an event, so if neither a sale nor
+ * an event is given, only the events that this gate admits are searched. Several tickets may still match, because a refunded number is sold
+ * again.
  */
 export async function findByNumber(
   { sale, event, number }: TicketNumber,
@@ -52,8 +56,8 @@ export async function findByNumber(
 }
 
 /**
- * Returns what the code of the ticket with these numbers would contain, so that the gate can treat it like a scan. Refuses if no ticket or
- * several tickets have them.
+ * Looks up a ticket by its printed numbers, and returns the fields of its QR code, so that the gate can treat a typed number like a scan.
+ * It returns a refusal unless exactly one ticket matches.
  */
 export async function readNumber(numbers: TicketNumber, state: GateState): Promise<CodeCheck> {
   const found = (await findByNumber(numbers, state)).filter(({ replacement = 0 }) => replacement === (numbers.replacement ?? 0));

@@ -12,7 +12,7 @@ const LOOK_BACK_SALES = 20_000;
  * printing again after a restart, and at other kiosks if the kiosk that sold them stays offline.
  */
 export class UnprintedSales {
-  /** For each kiosk, the rows in the table of sales that were unprinted when last checked, oldest first. */
+  /** Maps each kiosk to the row numbers of its sales that were unprinted when last checked, oldest first. */
   private readonly rows = new Map<KioskId, number[]>();
   private indexedState: Tickets | null = null;
   private nextRow = 0;
@@ -20,19 +20,19 @@ export class UnprintedSales {
 
   constructor(private readonly engine: Pick<Engine, 'tickets'> & { readonly escrow: Pick<Engine['escrow'], 'ledger'> }) {}
 
-  /** Returns the newest unprinted sales of each kiosk, newest first. It reads only these, and the sales made since the last call. */
+  /** Returns the newest unprinted sales of each kiosk, newest first. The call is cheap, because it reads only indexed and new sales. */
   list(): readonly SaleRef[] {
     this.catchUp();
     const sales = new Map([...this.rows.values()].flatMap((rows) => this.findNewest(rows)).map((sale) => [sale.row, sale]));
-    // The kiosk that has replaced a ticket is the one that should print it.
+    // If a ticket was replaced, assign the sale to the kiosk that made the replacement, because that kiosk should print it.
     return [...sales.values()]
       .sort((a, b) => b.row - a.row)
       .map((sale) => ({ sale: formatSaleId(sale), requestId: sale.requestId, kiosk: (sale.replacements.at(-1) ?? sale).kiosk }));
   }
 
   /**
-   * Returns the newest unprinted sales among `rows`. It drops the rows that it skips, because they need printing again only after a
-   * replacement.
+   * Returns the newest unprinted sales among `rows`, and removes from `rows` any sales that it finds no longer need printing. If a ticket
+   * of such a sale is replaced later, `catchUp` adds the sale again.
    */
   private findNewest(rows: number[]) {
     const sales = [];

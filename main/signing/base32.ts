@@ -20,7 +20,7 @@ export function toBase32(bytes: Uint8Array): string {
   return bitCount === 0 ? text : text + DIGITS[(buffer << (DIGIT_BITS - bitCount)) & 31];
 }
 
-/** Decodes base 32 in either case. Returns null for an unknown character, an impossible length, or unused bits that are not 0. */
+/** Decodes base 32, ignoring letter case. Returns null for an unknown character, an impossible length, or unused bits that are not 0. */
 export function fromBase32(text: string): Uint8Array | null {
   const bytes: number[] = [];
   let buffer = 0;

@@ -8,8 +8,9 @@ import type { Keyring } from '../site/keyring';
 import { isSignedBy } from '../site/keys';
 import { fromBase32, toBase32 } from './base32';
 
-/** The kiosk that signs tickets: the uid of its site, its id, and its private signing key. */
+/** The identity and key with which a kiosk signs tickets. */
 export interface TicketSigner {
+  /** The uid of the kiosk's site. */
   readonly uid: string;
   readonly kiosk: KioskId;
   readonly key: KeyObject;
@@ -17,7 +18,7 @@ export interface TicketSigner {
 
 interface SignedTicket {
   readonly ticket: TicketCode;
-  /** The kiosk that signed the code, or null for a code of version 0.1.0, in which all kiosks had the same key. */
+  /** The kiosk that signed the code. It is null for a code from version 0.1.0, because all kiosks shared one key in that version. */
   readonly signer: KioskId | null;
 }
 
@@ -25,7 +26,13 @@ export type CodeVerification =
   | ({ readonly ok: true } & SignedTicket)
   | ({
       readonly ok: false;
-      /** The text is not a ticket code, belongs to another site, names a kiosk whose key is not known here, or has a bad signature. */
+      /**
+       * Why the code was rejected:
+       * - `unreadable`: the text is not a ticket code.
+       * - `other_site`: the code belongs to another site.
+       * - `unknown_signer`: this kiosk does not have the signer's public key.
+       * - `forged`: the signature is invalid.
+       */
       readonly reason: 'unreadable' | 'other_site' | 'unknown_signer' | 'forged';
       /**
        * The unverified contents of a code from version 0.1.0, if the key that signed it is gone. The caller can still verify the ticket by
@@ -34,10 +41,16 @@ export type CodeVerification =
       readonly unchecked?: SignedTicket;
     } & MessageFields);
 
-/** The domain separators of ticket signatures. The same key signs backups and enrolments, and they must not be interchangeable. */
+/**
+ * The prefix of every signed ticket message. The same key signs backups and enrolments, and the prefix keeps a signature of one kind from
+ * being valid as another.
+ */
 const DOMAIN_SEPARATOR = 'quorum-kiosk ticket 3';
 const OLD_DOMAIN_SEPARATOR = 'quorum-kiosk ticket 2';
-/** How many bytes of the site's hash a code contains. They serve only to report "another site"; the signature is the actual proof. */
+/**
+ * The number of bytes of the site's hash in a code. They only let the gate tell another site's ticket from a forgery. Security relies on
+ * the signature alone.
+ */
 const SITE_BYTES = 2;
 const SECRET_BYTES = 4;
 /** The size of a code's header: the site's hash, the sale's secret, and one byte for the number of the signing kiosk. */
@@ -51,7 +64,7 @@ const VARINT_BASE = 128;
 
 /**
  * Returns the text in a ticket's QR code: site, signer, event, number, sale and the sale's secret, signed with Ed25519. It has about 150
- * characters, which gives a QR code of 41 modules at error correction M.
+ * characters, which gives a QR code of 41 by 41 modules at error correction level M.
  */
 export function signTicketCode(ticket: TicketCode, { uid, kiosk, key }: TicketSigner): string {
   const payload = pack(ticket, uid, kiosk);
@@ -96,7 +109,7 @@ function hashSite(uid: string): Buffer {
   return createHash('sha256').update(uid).digest().subarray(0, SITE_BYTES);
 }
 
-/** Encodes the header, then the ticket's number and the two parts of the sale id as varints, and last the event. */
+/** Encodes a code's payload: the header, three varints (the ticket number, and the sale's slot and index), and the event id. */
 function pack({ event, number, sale, secret }: TicketCode, uid: string, signer: KioskId): Buffer {
   const [slot = 0, index = 0] = sale.split('.').map(Number);
   const secretBytes = Buffer.alloc(SECRET_BYTES);

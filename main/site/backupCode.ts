@@ -16,7 +16,7 @@ export function generateBackupCode(): string {
   return groupCode(toBase32(randomBytes(CODE_LENGTH)).slice(0, CODE_LENGTH), CODE_GROUP_LENGTH);
 }
 
-/** Normalizes a typed code: ignores case, spaces and dashes, and reads similar letters as digits. */
+/** Normalizes a typed code: ignores case, spaces and dashes, and reads O as 0, and I and L as 1. */
 function normalizeCode(code: string): string {
   return code
     .toUpperCase()

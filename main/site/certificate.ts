@@ -9,7 +9,8 @@ const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as con
 /**
  * Returns a self-signed certificate in PEM. TLS requires a certificate, but kiosks read only its public key and the chain of enrolments in
  * it. They ignore its dates.
- * @param chain the kiosk's enrolment, then that of the kiosk that signed it, and so on. It is empty before the machine has joined
+ * @param chain the kiosk's enrolment, followed by its signer's enrolment, and so on up to the root. It is empty before the machine has
+ * joined
  */
 export async function createCertificate(linkKey: KeyObject, chain: readonly Enrolment[]): Promise<string> {
   const { subtle } = webcrypto;

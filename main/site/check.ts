@@ -24,7 +24,7 @@ export async function checkSite(folder: string): Promise<Result<SiteCheck>> {
   const pins = listPinnedEnrolments(site);
   const problems: string[] = [];
   for (const pin of pins) {
-    // Check the signature only if the site file lists the signer. A kiosk that joined by pairing may have a signer that is not listed.
+    // Skip the check if the site file does not list the signer. That is normal for a kiosk that joined by pairing.
     const signer = pins.find(({ kiosk }) => kiosk === (pin.by ?? pin.kiosk));
     if (signer !== undefined && !verifyEnrolment(site.uid, pin, signer))
       problems.push(`the keys of kiosk ${pin.kiosk} in ${file} were not signed for this site: bring back the file's original uid and keys`);

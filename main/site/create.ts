@@ -23,14 +23,17 @@ export interface CreateOptions {
   readonly folder: string;
   readonly site: string;
   readonly kiosks: number;
-  /** The number of initial members, starting with kiosk 1. */
+  /** The number of initial members. For example, 3 means kiosks 1 to 3. */
   readonly members: number;
   readonly host: string;
   readonly basePort: number;
   readonly currency?: string | undefined;
   readonly timeZone?: string | undefined;
   readonly events: readonly EventSpec[];
-  /** Another site file that provides the place, the kiosks' names and priorities, and the defaults for the currency and time zone. */
+  /**
+   * An existing site file to use as a template, or null. The place and the kiosks' names and priorities are copied from it. So are the
+   * currency and the time zone, unless they are given above.
+   */
   readonly from: SiteFile | null;
 }
 
@@ -56,7 +59,8 @@ export async function createSite(options: CreateOptions): Promise<Result<SiteFil
 }
 
 /**
- * Generates and writes the keys of all kiosks. The first kiosk is the root, and enrols the others. Returns the site with the keys pinned.
+ * Generates and writes the keys of all kiosks. The first kiosk signs its own enrolment and those of the others. Returns a copy of the site
+ * file that pins the new public keys.
  */
 export async function makeSiteKeys(folder: string, draft: SiteFile): Promise<SiteFile> {
   const [rootId, ...otherIds] = draft.kiosks.map(({ id }) => id) as [KioskId, ...KioskId[]];
@@ -72,7 +76,7 @@ export function pinKeys(site: SiteFile, { kiosk, ...keys }: Enrolment): SiteFile
   return { ...site, kiosks: site.kiosks.map((spec) => (spec.id === kiosk ? { ...spec, keys } : spec)) };
 }
 
-/** Generates and writes the keys of a kiosk that `signer` enrols. Returns the site with these keys pinned. */
+/** Generates and writes a new kiosk's keys, and has `signer` sign its enrolment. Returns a copy of the site file that pins these keys. */
 async function makeKeys(folder: string, site: SiteFile, kiosk: KioskId, signer: Omit<KioskFiles, 'site'>): Promise<SiteFile> {
   const keys = { ...generateKeys(), backupCode: signer.keys.backupCode };
   const pinnedSite = pinKeys(site, signEnrolment(site.uid, { kiosk, ...derivePublicKeys(keys), by: signer.kiosk }, signer.keys.signing));
@@ -80,7 +84,7 @@ async function makeKeys(folder: string, site: SiteFile, kiosk: KioskId, signer: 
   return pinnedSite;
 }
 
-/** The files that make a machine a kiosk. They are the result of creating, joining or restoring a site. */
+/** The files that a machine needs in order to run as a kiosk. Creating, joining or restoring a site produces them. */
 export interface KioskFiles {
   /** The site file. It lists this kiosk and pins its keys. */
   readonly site: SiteFile;
@@ -102,13 +106,13 @@ export interface AddOptions {
   readonly kiosk: KioskId;
   /** The new kiosk's host. It defaults to the host of the site's other kiosks, provided that they all share one. */
   readonly host?: string;
-  /** The new kiosk's port. It defaults to the one after the highest port of the other kiosks on that host. */
+  /** The new kiosk's port. The default is the highest port assigned on that host, plus one. */
   readonly port?: number;
 }
 
 /**
- * Adds a kiosk to the site file and generates its keys. The enrolment is signed by an existing kiosk that has its keys in the folder and is
- * not stolen.
+ * Adds a kiosk to the site file and generates its keys. An existing kiosk signs the enrolment. That kiosk's keys must be in the folder, and
+ * must not be marked as stolen.
  */
 export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> {
   const { folder, kiosk } = options;

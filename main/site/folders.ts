@@ -7,7 +7,10 @@ import { isKioskId, NAME_ID_PATTERN } from '../../shared/constants';
 /** The name of the site that `npm start` opens. All commands use this site by default. */
 const DEMO_SITE = 'demo';
 
-/** Returns the folder with the data of all sites of this user: QUORUM_HOME, or `quorum-kiosk` in the user's data folder. */
+/**
+ * Returns the folder that holds the data of all of this user's sites. It is $QUORUM_HOME if that is set, and otherwise `quorum-kiosk` in
+ * the platform's folder for application data.
+ */
 export function homeFolder(): string {
   const { QUORUM_HOME } = process.env;
   if (QUORUM_HOME) return resolveUserPath(QUORUM_HOME);
@@ -50,8 +53,8 @@ export function installationFile(home: string = homeFolder()): string {
 }
 
 /**
- * Returns the path of the file that records which kiosk has joined from a checkout. The file is separate from installed.json. Otherwise,
- * commands run in a checkout could mistake an installed kiosk for the demo kiosk with the same number.
+ * Returns the path of the file in which `npm run kiosk -- --join` records the site and kiosk number. It is separate from installed.json, so
+ * that commands run in a source checkout can't mistake an installed kiosk for the demo kiosk with the same number.
  */
 export function joinedFile(home: string = homeFolder()): string {
   return path.join(home, 'joined.json');
@@ -73,7 +76,7 @@ export function defaultSiteFile(kiosk: KioskId): string {
   return joined?.kiosk === kiosk ? installedSiteFile(joined.site) : demoSiteFile();
 }
 
-/** Returns the path of a site's file in the home folder. `site` is the site's id. */
+/** Returns the path of a site's site.json in the home folder. `site` is the site's id. */
 export function installedSiteFile(site: string, home: string = homeFolder()): string {
   return path.join(home, site, 'site.json');
 }

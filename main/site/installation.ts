@@ -18,14 +18,17 @@ const installationSchema = z.object({
   version: z.literal([1, 2]),
   site: siteIdSchema,
   kiosk: kioskIdSchema,
-  /** Whether the window is full screen with locked keys, and can only be left with a manager's PIN. */
+  /** Whether the window is full screen, blocks keyboard shortcuts, and needs a manager's PIN to quit. */
   kioskMode: z.boolean(),
   startAtLogin: z.boolean(),
   language: settingsSchema.shape.language,
   /** Whether tickets are printed without a preview. It has a default, because older versions did not write this field. */
   printsAtOnce: z.boolean().default(false),
   metrics: z.strictObject({ host: z.string(), port: portSchema }).nullable(),
-  /** Set once the kiosk has left its site. It says whether the next start keeps the site's folder among the former sites, or erases it. */
+  /**
+   * Set once the kiosk has left its site. It tells the next start what to do with the site's folder: `keep` moves it to `_former`, and
+   * `erase` deletes it.
+   */
   left: z.enum(['keep', 'erase']).optional(),
 });
 export type Installation = z.infer<typeof installationSchema>;
@@ -36,8 +39,8 @@ export type InstallationChoices = Pick<Installation, 'kioskMode' | 'startAtLogin
 const STAGING_FOLDER = '_unfinished';
 
 /**
- * A copy of the original installed.json, stored in the site's folder. If installed.json is damaged or missing, this copy identifies the
- * folder with this machine's keys. The installed app must not change any other folder in the home folder, such as the demo's.
+ * The name of a copy of installed.json that `install` puts into the site's folder. If installed.json is damaged or missing, the copy shows
+ * which folder holds this machine's keys. That matters because the installed app must leave other folders, such as the demo's, alone.
  */
 const COPY_FILE = 'installation-copy.json';
 
@@ -47,7 +50,7 @@ export async function readInstallation(home: string = homeFolder()): Promise<Res
   return saved.ok && (saved.value?.version === 1 || saved.value?.left !== undefined) ? { ok: true, value: null } : saved;
 }
 
-/** Returns the installation of release 0.1.0 that this machine still has, or null. */
+/** Returns the contents of installed.json if release 0.1.0 wrote it, and otherwise null. */
 export async function readOldInstallation(home: string = homeFolder()): Promise<Installation | null> {
   const saved = await readInstallationFile(home);
   return saved.ok && saved.value?.version === 1 ? saved.value : null;
@@ -60,9 +63,10 @@ export interface InstallOptions {
 }
 
 /**
- * Makes this machine a kiosk of a site that it has created, joined or restored. The folder of any site that this machine was set up
- * for before, and any folder with the new site's name, loses its private keys and is moved to the former sites. installed.json is written
- * last, so a crash leaves either a machine that is not set up or a complete kiosk.
+ * Installs a kiosk on this machine, after a site was created, joined or restored.
+ *
+ * The previously installed site's folder is moved to `_former`, and its private keys are deleted. The same happens to any existing folder
+ * with the new site's name. installed.json is written last, so after a crash the machine is either fully set up or not set up at all.
  * @throws the system's error
  */
 export async function install(
@@ -129,7 +133,7 @@ export function locateInstalledKiosk({ site, kiosk }: Installation, home?: strin
   return { kiosk, sitePath: installedSiteFile(site, home) };
 }
 
-/** Deletes a site's folder, and every earlier folder of that site among the former sites. */
+/** Deletes a site's folder, and any older folders of the same site in `_former`. */
 async function eraseSite(site: string, home: string): Promise<void> {
   const erase = (folder: string) => retryWhileBusy(() => rm(folder, { recursive: true, force: true }));
   await erase(path.join(home, site));
@@ -139,7 +143,7 @@ async function eraseSite(site: string, home: string): Promise<void> {
   await syncFolder(formerSites);
 }
 
-/** Deletes the private keys in a site's folder, if there is one, and moves it to the former sites. */
+/** Deletes the private keys in a site's folder, and moves the folder to `_former`. It does nothing if the folder does not exist. */
 async function moveToFormerSites(site: string, home: string): Promise<void> {
   const folder = path.join(home, site);
   if (!(await exists(folder))) return;

@@ -50,7 +50,9 @@ export async function writeKeys(siteFolder: string, kiosk: KioskId, keys: Omit<K
   await writeDurably(keysFile(siteFolder, kiosk), JSON.stringify({ ...exportKeys(keys), certificate, backupCode: keys.backupCode }));
 }
 
-/** Reads a kiosk's keys. It is synchronous, because at start-up the thread pool takes longer than reading a small file. */
+/**
+ * Reads a kiosk's keys. It reads synchronously, because at start-up, waiting for the thread pool takes longer than reading a small file.
+ */
 export function readKeys(siteFolder: string, kiosk: KioskId): Result<KioskKeys> {
   const file = keysFile(siteFolder, kiosk);
   try {
@@ -63,7 +65,7 @@ export function readKeys(siteFolder: string, kiosk: KioskId): Result<KioskKeys> 
   }
 }
 
-/** Deletes a kiosk's private keys. Its keyring stays, because that is needed to restore its data. @throws the system's error */
+/** Deletes a kiosk's private keys. The keyring is kept, because restoring the kiosk's data requires it. @throws the system's error */
 export function deleteKeys(siteFolder: string, kiosk: KioskId): Promise<void> {
   return rm(keysFile(siteFolder, kiosk), { force: true });
 }
@@ -131,7 +133,7 @@ function describeReadError(what: string, file: string, error: unknown): Failure 
   return code === 'ENOENT' ? damagedFileFailure(file, `${what} in ${file} are missing`) : unreadableFileFailure(file, error);
 }
 
-/** Adds advice on how to replace a file, unless the file may be intact. */
+/** Appends advice on replacing the file to a failure's message. No advice is added for a read error, because the file may be intact. */
 function withRemedy(failure: Failure, remedy: string): Failure {
   return failure.isUnreadable ? failure : { ...failure, message: `${failure.message}; ${remedy}` };
 }

@@ -5,11 +5,14 @@ import { type Enrolment, enrolmentSchema } from '../../shared/domain/enrolment';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { verifyEnrolment } from './keys';
 
-/** What a kiosk has learned about the site's keys, beyond its site file. It is kept outside the data folder, so it survives a rejoin. */
+/**
+ * What a kiosk knows about the site's keys in addition to the site file. It is stored outside the data folder, so that it survives when
+ * that folder's data are quarantined.
+ */
 export const savedKeyringSchema = z.strictObject({
   enrolments: z.array(enrolmentSchema).max(KIOSK_ID_MAX),
   stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
-  /** The kiosks that the site had before it was restored on a new machine. Their tickets stay valid, but they never link again. */
+  /** The kiosks from before the site was restored on a new machine. Their tickets stay valid, but they may never connect again. */
   lost: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
 });
 export type SavedKeyring = z.infer<typeof savedKeyringSchema>;
@@ -17,9 +20,13 @@ export type SavedKeyring = z.infer<typeof savedKeyringSchema>;
 export const EMPTY_KEYRING: SavedKeyring = { enrolments: [], stolen: [], lost: [] };
 
 /**
- * How far a kiosk's keys are trusted. `pinned` keys are in the site file or the log. `vouched` keys are in neither, but were enrolled,
- * directly or through other kiosks, by a pinned kiosk, and no kiosk in that chain is stolen or lost. `lost` keys are from before the site
- * was restored on a new machine.
+ * The level of trust in a kiosk's keys:
+ * - `pinned`: the keys are in the site file or the log.
+ * - `vouched`: the keys are not pinned, but a chain of enrolments leads from them to a pinned kiosk. No kiosk in the chain is stolen or
+ *   lost.
+ * - `stolen`: the kiosk was reported as stolen.
+ * - `lost`: the keys date from before the site was restored on a new machine.
+ * - `unknown`: none of the above.
  */
 export type Trust = 'pinned' | 'vouched' | 'stolen' | 'lost' | 'unknown';
 
@@ -27,7 +34,8 @@ export type Trust = 'pinned' | 'vouched' | 'stolen' | 'lost' | 'unknown';
 export interface Identity {
   readonly kiosk: KioskId;
   /**
-   * The enrolments that connect the key to a pinned one, starting with its own. Empty if the key is pinned, or counts as a lost kiosk's.
+   * The chain of enrolments from the peer up to, but not including, a pinned kiosk. It is empty if the peer itself is pinned, or if the
+   * chain leads to a lost kiosk.
    */
   readonly unpinned: readonly Enrolment[];
 }
@@ -69,8 +77,8 @@ export class Keyring {
   }
 
   /**
-   * Returns a kiosk's enrolment, then that of the kiosk that signed it, and so on up to a root. The chain ends early at an unknown signer
-   * or a bad signature.
+   * Returns a kiosk's chain of enrolments: its own, then its signer's, and so on up to a self-signed root. The chain ends early at an
+   * unknown signer or a bad signature.
    */
   chain(kiosk: KioskId): readonly Enrolment[] {
     const chain: Enrolment[] = [];
@@ -79,8 +87,8 @@ export class Keyring {
   }
 
   /**
-   * Returns the kiosk that owns the link key `link`, or null if the key does not belong to the site. It changes nothing: pass the result
-   * to `vouchFor`, and then check `trust`.
+   * Returns the kiosk that owns the link key `link`, or null if the key does not belong to the site. It does not modify the keyring. The
+   * caller should pass the result to `vouchFor`, and then check `trust`.
    * @param chain the enrolments in the peer's certificate, starting with its own
    */
   identify(link: string, chain: readonly Enrolment[]): Identity | null {
@@ -94,7 +102,8 @@ export class Keyring {
 
     const signers = unpinned.map(({ by }) => by!);
     if (signers.some((signer) => this.stolen.has(signer))) return null;
-    // A key that a lost kiosk has enrolled counts as that kiosk's, because its own number may have been reassigned since the restore.
+    // If the chain leads to a lost kiosk, identify the peer as that kiosk. The peer's own number can't be used, because it may have been
+    // given to another kiosk since the restore.
     const pinnedSigner = signers.at(-1)!;
     if (this.lost.has(pinnedSigner)) return { kiosk: pinnedSigner, unpinned: [] };
 
@@ -118,10 +127,10 @@ export class Keyring {
   }
 
   /**
-   * Pins the enrolments from the log, which must be in log order, and returns whether any was new. An enrolment without a valid signature
-   * is skipped. A new enrolment replaces an earlier one with the same kiosk number, which can happen after a recovery has discarded part of
-   * the log. A theft that was recorded for that number is then forgotten, because it concerned the earlier keys, which are no longer
-   * pinned.
+   * Pins the enrolments from the log, and returns whether any was new. They must be in log order. One without a valid signature is skipped.
+   *
+   * A kiosk number can be enrolled twice if a recovery has discarded part of the log. The new enrolment then replaces the old one. The
+   * number's stolen mark is cleared too, because it applied to the old keys.
    */
   learnFromLog(enrolments: readonly Enrolment[]): boolean {
     let hasChanged = false;
@@ -147,7 +156,7 @@ export class Keyring {
     return { enrolments: [...this.logPins.values()], stolen: [...this.stolen], lost: [...this.lost] };
   }
 
-  /** Like `save`, but includes the pins of the site file. The result is for another machine: a joiner, or the reader of a backup. */
+  /** Like `save`, but includes the pins of the site file. The result is sent to a joining kiosk, or stored in a backup. */
   export(): SavedKeyring {
     return { ...this.save(), enrolments: [...this.pinned()] };
   }
@@ -157,8 +166,8 @@ export class Keyring {
   }
 
   /**
-   * Returns the start of a chain, up to and including the first enrolment that a pinned kiosk has signed. Returns null if there is none, or
-   * if an earlier enrolment is not signed by the next one.
+   * Follows a chain until it reaches an enrolment signed by a pinned kiosk, and returns the chain up to and including that enrolment.
+   * Returns null if there is no such enrolment, or if a signature on the way is invalid.
    */
   private traceToPinned(chain: readonly Enrolment[]): readonly Enrolment[] | null {
     for (const [index, enrolment] of chain.entries()) {

@@ -30,13 +30,13 @@ export function derivePublicKeys({ link, signing }: PrivateKeys): PublicKeys {
   return { link: hashLinkKey(createPublicKey(link)), signing: encodeSigningKey(createPublicKey(signing)) };
 }
 
-/** Returns the enrolment with which a site file pins these keys for a kiosk, or undefined if it pins other keys or none. */
+/** Returns a kiosk's enrolment from the site file if its public keys match these private keys, and otherwise undefined. */
 export function findPin(site: SiteFile, kiosk: KioskId, keys: PrivateKeys): Enrolment | undefined {
   const { link, signing } = derivePublicKeys(keys);
   return listPinnedEnrolments(site).find((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
 }
 
-/** Returns the hash by which a public TLS key is pinned. */
+/** Returns the SHA-256 hash of a public TLS key. Enrolments contain this hash instead of the key. */
 export function hashLinkKey(publicKey: KeyObject): string {
   return createHash('sha256')
     .update(publicKey.export({ type: 'spki', format: 'der' }))
@@ -57,13 +57,18 @@ export function isSignedBy(signing: string, message: Uint8Array, signature: Uint
   }
 }
 
-/** Returns the enrolment of a kiosk in the site `uid`. `key` is the signing key of kiosk `by`, or the kiosk's own if `by` is null. */
+/**
+ * Signs a kiosk's enrolment in the site `uid`.
+ * @param key the private signing key of kiosk `fields.by`. If `by` is null, the enrolment is self-signed, and this is the kiosk's own key
+ */
 export function signEnrolment(uid: string, fields: Omit<Enrolment, 'signature'>, key: KeyObject): Enrolment {
   const { kiosk, link, signing, by } = fields;
   return { kiosk, link, signing, by, signature: sign(null, buildSignedMessage(uid, fields), key).toString('base64url') };
 }
 
-/** Reports whether `signer` has signed an enrolment for the site `uid`. A root is its own signer. */
+/**
+ * Reports whether `signer` has signed an enrolment for the site `uid`. For a self-signed enrolment, pass the enrolment itself as `signer`.
+ */
 export function verifyEnrolment(uid: string, enrolment: Enrolment, signer: PublicKeys): boolean {
   return isSignedBy(signer.signing, buildSignedMessage(uid, enrolment), Buffer.from(enrolment.signature, 'base64url'));
 }

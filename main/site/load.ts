@@ -6,12 +6,14 @@ import { describeError, type LocalizedMessage, localized, toEnglish } from '../.
 import { dataFolder, defaultSiteFile } from './folders';
 import { isInstalled, replacementRemedy, toolCommand } from './remedies';
 
-/** A value or an error. `message` is the error in English, and `said` is the same error, or a summary, in a form that can be translated. */
+/** A value, or a `Failure` that says why there is none. */
 export type Result<T> = { readonly ok: true; readonly value: T } | Failure;
 
 export interface Failure {
   readonly ok: false;
+  /** The error in English. */
   readonly message: string;
+  /** The same error, or a summary of it, in a form that can be translated. */
   readonly said: LocalizedMessage;
   /** Set if the system could not read a file that exists. The file may be intact, and the error may be temporary. */
   readonly isUnreadable?: true;

@@ -6,14 +6,14 @@ import { tryParseJson } from '../json';
 import { hashLinkKey } from './keys';
 
 /**
- * The URI scheme under which a certificate stores its kiosk's chain of enrolments, as a subject alternative name. That field is used
- * because Node can read it without a library.
+ * A certificate stores its kiosk's chain of enrolments as a URI with this scheme, in the subjectAltName extension. That extension was
+ * chosen because Node can read it without a library.
  */
 const CHAIN_SCHEME = 'quorum-kiosk:';
 const CHAIN_PATTERN = new RegExp(`^URI:${CHAIN_SCHEME}([\\w-]*)$`);
 /**
- * The maximum length of a chain of enrolments. It limits how many signatures a stranger can make a kiosk verify. A longer chain is
- * truncated, keeping the newest enrolments.
+ * The maximum length of a chain of enrolments. It limits how many signatures an unauthenticated peer can make a kiosk verify. A longer
+ * chain is truncated, keeping the newest enrolments.
  */
 const CHAIN_LENGTH_MAX = 16;
 const chainSchema = z.array(enrolmentSchema).max(CHAIN_LENGTH_MAX);
@@ -29,7 +29,10 @@ export function encodeChain(chain: readonly Enrolment[]): string {
   return CHAIN_SCHEME + Buffer.from(JSON.stringify(chain.slice(0, CHAIN_LENGTH_MAX))).toString('base64url');
 }
 
-/** Returns the key of a connection's peer, or null if it has shown no usable certificate. Call it after the handshake. It never throws. */
+/**
+ * Returns the key of a connection's peer, or null if the peer presented no usable certificate. Call it after the handshake. It never
+ * throws.
+ */
 export function readPeerKey(socket: TLSSocket): PeerKey | null {
   if (socket.isSessionReused()) return null;
   try {

@@ -4,7 +4,7 @@ import { homeFolder } from './folders';
 
 /** Reports whether this program is installed, rather than run from a source checkout. `--installed` simulates an installation. */
 export function isInstalled(): boolean {
-  // Only Electron's main thread can detect this, so it passes the answer to the worker thread.
+  // Only Electron's main thread can tell whether the app is installed, so it passes the answer to the worker thread.
   if (workerData?.isInstalled !== undefined) return workerData.isInstalled;
   return process.versions.electron !== undefined && (process.defaultApp !== true || process.argv.includes('--installed'));
 }

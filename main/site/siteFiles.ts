@@ -35,9 +35,9 @@ export interface SiteFilesDeps {
   readonly log: (line: string) => void;
 }
 
-/** The site file and the kiosk's keys. Changes are loaded while the kiosk runs. */
+/** Holds the site file, the kiosk's keys and its keyring, and reloads the site file when it changes. */
 export class SiteFiles {
-  /** The site file's inode, size and time at the last check. The first check always reads it: it may have changed since the start. */
+  /** The site file's inode, size and mtime at the last check. It starts empty, so that the first check always reloads the file. */
   private lastFileState = '';
   private isChecking = false;
   private latestReadId = 0;
@@ -100,11 +100,11 @@ export class SiteFiles {
     await withTimeout(this.pendingRefresh, READ_TIMEOUT_MS, 'reading the site file').catch((error: Error) => this.deps.log(error.message));
   }
 
-  /** Reloads the site file. One that is unreadable, invalid or half-copied, or does not pin this kiosk's keys, is ignored. */
+  /** Reloads the site file. The new contents are ignored if they are unreadable, invalid or incomplete, or do not pin this kiosk's keys. */
   private async readSite(): Promise<void> {
     const readId = ++this.latestReadId;
     const siteResult = parseSiteText(this.sitePath, await readFile(this.sitePath, 'utf8').catch(() => ''));
-    // A slow read must not undo a later one, which may pin other keys.
+    // Discard this result if a later read has already finished, because it would overwrite newer pins.
     if (readId < this.appliedReadId) return;
     this.appliedReadId = readId;
     if (!siteResult.ok || siteResult.value.uid !== this.site.uid || !findPin(siteResult.value, this.files.self.id, this.keys)) return;

@@ -16,7 +16,7 @@ export async function loadTemplate(folderOrFile: string): Promise<Result<SiteTem
   return refused(`the site in ${folderOrFile} is invalid: ${parsed.error.issues.map(describeIssue).join('; ')}`);
 }
 
-/** Returns the template that this app was packaged with (`npm run dist -- --site`), or null if it may be used for any site. */
+/** Returns the template that this app was packaged with (`npm run dist -- --site`), or null if there is none. */
 export async function loadPackagedTemplate(resources: string | undefined = process.resourcesPath): Promise<SiteTemplate | null> {
   if (resources === undefined) return null;
   const template = await loadTemplate(path.join(resources, 'template.json'));

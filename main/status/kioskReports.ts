@@ -5,8 +5,8 @@ import type { KioskId } from '../../shared/ballot';
 import type { Message } from '../log/messages';
 
 /**
- * Earlier versions ignore a report with any other printer state. Newer states are therefore sent as `stopped`, with the real one in
- * `exactState`.
+ * The printer states that earlier versions understand. Those versions ignore a report with any other state, so a newer state is sent as
+ * `stopped`, and the real one goes into `exactState`.
  */
 const LEGACY_PRINTER_STATES: readonly PrinterState[] = ['ready', 'untold', 'out_of_paper', 'stopped', 'unreachable', 'none'];
 

@@ -6,8 +6,9 @@ import { FILE_MODE, FOLDER_MODE, fileSize, makeFolder } from '../storage/files';
 /** The log folder inside the data folder. It is not moved when the data are quarantined. */
 export const LOG_FOLDER = 'logs';
 const LOG_NAME = 'kiosk.log';
-/** A log file is rotated at this size; this many older ones are kept. */
+/** The log file is rotated when it exceeds this size. */
 export const LOG_BYTES_MAX = 1024 * 1024;
+/** The number of rotated log files to keep. */
 export const LOGS_KEPT = 5;
 
 /** A kiosk's log file. Lines are written in the background, because the disk may hang. A line that can't be written is dropped. */
@@ -26,7 +27,7 @@ export class LogFile {
     if (!this.isWriting) void this.drainQueue();
   }
 
-  /** Drains the queue, and returns all lines that may not be in the file yet, oldest first. */
+  /** Empties the queue without writing it, and returns all lines that may not be in the file yet, oldest first. */
   takePendingLines(): readonly string[] {
     return [...(this.lineInFlight === null ? [] : [this.lineInFlight]), ...this.queue.splice(0)];
   }

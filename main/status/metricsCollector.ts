@@ -5,7 +5,7 @@ import type { KioskView } from '../../shared/api/service';
 const BUCKETS_S = [0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5] as const;
 const MS_PER_SECOND = 1_000;
 
-/** One line of a metric: its labels, such as `peer="2"`, its value, and for a histogram the suffix of its name. */
+/** One line of a metric. `labels` is a text such as `peer="2"`. `suffix`, such as `_sum`, is appended to the name of a histogram. */
 type Sample = readonly [labels: string, value: number, suffix?: string];
 
 /** Counts requests, and renders the counts and the kiosk's state in the Prometheus text format. */

@@ -20,7 +20,10 @@ export function listReserves(driver: Driver): readonly ReserveView[] {
   return views.filter(({ items }) => items.length > 0).sort((a, b) => a.kiosk - b.kiosk);
 }
 
-/** Returns when the cause of an alarm happened. For a conflict at the gates, that is its later scan and not the time of its report. */
+/**
+ * Returns the time of the incident behind an alarm. For a gate alarm, this is the time of the latest scan involved, rather than the time
+ * when the scan was reported.
+ */
 function findCauseTime({ note, at }: Tickets['reserves']['alarms'][number]): number {
   if (!('scan' in note)) return at;
   return 'otherScan' in note ? Math.max(note.scan.at, note.otherScan.at) : note.scan.at;

@@ -41,7 +41,7 @@ export interface StatusDeps {
 /** Builds the view for this kiosk's screens and the report for the other kiosks, and writes new warnings to the log file. */
 export class Status {
   private loggedWarnings: readonly string[] = [];
-  /** When each member became unreachable from this kiosk while still being reachable from another one. */
+  /** The members that other kiosks can reach but this one can't, each with the time when that was first noticed. */
   private unlinkedSince = new Map<KioskId, number>();
   /** The selling mode after the last engine step. */
   private mode: 'online' | 'offline' | 'waiting' = 'waiting';
@@ -60,8 +60,8 @@ export class Status {
   }
 
   /**
-   * Updates the view after an engine step, urgently if the selling mode has changed. A change to `waiting` is shown with a short delay,
-   * because most elections are over too soon to be worth showing.
+   * Schedules a view update after an engine step. A change of the selling mode is published at once, except that a change to `waiting` is
+   * delayed briefly, because most elections end too quickly to be worth showing.
    */
   onStep(): void {
     const { engine, feed } = this.deps;
@@ -139,7 +139,10 @@ export class Status {
     };
   }
 
-  /** Warns of members that are running but have no link with this kiosk. The site works, but one more failure may stop it. */
+  /**
+   * Returns a warning for each member that is running but has no link to this kiosk. The site still works, but one more failure may stop
+   * it.
+   */
   private checkLinks(): readonly LocalizedMessage[] {
     const { driver, self } = this.deps;
     const { members, peers } = driver.view();
@@ -179,7 +182,7 @@ export function currentLocality({ engine, files }: Pick<StatusDeps, 'engine' | '
   return engine.tickets.locality ?? pickLocality(files.site);
 }
 
-/** Returns a warning that this machine's clock is `offsetMs` ahead of the site's time, or null if `offsetMs` is 0. */
+/** Returns a warning that this machine's clock is wrong, or null if `offsetMs` is 0. A positive offset means that the clock is ahead. */
 function checkClock(offsetMs: number): LocalizedMessage | null {
   if (offsetMs === 0) return null;
   const minutes = Math.round(Math.abs(offsetMs) / MINUTE_MS);

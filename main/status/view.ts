@@ -22,7 +22,7 @@ export interface ViewSources {
   readonly keyring: Keyring;
   readonly roster: Tickets['roster'];
   readonly reports: Pick<KioskReports, 'get'>;
-  /** Returns the time since a disconnected kiosk was last heard, or null if it never was. */
+  /** Returns the milliseconds since this kiosk last heard from a disconnected kiosk, or null if it has never heard from it. */
   readonly msSinceHeard: (kiosk: KioskId) => number | null;
   readonly problem: LocalizedMessage | null;
   /** True if the kiosk has just started and has not been able to sell yet. */
@@ -143,7 +143,10 @@ export function listEnrolledBy(signers: readonly KioskId[], keyring: Keyring, ad
   return kiosks.filter((kiosk) => found.has(kiosk) && !signers.includes(kiosk) && kiosk !== self && mayLink(kiosk));
 }
 
-/** Rounds a duration down to seconds or, from one minute on, to minutes, so that the screen of an idle site rarely changes. */
+/**
+ * Rounds a duration down to whole seconds, or to whole minutes if it is a minute or more. This keeps an idle site's screen from changing
+ * often.
+ */
 function roundElapsed(ms: number | null): number | null {
   if (ms === null || !Number.isFinite(ms)) return null;
   const stepMs = ms < MINUTE_MS ? SECOND_MS : MINUTE_MS;

@@ -4,10 +4,10 @@ import type { KioskView } from '../../shared/api/service';
 
 /** Screens get a new view at most this often, except for urgent changes. Nobody could read numbers that change faster. */
 export const VIEW_INTERVAL_MS = 1_000;
-/** The shorter delay for the view that follows an urgent one, so that the peers' next heartbeats show up promptly. */
+/** After an urgent update, the next one waits only this long, so that the peers' next heartbeats show up on screen promptly. */
 export const FOLLOW_UP_VIEW_MS = 200;
 
-/** Publishes the view for the screens. However many sales there are, it is built at most every `VIEW_INTERVAL_MS`, unless a change is urgent. */
+/** Publishes the view to the screens. Except for urgent changes, the view is rebuilt at most once every `VIEW_INTERVAL_MS`. */
 export class ViewFeed {
   private readonly emitter = new EventEmitter<{ change: [KioskView] }>();
   private timer: NodeJS.Timeout | undefined;
@@ -29,11 +29,12 @@ export class ViewFeed {
     return () => this.emitter.off('change', listener);
   }
 
+  /** Schedules an update of the view, unless one is already scheduled. */
   changed(): void {
     if (this.timer === undefined && this.emitter.listenerCount('change') > 0) this.timer = setTimeout(() => this.publish(), this.delayMs);
   }
 
-  /** Reports a change that the clerk is waiting for. By default it is published at once, and the next one after `FOLLOW_UP_VIEW_MS`. */
+  /** Schedules an update for a change that the clerk is waiting for. It is published within `delayMs`, which means at once by default. */
   changedUrgently(delayMs = 0): void {
     if (this.delayMs > delayMs) {
       clearTimeout(this.timer);

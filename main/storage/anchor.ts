@@ -2,9 +2,9 @@ import { stat } from 'node:fs/promises';
 import { birthTime, exists, writeDurably } from './files';
 
 /**
- * An anchor makes it possible to distinguish a data file from a copy of it. The anchor is an empty file next to the data file. The anchor
- * is never written again, so its inode number and timestamps are stable, and they are recorded in the data file. If both files are copied,
- * the copied anchor no longer matches that record.
+ * This module detects whether a data file is a copy. Each such file has an anchor, which is an empty file next to it. The anchor is never
+ * modified, so its inode number and timestamps are stable, and the data file records them. Copying the two files creates a new anchor,
+ * which no longer matches the recorded values.
  */
 
 /** The fields that a file stores so that a copy of it can be detected. */

@@ -32,7 +32,10 @@ class OpenFile {
   private length = 0;
   private readonly lineOffsets: number[] = [];
 
-  /** `bytes` holds the in-memory copy. It is reused from the previous file, because new buffers would trigger full garbage collections. */
+  /**
+   * @param bytes the buffer for the in-memory copy. It is reused from the previous file, because allocating new buffers would trigger full
+   * garbage collections
+   */
   constructor(
     readonly first: Slot,
     readonly handle: FileHandle,
@@ -67,8 +70,8 @@ class OpenFile {
   }
 
   /**
-   * Reads as many entries of slots [from, to] as fit into `maxBytes`, but at least one. `end` says whether to keep the first or the last
-   * entries of the range.
+   * Reads the entries in slots [from, to]. If they exceed `maxBytes`, only the first or the last ones are returned, as `end` specifies, but
+   * always at least one.
    */
   read(from: Slot, to: Slot, maxBytes: number, end: 'first' | 'last'): readonly AppliedEntry[] {
     const offsetAt = (slot: Slot) => this.lineOffsets[slot - this.first] ?? this.length;
@@ -119,7 +122,7 @@ export class Archive {
     return this.openFile?.last ?? this.sealedFiles.at(-1)?.last ?? 0;
   }
 
-  /** The first slot of the unbroken run of entries that ends at the newest one. */
+  /** The oldest slot from which the archive has every entry up to `last`, without a gap. */
   get firstSlot(): Slot {
     let first = this.openFile?.first ?? (this.sealedFiles.at(-1)?.last ?? 0) + 1;
     for (let index = this.sealedFiles.length - 1; index >= 0 && this.sealedFiles[index]!.last >= first - 1; index -= 1)
@@ -168,8 +171,8 @@ export class Archive {
   }
 
   /**
-   * Fills a gap with consecutive entries that the caller has verified. If the archive already has some of them, only the entries after
-   * those are inserted, and the caller requests the earlier ones next. It must not run concurrently with `append`.
+   * Fills a gap with consecutive entries that the caller has verified. If the page overlaps entries that are already archived, only the
+   * part after the overlap is inserted, and the caller must fetch the earlier part again. It must not run concurrently with `append`.
    * @throws StorageError if the write fails
    */
   async insert(page: readonly AppliedEntry[]): Promise<void> {
@@ -180,7 +183,7 @@ export class Archive {
     const last = entries.at(-1)!.slot;
     invariant(last - first + 1 === entries.length, 'inserted history must not have a gap');
     try {
-      // If the new entries come after those in the open file, seal that file, because it can't be continued any more.
+      // If the new entries come after those in the open file, seal that file, because its next slots will now be in another file.
       if (this.openFile !== null && this.last < first) await this.seal();
       await writeDurably(path.join(this.folder, sealedName({ first, last })), encodeLines(entries.map(encodeEntry)));
     } catch (error) {

@@ -16,8 +16,8 @@ export interface CollectionOptions<T> {
   /** Matches the names of the JSON files in which older versions stored the values, one per file. The first capture group is the id. */
   readonly oldFiles?: RegExp;
   /**
-   * Reports whether a value is unsafe when out of date. Such a value is dropped if any later line of the file is lost, because that line
-   * may have replaced it.
+   * Reports whether an outdated version of this value would be dangerous to use. If a line of the file is lost, such values on earlier
+   * lines are dropped, because the lost line may have updated them.
    */
   readonly isUnsafeIfStale?: (value: T) => boolean;
   readonly log: (line: string) => void;
@@ -94,8 +94,8 @@ export class Collection<T> {
     const data = await DataFile.open(file);
     for (const name of await this.findOldFiles()) {
       const oldFile = path.join(folder, name);
-      // Skip a file with invalid contents, but throw if it can't be read. An unreadable file that was skipped might be imported at a later
-      // start, and would then overwrite newer values.
+      // Skip a file with invalid contents, but let a read error propagate. If an unreadable file were skipped, a later start might import
+      // it and overwrite newer values.
       const value = this.parse(oldFile, tryParseJson(await readFile(oldFile, 'utf8')) ?? null);
       if (value === undefined) continue;
       await data.update({ _id: oldFiles!.exec(name)![1]!, value }).finally(() => data.close());
@@ -132,7 +132,7 @@ export class Collection<T> {
     const { schema, isUnsafeIfStale } = this.options;
     const { tail, payloads } = scan(bytes);
     if (tail === 'whole') return payloads;
-    // Damage that zeroes the end of the file looks like a torn write, so both count as lost lines.
+    // Treat a torn write as a lost line too, because it can't be told apart from damage that has zeroed the end of the file.
     const lines = tail === 'torn' ? [...payloads, null] : bytes.toString('latin1').trimEnd().split('\n').map(decodeLine);
     const lastLostIndex = lines.lastIndexOf(null);
     return lines.filter((line, index): line is string => {

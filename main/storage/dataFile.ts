@@ -31,8 +31,9 @@ function toEntry(document: Document): Entry {
  * overlap. After a failure the object must not be used again: NeDB keeps the change in memory, and the file may end in half a line.
  */
 export class DataFile {
-  /** The size of the file, in bytes and in lines. */
+  /** The size of the file in bytes. */
   bytes = 0;
+  /** The number of lines in the file. */
   lines = 0;
   private store!: ReturnType<typeof Datastore.create>;
   private inode = 0;
@@ -61,7 +62,7 @@ export class DataFile {
     return entries.map(({ json }) => JSON.parse(json));
   }
 
-  /** Adds new documents as one append group, with one write and one fsync. */
+  /** Adds new documents with one write and one fsync. Their lines form one append group (see `line.ts`). */
   insert(documents: readonly Document[]): Promise<void> {
     const entries = documents.map(toEntry);
     return this.commit(() => {
@@ -78,7 +79,7 @@ export class DataFile {
     return this.commit(() => this.store.remove({ _id }, {}));
   }
 
-  /** Waits for the change in flight and releases the file descriptor. A later change opens another. */
+  /** Waits for the change in flight and releases the file descriptor. The next change reopens the file. */
   async close(): Promise<void> {
     await this.pendingWrite.catch(() => undefined);
     await this.handle?.close();
@@ -110,7 +111,8 @@ export class DataFile {
       // NeDB throws a TypeError when the fsync of its rewrite fails, so translate that into a meaningful error.
       throw error instanceof TypeError ? new Error('fsync failed', { cause: error }) : error;
     });
-    // NeDB treats any error in looking up a file as "not found", and then empties the file. Restore it.
+    // If NeDB's check for the file's existence fails for any reason, NeDB assumes that the file is missing and overwrites it with an empty
+    // one. Detect that case, and restore the contents.
     if (originalContents?.length && linesRead === 0) {
       await writeDurably(file, originalContents);
       throw new Error('the file could not be looked up');
@@ -118,7 +120,10 @@ export class DataFile {
     this.inode = (await stat(file)).ino;
   }
 
-  /** Encodes an entry or a NeDB tombstone as a line. Except during `insert`, each line is its own append group. */
+  /**
+   * Encodes an entry or a NeDB tombstone as a line. The lines of one `insert` share an append group (see `line.ts`). Every other line is a
+   * group of its own.
+   */
   private encode(serialized: string): string {
     const payload = (JSON.parse(serialized) as Partial<Entry>).json ?? escapeNonAscii(serialized);
     const remainingBytes = Math.max(this.groupEnd - this.bytes, lineBytes(payload));
@@ -145,7 +150,8 @@ export class DataFile {
     await change();
     if (this.bytes === sizeBefore) return;
     await this.handle.datasync();
-    // Check that the synced file has not been replaced. A blocking call is acceptable here, because the disk has just responded.
+    // Check that the synced file has not been replaced. A blocking call is acceptable here, because the sync has just shown that the disk
+    // is not hung.
     const { ino, size } = statSync(this.file);
     invariant(size === this.bytes && (ino === this.inode || process.platform === 'win32'), `${this.file} was replaced while it was open`);
     // Check that the file is still writable: while ext4 is turning read-only after an error, a sync may succeed without writing anything.

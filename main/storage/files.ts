@@ -7,7 +7,7 @@ export const FILE_MODE = 0o600;
 export const FOLDER_MODE = 0o700;
 /** The suffix of a file while `writeDurably` writes it. A crash may leave such a file behind. */
 export const TEMP_SUFFIX = '.new';
-/** The error codes and retry delays for a file that Windows won't replace because another program, such as a virus scanner, has it open. */
+/** The errors that Windows reports when another program, such as a virus scanner, has a file open. */
 const BUSY_CODES = ['EPERM', 'EACCES', 'EBUSY'];
 const BUSY_RETRY_DELAYS_MS = [10, 20, 50, 100, 200, 500, 1_000];
 
@@ -48,15 +48,15 @@ export function syncFile(file: string): Promise<void> {
   return withHandle(file, 'r+', (handle) => handle.sync());
 }
 
-/** Makes file names in a folder durable. Windows has no such call and needs none. */
+/** Syncs a folder, so that its directory entries are durable. Windows has no such call and needs none. */
 export async function syncFolder(folder: string): Promise<void> {
   if (process.platform === 'win32') return;
   await withHandle(folder, 'r', (handle) => handle.sync());
 }
 
 /**
- * Returns the birth time of a file in the form that versions without anchors (see `anchor.ts`) use to detect a copy. It is still recorded
- * so that a kiosk can be downgraded to such a version.
+ * Returns a file's creation time in nanoseconds, or `unknown` on Windows. Older versions use it to detect a copied file. This version uses
+ * anchors instead (see `anchor.ts`), but still records the time so that a kiosk can be downgraded.
  */
 export async function birthTime(file: string | FileHandle): Promise<string> {
   if (process.platform === 'win32') return 'unknown';
@@ -66,7 +66,7 @@ export async function birthTime(file: string | FileHandle): Promise<string> {
 /** The contents of a new file: text (written as UTF-8), bytes, a stream, or a function that builds the text from the file's `birthTime`. */
 export type FileContents = string | Uint8Array | AsyncIterable<Uint8Array> | ((createdAt: string) => string);
 
-/** When each write in flight began, by the monotonic clock. */
+/** Maps each file that is being written to the time when the write began, from `performance.now()`. */
 const writesInFlight = new Map<string, number>();
 
 /** Tracks a write until it settles, so that `findStalledWrite` can report it if it hangs. */
@@ -84,7 +84,7 @@ export function findStalledWrite(ms: number): string | null {
  * Creates or replaces a file atomically, and resolves once it is durable. Even after a crash, a reader finds either the old contents or the
  * new ones. All whole-file writes in the product go through this function. Calls for the same file must not overlap.
  * @param mode permission bits; by default only the owner has access
- * @throws the error of the system or the stream
+ * @throws the system's error, or any error from reading `contents`
  */
 export async function writeDurably(file: string, contents: FileContents, mode = FILE_MODE): Promise<void> {
   await trackWrite(file, replaceFile(file, contents, mode));
@@ -139,7 +139,7 @@ export async function retryWhileBusy<T>(action: () => Promise<T>): Promise<T> {
 
 /**
  * Makes a file's directory entry durable. It tolerates file systems that can't sync a folder, so that a backup can go to a network share.
- * The store itself calls `syncFolder`, which fails on such file systems.
+ * The data folder needs a strict guarantee, so the store calls `syncFolder` instead, which throws on such file systems.
  */
 async function syncDirectoryEntry(file: string): Promise<void> {
   await syncFolder(path.dirname(file)).catch((error: NodeJS.ErrnoException) => {

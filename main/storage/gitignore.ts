@@ -11,7 +11,7 @@ export const GITIGNORE = '.gitignore';
 
 /**
  * Adds any missing patterns to a folder's `.gitignore`, and keeps the existing ones. A newly created `.gitignore` also ignores itself.
- * @param patterns names directly in the folder, in git's syntax
+ * @param patterns gitignore patterns. They apply only to the top level of the folder
  */
 export async function ignoreInGit(folder: string, patterns: readonly string[]): Promise<void> {
   const file = path.join(folder, GITIGNORE);

@@ -26,7 +26,7 @@ export class HighWaterMark {
 
   private constructor(private handle: FileHandle | null) {}
 
-  /** Reads the mark of an incarnation. `folder` holds all marks, and `dataFolder` determines the fallback location. */
+  /** Reads the mark of an incarnation. It looks in `folder` and in a fallback folder next to `dataFolder`, and returns the higher mark. */
   static async read(folder: string, dataFolder: string, incarnation: Incarnation): Promise<MarkReading> {
     const readings = await Promise.all(markPaths(folder, dataFolder, incarnation).map(readMarkFile));
     return readings.reduce((best, other) => (other.last > best.last ? other : best));
@@ -46,7 +46,8 @@ export class HighWaterMark {
   }
 
   /**
-   * Raises the mark to `lastId`, which must be durable in the journal. It does not wait for the write, because the mark's disk may hang.
+   * Raises the mark to `lastId`, which must be the number of a record that is already durable. It does not wait for the write, because the
+   * mark's disk may hang.
    */
   raise(lastId: number): void {
     this.pendingMark = lastId;
@@ -60,7 +61,7 @@ export class HighWaterMark {
   }
 
   private async flush(): Promise<void> {
-    // Yield first, so that the vote that was waiting for this record is sent without delay.
+    // Yield to the event loop first, so that writing the mark does not delay the vote that was waiting for the journal record.
     await setImmediate();
     try {
       while (this.pendingMark > 0) {
@@ -76,7 +77,10 @@ export class HighWaterMark {
   }
 }
 
-/** Records that a kiosk on this machine has stored sales of a site, so that the site is not bootstrapped again if its data are lost. */
+/**
+ * Leaves a marker outside the data folder to record that this machine has stored sales of the site. If the data folder is lost, the marker
+ * keeps the kiosk from bootstrapping the site again and selling the same tickets twice.
+ */
 export async function recordHasSales(folder: string, dataFolder: string, uid: string): Promise<void> {
   for (const file of markPaths(folder, dataFolder, salesMarkName(uid))) {
     const isWritten = await makeFolder(path.dirname(file), FOLDER_MODE)

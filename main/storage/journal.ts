@@ -31,7 +31,9 @@ const headerSchema = z.strictObject({
   incarnation: incarnationSchema,
   /** The highest ballot that this kiosk promised or accepted before this segment, including the ballots of its own campaigns. */
   promised: ballotSchema,
+  /** The bootstrap entry that this kiosk has signed, or null. */
   signed: bootstrapSchema.nullable(),
+  /** The commit index before this segment. */
   chosen: z.int().min(0),
   /** The `_id` of the last record before this segment. */
   last: z.int().min(0),
@@ -118,7 +120,7 @@ export class JournalReader {
         `the last write was cut short by a crash: ${bytes.length - result.goodBytes} bytes cut from ${file}, copied to ${copy}`,
       );
     }
-    // Check the order first: NeDB's rewrite would sort the lines and drop repeated ones.
+    // Check the order of the records before NeDB loads the file, because NeDB's rewrite would sort the lines and drop repeated ones.
     for (const [index, payload] of result.payloads.entries()) this.checkLine(file, payload, index === 0);
     this.segments.push({ number, highest: 0 });
     this.lastSegment = await openLog(file, result.payloads.length);

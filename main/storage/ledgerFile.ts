@@ -11,10 +11,10 @@ export const LEDGER_FILE = 'ledger.db';
 const DAMAGED_FAULT = { reason: 'is damaged', discards: 'folder' } as const;
 
 /**
- * Reads all intact records of a ledger. Its kiosk may be running, so this does not use NeDB, which would rewrite the file.
- * @returns the records, and in `missing` the 1-based numbers of the lost records. If the end of the file is damaged, it is not known how
- * many records were lost there, so only one number is listed for them
- * @throws the system's error, or a StorageError for a record that it does not understand
+ * Reads all intact records of a ledger. It does not use NeDB, because NeDB would rewrite the file, which a running kiosk may be using.
+ * @returns the records, and in `missing` the 1-based numbers of any lost records. Damage at the end of the file counts as one lost record,
+ * because the real number is unknown
+ * @throws the system's error, or a StorageError for a record in an unknown format
  */
 export async function readLedger(file: string) {
   const bytes = await readFile(file);
@@ -42,9 +42,9 @@ function parseRecords(file: string, documents: readonly Document[]): LedgerRecor
 }
 
 /**
- * The ledger of offline sales in the data folder, plus a counter of its records that is stored outside that folder. The counter reveals
- * when the folder was restored from an old copy, which an offline kiosk can't learn from its peers. Both files are created with the first
- * record.
+ * The ledger of offline sales in the data folder, plus a counter of its records that is stored outside that folder. If the folder is
+ * restored from an old copy, the counter exceeds the number of records, so the kiosk detects the restore even without a network. Both files
+ * are created with the first record.
  */
 export class LedgerFile {
   private readonly file: string;
@@ -61,7 +61,7 @@ export class LedgerFile {
 
   /**
    * Reads the records of earlier runs, and makes sure that all of them are durable and included in the counter.
-   * @param notes receives a message if the reserve is lost
+   * @param notes a message is appended to this list if the kiosk has to stop selling from its reserve
    * @throws StorageError `damaged` if the whole data folder can't be trusted
    */
   async load(folder: Pick<LedgerOnDisk, 'isOriginal' | 'journalIsCurrent'>, notes: string[]): Promise<readonly LedgerRecord[]> {

@@ -96,7 +96,7 @@ function readHeader(text: string): Header | null {
 
 export interface ScanResult {
   readonly payloads: readonly string[];
-  /** The offset just after the last complete line and its newline, if any. Any fault in the file begins at this offset. */
+  /** The length of the file's intact prefix, in bytes. If the file is torn or damaged, the first bad line starts at this offset. */
   readonly goodBytes: number;
   /** How the file ends: `whole` if it has no fault, `torn` if only the last append group was cut short, and otherwise `damaged`. */
   readonly tail: 'whole' | 'torn' | 'damaged';
@@ -105,7 +105,7 @@ export interface ScanResult {
 /**
  * Parses the lines of a file up to the first fault. The tail is `torn` only if a crash or power cut during the last append group can
  * explain the fault: the file ends before the announced length, or whole sectors read as zeros. A last line that lacks only its newline is
- * kept. Any other fault is `damaged`, and the lost record may have been a vote.
+ * kept. Any other fault is reported as `damaged`, because a record that was already durable may have been lost.
  */
 export function scan(bytes: Buffer): ScanResult {
   const payloads: string[] = [];
@@ -135,7 +135,8 @@ function isTornHeader(bytes: Buffer, offset: number, groupEnd: number | null): b
   const rest = bytes.subarray(offset);
   if (groupEnd !== null && bytes.length > groupEnd) return false;
   if (rest.length < HEADER_BYTES) return isHeaderPrefix(rest) || hasNulSector(bytes, offset, bytes.length);
-  // This header begins a new append group, whose length is therefore unknown. It counts as torn only if the rest of the file is zeros.
+  // This header begins a new append group, so the group's length is unknown. The header counts as torn only if the rest of the file is
+  // zeros.
   if (groupEnd === null) return endsInZeros(bytes, offset, offset + HEADER_BYTES);
   return hasNulSector(bytes, offset, Math.min(offset + HEADER_BYTES, bytes.length));
 }
@@ -155,8 +156,8 @@ function hasNulSector(bytes: Buffer, from: number, to: number): boolean {
 }
 
 /**
- * Reports whether the file is all zeros from some offset in [from, to) to its end. A torn write leaves such zeros when it began in a sector
- * that an earlier write had partly filled.
+ * Reports whether the file is all zeros from some offset in [from, to) to its end. The zeros need not start at a sector boundary, because a
+ * torn write may have begun in the middle of a sector.
  */
 function endsInZeros(bytes: Buffer, from: number, to: number): boolean {
   const firstZero = bytes.indexOf(NUL, from);

@@ -10,7 +10,7 @@ export const QUARANTINE_FOLDER = 'aside';
 /** The entries that are not moved into quarantine: earlier quarantines, the address for local clients, and log files. */
 const KEPT_IN_PLACE = new Set([QUARANTINE_FOLDER, GITIGNORE, 'endpoint', 'logs']);
 
-/** Durably marks a folder's data as unusable. An earlier reason is kept. @throws the system's error */
+/** Durably marks a folder's data as unusable. If they are already marked, the earlier reason is kept. @throws the system's error */
 export async function retire(folder: string, reason: string): Promise<void> {
   if (await readRetirementReason(folder)) return;
   await writeDurably(path.join(folder, RETIRED_FILE), `${JSON.stringify({ reason })}\n`);
@@ -25,8 +25,8 @@ export async function readRetirementReason(folder: string): Promise<string | nul
 }
 
 /**
- * Moves all data except the RETIRED file into a new subfolder for inspection, and returns its path. A crash partway through is harmless,
- * because the RETIRED file stays until there is a new journal, so the next start quarantines the rest.
+ * Moves a folder's data into a new subfolder for later inspection, and returns the subfolder's path. A crash partway through is harmless:
+ * `RETIRED_FILE` stays in place until there is a new journal, so the next start quarantines the rest.
  * @throws the system's error
  */
 export async function quarantine(folder: string): Promise<string> {

@@ -32,8 +32,8 @@ const manifestSchema = z.strictObject({
 type Manifest = z.infer<typeof manifestSchema>;
 
 /**
- * Snapshots on disk: a manifest, which is one line with a checksum, and the parts beside it. Parts that did not change since the
- * last snapshot are not written again.
+ * Stores snapshots on disk. A snapshot consists of one file per part, and a checksummed manifest that lists the parts. Parts that have not
+ * changed since the last snapshot are not written again.
  */
 export class SnapshotFolder {
   private readonly folder: string;
@@ -49,14 +49,14 @@ export class SnapshotFolder {
     const manifest = await this.readLatestManifest();
     if (manifest === null) return null;
     const snapshot = await this.readParts(manifest);
-    // The manifest's name may not be durable yet if an earlier run was killed while saving. Sync it before the older snapshot is
-    // deleted.
+    // Sync the folder before deleting the older snapshot. If an earlier run was killed while saving, the new manifest's directory entry may
+    // not be durable yet.
     await syncFolder(this.folder);
     await this.removeUnused(manifest);
     return snapshot;
   }
 
-  /** Resolves once the snapshot is durable; the previous one stays until then. Calls must not overlap. */
+  /** Saves a snapshot, and deletes the previous one only when the new one is durable. Calls must not overlap. */
   async save(snapshot: Snapshot): Promise<void> {
     const parts: Manifest['parts'] = [];
     for (const [index, part] of snapshot.parts.entries()) {

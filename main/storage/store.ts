@@ -37,7 +37,7 @@ import { SnapshotFolder } from './snapshots';
 const SEGMENT_RECORDS_MAX = 5_000;
 const SEGMENT_BYTES_MAX = 2 * 1024 * 1024;
 const MARKER_FILE = 'journal.exists';
-/** The names that a kiosk creates in its data folder. */
+/** The files and folders that a kiosk creates in its data folder, as gitignore patterns. */
 const DATA_FOLDER_ENTRIES =
   'journal-0* journal.* ledger.db* archive snapshot aside logs endpoint client.sock printing tickets exports window window.db* window.json actions.json fences.json'.split(
     ' ',
@@ -104,7 +104,8 @@ export class Store {
 
   /**
    * Appends records to the journal as one group, and resolves once they are durable. Calls must not overlap.
-   * @throws StorageError. A failed write is never retried, because the next fsync may falsely report success ("fsyncgate")
+   * @throws StorageError. A failed write is never retried, because after a failed fsync the next one may report success although the data
+   * were lost
    */
   append(records: readonly JournalRecord[]): Promise<void> {
     return this.write('journal', async () => {
@@ -168,7 +169,8 @@ export class Store {
     try {
       await action();
     } catch (error) {
-      // The message for `write` names a file, which may be outside the data folder. The other messages name the folder.
+      // For a ledger write, report the path that failed, because it may be the counter outside the data folder. Otherwise report the
+      // folder.
       const file = work === 'write' ? (error as NodeJS.ErrnoException).path : undefined;
       this.firstError ??= ioError(work, file ?? this.options.folder, error);
       throw this.firstError;
@@ -249,8 +251,8 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   const { folder } = options;
   let mayBootstrap = false;
   if (options.rejoin && (await readMarker(options).catch(() => null)) !== null) {
-    // Normally, a kiosk that rejoins must not bootstrap a site. Make an exception if its journal has no chosen entry, because the site may
-    // not have been bootstrapped yet, and could then never open.
+    // Normally, a kiosk that rejoins must not bootstrap a site. Make an exception if its journal has no chosen entry. The site may then
+    // still be waiting to bootstrap, which needs every initial member, including this one.
     mayBootstrap = !(await hasChosenEntries(options));
     await retire(folder, 'the operator asked for it');
   }
@@ -293,7 +295,7 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
   const marker = await readMarker(options);
   if (segmentNumbers.length === 0 && (marker !== null || (await exists(path.join(folder, LEDGER_FILE)))))
     throw new StorageError('damaged', `the data folder ${folder} was in use, but its journal is gone`);
-  // Segments before the last gap in the numbering are stale. They were deleted by a checkpoint, but a power cut has brought them back.
+  // Segments before the last gap in the numbering are stale: a checkpoint deleted them, but a power cut undid the deletion.
   const staleSegments = segmentNumbers.splice(
     0,
     segmentNumbers.findLastIndex((number, index) => number !== (segmentNumbers[index - 1] ?? 0) + 1),
@@ -326,7 +328,7 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
   );
   const archive = await Archive.open(folder);
   const learnRecords = await findEntriesOnlyInArchive(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
-  // Write the marker after the journal is durable: a marker without a journal means that data were lost.
+  // Write the marker file only after the journal is durable, because the next start treats a marker without a journal as data loss.
   if (marker?.origin !== 'original' || !marker.hasAnchor) await writeMarker(options, header.incarnation);
   const highWaterMark = await HighWaterMark.open(options.marksFolder, folder, header.incarnation, lastId);
   const store = new Store(
@@ -369,7 +371,10 @@ async function findEntriesOnlyInArchive(
   return learnRecords;
 }
 
-/** Begins a new incarnation in an empty folder. The folder's marker file is made durable before the kiosk can cast its first vote. */
+/**
+ * Begins a new incarnation in an empty folder. It writes `MARKER_FILE` before the kiosk can vote, so that a later loss of the journal is
+ * detected.
+ */
 async function beginIncarnation(
   options: StoreOptions,
   lock: Lock,
@@ -399,7 +404,10 @@ async function beginIncarnation(
   return new Store(options, header, journal, files, { snapshot: null, promised: ZERO_BALLOT, records: [], ledger: [] }, startup.notes);
 }
 
-/** Quarantines the data and begins a new incarnation. If the site is already open, the kiosk does not vote until it is readmitted. */
+/**
+ * Quarantines the data and begins a new incarnation. If the site has already been bootstrapped, the kiosk does not vote until it is
+ * readmitted.
+ */
 async function rejoin(options: StoreOptions, lock: Lock, reason: string, mayBootstrap = false): Promise<Store> {
   const quarantineFolder = await quarantine(options.folder);
   const store = await beginIncarnation(options, lock, {
@@ -422,14 +430,17 @@ interface Marker {
   readonly hasAnchor: boolean;
 }
 
-/** Writes the marker, which distinguishes a folder that has lost its journal from a new one. The marker's anchor detects copies. */
+/**
+ * Writes `MARKER_FILE`, which distinguishes a folder that has lost its journal from a new folder. The file also records its anchor (see
+ * `anchor.ts`), so that a copy of the folder can be detected.
+ */
 async function writeMarker({ kiosk, uid, folder }: StoreOptions, incarnation: Incarnation): Promise<void> {
   const file = path.join(folder, MARKER_FILE);
   const anchor = await ensureAnchor(file);
   await writeDurably(file, (createdAt) => `${JSON.stringify({ kiosk, uid, incarnation, made: createdAt, anchor })}\n`);
 }
 
-/** Reads the marker, or returns null for a new folder. @throws StorageError if it is damaged or belongs to another kiosk or site */
+/** Reads `MARKER_FILE`, or returns null for a new folder. @throws StorageError if it is damaged or belongs to another kiosk or site */
 async function readMarker(options: StoreOptions): Promise<Marker | null> {
   const file = path.join(options.folder, MARKER_FILE);
   if (!(await exists(file))) return null;
@@ -450,7 +461,8 @@ function checkNotOutdated({ folder }: StoreOptions, marker: Marker | null, markR
       'damaged',
       `the data folder ${folder} is older than what this kiosk has written there: it was put back from a copy, or its disk has lost data`,
     );
-  // The marker is written before the second journal record, so an original folder can lack it only if its journal has just one record.
+  // The marker file is written right after the journal's first record. A folder without a marker can therefore be the original only if its
+  // journal has exactly one record.
   const isOriginal = marker === null ? lastId === 1 : marker.origin === 'original';
   if (!isOriginal && !markReading.original)
     throw new StorageError('damaged', `the data folder ${folder} is a copy, for example from a backup`);

@@ -8,7 +8,7 @@ export interface TicketKey {
   readonly ticketIndex: number;
 }
 
-/** The most recent admission with a ticket, and what has become of it. */
+/** A ticket's most recent admission, and whether its holder is still inside. */
 export interface AdmissionState {
   /** Whether the holder of the ticket is inside, or has left and may re-enter. */
   readonly presence: 'in' | 'out';
@@ -71,7 +71,7 @@ export class Admissions {
     return { row, presence: state === IN ? 'in' : 'out', isReentry: (flags & REENTRY) !== 0, admission, ...checkOut };
   }
 
-  /** Checks the holder of a ticket out. `leftAt` is in ms since 1970. */
+  /** Records that a ticket's holder has left. `leftAt` is in ms since 1970. */
   leave(key: TicketKey, last: LastAdmission, leftAt: number): void {
     this.supersede(last, key, { ...last, presence: 'out', leftAt });
   }
@@ -85,12 +85,15 @@ export class Admissions {
 /** The size in bytes of the key at the start of a row: the sale's row number (4) and the ticket index (1). */
 const KEY_BYTES = 5;
 const STATE_OFFSET = KEY_BYTES;
-/** The states of a row. PAST marks a row that was undone or superseded. An OUT_WITH_TIME row ends with the time of the check-out. */
+/**
+ * The values of a row's state byte. STATE_OBSOLETE marks a row that was undone or superseded. A STATE_OUT_WITH_TIME row has the time of the
+ * check-out as an extra last field.
+ */
 const IN = 0;
 const OUT = 1;
 const PAST = 2;
 const OUT_WITH_TIME = 3;
-/** The bits of the byte that follows the state. */
+/** The bits of a row's flags byte, which follows the state byte. */
 const REENTRY = 1;
 const MANUAL = 2;
 

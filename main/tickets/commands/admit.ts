@@ -19,7 +19,7 @@ interface FoundTicket<L = LastAdmission> {
   readonly key: TicketKey;
   /** The refusal to give if the ticket was refunded or its sale was cancelled; null if it is valid. */
   readonly reversalRefusal: Refused | null;
-  /** The fields that the response to the gate includes. */
+  /** Extra fields to copy into the result of a successful scan. */
   readonly details: Pick<AdmitResult, 'check' | 'unreported'>;
   /** The last admission with this ticket, or null if there was none. */
   readonly last: L | null;
@@ -27,7 +27,7 @@ interface FoundTicket<L = LastAdmission> {
 
 /**
  * Admits one person per ticket. If two gates scan the same ticket, the scan that comes first in the log wins. If the losing gate was
- * offline, it has already let somebody in, so its report raises an alarm.
+ * offline, it has already let somebody in, so an alarm is raised when its scan reaches the log.
  */
 export const admit: CommandHandler<AdmitCommand> = {
   fingerprint: ({ action, sale, event, number, secret = 0, manual }) => [
@@ -45,7 +45,8 @@ export const admit: CommandHandler<AdmitCommand> = {
     const lookup = findTicket(state, command);
     const admission = lookup.ok ? lookup.last?.admission : undefined;
     if (isReport && action !== 'in' && admission?.kiosk !== kiosk) {
-      // If the log refused the offline scan that is being undone, there is no admission to undo. Only the scan's alarm is withdrawn.
+      // This command may undo an offline scan that the log refused. In that case there is no admission to undo, so only withdraw the alarm
+      // that the scan raised.
       const wasRefused = action === 'undo' && withdrawAlarm(state, command);
       // Also refuse the undo or check-out if another gate admitted the ticket after this gate went offline. This gate did not know of that
       // admission, so it can't have meant to end it.
@@ -67,10 +68,11 @@ export const admit: CommandHandler<AdmitCommand> = {
 };
 
 /**
- * Decides a scan for an offline gate, without changing the state. A ticket that was sold after the last applied slot is unknown here, so it
- * is admitted if its code has a valid signature. A code with an unknown secret is also admitted, because the ticket may have been replaced
- * while the gate was offline.
- * @param earlierScans the scans of this ticket that the applied log does not have, oldest first
+ * Decides whether an offline gate accepts a scan, without changing the state. The caller must have verified the code's signature.
+ *
+ * The gate's log may be out of date, so two kinds of unknown ticket are admitted: a ticket that was sold after the last applied slot, and a
+ * code with an unknown secret, which may be a replacement that was issued during the outage.
+ * @param earlierScans this ticket's scans that are not in the applied log yet, oldest first
  */
 export function checkAtGate(state: State, scan: Scan, earlierScans: readonly AdmitCommand[]): AdmitResult | Refused {
   const { sale, event, number } = scan;
@@ -80,8 +82,9 @@ export function checkAtGate(state: State, scan: Scan, earlierScans: readonly Adm
   const lookup = isNewer
     ? toUnreportedTicket(state, event, number)
     : findTicket(state, isUnknownCode ? { ...scan, secret: secrets.at(-1) } : scan);
-  // Ignore scans of older codes, so that they don't lock out the holder of a newer one. Reporting them raises an alarm instead. An unknown
-  // code counts as the newest, so each unknown code admits one person.
+  // Replacing a ticket gives it a new code. Ignore earlier scans of its older codes, so that they don't lock out the holder of the new one.
+  // Those scans raise an alarm when they reach the log. A code with an unknown secret is assumed to be the newest, so each such code admits
+  // one person.
   const isOlderScan = ({ secret }: AdmitCommand) =>
     secret !== undefined && secret !== scan.secret && (isUnknownCode || secrets.slice(0, -1).includes(secret));
   const scans = earlierScans.filter((other) => !isOlderScan(other));
@@ -94,7 +97,10 @@ function toAdmitResult({ pool, details }: FoundTicket<AdmissionState>, scan: Sca
   return { ok: true, op: 'admit', action, sale, event, number, ...details, ...manualField(scan), inside: pool.inside, slot };
 }
 
-/** Reports whether a code has a secret that the applied log does not know. The code is then either newer than that log, or forged. */
+/**
+ * Reports whether a code has a secret that the applied log does not know. Such a code is either forged, or was issued after the last
+ * applied slot.
+ */
 export function hasUnknownSecret(state: State, { sale, event, number, secret }: Pick<Scan, keyof TicketCode>): boolean {
   if (secret === undefined || state.sales.findReported({ sale, secret }) !== null) return false;
   return !state.ticketSecrets({ sale, event, number }).includes(secret);
@@ -129,8 +135,8 @@ function checkScan<L extends AdmissionState>(state: State, ticket: FoundTicket<L
   const { pool, reversalRefusal, last } = ticket;
   if (action === 'in') return checkEntry(state, ticket, scan) ?? ticket;
   if (action === 'out' && pool.spec.reentry !== true) return refuse('admit', 'not_allowed', 'no_reentry', pool.spec.name);
-  // The admission of a refunded ticket can't be undone: because the ticket was used, the refund did not put its number back on sale. The
-  // holder of such a ticket can still be scanned out.
+  // Refuse to undo the admission of a refunded ticket. The refund kept the number off sale because the ticket had been used, and an undo
+  // would contradict that. The holder can still be checked out.
   if (action === 'undo' && reversalRefusal !== null) return reversalRefusal;
   if (last?.presence !== 'in') return refuse('admit', 'not_inside', 'not_inside', number, event);
   if (action === 'out' || manager === true) return ticket;
@@ -165,7 +171,7 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   if (sale === null) return findUnreportedTicket(state, scan);
   const ticketIndex = findTicketIndex(sale, event, number);
   const generation = listSecrets(sale, ticketIndex).lastIndexOf(secret);
-  // Refuse a code with the wrong secret as forged, even though its signature is valid.
+  // Refuse a code with the wrong secret as forged, even if its signature is valid.
   if (generation === -1) return refuse('admit', 'bad_code', 'ticket_forged', id);
   const replacement = listReplacements(sale, ticketIndex)[generation];
   if (replacement !== undefined) {
@@ -183,7 +189,7 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
 
 /**
  * Looks up a ticket that was sold offline and is not reported yet. Its number must be in the reserve that its sale id refers to. The log
- * does not know the sale's secret yet, so the code's signature is the only proof.
+ * does not know the sale's secret yet, so only the code's signature shows that the ticket is genuine.
  */
 function findUnreportedTicket(state: State, { sale, event, number }: Scan): FoundTicket | Refused {
   const reserve = state.reserves.get(deriveReserveId(sale));
@@ -207,7 +213,7 @@ export function deriveUnreportedKey({ inventory }: State, event: string, number:
   return { sale: 2 ** 31 + inventory.ids.indexOf(event) * MAX_CAPACITY + number, ticketIndex: 0 };
 }
 
-/** Reports whether a gate has admitted a ticket with this number whose offline sale has not been reported yet. */
+/** Reports whether a gate has admitted this ticket number as part of an offline sale that is not in the log yet. */
 export function wasAdmittedUnreported(state: State, event: string, number: number): boolean {
   return state.admissions.find(deriveUnreportedKey(state, event, number)) !== null;
 }
@@ -228,7 +234,10 @@ function checkEntry(state: State, ticket: FoundTicket<AdmissionState>, { event, 
   };
 }
 
-/** If a number was sold twice, returns the admission of whichever valid ticket with that number was used. Only one person may enter. */
+/**
+ * For a number that was sold twice, returns the admission of whichever unrefunded ticket was used, or null if neither was. The two tickets
+ * together admit only one person.
+ */
 function findDuplicateAdmission({ reserves, sales, admissions }: State, event: string, number: number): LastAdmission | null {
   const ids = reserves.alarms.flatMap(({ note }) =>
     note.kind === 'sold_twice' && note.event === event && note.number === number ? [note.sale, note.other] : [],
@@ -241,7 +250,7 @@ function findDuplicateAdmission({ reserves, sales, admissions }: State, event: s
   return null;
 }
 
-/** Returns the name of a category, such as Student, if the gate checks IDs for it, and otherwise null. */
+/** Returns the name of the ticket's category, such as "Student", if the gate must check the holder's ID. Otherwise it returns null. */
 export function findCategoryToCheck(
   { commandsVersion }: State,
   { pool, categoryIndex }: Pick<SaleItem, 'pool' | 'categoryIndex'>,

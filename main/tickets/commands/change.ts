@@ -5,8 +5,8 @@ import { refuseAsLent } from './recall';
 
 /** Records the outcome of a membership change. The leader decides the outcome and writes it into the command. */
 export const change: CommandHandler<ChangeCommand> = {
-  // The fingerprint omits the address of a kiosk that is being added. Each kiosk fills in the address that it knows, so a retry at another
-  // kiosk may have a different one.
+  // The fingerprint omits the address of a kiosk that is being added. The kiosk that receives the request looks that address up, so a retry
+  // at another kiosk may carry a different one.
   fingerprint: ({ change: details }) => [details.kind, details.kiosk, ...(details.kind === 'address' ? [details.host, details.port] : [])],
 
   apply({ reserves, roster, now }, { change: { kind, kiosk }, outcome }, slot) {

@@ -57,15 +57,15 @@ export const event: CommandHandler<EventCommand> = {
 type EventChange = Extract<EventCommand['action'], { kind: 'change' }>;
 
 /**
- * Checks a new capacity, and returns null if it is acceptable. Returns a refusal if it is too low for the tickets that are sold or held. If
- * it can be reached only by taking numbers back from reserves, this recalls the reserves and returns the refusal `lent`.
+ * Checks a new capacity. Returns null if it is acceptable, and a refusal if it is too low for the tickets that are sold or held. If
+ * reserves would have to give tickets back first, it recalls them and returns the temporary refusal `lent`.
  */
 function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity = pool.spec.capacity): CommandResult | null {
   const demand = { pool, n: pool.spec.capacity - capacity, available: pool.available };
   const refuseBelow = (minCapacity: number, code: 'below_lent' | 'below_sold') =>
     refuse('event', 'not_allowed', code, minCapacity, pool.spec.name);
   if (state.commandsVersion < OFFLINE_VERSION) {
-    // Before version 3, the capacity was also the highest ticket number.
+    // Before version 3 of the commands, the capacity was also the highest ticket number.
     const minCapacity = Math.max(pool.highestSold, pool.spec.capacity - pool.available);
     return capacity < minCapacity ? refuseBelow(minCapacity, pool.lent > 0 ? 'below_lent' : 'below_sold') : null;
   }

@@ -18,11 +18,11 @@ import type { Shifts } from '../shifts';
 export interface State {
   /** The site's currency, time zone and place. It is null only before slot 1 is applied, so command handlers can rely on it. */
   readonly locality: Locality | null;
-  /** The log's time, in ms since 1970. It never goes back. */
+  /** The log's time, in ms since 1970. It never decreases. */
   readonly now: number;
   /** The last applied slot, or the one that is being applied. */
   readonly applied: Slot;
-  /** The version of the commands that the log may contain. */
+  /** The version of the command format that is in force. The log may contain commands up to this version. */
   readonly commandsVersion: number;
   readonly sales: Sales;
   readonly reversals: Reversals;
@@ -44,7 +44,9 @@ export interface State {
   wasEverMember(kiosk: KioskId): boolean;
   /** Whether this incarnation is in the newest configuration. */
   isMember(incarnation: string): boolean;
-  /** Returns the only incarnation that may print the originals of a sale or cancel it; null if any kiosk may. */
+  /**
+   * Returns the sale's owner: the kiosk incarnation that alone may print its original tickets or cancel it. Returns null if any kiosk may.
+   */
   findOwner(sale: Sale): string | null;
   /** Returns the stored result of a request that did not make a sale, or null if there is none or it has expired. */
   findStoredResult(id: RequestId): StoredResult | null;
@@ -52,11 +54,14 @@ export interface State {
 
 /** Implements one kind of command in the state machine. */
 export interface CommandHandler<C> {
-  /** Returns the fields that make two commands the same request. A command that reuses an id with another fingerprint is refused. */
+  /**
+   * Returns the fields that identify a request. A command with a known request id is a retry if these fields match, and is refused if they
+   * differ.
+   */
   fingerprint(command: C): readonly unknown[];
   /**
-   * Changes the state, or refuses the command. A refusal changes nothing, with two exceptions: a `lent` refusal starts a recall of
-   * reserves, and the refused report of an offline scan may raise or withdraw an alarm.
+   * Changes the state, or refuses the command. A refusal changes nothing, with two exceptions: the refusal `lent` starts a recall of
+   * reserves, and refusing a scan that was made offline may raise or withdraw an alarm.
    * @param index the position of the command in its batch, starting at 1
    */
   apply(state: State, command: C, slot: Slot, index: number): CommandResult;

@@ -32,7 +32,7 @@ export const print = {
     const copies = ticketIndexes.map((ticketIndex) => sales.claim(sales.find(id)!, ticketIndex));
     const replacements = ticketIndexes.filter((ticketIndex, index) => {
       const replacement = listReplacements(sale, ticketIndex).at(-1);
-      // An offline kiosk that had not heard of the replacement has printed the old code.
+      // Don't count a print that was made offline before the kiosk knew of the replacement, because that page has the old code.
       return replacement !== undefined && replacement.copy === copies[index] && (offline === undefined || issued >= replacement.slot);
     }).length;
     return { ok: true, op: 'print', sale: id, copies, ...(replacements > 0 && { replacements }), slot };
@@ -51,7 +51,8 @@ export const confirm = {
     // A ticket without a claim can't have been sent to a printer.
     if (ticketIndexes.some((ticketIndex) => sale.claims[ticketIndex] === 0)) return refuse('confirm', 'not_allowed', 'not_claimed', id);
     for (const [index, ticketIndex] of ticketIndexes.entries()) {
-      // Skip a page that has the old code, because it does not show whether the replacement was printed.
+      // Skip this ticket if it was replaced after the page was claimed. The page has the old code, so its outcome says nothing about
+      // whether the replacement was printed.
       const replacement = listReplacements(sale, ticketIndex).at(-1);
       if (replacement !== undefined && (missing === undefined ? issued < replacement.slot : (missing[index] ?? 0) < replacement.copy))
         continue;

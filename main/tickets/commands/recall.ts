@@ -9,10 +9,12 @@ import type { State } from './handler';
 /** A command that may have to recall reserves. */
 export type RecallingCommand = Extract<Command, { op: 'buy' | 'hold' | 'change' | 'event' }>;
 
-/** A command's demand for `n` tickets of an event. `available` is how many the pool can supply without recalling reserves. */
+/** The tickets that a command needs from one event's pool. */
 export interface Demand {
   readonly pool: Pool;
+  /** The number of tickets needed. */
   readonly n: number;
+  /** The number of tickets that the pool can supply without recalling reserves. */
   readonly available: number;
 }
 
@@ -33,7 +35,9 @@ export function checkAvailability(state: State, { op, without = [] }: RecallingC
   return { ...refuse(op, 'not_enough', 'not_enough_but_lent', name, remaining, kiosks, blockedCount), remaining };
 }
 
-/** Recalls the reserves that are needed to meet the demands, and returns the result `lent`. Returns null if no recall is needed. */
+/**
+ * Recalls the reserves that are needed to meet the demands, and returns the temporary refusal `lent`. Returns null if no recall is needed.
+ */
 export function recallIfNeeded(state: State, { op }: RecallingCommand, demands: readonly Demand[]): Refused | null {
   const pools = demands.filter(({ n, available }) => n > available).map(({ pool }) => pool);
   if (pools.length === 0) return null;

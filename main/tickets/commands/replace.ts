@@ -7,7 +7,7 @@ import { findLiveSale, findValidTickets } from './reversal';
 
 /**
  * Gives tickets new secrets, which changes their codes. A ticket keeps its number and its admissions. The command is refused if the event
- * is cancelled, or if the ticket has been used and its holder is inside or may not re-enter.
+ * is cancelled. A used ticket can be replaced only if its holder has checked out and the event allows re-entry.
  */
 export const replace: CommandHandler<ReplaceCommand> = {
   fingerprint: ({ sale, tickets = [] }) => [sale, tickets],

@@ -31,8 +31,9 @@ export const lend: CommandHandler<LendCommand> = {
 };
 
 /**
- * Writes off the reserve of a lost kiosk. The operator gives the last number that the kiosk sold of each event (`soldUpTo`). A reserve is
- * sold in ascending order, so all higher numbers are freed, and the rest are held back. A second write-off with lower numbers frees more.
+ * Writes off the reserve of a lost kiosk. For each event, `soldUpTo` gives the last ticket number that the kiosk sold. A reserve is sold in
+ * ascending order, so higher numbers go back on sale, and the others are withheld. Repeating the command with a lower number frees more
+ * tickets.
  */
 export const writeOff: CommandHandler<WriteOffCommand> = {
   fingerprint: ({ reserve, soldUpTo }) => [reserve, soldUpTo],
@@ -68,8 +69,8 @@ const ALARM_KINDS: ReadonlySet<Note['kind']> = new Set(['sold_twice', 'repeated'
 export const settle: CommandHandler<SettleCommand> = {
   fingerprint: ({ reserve }) => [reserve],
   apply(state, command, slot, index) {
-    // If the reporting incarnation is no longer a member, record its sales as printed and without an owner. Otherwise a new incarnation of
-    // the same kiosk would become their owner without knowing which tickets were printed.
+    // If the incarnation that made these sales is no longer a member, record them as printed and without an owner. Otherwise the kiosk's
+    // new incarnation would own them, and could print a second original because it does not know what was already printed.
     const mayOwn = state.isMember(command.incarnation);
     const reports = command.sales.map((sale) => recordOfflineSale(state, sale.own && !mayOwn ? markAsPrinted(sale) : sale, slot, index));
     const reserve = state.reserves.get(command.reserve);
@@ -102,8 +103,9 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
     return { sales: [], notes: [note] };
   }
 
-  // Admissions for an unreported sale are keyed by ticket number. Collect these keys, in order to move the admissions to the sale below.
-  // Skip a number that was written off and lent again, because its admission belongs to another kiosk's ticket.
+  // Until now this sale had no row, so any admissions of its tickets were stored under keys derived from the ticket numbers. Collect those
+  // keys, so that the admissions can be moved to the sale's row below. Skip a number that is now in another reserve after a write-off,
+  // because its admission belongs to another kiosk's ticket.
   const reserve = reserves.get(deriveReserveId(offlineSale.sale));
   const admissionKeys = offlineSale.items.flatMap(({ event, tickets }) =>
     tickets.map((number) =>
@@ -122,7 +124,8 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
     }
     return { pool, categoryIndex, price, tickets };
   });
-  // Check that the shift is still this clerk's at this kiosk. A recovery may have lost it, and its number may have been reused.
+  // Check that the shift number still refers to this clerk's shift at this kiosk. A recovery may have discarded the original shift, and the
+  // number may have been reused since.
   const drawer = offlineSale.shift === null ? null : shifts.view(offlineSale.shift);
   const shift = drawer?.kiosk === offlineSale.kiosk && drawer.clerk === offlineSale.clerk ? offlineSale.shift : null;
   const sale = sales.addReported({ ...offlineSale, offlineId: recordedId, requestId, slot, index, shift, items }, offlineSale.marks);
@@ -184,7 +187,10 @@ function claimNumber(state: State, pool: Pool, number: number): Sale | null {
   return other ?? null;
 }
 
-/** Returns notes on what has changed about a sale's events, prices, shift and clerk since its kiosk went offline. */
+/**
+ * Returns a note for each relevant change that was made while the selling kiosk was offline, such as a cancelled event, a new price, a
+ * closed shift or a disabled clerk.
+ */
 function describeChanges({ shifts, clerks, commandsVersion }: State, record: Sale): Note[] {
   const { items, shift } = record;
   const sale = formatSaleId(record);

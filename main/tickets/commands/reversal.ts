@@ -23,8 +23,8 @@ import type { CommandHandler, State } from './handler';
 
 /**
  * Cancels a request. If the request has not been applied yet, it will be refused whenever it arrives. If it made a sale, the tickets return
- * to the pool, unless they may already have been handed to a customer. A sale that has an owner can be cancelled only by that kiosk,
- * because no other kiosk knows whether the tickets were printed offline.
+ * to the pool, unless they may already have been handed to a customer. If the sale has an owner (see `State.findOwner`), only the owner can
+ * cancel it, because no other kiosk knows whether the tickets were printed offline.
  */
 export const cancel: CommandHandler<CancelCommand> = {
   fingerprint: ({ target }) => [target],
@@ -94,7 +94,7 @@ export const voidSale: CommandHandler<VoidCommand> = {
   },
 };
 
-/** Returns the sale that a command names, or a refusal if it is not in the log or has no tickets left. */
+/** Returns the sale that a command names, or a refusal if it is not in the log or was cancelled or fully refunded. */
 export function findLiveSale({ sales, reserves }: State, { op, sale: id }: VoidCommand | ReplaceCommand): Sale | Refused {
   const sale = sales.find(id);
   if (sale !== null) return sale.status === 'live' ? sale : refuseNotLive(op, sale);
@@ -102,7 +102,10 @@ export function findLiveSale({ sales, reserves }: State, { op, sale: id }: VoidC
   return reserve === undefined ? refuseUnknownSale(op, id) : refuse(op, 'unknown_sale', 'sale_unreported', id, reserve.kiosk);
 }
 
-/** Returns the indexes of the tickets that a command names, by default all valid ones, or a refusal if one is unknown or refunded. */
+/**
+ * Returns the indexes of the tickets that a command names, or of all valid tickets if it names none. Returns a refusal if a named ticket is
+ * not in the sale or was refunded.
+ */
 export function findValidTickets(sale: Sale, { op, sale: id, tickets }: VoidCommand | ReplaceCommand): readonly number[] | Refused {
   if (tickets === undefined) return listValidIndexes(sale);
   const ticketIndexes = [...new Set(tickets.map(({ event, number }) => findTicketIndex(sale, event, number)))];

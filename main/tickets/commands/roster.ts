@@ -6,8 +6,8 @@ import { type Refused, refuse } from '../refusals';
 import type { CommandHandler, State } from './handler';
 
 /**
- * Permanently assigns a kiosk number to a new machine's keys. The enrolment's signature is not checked here but by each kiosk's keyring,
- * because only the keyring also knows the keys that were made with the site file.
+ * Permanently assigns a kiosk number to a new machine's keys. The enrolment's signature is not checked here, because the signer's key may
+ * be in the site file rather than the log. Each kiosk's keyring checks it instead.
  */
 export const enrol: CommandHandler<EnrolCommand> = {
   fingerprint: ({ enrolment }) => [enrolment.kiosk, enrolment.link, enrolment.signing],
@@ -26,7 +26,7 @@ export const enrol: CommandHandler<EnrolCommand> = {
   },
 };
 
-/** Records a theft, and withholds the stolen kiosks' reserves from sale. The reconciler removes them from the members afterwards. */
+/** Records a theft, and withholds the stolen kiosks' reserves from sale. The reconciler later removes those kiosks from the membership. */
 export const stolen: CommandHandler<StolenCommand> = {
   fingerprint: ({ kiosks }) => kiosks,
   apply(state, { kiosk: issuer, kiosks }, slot) {
