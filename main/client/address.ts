@@ -2,7 +2,7 @@ import { lstat, mkdir, readFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { hashText } from '../hash';
-import { FOLDER_MODE, isOpenToOthers, writeDurably } from '../storage/files';
+import { FOLDER_MODE, isAccessibleToOthers, writeDurably } from '../storage/files';
 
 /** The maximum length of a local socket's path. The operating system silently truncates longer paths. */
 const PATH_BYTES_MAX = 100;
@@ -37,7 +37,7 @@ export async function prepareEndpoint(dataFolder: string): Promise<string> {
   await mkdir(folder, { recursive: true, mode: FOLDER_MODE });
   // Other users can write to the parent folder, so one of them may have created this folder, or a symbolic link in its place.
   const stats = await lstat(folder);
-  if (!stats.isDirectory() || stats.uid !== process.getuid?.() || isOpenToOthers(stats))
+  if (!stats.isDirectory() || stats.uid !== process.getuid?.() || isAccessibleToOthers(stats))
     throw new Error(
       `the folder ${folder} is open to others or belongs to another user: remove it, or use a data folder with a shorter path`,
     );

@@ -9,7 +9,7 @@ import { CurrencyRequiredError } from '../../shared/commands/parsing';
 import type { ShowRequest } from '../../shared/commands/show';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import { SerialQueue } from '../serialQueue';
-import { type Result, refused } from '../site/load';
+import { type Result, toFailure } from '../site/load';
 import { findEndpoint } from './address';
 import { Connection, clientRefusal } from './connection';
 import { formatLogEntry, formatProgress, formatResponse } from './format';
@@ -147,7 +147,7 @@ export class Client {
     try {
       return { ok: true, value: await Connection.open(await findEndpoint(dataFolder.value)) };
     } catch (error) {
-      return refused(describeConnectError((error as NodeJS.ErrnoException).code, dataFolder.value, startCommand));
+      return toFailure(describeConnectError((error as NodeJS.ErrnoException).code, dataFolder.value, startCommand));
     }
   }
 

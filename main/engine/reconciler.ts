@@ -1,7 +1,7 @@
 import type { Command } from '../../shared/commands';
 import { KEYS_VERSION } from '../../shared/constants';
 import { MEMBERS_MAX, type Millis } from '../paxos';
-import { checkTheft } from '../tickets';
+import { checkTheftReport } from '../tickets';
 import { type CommandBody, createAutomatic } from './automatic';
 import type { EngineDeps } from './effects';
 
@@ -55,7 +55,7 @@ export class Reconciler {
     if (!replica.canPropose || tickets.commandsVersion < KEYS_VERSION || roster.isStolen(self)) return [];
     const steps: CommandBody[] = [];
     const kiosks = config.listStolen().filter((kiosk) => kiosk !== self && !roster.isStolen(kiosk));
-    if (kiosks.length > 0 && checkTheft(tickets, self, kiosks) === null) steps.push({ op: 'stolen', kiosks });
+    if (kiosks.length > 0 && checkTheftReport(tickets, self, kiosks) === null) steps.push({ op: 'stolen', kiosks });
     if (roster.isJoining(self) && members.length < MEMBERS_MAX)
       steps.push({ op: 'change', change: { kind: 'add', kiosk: self, host, port } });
     const stolenMember = members.find(({ kiosk }) => roster.isStolen(kiosk));

@@ -7,7 +7,7 @@ import type { Driver } from '../kiosk/driver';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { Message } from '../log/messages';
 import { Archive } from '../storage';
-import { chainHash, FIRST_HASH } from '../tickets';
+import { chainHash, INITIAL_HASH } from '../tickets';
 import { HistoryExchange } from './exchange';
 import { History } from './history';
 
@@ -16,7 +16,7 @@ const BALLOT = { round: 1, priority: 0, kiosk: 1, incarnation: 'incarnation1' };
 const ENTRY_COUNT = 10_000;
 
 /** Returns `length` no-op entries with a valid hash chain. */
-function makeLog(length: number, from = 1, previousHash = FIRST_HASH): AppliedEntry[] {
+function makeLog(length: number, from = 1, previousHash = INITIAL_HASH): AppliedEntry[] {
   let hash = previousHash;
   return Array.from({ length }, (_, index) => {
     const slot = from + index;
@@ -163,11 +163,13 @@ describe('missing history', () => {
     const sender = await TestKiosk.open('sender');
     await sender.add(entries);
     const receiver = await TestKiosk.open('receiver', entries[149]!);
-    Object.assign(sender.archive, { readBack: () => Promise.reject(Object.assign(new Error('too many open files'), { code: 'EMFILE' })) });
+    Object.assign(sender.archive, {
+      readBackward: () => Promise.reject(Object.assign(new Error('too many open files'), { code: 'EMFILE' })),
+    });
     expect(await exchange(receiver, sender)).toBe(0);
     expect(sender.logLines).toEqual(["can't read the history up to slot 150 for kiosk 1: too many open files"]);
     expect(sender.faults).toEqual([]);
-    Object.assign(sender.archive, { readBack: Archive.prototype.readBack });
+    Object.assign(sender.archive, { readBackward: Archive.prototype.readBackward });
     sender.logLines.length = 0;
     await rm(path.join(receiver.folder, 'archive'), { recursive: true });
     await exchange(receiver, sender);

@@ -6,7 +6,7 @@ import type { Message } from '../log/messages';
 import { commandsIn } from '../log/values';
 import { SerialQueue } from '../serialQueue';
 import type { Archive } from '../storage';
-import { chainHash, FIRST_HASH } from '../tickets';
+import { chainHash, INITIAL_HASH } from '../tickets';
 import { toLogEntryView } from './logEntryView';
 
 /** The size of a page that is read from the archive, in bytes of JSON. */
@@ -69,7 +69,7 @@ export class History {
   /** Returns the wall-clock time of the newest command in the archive, or null if there is none. */
   async findLastCommandTime(): Promise<number | null> {
     for (let to = this.archive.last; to > 0; ) {
-      const entries = await this.archive.readBack(to, PEER_PAGE_BYTES);
+      const entries = await this.archive.readBackward(to, PEER_PAGE_BYTES);
       const command = entries.flatMap(({ value }) => commandsIn(value)).at(-1);
       if (entries.length === 0 || command !== undefined) return command?.at ?? null;
       to = entries[0]!.slot - 1;
@@ -103,10 +103,10 @@ export class History {
   /** Returns the page that another kiosk has requested, or null if this kiosk lacks those entries. */
   async readPage(to: Slot, bytes: number): Promise<Extract<Message, { t: 'history-page' }> | null> {
     await this.flush();
-    const entries = await this.archive.readBack(to, Math.min(bytes, PEER_PAGE_BYTES));
+    const entries = await this.archive.readBackward(to, Math.min(bytes, PEER_PAGE_BYTES));
     const first = entries[0];
     if (first === undefined) return null;
-    const previousHash = first.slot === 1 ? FIRST_HASH : (await this.archive.readBack(first.slot - 1, 1)).at(-1)?.hash;
+    const previousHash = first.slot === 1 ? INITIAL_HASH : (await this.archive.readBackward(first.slot - 1, 1)).at(-1)?.hash;
     return previousHash === undefined ? null : { t: 'history-page', to, before: previousHash, entries: [...entries] };
   }
 
@@ -120,7 +120,7 @@ export class History {
       hash = chainHash(hash, slot, value, results);
       if (hash !== expectedHash) return false;
     }
-    if (!(await this.isHashBefore(hash, firstSlot)) || (entries[0]!.slot === 1) !== (message.before === FIRST_HASH)) return false;
+    if (!(await this.isHashBefore(hash, firstSlot)) || (entries[0]!.slot === 1) !== (message.before === INITIAL_HASH)) return false;
     await this.writes.run(() => this.archive.insert(entries));
     return true;
   }

@@ -28,12 +28,12 @@ export function createEngineConfig(files: SiteFiles, self: KioskSpec, { incarnat
     firstRound: randomInt(FIRST_ROUND_MULTIPLIER_MAX) * ROUNDS_PER_PROCESS,
     // A kiosk must not bootstrap a site that already has a log. The keyring copies its enrolments from the log, so any enrolment proves
     // that a log exists, even if this kiosk has lost its data folder.
-    mayBootstrap: !rejoins && files.keyring.save().enrolments.length === 0,
+    mayBootstrap: !rejoins && files.keyring.serialize().enrolments.length === 0,
     random: Math.random,
     clock: Date.now,
     supports: COMMANDS_VERSION,
     bootstrapVersion: COMMANDS_VERSION,
-    listStolen: () => files.keyring.save().stolen,
+    listStolen: () => files.keyring.serialize().stolen,
     dataFolder,
     keptSlots: KEPT_SLOTS,
     pageBytes: PAGE_BYTES,

@@ -23,7 +23,7 @@ import { Requests } from '../requests/requests';
 import type { ClerkSession } from '../requests/session';
 import { UnprintedSales } from '../requests/unprintedSales';
 import { dataFolder, highWaterMarkFolder } from '../site/folders';
-import { type Result, refused } from '../site/load';
+import { type Result, toFailure } from '../site/load';
 import { buildRecoverySheet } from '../site/recoverySheet';
 import { type LoadedSiteFiles, readSiteFiles, SiteFiles } from '../site/siteFiles';
 import { type MetricsServer, startMetrics } from '../status/metrics';
@@ -91,7 +91,7 @@ export async function startKiosk(options: KioskOptions): Promise<KioskStartResul
     return { ok: true, kiosk };
   } catch (error) {
     await store?.close();
-    return refused(describeError(error));
+    return toFailure(describeError(error));
   }
 }
 
@@ -139,11 +139,11 @@ class Kiosk implements DriverListener {
 
     this.self = self;
     this.files = new SiteFiles(options.sitePath, siteFiles, {
-      onKeyring: () => {
+      onKeyringChange: () => {
         this.links.tick();
         this.checkBlockers();
       },
-      onSite: (site) => this.links.learnSite(site),
+      onSiteChange: (site) => this.links.learnSite(site),
       log,
     });
     this.history = new History(store.archive, { slot, hash }, (error) => this.driver.fail(error));

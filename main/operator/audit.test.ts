@@ -12,7 +12,7 @@ import { canonicalJson, hashText } from '../hash';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { EMPTY_KEYRING } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
-import { chainHash, FIRST_HASH, type Tickets } from '../tickets';
+import { chainHash, INITIAL_HASH, type Tickets } from '../tickets';
 import { audit, formatReport } from './audit';
 import { writeBackupFile } from './backupFile';
 import { openSource } from './source';
@@ -39,7 +39,7 @@ async function auditOne(sourcePath: string, anchor = NO_TRUST_ANCHOR) {
 
 /** Returns the history with one changed entry. With `rehash`, all later hashes are recomputed, as a forger could do. */
 function forge(change: (entry: AppliedEntry) => AppliedEntry, slot: number, rehash: boolean): AppliedEntry[] {
-  let hash = FIRST_HASH;
+  let hash = INITIAL_HASH;
   return entries.map((original) => {
     const entry = original.slot === slot ? change(original) : original;
     if (rehash) hash = chainHash(hash, entry.slot, entry.value, entry.results);

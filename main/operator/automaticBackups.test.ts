@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { AppError, appError, localized } from '../../shared/i18n/messages';
 import { tempPath } from '../../shared/testing/folder';
 import { cli } from '../cli/testing/run';
-import { refused } from '../site/load';
+import { toFailure } from '../site/load';
 import { AutomaticBackups, createJobRunner, type JobRunner, START_DELAY_MS } from './automaticBackups';
 import * as backupModule from './backup';
 import { BACKUPS_FOLDER } from './backupFile';
@@ -124,7 +124,7 @@ describe('an automatic backup', () => {
     const backups = await startOnStick();
     for (let day = 0; day < 2; day += 1) await attemptsAfter(backups, DAY_MS);
     const [, second, third] = await listStick();
-    const full = refused(backupModule.describeTargetError({ code: 'ENOSPC' }));
+    const full = toFailure(backupModule.describeTargetError({ code: 'ENOSPC' }));
     const write = vi.spyOn(backupModule, 'writeBackup').mockResolvedValueOnce(full);
     await attemptsAfter(backups, DAY_MS);
     const afterThinning = await listStick();

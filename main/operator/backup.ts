@@ -4,7 +4,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { readKeyring, readKeys } from '../site/keyFiles';
 import { buildKeyring, EMPTY_KEYRING } from '../site/keyring';
 import type { KioskLocation } from '../site/load';
-import { type Result, refused } from '../site/load';
+import { type Result, toFailure } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { APP_VERSION } from '../version';
 import { HistoryError, mayReplace, writeBackupFile } from './backupFile';
@@ -32,14 +32,14 @@ export async function writeBackup(
 ): Promise<Result<WrittenBackup>> {
   const { uid, oldTicketKeys, oldTicketsBefore } = site;
   const owner = await readOwner(data);
-  if (owner === null) return refused(`${data} is not a kiosk's data folder: add --data DIR if kiosk ${kiosk} has its data elsewhere`);
+  if (owner === null) return toFailure(`${data} is not a kiosk's data folder: add --data DIR if kiosk ${kiosk} has its data elsewhere`);
   if (owner.uid !== uid || owner.kiosk !== kiosk)
-    return refused(
+    return toFailure(
       `the data folder ${data} belongs to kiosk ${owner.kiosk} of the site with uid ${owner.uid}: --site FILE and --data DIR have to be of the same kiosk`,
     );
   const offlineSales = await readOfflineSales(data, uid);
   const notWritten = (why: string) => ({
-    ...refused(localized('backup_failed', why)),
+    ...toFailure(localized('backup_failed', why)),
     message: `no backup of kiosk ${kiosk} was written: ${why}`,
   });
   if (!offlineSales.ok) return notWritten(offlineSales.message);
@@ -48,7 +48,7 @@ export async function writeBackup(
   // A damaged keyring must not prevent a backup. The log entries in the backup contain the same keys.
   const keyring = buildKeyring(site, saved.ok ? saved.value : EMPTY_KEYRING).export();
   try {
-    if (!(await mayReplace(file))) return refused(`${file} exists and is not a backup: choose another name`);
+    if (!(await mayReplace(file))) return toFailure(`${file} exists and is not a backup: choose another name`);
     const header = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keyring, oldTicketKeys, oldTicketsBefore };
     const result = await writeBackupFile(
       file,
@@ -63,7 +63,7 @@ export async function writeBackup(
     if (error instanceof HistoryError) return notWritten(error.message);
     const { code, message } = error as NodeJS.ErrnoException;
     const advice = `${file} can't be written (${code ?? message}): choose a folder that you can write to, with enough space`;
-    return { ...refused(describeTargetError(error)), message: advice };
+    return { ...toFailure(describeTargetError(error)), message: advice };
   }
 }
 

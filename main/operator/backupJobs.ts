@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { readKeys } from '../site/keyFiles';
-import { type KioskLocation, locateKiosk, type Result, refused } from '../site/load';
+import { type KioskLocation, locateKiosk, type Result, toFailure } from '../site/load';
 import { TEMP_SUFFIX, writeDurably } from '../storage/files';
 import { auditOne, isVerified } from './audit';
 import { describeTargetError, writeBackup } from './backup';
@@ -34,7 +34,7 @@ export type BackupJobs = typeof BACKUP_JOBS;
  * `isOnOwnDisk` is true if the target is on the same file system as the data folder, `data`.
  */
 async function prepareTarget({ target, data }: Pick<BackupParams, 'target' | 'data'>): Promise<Result<{ readonly isOnOwnDisk: boolean }>> {
-  if (!path.isAbsolute(target) || (await isEmptyMountPoint(target))) return refused(localized('backup_folder_unknown', target));
+  if (!path.isAbsolute(target) || (await isEmptyMountPoint(target))) return toFailure(localized('backup_folder_unknown', target));
   const folder = path.join(target, BACKUPS_FOLDER);
   try {
     await mkdir(folder).catch((error: NodeJS.ErrnoException) => (error.code === 'EEXIST' ? null : Promise.reject(error)));
@@ -42,14 +42,14 @@ async function prepareTarget({ target, data }: Pick<BackupParams, 'target' | 'da
     return { ok: true, value: { isOnOwnDisk: (await stat(folder)).dev === (await stat(data)).dev } };
   } catch (error) {
     const said = describeTargetError(error);
-    return refused(said.code === 'backup_target_missing' ? localized('backup_folder_unknown', target) : said);
+    return toFailure(said.code === 'backup_target_missing' ? localized('backup_folder_unknown', target) : said);
   }
 }
 
 /** Checks that the backups folder in `target` responds to a write. A full drive passes, because the backup makes room on it. */
 async function probeTarget({ target }: Pick<BackupParams, 'target'>): Promise<Result<null>> {
   const problem = await writeProbe(path.join(target, BACKUPS_FOLDER)).then(() => null, describeTargetError);
-  return problem === null || problem.code === 'backup_target_full' ? { ok: true, value: null } : refused(problem);
+  return problem === null || problem.code === 'backup_target_full' ? { ok: true, value: null } : toFailure(problem);
 }
 
 /** Creates and deletes an empty file in a folder. @throws the system's error */
@@ -106,12 +106,12 @@ async function backUp(params: BackupParams): Promise<Result<BackupOutcome>> {
       await remove(earlier.shift()!);
       problem = await writeAndVerify(location.value, file);
     }
-    if (problem !== null) return { ok: true, value: { made: refused(problem), removed } };
+    if (problem !== null) return { ok: true, value: { made: toFailure(problem), removed } };
     const backup = { file, at: now };
     for (const obsolete of selectObsolete([...earlier, backup])) await remove(obsolete).catch(() => undefined);
     return { ok: true, value: { made: { ok: true, value: backup }, removed } };
   } catch (error) {
-    return { ok: true, value: { made: refused(describeTargetError(error)), removed } };
+    return { ok: true, value: { made: toFailure(describeTargetError(error)), removed } };
   }
 }
 

@@ -5,7 +5,7 @@ import { buffer } from 'node:stream/consumers';
 import { z } from 'zod';
 import { tryParseJson } from '../json';
 import { deriveKey, generateBackupCode, isLongCode } from '../site/backupCode';
-import { type Result, refused } from '../site/load';
+import { type Result, toFailure } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { createDurably, exists } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
@@ -112,11 +112,11 @@ export async function readCodeFile(file: string, forEncryption: boolean): Promis
   try {
     text = await readFile(file, 'utf8');
   } catch (error) {
-    return refused(`the code file ${file} can't be read (${(error as NodeJS.ErrnoException).code ?? String(error)})`);
+    return toFailure(`the code file ${file} can't be read (${(error as NodeJS.ErrnoException).code ?? String(error)})`);
   }
   const code = text.split('\n')[0] ?? '';
   if (forEncryption && !isLongCode(code))
-    return refused(
+    return toFailure(
       `the code in ${file} is too short to be safe: it needs at least 20 letters and digits; ${toolCommand('backup')} --new-code FILE makes one`,
     );
   return { ok: true, value: code };

@@ -13,7 +13,7 @@ import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { appliedEntrySchema } from '../log/appliedEntry';
 import type { Bootstrap, Member } from '../log/values';
-import { chainHash, FIRST_HASH, Tickets } from '../tickets';
+import { chainHash, INITIAL_HASH, Tickets } from '../tickets';
 import { withoutMessage } from '../tickets/hashChain';
 import { filterUnreported, planImports } from './offlineSales';
 
@@ -58,7 +58,7 @@ export interface LogFacts {
  */
 export class HistoryVerifier {
   private readonly tickets = new Tickets();
-  private hash = FIRST_HASH;
+  private hash = INITIAL_HASH;
   private nextSlot: Slot = 1;
   private bootstrap: Bootstrap | null = null;
   private sales = 0;

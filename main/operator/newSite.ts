@@ -10,7 +10,7 @@ import type { KioskFiles } from '../site/create';
 import { dataFolder } from '../site/folders';
 import { Keyring } from '../site/keyring';
 import { enrolRoot, generateKeys } from '../site/keys';
-import { loadSite, type Result, refused, siteFileIn } from '../site/load';
+import { loadSite, type Result, siteFileIn, toFailure } from '../site/load';
 import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/files';
 import { type AuditResult, auditOne } from './audit';
 import type { LogFacts } from './historyVerifier';
@@ -62,7 +62,7 @@ export async function inspectBackup(
   const { uid, kiosk, header } = source.value;
   const { result, facts } = await auditOne(source.value, anchor);
   const problem = result.finding?.what ?? result.problems.find((text) => !Object.values(NO_TRUST_ANCHOR_MESSAGES).includes(text));
-  if (problem !== undefined || facts === null) return refused(localized('backup_not_verified', problem ?? ''));
+  if (problem !== undefined || facts === null) return toFailure(localized('backup_not_verified', problem ?? ''));
 
   const loaded = await loadSite(siteFileIn(oldSiteFolder));
   const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
@@ -125,9 +125,9 @@ export async function restoreAsNewSite(
   const nextKiosk = Math.max(...oldKiosks, ...stolen, ...facts.members.map(({ kiosk }) => kiosk)) + 1;
   let kiosk = self.id ?? nextKiosk;
   while (self.id === undefined && data === undefined && (await isInUse(dataFolderFor(kiosk)))) kiosk += 1;
-  if (kiosk > KIOSK_ID_MAX) return refused(localized('restore_failed', `all ${KIOSK_ID_MAX} kiosk numbers are used up`));
+  if (kiosk > KIOSK_ID_MAX) return toFailure(localized('restore_failed', `all ${KIOSK_ID_MAX} kiosk numbers are used up`));
   if (keyring.trust(kiosk) !== 'unknown')
-    return refused(`kiosk ${kiosk} had other keys, and a number is never used twice: restore as kiosk ${nextKiosk}`);
+    return toFailure(`kiosk ${kiosk} had other keys, and a number is never used twice: restore as kiosk ${nextKiosk}`);
 
   const keys = { ...generateKeys(), backupCode: generateBackupCode() };
   const root = enrolRoot(uid, kiosk, keys);
@@ -159,7 +159,7 @@ export async function restoreAsNewSite(
       },
     };
   } catch (error) {
-    return refused(localized('restore_failed', (error as Error).message));
+    return toFailure(localized('restore_failed', (error as Error).message));
   }
 }
 

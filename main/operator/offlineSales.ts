@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { MAX_SALES_PER_SETTLE, type ReserveSale } from '../../shared/domain/reserves';
 import type { Value } from '../log/values';
-import { type Result, refused } from '../site/load';
+import { type Result, toFailure } from '../site/load';
 import { LEDGER_FILE, readLedger } from '../storage/ledgerFile';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { Ledger, Tickets } from '../tickets';
@@ -21,7 +21,7 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
       const file = path.join(folder, LEDGER_FILE);
       const { records = [], tail } = (await readLedger(file).catch(nullIfMissing)) ?? {};
       if (tail === 'damaged' && folder === data)
-        return refused(
+        return toFailure(
           `${file} is damaged, so offline sales may be missing: stop the kiosk and move that file into a new folder under ${path.join(data, QUARANTINE_FOLDER)}, where its intact part still counts`,
         );
       if (records[0]?.t !== 'begun' || records[0].uid !== uid) continue;
@@ -29,7 +29,7 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
       for (const sale of ledger.unreportedSales()) sales.set(`${sale.sale} ${sale.secret}`, ledger.toStandaloneSale(sale));
     }
   } catch (error) {
-    return refused(`the offline sales in ${data} can't be read: ${(error as Error).message}`);
+    return toFailure(`the offline sales in ${data} can't be read: ${(error as Error).message}`);
   }
   return { ok: true, value: [...sales.values()] };
 }

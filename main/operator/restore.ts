@@ -5,7 +5,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn, type Member, type Recovery, type Value } from '../log/values';
 import { highWaterMarkFolder } from '../site/folders';
 import type { KioskLocation } from '../site/load';
-import { type Result, refused } from '../site/load';
+import { type Result, toFailure } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
 import { Tickets } from '../tickets';
@@ -49,16 +49,16 @@ export async function restore(
   { backup, code, anchor, soldUpTo, nothingSince }: RestoreOptions,
 ): Promise<Result<RestoreResult>> {
   const folderProblem = await checkEmpty(data);
-  if (folderProblem !== null) return refused(folderProblem);
+  if (folderProblem !== null) return toFailure(folderProblem);
   const source = await openSourceOfSite(backup, code, anchor.backupCode);
   if (!source.ok) return source;
   const { result: audit } = await auditOne(source.value, anchor);
   if (!isVerified(audit)) {
     const remedy = source.value.uid === anchor.uid ? 'use another one' : 'to restore that site, give --site a file that does not exist yet';
-    return refused(`${formatReport(audit)}\nnothing was restored, because the backup is not verified; ${remedy}`);
+    return toFailure(`${formatReport(audit)}\nnothing was restored, because the backup is not verified; ${remedy}`);
   }
   const problem = checkSoldUpTo(audit, soldUpTo, nothingSince);
-  if (problem !== null) return refused(problem);
+  if (problem !== null) return toFailure(problem);
 
   // The audit has consumed the entries, so they are read again.
   const reopened = await openSourceOfSite(backup, code, anchor.backupCode);
@@ -69,7 +69,7 @@ export async function restore(
     return { ok: true, value: await writeDataFolder({ data, source: reopened.value, audit, self, soldUpTo }) };
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;
-    return refused(error.message);
+    return toFailure(error.message);
   }
 }
 

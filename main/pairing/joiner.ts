@@ -10,7 +10,7 @@ import { connectTls, type LinkKeys, PAIRING_PROTOCOL } from '../mesh/tls';
 import { MEMBERS_MAX } from '../paxos';
 import { BASE_PORT, type KioskFiles } from '../site/create';
 import { derivePublicKeys, findPin, generateKeys, type PrivateKeys } from '../site/keys';
-import { type Result, refused } from '../site/load';
+import { type Result, toFailure } from '../site/load';
 import { APP_VERSION } from '../version';
 import {
   Channel,
@@ -58,7 +58,7 @@ export async function joinSite(options: JoinOptions): Promise<Result<KioskFiles>
   try {
     return { ok: true, value: await join(options) };
   } catch (error) {
-    if (error instanceof AppError) return refused(error.said);
+    if (error instanceof AppError) return toFailure(error.said);
     throw error;
   }
 }

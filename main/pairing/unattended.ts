@@ -9,7 +9,7 @@ import { tryParseJson } from '../json';
 import { type KioskFiles, writeKioskFiles } from '../site/create';
 import { homeFolder, installedSiteFile, joinedFile, readJoinedKiosk } from '../site/folders';
 import { type Installation, type InstallationChoices, install, readInstallation } from '../site/installation';
-import { loadSite, parseSiteText, type Result, refused } from '../site/load';
+import { loadSite, parseSiteText, type Result, toFailure } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { type JoinOptions, joinSite } from './joiner';
@@ -71,7 +71,7 @@ export async function joinFromUnattendedFile(
   const setup = unattendedSchema.safeParse(tryParseJson(text.value));
   if (!setup.success) {
     const optionalFields = Object.keys(unattendedSchema.shape).slice(1).join(', ');
-    return refused(`${file} is invalid; it must hold {"codeFile": FILE}, and may also have: ${optionalFields}`);
+    return toFailure(`${file} is invalid; it must hold {"codeFile": FILE}, and may also have: ${optionalFields}`);
   }
   const { codeFile, join: address, name, ...choices } = setup.data;
   const args = { address, name, codeFile: path.resolve(path.dirname(file), codeFile) };
@@ -95,12 +95,12 @@ export async function joinCheckout(args: JoinArguments, home: string = homeFolde
     const sitePath = installedSiteFile(siteId, home);
     const shared = (await exists(sitePath)) ? await loadSite(sitePath) : null;
     if (shared !== null && !(shared.ok && shared.value.uid === uid))
-      return refused(`${sitePath} belongs to another site of the same name; ${otherHome}, and join with a new code`);
+      return toFailure(`${sitePath} belongs to another site of the same name; ${otherHome}, and join with a new code`);
     const self = kiosks.filter(({ id }) => id === files.kiosk);
     const site = shared?.ok ? { ...shared.value, kiosks: [...shared.value.kiosks, ...self] } : files.site;
     // The other kiosks read this file too, so it must stay valid.
     const checked = parseSiteText(sitePath, JSON.stringify(site));
-    if (!checked.ok) return refused(`this kiosk can't be added to ${sitePath}; ${otherHome}, and join with a new code`);
+    if (!checked.ok) return toFailure(`this kiosk can't be added to ${sitePath}; ${otherHome}, and join with a new code`);
     await writeKioskFiles(path.dirname(sitePath), { ...files, site });
     await writeDurably(joinedFile(home), `${JSON.stringify({ site: siteId, kiosk: files.kiosk })}\n`);
     return { ok: true, value: files.kiosk };
@@ -108,7 +108,7 @@ export async function joinCheckout(args: JoinArguments, home: string = homeFolde
 }
 
 function refuseSecondJoin({ site, kiosk }: Pick<Installation, 'site' | 'kiosk'>, startCommand: string, remedy: string): Result<never> {
-  return refused(
+  return toFailure(
     `this machine is kiosk ${kiosk} of site ${site} already; start it without --join and --code-file: ${startCommand}\nTo join anew, ${remedy}`,
   );
 }
@@ -129,13 +129,13 @@ async function joinAndSave<T>(
   } catch (error) {
     const { code, syscall } = error as NodeJS.ErrnoException;
     if (syscall === undefined) throw error;
-    return refused(`this kiosk's files can't be written to ${home} (${code}); correct that, and join with a new code`);
+    return toFailure(`this kiosk's files can't be written to ${home} (${code}); correct that, and join with a new code`);
   }
 }
 
 function readText(file: string): Promise<Result<string>> {
   return readFile(file, 'utf8').then(
     (text) => ({ ok: true, value: text.trim() }),
-    ({ code }: NodeJS.ErrnoException) => refused(`${file} can't be read (${code}); check its name and its permissions`),
+    ({ code }: NodeJS.ErrnoException) => toFailure(`${file} can't be read (${code}); check its name and its permissions`),
   );
 }

@@ -15,7 +15,7 @@ type Verifier = Pick<SiteFiles, 'keyring'> & { readonly site: Pick<SiteFiles['si
  */
 function verifyForLog(text: string, { keyring, site }: Verifier): CodeVerification {
   const result = verifyCode(text, keyring, site.oldTicketKeys);
-  return !result.ok && result.unchecked !== undefined ? { ok: true, ...result.unchecked } : result;
+  return !result.ok && result.unverified !== undefined ? { ok: true, ...result.unverified } : result;
 }
 
 /** Checks only the signature of a code. That is enough to look up a sale, but not to let anybody in. */

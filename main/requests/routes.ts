@@ -72,7 +72,7 @@ export interface RouteDeps {
   readonly openSales: Pick<OpenSales, 'view'>;
   readonly desktop: Desktop;
   readonly machine: Machine;
-  readonly pages: () => PageDeps;
+  readonly getPageDeps: () => PageDeps;
   readonly drivers: Drivers;
   readonly openDrawer: () => void;
   readonly log: (line: string) => void;
@@ -87,16 +87,16 @@ const noArgument = z.void();
  * The argument of a route that needs a manager's PIN. `approval` may be null in the cases in which `ClerkSession.requireManager` waives the
  * PIN.
  */
-const approvedSchema = z.strictObject({ approval: signInSchema.nullable() });
+const approvalArgumentSchema = z.strictObject({ approval: signInSchema.nullable() });
 const pageRequestSchema = requestSchema.refine(
   (request) => !isMutating(request) || request.id !== undefined,
   'a change needs an id',
 ) as z.ZodType<PageRequest>;
-const shownShiftSchema = z.int().min(0).max(0xffff_ffff);
+const shiftNumberSchema = z.int().min(0).max(0xffff_ffff);
 /** If `printer` is null, the pages are saved to a folder as a PDF instead of being printed. */
 const printChoiceSchema = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPERS) });
 /** Without `tickets`, all tickets of the sale are printed. */
-const printOrderSchema = printChoiceSchema.extend({
+const printRequestSchema = printChoiceSchema.extend({
   sale: saleIdSchema,
   tickets: ticketsSchema.optional(),
   receipt: z.boolean().optional(),
@@ -149,13 +149,13 @@ export function createStartupRoutes(
 
 /** The routes of a running kiosk. Each has an access rule, an argument schema and a handler. */
 export function createRunningRoutes(deps: RouteDeps) {
-  const { kiosk, exportFolder, queue, openSales, desktop, machine, pages, drivers, mode } = deps;
+  const { kiosk, exportFolder, queue, openSales, desktop, machine, getPageDeps, drivers, mode } = deps;
   const { service, session, reports, actions } = kiosk;
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
   const currentClerkId = () => session.clerk!.id;
   /** Clerks see their own actions, and managers see all. Sellers also see other clerks' sales, as the customer may still be waiting. */
-  const isVisible = (owner: string, op: string) =>
+  const isActionVisible = (owner: string, op: string) =>
     owner === currentClerkId() || hasAccess(session.view(), op === 'buy' ? ['sell', 'clerks'] : ['clerks']);
   /**
    * A clerk without the `reports` permission counts the drawer blind: the expected cash is hidden until the count has been recorded in the
@@ -170,7 +170,7 @@ export function createRunningRoutes(deps: RouteDeps) {
   const execute = async (request: Request, approval: Approval | null, onProgress?: ProgressListener) =>
     hideExpectedCash(await service.handle(request, { kind: 'clerk', approval }, onProgress));
   const listActions = () => {
-    const view = actions.view(isVisible);
+    const view = actions.view(isActionVisible);
     return {
       ...view,
       actions: view.actions.map((action) => ({ ...action, response: action.response && hideExpectedCash(action.response) })),
@@ -193,7 +193,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     const clerk = currentClerkId();
     const report = await findShiftReport(number);
     if (report === null) throw appError('no_permission');
-    const [view, context] = [service.view(), pages()];
+    const [view, context] = [service.view(), getPageDeps()];
     const unreportedSales = (view.reserve?.unreported ?? []).flatMap((id) => service.sale(id) ?? []);
     const slip = layOutShiftReport(report, { printedAt: Date.now(), view, unreportedSales }, context);
     return queue.addReport({ shift: number, z: report.closed?.z ?? null }, slip, clerk);
@@ -204,7 +204,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     return sale;
   };
   /** Returns the access rule for a print: sellers may print originals, but a copy needs the reprint permission. */
-  const printAccess = (id: string, tickets: readonly TicketRef[] | undefined, receipt = false): Access => {
+  const getPrintAccess = (id: string, tickets: readonly TicketRef[] | undefined, receipt = false): Access => {
     const { items = [], receipts = 0 } = service.sale(id) ?? {};
     const claimedTickets = items.flatMap(({ event, tickets: numbers, printed }) =>
       numbers.filter((_, index) => printed[index]).map((number) => ({ event, number })),
@@ -224,7 +224,7 @@ export function createRunningRoutes(deps: RouteDeps) {
    * A kiosk without a log can't verify PINs, and treats every user as having all permissions. Such a kiosk therefore allows the call only
    * if `isRepair` returns true. `isRepair` must return false for any call that reveals or destroys data.
    */
-  const managerRoute = <Argument extends z.infer<typeof approvedSchema>, Result>(
+  const managerRoute = <Argument extends z.infer<typeof approvalArgumentSchema>, Result>(
     access: Access,
     schema: z.ZodType<Argument>,
     handle: (argument: NoInfer<Argument>) => Result | Promise<Result>,
@@ -252,13 +252,13 @@ export function createRunningRoutes(deps: RouteDeps) {
       ({ request, approval }) => execute(request, approval),
     ),
     /** Runs a line of the console. The session checks each command, as it does for `execute` and `approve`. */
-    console: route(['kiosks'], approvedSchema.extend({ line: z.string().max(2_000) }), ({ line, approval }) =>
+    console: route(['kiosks'], approvalArgumentSchema.extend({ line: z.string().max(2_000) }), ({ line, approval }) =>
       runConsoleLine((request, onProgress) => execute(request, approval, onProgress), line, service.currency),
     ),
     actions: route('clerk', noArgument, listActions),
     /** Records that the clerk has seen the outcome of an action, and returns the remaining actions. */
     acknowledge: route('clerk', requestIdSchema, (id) => {
-      actions.acknowledge(id, isVisible);
+      actions.acknowledge(id, isActionVisible);
       return listActions();
     }),
 
@@ -288,8 +288,8 @@ export function createRunningRoutes(deps: RouteDeps) {
       return (await withTimeout(readCalendarFile(file), CALENDAR_TIMEOUT_MS, file)).toString('base64');
     }),
     /** Quarantines this kiosk's data and restarts it, as `--rejoin` does. */
-    rejoin: managerRoute('clerk', approvedSchema, rejoin, { isRepair: () => true }),
-    leaveSite: managerRoute('clerk', approvedSchema.extend({ erase: z.boolean() }), ({ erase }) => machine.leaveSite({ erase }), {
+    rejoin: managerRoute('clerk', approvalArgumentSchema, rejoin, { isRepair: () => true }),
+    leaveSite: managerRoute('clerk', approvalArgumentSchema.extend({ erase: z.boolean() }), ({ erase }) => machine.leaveSite({ erase }), {
       isRepair: ({ erase }) => !erase,
     }),
     sale: route(SALES_ACCESS, saleIdSchema, (id) => service.sale(id)),
@@ -301,13 +301,13 @@ export function createRunningRoutes(deps: RouteDeps) {
     shifts: route(['reports'], z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }), ({ before, limit }) =>
       reports.shifts(before, limit),
     ),
-    shiftReport: route(['sell', 'reports'], shownShiftSchema, findShiftReport),
+    shiftReport: route(['sell', 'reports'], shiftNumberSchema, findShiftReport),
     /** Queues an X or Z report for the selected printer, and returns the id of the print job. */
-    printShiftReport: route(['sell', 'reports'], shownShiftSchema, printShiftReport),
+    printShiftReport: route(['sell', 'reports'], shiftNumberSchema, printShiftReport),
 
     exportCsv: route(['reports'], exportSchema, async (query) => {
       const clerkId = currentClerkId();
-      const result = await writeExport(exportFolder, await reports.exportCsv(query, pages().language));
+      const result = await writeExport(exportFolder, await reports.exportCsv(query, getPageDeps().language));
       lastExport = { file: result.file, clerk: clerkId };
       return result;
     }),
@@ -315,7 +315,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     exportPdf: route(['sell', 'reports'], nameIdSchema, async (name) => {
       lastExport = {
         clerk: currentClerkId(),
-        file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf(chooseSheet(pages().site))),
+        file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf(chooseSheet(getPageDeps().site))),
       };
       return lastExport.file;
     }),
@@ -339,17 +339,17 @@ export function createRunningRoutes(deps: RouteDeps) {
     tickets: route(PRINT_ACCESS, saleIdSchema, (id) => {
       // A preview is usually followed by a print.
       desktop.warmPrintPage();
-      const deps = pages();
+      const deps = getPageDeps();
       const mayReprint = hasAccess(session.view(), ['reprint']);
       // A preview with a valid code could serve as a copy, so printed tickets get a dummy code unless the clerk may reprint.
       const encodeTicket: PageDeps['encodeTicket'] = (ticket) =>
-        mayReprint || printAccess(id, [ticket]) === PRINT_ACCESS ? deps.encodeTicket(ticket) : 'PREVIEW';
+        mayReprint || getPrintAccess(id, [ticket]) === PRINT_ACCESS ? deps.encodeTicket(ticket) : 'PREVIEW';
       return renderTicketPreviews(findSale(id), { ...deps, encodeTicket }, kiosk.hasOtherOwner(id));
     }),
     /** Queues a sale's tickets or receipt for printing, and returns the ids of the new print jobs. */
     print: route(
-      ({ sale, tickets, receipt }) => printAccess(sale, tickets, receipt),
-      printOrderSchema,
+      ({ sale, tickets, receipt }) => getPrintAccess(sale, tickets, receipt),
+      printRequestSchema,
       (order) => queue.add({ ...order, sale: findSale(order.sale), clerk: currentClerkId() }),
     ),
     printDecision: route(
@@ -358,7 +358,7 @@ export function createRunningRoutes(deps: RouteDeps) {
         if (decision === 'copy' && job?.kind === 'report') return ['sell', 'reports'];
         // Clerks may repeat their own failed print job without the `reprint` permission.
         return decision === 'copy' && job !== undefined && job.clerk !== session.clerk?.id
-          ? printAccess(job.sale, job.tickets, job.kind === 'receipt')
+          ? getPrintAccess(job.sale, job.tickets, job.kind === 'receipt')
           : PRINT_ACCESS;
       },
       z.strictObject({ id: z.string().max(60), decision: z.enum(PRINT_DECISIONS) }),
@@ -388,16 +388,16 @@ export function createRunningRoutes(deps: RouteDeps) {
     }),
 
     drives: route(['kiosks'], noArgument, () => kiosk.backups.listDrives()),
-    chooseBackupTarget: managerRoute(['kiosks'], approvedSchema.extend({ target: backupTargetSchema }), ({ target }) =>
+    chooseBackupTarget: managerRoute(['kiosks'], approvalArgumentSchema.extend({ target: backupTargetSchema }), ({ target }) =>
       kiosk.backups.choose(target),
     ),
     /** Starts a backup. Its outcome appears in the view. */
     backUpNow: route(['kiosks'], noArgument, () => void kiosk.backups.backUp()),
-    recoverySheet: managerRoute(['clerks'], approvedSchema, () => kiosk.recoverySheet),
-    printRecoverySheet: managerRoute(['clerks'], approvedSchema, () => {
+    recoverySheet: managerRoute(['clerks'], approvalArgumentSchema, () => kiosk.recoverySheet),
+    printRecoverySheet: managerRoute(['clerks'], approvalArgumentSchema, () => {
       const { printer, paper } = queue.view().choice;
       if (printer === null) throw appError('sheet_needs_printer');
-      const { site, language } = pages();
+      const { site, language } = getPageDeps();
       return printPage(drivers, printer, layOutRecoverySheet(kiosk.recoverySheet, language), { paper, sheet: chooseSheet(site), language });
     }),
 

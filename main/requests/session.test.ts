@@ -383,8 +383,8 @@ describe('the guided flows', () => {
       },
     };
     const queue = { view: () => ({ choice: { printer: 'front' } }) };
-    const pages = () => ({ site: { timeZone: 'UTC' }, language: 'en' });
-    const deps = { kiosk, queue, pages, machine: { restart() {}, leaveSite: takeEffect } };
+    const getPageDeps = () => ({ site: { timeZone: 'UTC' }, language: 'en' });
+    const deps = { kiosk, queue, getPageDeps, machine: { restart() {}, leaveSite: takeEffect } };
     const router = createRouter(
       createRunningRoutes(deps as unknown as RouteDeps),
       () => session.view(),

@@ -19,7 +19,7 @@ import { PinThrottle, verifyPin } from './pins';
 
 const DEMO_RETRY_MS = 250;
 /** After this many attempts to pay out more than the drawer holds, further pay-outs in that shift need the `reports` permission. */
-const OVERDRAFTS_MAX = 2;
+const OVERDRAFT_ATTEMPTS_MAX = 2;
 
 export interface ClerkSessionDeps {
   readonly kiosk: KioskId;
@@ -46,7 +46,7 @@ interface AuthorizedRequest {
 interface SignInState {
   readonly clerk: string;
   /** The clerk's PIN hash at sign-in. If the PIN changes, the session ends. */
-  readonly pinKey: string | undefined;
+  readonly pinHash: string | undefined;
   readonly locked: boolean;
 }
 
@@ -62,7 +62,7 @@ export class ClerkSession {
   private noClerksConfirmed = false;
   private isCheckingClerks = false;
   /** For each shift, how often its clerk has tried to pay out more than the drawer holds. */
-  private readonly overdrafts = new Map<number, number>();
+  private readonly overdraftAttempts = new Map<number, number>();
 
   constructor(private readonly deps: ClerkSessionDeps) {
     this.throttle = new PinThrottle(() => deps.driver.now());
@@ -73,7 +73,7 @@ export class ClerkSession {
     const { signedIn } = this;
     const clerks = this.clerks.map(toClerkView);
     if (clerks.length === 0) return { state: 'set_up', clerk: OPERATOR_VIEW, shift: null, clerks, demo };
-    const clerk = clerks.find(({ id, active }) => active && id === signedIn?.clerk && this.pinKey(id) === signedIn.pinKey) ?? null;
+    const clerk = clerks.find(({ id, active }) => active && id === signedIn?.clerk && this.getPinHash(id) === signedIn.pinHash) ?? null;
     // End the session if the clerk was deactivated or the PIN was changed, so that reactivating the clerk does not resume it.
     if (clerk === null) this.signedIn = null;
     if (signedIn === null || clerk === null) return { state: 'signed_out', clerk: null, shift: null, clerks, demo };
@@ -171,9 +171,9 @@ export class ClerkSession {
     if (request.op !== 'shift' || request.action.kind !== 'out' || permissions.includes('reports')) return false;
     const drawer = this.findShift(id);
     if (drawer === null || (request.action.shift ?? drawer.shift) !== drawer.shift) return false;
-    const count = this.overdrafts.get(drawer.shift) ?? 0;
-    if (request.action.cents > drawer.expected) this.overdrafts.set(drawer.shift, count + 1);
-    return count >= OVERDRAFTS_MAX;
+    const count = this.overdraftAttempts.get(drawer.shift) ?? 0;
+    if (request.action.cents > drawer.expected) this.overdraftAttempts.set(drawer.shift, count + 1);
+    return count >= OVERDRAFT_ATTEMPTS_MAX;
   }
 
   private findRequiredPermission(request: Request, id: string): RequiredPermission {
@@ -222,7 +222,7 @@ export class ClerkSession {
       if (!response.ok) return false;
     }
     if (this.findShift(id) === null && !(await runAsOperator({ op: 'shift', action: { kind: 'open', float }, clerk: id })).ok) return false;
-    this.signedIn ??= { clerk: id, pinKey: this.pinKey(id), locked: false };
+    this.signedIn ??= { clerk: id, pinHash: this.getPinHash(id), locked: false };
     this.deps.feed.changedUrgently();
     return true;
   }
@@ -245,12 +245,12 @@ export class ClerkSession {
     return refundsCash ? refusal(request, 'no_shift', messageFields('cash_back_drawer', name)) : null;
   }
 
-  private pinKey(clerk: string): string | undefined {
+  private getPinHash(clerk: string): string | undefined {
     return this.deps.engine.tickets.clerks.get(clerk)?.pin.key;
   }
 
   private startSession(clerk: string): void {
-    this.signedIn = { clerk, pinKey: this.pinKey(clerk), locked: false };
+    this.signedIn = { clerk, pinHash: this.getPinHash(clerk), locked: false };
     this.deps.feed.changedUrgently();
   }
 

@@ -21,7 +21,7 @@ export interface GateState {
 type FoundTicket = Omit<GateTicket, 'refusal'> & TicketCode;
 
 /** The maximum number of tickets that a refusal lists. */
-const LISTED_MAX = 10;
+const LISTED_TICKETS_MAX = 10;
 
 /**
  * Finds tickets by the numbers printed on them, newest sale first. Ticket numbers are unique only within an event, so if neither a sale nor
@@ -59,13 +59,13 @@ export async function findByNumber(
  * Looks up a ticket by its printed numbers, and returns the fields of its QR code, so that the gate can treat a typed number like a scan.
  * It returns a refusal unless exactly one ticket matches.
  */
-export async function readNumber(numbers: TicketNumber, state: GateState): Promise<CodeCheck> {
+export async function resolveTicketNumber(numbers: TicketNumber, state: GateState): Promise<CodeCheck> {
   const found = (await findByNumber(numbers, state)).filter(({ replacement = 0 }) => replacement === (numbers.replacement ?? 0));
   const [ticket] = found;
   if (ticket === undefined) return { ok: false, why: localized('number_unknown') };
   if (found.length === 1) return { ok: true, sale: ticket.sale, event: ticket.event, number: ticket.number, secret: ticket.secret };
   const choices = found
-    .slice(0, LISTED_MAX)
+    .slice(0, LISTED_TICKETS_MAX)
     .map(({ sale, event, number, category }) => `--sale ${sale} --ticket ${event}/${number} (${category})`);
   return { ok: false, why: localized('number_ambiguous', found.length, choices.join(', ')) };
 }

@@ -5,7 +5,7 @@ import type { Engine } from '../engine';
 import { formatSaleId, needsPrinting, type Tickets } from '../tickets';
 
 /** How many of the latest sales are scanned when the index is built. Older ones are skipped, because unprinted sales are recent. */
-const LOOK_BACK_SALES = 20_000;
+const INITIAL_SCAN_SALES_MAX = 20_000;
 
 /**
  * An index of the sales in the log that have unprinted tickets. It is derived from the replicated state, so these sales are offered for
@@ -52,7 +52,7 @@ export class UnprintedSales {
       this.indexedState = tickets;
       this.rows.clear();
       this.nextReplacement = 0;
-      this.nextRow = Math.max(sales.first, sales.count - LOOK_BACK_SALES);
+      this.nextRow = Math.max(sales.first, sales.count - INITIAL_SCAN_SALES_MAX);
     }
     for (; this.nextRow < sales.count; this.nextRow += 1) {
       const kiosk = sales.findKioskIfUnprinted(this.nextRow);

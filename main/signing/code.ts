@@ -38,7 +38,7 @@ export type CodeVerification =
        * The unverified contents of a code from version 0.1.0, if the key that signed it is gone. The caller can still verify the ticket by
        * comparing its secret with that of the sale in the log.
        */
-      readonly unchecked?: SignedTicket;
+      readonly unverified?: SignedTicket;
     } & MessageFields);
 
 /**
@@ -93,7 +93,7 @@ export function verifyCode(code: string, keyring: Keyring, oldKeys?: readonly st
   if (signer !== null && (keyring.trust(signer) === 'unknown' || keyring.get(signer) === undefined))
     return { ok: false, reason: 'unknown_signer', ...messageFields('signer_unknown', signer) };
   if (signer === null && oldKeys?.length === 0)
-    return { ok: false, reason: 'unknown_signer', unchecked: contents, ...messageFields('old_ticket_keys_gone') };
+    return { ok: false, reason: 'unknown_signer', unverified: contents, ...messageFields('old_ticket_keys_gone') };
   const keys = signer === null ? (oldKeys ?? []) : [keyring.get(signer)!.signing];
   const message = buildSignedMessage(isOld ? OLD_DOMAIN_SEPARATOR : DOMAIN_SEPARATOR, uid, payload);
   if (!keys.some((key) => isSignedBy(key, message, bytes.subarray(-SIGNATURE_BYTES))))

@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { listPinnedEnrolments } from '../../shared/domain/site';
-import { exists, isOpenToOthers } from '../storage/files';
+import { exists, isAccessibleToOthers } from '../storage/files';
 import { keysFile, keysFolder, loadKeys } from './keyFiles';
 import { verifyEnrolment } from './keys';
 import { loadSite, type Result, siteFileIn } from './load';
@@ -36,7 +36,7 @@ export async function checkSite(folder: string): Promise<Result<SiteCheck>> {
     const keys = loadKeys(folder, site, id);
     const keyFile = keysFile(folder, id);
     if (!keys.ok) problems.push(keys.message);
-    else if (isOpenToOthers(await stat(keyFile))) problems.push(`the keys in ${keyFile} can be read by others: chmod 600 it`);
+    else if (isAccessibleToOthers(await stat(keyFile))) problems.push(`the keys in ${keyFile} can be read by others: chmod 600 it`);
   }
   if (kiosks === 0)
     problems.push(`there are no kiosk's keys in ${folder}: it holds a template, a site of version 0.1.0, or only a copy of site.json`);

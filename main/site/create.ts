@@ -10,7 +10,7 @@ import { generateBackupCode } from './backupCode';
 import { type KioskKeys, keysFolder, loadKeys, writeKeyring, writeKeys } from './keyFiles';
 import { buildKeyring, EMPTY_KEYRING, type SavedKeyring } from './keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from './keys';
-import { loadSite, type Result, refused, siteFileIn } from './load';
+import { loadSite, type Result, siteFileIn, toFailure } from './load';
 
 const UID_BYTES = 12;
 const FILE_MODE = 0o644;
@@ -41,14 +41,14 @@ export interface CreateOptions {
 export async function createSite(options: CreateOptions): Promise<Result<SiteFile>> {
   const { folder } = options;
   const file = siteFileIn(folder);
-  if (await exists(file)) return refused(`there is a site in ${folder} already; choose another folder, or remove that one`);
+  if (await exists(file)) return toFailure(`there is a site in ${folder} already; choose another folder, or remove that one`);
   const draft = draftSite(options);
   const parsed = parseSite(JSON.stringify(draft));
-  if (!parsed.ok) return refused(`no site can be made of this: ${parsed.message}`);
+  if (!parsed.ok) return toFailure(`no site can be made of this: ${parsed.message}`);
   // This marker file exists while a site is being created. If an interrupted run has left it behind, creation may start over.
   const markerFile = path.join(folder, '.unfinished');
   if (!(await exists(markerFile)) && (await exists(path.dirname(keysFolder(folder, 1)))))
-    return refused(`${folder} holds the keys of a site whose site.json is gone; bring that file back, or choose another folder`);
+    return toFailure(`${folder} holds the keys of a site whose site.json is gone; bring that file back, or choose another folder`);
   await makeSiteFolder(folder);
   await writeDurably(markerFile, '');
   const site = await makeSiteKeys(folder, parsed.site);
@@ -67,7 +67,7 @@ export async function makeSiteKeys(folder: string, draft: SiteFile): Promise<Sit
   const root = { kiosk: rootId, keys: { ...generateKeys(), backupCode: generateBackupCode() }, keyring: EMPTY_KEYRING };
   let site = pinKeys(draft, enrolRoot(draft.uid, rootId, root.keys));
   await writeKeys(folder, rootId, root.keys, buildKeyring(site));
-  for (const id of otherIds) site = await makeKeys(folder, site, id, root);
+  for (const id of otherIds) site = await createKioskKeys(folder, site, id, root);
   return site;
 }
 
@@ -77,7 +77,7 @@ export function pinKeys(site: SiteFile, { kiosk, ...keys }: Enrolment): SiteFile
 }
 
 /** Generates and writes a new kiosk's keys, and has `signer` sign its enrolment. Returns a copy of the site file that pins these keys. */
-async function makeKeys(folder: string, site: SiteFile, kiosk: KioskId, signer: Omit<KioskFiles, 'site'>): Promise<SiteFile> {
+async function createKioskKeys(folder: string, site: SiteFile, kiosk: KioskId, signer: Omit<KioskFiles, 'site'>): Promise<SiteFile> {
   const keys = { ...generateKeys(), backupCode: signer.keys.backupCode };
   const pinnedSite = pinKeys(site, signEnrolment(site.uid, { kiosk, ...derivePublicKeys(keys), by: signer.kiosk }, signer.keys.signing));
   await writeKeys(folder, kiosk, keys, buildKeyring(pinnedSite, signer.keyring));
@@ -125,17 +125,17 @@ export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> 
     return files.ok ? [{ kiosk: id, ...files.value }] : [];
   });
   if (site.kiosks.some(({ id }) => id === kiosk) || localKiosks.some(({ keyring }) => keyring.trust(kiosk) !== 'unknown'))
-    return refused(`the site has or had a kiosk ${kiosk}, and a number is never used twice; choose another one`);
+    return toFailure(`the site has or had a kiosk ${kiosk}, and a number is never used twice; choose another one`);
   const signer = localKiosks.find((candidate) => localKiosks.every(({ keyring }) => keyring.trust(candidate.kiosk) === 'pinned'));
   if (signer === undefined)
-    return refused(`${folder} holds no keys of a kiosk that may enrol another; add the kiosk where the site was made, or invite it`);
+    return toFailure(`${folder} holds no keys of a kiosk that may enrol another; add the kiosk where the site was made, or invite it`);
   const address = findFreeAddress(site, options);
   if (!address.ok) return address;
   const spec: KioskSpec = { id: kiosk, name: `Kiosk ${kiosk}`, ...address.value, priority: 0 };
   const kiosks = [...site.kiosks, spec].sort((a, b) => a.id - b.id);
   const parsed = parseSite(JSON.stringify({ ...site, kiosks }));
-  if (!parsed.ok) return refused(`kiosk ${kiosk} can't be added: ${parsed.message}`);
-  await writeSite(file, await makeKeys(folder, parsed.site, kiosk, { ...signer, keyring: signer.keyring.save() }));
+  if (!parsed.ok) return toFailure(`kiosk ${kiosk} can't be added: ${parsed.message}`);
+  await writeSite(file, await createKioskKeys(folder, parsed.site, kiosk, { ...signer, keyring: signer.keyring.serialize() }));
   return { ok: true, value: spec };
 }
 
@@ -173,7 +173,7 @@ function findFreeAddress(site: SiteFile, options: AddOptions): Result<{ host: st
   const hosts = new Set(site.kiosks.map((kiosk) => kiosk.host));
   const [onlyHost] = hosts;
   const host = options.host ?? (hosts.size === 1 ? onlyHost : undefined);
-  if (host === undefined) return refused(`the kiosks of this site have several hosts: say --host for kiosk ${options.kiosk}`);
+  if (host === undefined) return toFailure(`the kiosks of this site have several hosts: say --host for kiosk ${options.kiosk}`);
   const ports = site.kiosks.filter((kiosk) => kiosk.host === host).map(({ port }) => port);
   return { ok: true, value: { host, port: options.port ?? (ports.length === 0 ? BASE_PORT : Math.max(...ports) + 1) } };
 }

@@ -10,7 +10,7 @@ import { exists, FOLDER_MODE, makeFolder, retryWhileBusy, syncFolder, writeDurab
 import { type KioskFiles, writeKioskFiles } from './create';
 import { formerSitesFolder, homeFolder, installationFile, installedSiteFile } from './folders';
 import { deleteAllKeys, deleteKeys } from './keyFiles';
-import { type Result, refused, unreadableFileFailure } from './load';
+import { type Result, toFailure, unreadableFileFailure } from './load';
 
 /** Records how this machine was set up for this user, including which kiosk to start if the command line names none. */
 const installationSchema = z.object({
@@ -42,7 +42,7 @@ const STAGING_FOLDER = '_unfinished';
  * The name of a copy of installed.json that `install` puts into the site's folder. If installed.json is damaged or missing, the copy shows
  * which folder holds this machine's keys. That matters because the installed app must leave other folders, such as the demo's, alone.
  */
-const COPY_FILE = 'installation-copy.json';
+const INSTALLATION_COPY_FILE = 'installation-copy.json';
 
 /** Reads how this machine was set up. The value is null if it has not been set up, has left its site, or was set up by release 0.1.0. */
 export async function readInstallation(home: string = homeFolder()): Promise<Result<Installation | null>> {
@@ -80,10 +80,10 @@ export async function install(
   await finishLeaving(home);
   await makeFolder(home, FOLDER_MODE);
   await writeKioskFiles(staging, files);
-  await writeDurably(path.join(staging, COPY_FILE), JSON.stringify(installation));
+  await writeDurably(path.join(staging, INSTALLATION_COPY_FILE), JSON.stringify(installation));
   if (data !== undefined) await retryWhileBusy(() => rename(data, path.join(staging, `kiosk-${files.kiosk}`)));
   await syncFolder(staging);
-  for (const earlier of [await readOldInstallation(home), await findCopy(home), installation])
+  for (const earlier of [await readOldInstallation(home), await findInstallationCopy(home), installation])
     if (earlier !== null) await moveToFormerSites(earlier.site, home);
   await retryWhileBusy(() => rename(staging, path.join(home, site)));
   await syncFolder(home);
@@ -104,7 +104,7 @@ export async function writeInstallation(installation: Installation, home: string
 export async function leaveSite({ erase }: { readonly erase: boolean }, home: string = homeFolder()): Promise<void> {
   const saved = await readInstallationFile(home);
   if (!saved.ok && saved.isUnreadable) throw new AppError(saved.said);
-  const installation = (saved.ok ? saved.value : null) ?? (await findCopy(home));
+  const installation = (saved.ok ? saved.value : null) ?? (await findInstallationCopy(home));
   if (installation === null) return rm(installationFile(home), { force: true });
   await writeInstallation({ ...installation, left: erase ? 'erase' : 'keep' }, home);
   await deleteKeys(path.join(home, installation.site), installation.kiosk);
@@ -156,11 +156,11 @@ async function moveToFormerSites(site: string, home: string): Promise<void> {
   await syncFolder(formerSites);
 }
 
-/** Searches the site folders for `COPY_FILE`, and returns its contents or null. `install` ensures that there is at most one. */
-async function findCopy(home: string): Promise<Installation | null> {
+/** Searches the site folders for `INSTALLATION_COPY_FILE`, and returns its contents or null. `install` leaves at most one such file. */
+async function findInstallationCopy(home: string): Promise<Installation | null> {
   if (!(await exists(home))) return null;
   for (const name of await readdir(home)) {
-    const copy = await readInstallationFrom(path.join(home, name, COPY_FILE));
+    const copy = await readInstallationFrom(path.join(home, name, INSTALLATION_COPY_FILE));
     if (copy.ok && copy.value?.site === name) return copy.value;
   }
   return null;
@@ -173,7 +173,7 @@ function readInstallationFile(home: string): Promise<Result<Installation | null>
 async function readInstallationFrom(file: string): Promise<Result<Installation | null>> {
   try {
     const parsed = installationSchema.safeParse(tryParseJson(await readFile(file, 'utf8')));
-    return parsed.success ? { ok: true, value: parsed.data } : refused(localized('setup_damaged', file));
+    return parsed.success ? { ok: true, value: parsed.data } : toFailure(localized('setup_damaged', file));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return { ok: true, value: null };

@@ -53,7 +53,7 @@ describe('a key', () => {
     expect(keyring.trust(5)).toBe('unknown');
     expect([show(keyring, five), keyring.trust(4), show(keyring, four)]).toEqual(['5 vouched', 'vouched', '4 vouched']);
     expect(keyring.chain(5)).toEqual(five.chain);
-    expect([keyring.save(), keyring.export().enrolments]).toEqual([EMPTY_KEYRING, sitePins]);
+    expect([keyring.serialize(), keyring.export().enrolments]).toEqual([EMPTY_KEYRING, sitePins]);
   });
 
   it.each<[string, () => Machine]>([
@@ -119,7 +119,7 @@ describe('a theft', () => {
     const keyring = makeKeyring();
     keyring.learnFromLog([four.enrolment]);
     keyring.markStolen([4]);
-    expect(show(makeKeyring(keyring.save()), four)).toBe('4 stolen');
+    expect(show(makeKeyring(keyring.serialize()), four)).toBe('4 stolen');
   });
 });
 
@@ -147,7 +147,7 @@ describe('the log', () => {
     expect(keyring.learnFromLog(forgeries.map(({ enrolment }) => enrolment))).toBe(false);
     const enrolments = [four.enrolment, five.enrolment];
     expect([keyring.learnFromLog(enrolments), keyring.learnFromLog(enrolments)]).toEqual([true, false]);
-    expect(keyring.save().enrolments).toEqual(enrolments);
+    expect(keyring.serialize().enrolments).toEqual(enrolments);
   });
 
   it('overrules a vouched key, and the chains through it', () => {

@@ -55,7 +55,7 @@ export class Keyring {
     saved: SavedKeyring = EMPTY_KEYRING,
   ) {
     this.setSitePins(sitePins);
-    this.logPins = byKiosk(saved.enrolments);
+    this.logPins = indexByKiosk(saved.enrolments);
     this.stolen = new Set(saved.stolen);
     this.lost = new Set(saved.lost);
   }
@@ -92,7 +92,7 @@ export class Keyring {
    * @param chain the enrolments in the peer's certificate, starting with its own
    */
   identify(link: string, chain: readonly Enrolment[]): Identity | null {
-    const pinned = this.pinned().find((enrolment) => enrolment.link === link);
+    const pinned = this.listPinned().find((enrolment) => enrolment.link === link);
     if (pinned !== undefined) return { kiosk: pinned.kiosk, unpinned: [] };
 
     const [own] = chain;
@@ -107,8 +107,8 @@ export class Keyring {
     const pinnedSigner = signers.at(-1)!;
     if (this.lost.has(pinnedSigner)) return { kiosk: pinnedSigner, unpinned: [] };
 
-    const repeatsNumber = byKiosk(unpinned).size < unpinned.length;
-    if (repeatsNumber || unpinned.some((enrolment) => this.isTakenByOthers(enrolment))) return null;
+    const repeatsNumber = indexByKiosk(unpinned).size < unpinned.length;
+    if (repeatsNumber || unpinned.some((enrolment) => this.isNumberTaken(enrolment))) return null;
     return { kiosk: own.kiosk, unpinned };
   }
 
@@ -118,12 +118,12 @@ export class Keyring {
   }
 
   /** Returns all pinned enrolments, including those of stolen and lost kiosks. */
-  pinned(): readonly Enrolment[] {
+  listPinned(): readonly Enrolment[] {
     return [...new Map([...this.sitePins, ...this.logPins]).values()];
   }
 
   setSitePins(enrolments: readonly Enrolment[]): void {
-    this.sitePins = byKiosk(enrolments);
+    this.sitePins = indexByKiosk(enrolments);
   }
 
   /**
@@ -152,13 +152,13 @@ export class Keyring {
   }
 
   /** Returns the state to persist. It leaves out the site file's pins. */
-  save(): SavedKeyring {
+  serialize(): SavedKeyring {
     return { enrolments: [...this.logPins.values()], stolen: [...this.stolen], lost: [...this.lost] };
   }
 
-  /** Like `save`, but includes the pins of the site file. The result is sent to a joining kiosk, or stored in a backup. */
+  /** Like `serialize`, but includes the pins of the site file. The result is sent to a joining kiosk, or stored in a backup. */
   export(): SavedKeyring {
-    return { ...this.save(), enrolments: [...this.pinned()] };
+    return { ...this.serialize(), enrolments: [...this.listPinned()] };
   }
 
   private getPinned(kiosk: KioskId | null): Enrolment | undefined {
@@ -180,7 +180,7 @@ export class Keyring {
   /**
    * Reports whether an enrolment's kiosk number is already taken: by a pinned or lost kiosk, or by different keys that are still `vouched`.
    */
-  private isTakenByOthers({ kiosk, signature }: Enrolment): boolean {
+  private isNumberTaken({ kiosk, signature }: Enrolment): boolean {
     if (this.getPinned(kiosk) !== undefined || this.lost.has(kiosk)) return true;
     return this.trust(kiosk) === 'vouched' && this.vouched.get(kiosk)!.signature !== signature;
   }
@@ -204,6 +204,6 @@ export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]):
   });
 }
 
-function byKiosk(enrolments: readonly Enrolment[]): Map<KioskId, Enrolment> {
+function indexByKiosk(enrolments: readonly Enrolment[]): Map<KioskId, Enrolment> {
   return new Map(enrolments.map((enrolment) => [enrolment.kiosk, enrolment]));
 }

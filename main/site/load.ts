@@ -20,7 +20,7 @@ export interface Failure {
 }
 
 /** Returns a failed result. A plain string is shown as it is in every language. */
-export function refused(reason: string | LocalizedMessage): Failure {
+export function toFailure(reason: string | LocalizedMessage): Failure {
   const said = typeof reason === 'string' ? describeError(reason) : reason;
   return { ok: false, message: toEnglish(said), said };
 }
@@ -36,7 +36,7 @@ export function damagedFileFailure(file: string, message: string): Failure {
 /** Returns a failed result for a file that exists but can't be read. */
 export function unreadableFileFailure(file: string, error: unknown): Failure {
   const code = (error as NodeJS.ErrnoException).code ?? String(error);
-  return { ...refused(localized('file_failed', 'load', file, code)), isUnreadable: true };
+  return { ...toFailure(localized('file_failed', 'load', file, code)), isUnreadable: true };
 }
 
 export function siteFileIn(folder: string): string {

@@ -30,8 +30,8 @@ export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<R
 
 export interface SiteFilesDeps {
   /** Called when the keyring has new pins or new stolen kiosks. */
-  readonly onKeyring: () => void;
-  readonly onSite: (site: SiteFile) => void;
+  readonly onKeyringChange: () => void;
+  readonly onSiteChange: (site: SiteFile) => void;
   readonly log: (line: string) => void;
 }
 
@@ -70,9 +70,9 @@ export class SiteFiles {
   learnKeys(enrolments: readonly Enrolment[], stolen: readonly KioskId[]): Promise<void> {
     const { keyring, self } = this.files;
     if (![keyring.learnFromLog(enrolments), keyring.markStolen(stolen)].includes(true)) return this.keyringWrite;
-    this.deps.onKeyring();
+    this.deps.onKeyringChange();
     this.keyringWrite = this.keyringWrite
-      .then(() => writeKeyring(path.dirname(this.sitePath), self.id, keyring.save()))
+      .then(() => writeKeyring(path.dirname(this.sitePath), self.id, keyring.serialize()))
       .catch((error: Error) => this.deps.log(`the other kiosks' keys could not be saved: ${error.message}`));
     return this.keyringWrite;
   }
@@ -111,7 +111,7 @@ export class SiteFiles {
     const site = siteResult.value;
     this.files = { ...this.files, site };
     this.keyring.setSitePins(listPinnedEnrolments(site));
-    this.deps.onKeyring();
-    this.deps.onSite(site);
+    this.deps.onKeyringChange();
+    this.deps.onSiteChange(site);
   }
 }

@@ -3,17 +3,17 @@ import path from 'node:path';
 import { type SiteTemplate, siteTemplateSchema } from '../../shared/api/assistant';
 import { describeIssue } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
-import { type Result, refused, siteFileIn } from './load';
+import { type Result, siteFileIn, toFailure } from './load';
 
 /** Reads a site template. `folderOrFile` may be a template file, a site file, or a site's folder. */
 export async function loadTemplate(folderOrFile: string): Promise<Result<SiteTemplate>> {
   const text = await readFile(siteFileIn(folderOrFile), 'utf8')
     .catch(() => readFile(folderOrFile, 'utf8'))
     .catch(() => null);
-  if (text === null) return refused(`${folderOrFile} can't be read: name a site's folder, its site.json, or a template`);
+  if (text === null) return toFailure(`${folderOrFile} can't be read: name a site's folder, its site.json, or a template`);
   const parsed = siteTemplateSchema.safeParse(tryParseJson(text.replace(/^\uFEFF/, '')));
   if (parsed.success) return { ok: true, value: parsed.data };
-  return refused(`the site in ${folderOrFile} is invalid: ${parsed.error.issues.map(describeIssue).join('; ')}`);
+  return toFailure(`the site in ${folderOrFile} is invalid: ${parsed.error.issues.map(describeIssue).join('; ')}`);
 }
 
 /** Returns the template that this app was packaged with (`npm run dist -- --site`), or null if there is none. */

@@ -143,7 +143,7 @@ export class Status {
    * Returns a warning for each member that is running but has no link to this kiosk. The site still works, but one more failure may stop
    * it.
    */
-  private checkLinks(): readonly LocalizedMessage[] {
+  private listLinkWarnings(): readonly LocalizedMessage[] {
     const { driver, self } = this.deps;
     const { members, peers } = driver.view();
     const now = driver.now();
@@ -167,7 +167,7 @@ export class Status {
     return [
       ...listReserveAlarms(engine.tickets, listReserves(driver)),
       ...listMissingReserveWarnings(engine.tickets),
-      ...this.checkLinks(),
+      ...this.listLinkWarnings(),
       lostReserve === null ? null : localized('own_reserve_lost', lostReserve.id),
       stalledFile === null ? null : localized('write_stalled', stalledFile),
       this.requests.actions.warning,

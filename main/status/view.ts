@@ -50,7 +50,7 @@ export function buildClusterView(sources: ViewSources) {
     reached: reached.length,
     memberCount: replica.members.length,
     kiosks: listKiosks(sources),
-    lostKiosks: sources.keyring.save().lost,
+    lostKiosks: sources.keyring.serialize().lost,
     applied: replica.applied,
     runtime: RUNTIME,
     appVersion: APP_VERSION,

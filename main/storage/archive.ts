@@ -93,7 +93,7 @@ export class Archive {
   private spareBuffer: Buffer = Buffer.allocUnsafeSlow(INITIAL_BUFFER_BYTES);
   private readonly cache = new Map<string, readonly AppliedEntry[]>();
   /** The newest slot when the archive was opened. */
-  private lastAtOpen: Slot = 0;
+  private lastSlotAtOpen: Slot = 0;
 
   private constructor(dataFolder: string) {
     this.folder = path.join(dataFolder, ARCHIVE_FOLDER);
@@ -113,7 +113,7 @@ export class Archive {
     }
     archive.sealedFiles.sort((a, b) => a.first - b.first || b.last - a.last);
     archive.sealedFiles = archive.sealedFiles.filter(({ last }, index, all) => all.slice(0, index).every((earlier) => earlier.last < last));
-    archive.lastAtOpen = archive.last;
+    archive.lastSlotAtOpen = archive.last;
     return archive;
   }
 
@@ -157,17 +157,17 @@ export class Archive {
     const file = this.sealedFiles.find(({ first, last }) => first <= from && from <= last);
     if (file === undefined) return [];
     const entries = await this.readSealed(file);
-    return entries === null ? [] : takeBytes(entries.slice(from - file.first), maxBytes);
+    return entries === null ? [] : takeUpToBytes(entries.slice(from - file.first), maxBytes);
   }
 
   /** Like `read`, but returns the entries that end at slot `to`. */
-  async readBack(to: Slot, maxBytes: number): Promise<readonly AppliedEntry[]> {
+  async readBackward(to: Slot, maxBytes: number): Promise<readonly AppliedEntry[]> {
     const { openFile } = this;
     if (openFile !== null && to >= openFile.first) return openFile.read(openFile.first, Math.min(to, openFile.last), maxBytes, 'last');
     const file = this.sealedFiles.find(({ first, last }) => first <= to && to <= last);
     if (file === undefined) return [];
     const entries = await this.readSealed(file);
-    return entries === null ? [] : takeBytes(entries.slice(0, to - file.first + 1).reverse(), maxBytes).toReversed();
+    return entries === null ? [] : takeUpToBytes(entries.slice(0, to - file.first + 1).reverse(), maxBytes).toReversed();
   }
 
   /**
@@ -200,7 +200,7 @@ export class Archive {
 
   private async appendAll(entries: readonly AppliedEntry[]): Promise<void> {
     // Comparing one replayed slot is enough, because state hashes are chained: if they match there, all earlier slots match too.
-    const replayedEntry = entries.find(({ slot }) => slot === this.lastAtOpen);
+    const replayedEntry = entries.find(({ slot }) => slot === this.lastSlotAtOpen);
     if (replayedEntry !== undefined) {
       const [archivedEntry] = await this.read(replayedEntry.slot, 1);
       if (archivedEntry !== undefined && archivedEntry.hash !== replayedEntry.hash)
@@ -285,7 +285,7 @@ function emptyIfLost(error: NodeJS.ErrnoException): Buffer {
 }
 
 /** Returns the first entries that fit into `maxBytes`, but at least one. */
-function takeBytes(entries: readonly AppliedEntry[], maxBytes: number): readonly AppliedEntry[] {
+function takeUpToBytes(entries: readonly AppliedEntry[], maxBytes: number): readonly AppliedEntry[] {
   let totalBytes = 0;
   const end = entries.findIndex((entry, index) => {
     totalBytes += JSON.stringify(entry).length;

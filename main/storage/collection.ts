@@ -61,10 +61,10 @@ export class Collection<T> {
   }
 
   private enqueue<R>(action: (data: DataFile) => Promise<R>): Promise<R> {
-    return this.queue.run(() => trackWrite(this.options.file, this.attempt(action)));
+    return this.queue.run(() => trackWrite(this.options.file, this.runWithRollback(action)));
   }
 
-  private async attempt<R>(action: (data: DataFile) => Promise<R>): Promise<R> {
+  private async runWithRollback<R>(action: (data: DataFile) => Promise<R>): Promise<R> {
     const { file } = this.options;
     const size = await fileSize(file);
     const data = this.dataFile?.bytes === size && size < this.compactAtBytes ? this.dataFile : await this.open();

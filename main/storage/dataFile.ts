@@ -17,12 +17,12 @@ export interface Document {
  * A document as NeDB holds it in memory. The body is one string, because only the id is ever queried, and NeDB would otherwise copy and
  * validate every nested object several times per write. The serialization hooks convert between this form and a line of the file.
  */
-interface Entry {
+interface StoredDocument {
   readonly _id: Document['_id'];
   readonly json: string;
 }
 
-function toEntry(document: Document): Entry {
+function toStoredDocument(document: Document): StoredDocument {
   return { _id: document._id, json: escapeNonAscii(JSON.stringify(document)) };
 }
 
@@ -58,21 +58,21 @@ export class DataFile {
 
   /** Returns all documents in the order of their ids. */
   async find(): Promise<Document[]> {
-    const entries = await this.store.find<Entry>({}).sort({ _id: 1 });
-    return entries.map(({ json }) => JSON.parse(json));
+    const storedDocuments = await this.store.find<StoredDocument>({}).sort({ _id: 1 });
+    return storedDocuments.map(({ json }) => JSON.parse(json));
   }
 
   /** Adds new documents with one write and one fsync. Their lines form one append group (see `line.ts`). */
   insert(documents: readonly Document[]): Promise<void> {
-    const entries = documents.map(toEntry);
+    const storedDocuments = documents.map(toStoredDocument);
     return this.commit(() => {
-      this.groupEnd = entries.reduce((end, { json }) => end + lineBytes(json), this.bytes);
-      return this.store.insert(entries);
+      this.groupEnd = storedDocuments.reduce((end, { json }) => end + lineBytes(json), this.bytes);
+      return this.store.insert(storedDocuments);
     });
   }
 
   update(document: Document): Promise<void> {
-    return this.commit(() => this.store.update({ _id: document._id }, toEntry(document), { upsert: true }));
+    return this.commit(() => this.store.update({ _id: document._id }, toStoredDocument(document), { upsert: true }));
   }
 
   remove(_id: Document['_id']): Promise<void> {
@@ -121,11 +121,11 @@ export class DataFile {
   }
 
   /**
-   * Encodes an entry or a NeDB tombstone as a line. The lines of one `insert` share an append group (see `line.ts`). Every other line is a
-   * group of its own.
+   * Encodes a document or a NeDB tombstone as a line. The lines of one `insert` share an append group (see `line.ts`). Every other line is
+   * a group of its own.
    */
   private encode(serialized: string): string {
-    const payload = (JSON.parse(serialized) as Partial<Entry>).json ?? escapeNonAscii(serialized);
+    const payload = (JSON.parse(serialized) as Partial<StoredDocument>).json ?? escapeNonAscii(serialized);
     const remainingBytes = Math.max(this.groupEnd - this.bytes, lineBytes(payload));
     this.bytes += lineBytes(payload);
     this.lines += 1;
@@ -172,13 +172,13 @@ function decode(line: string): string {
  * @param recordCount the number of records that `scan` has found
  * @throws StorageError
  */
-export async function openLog(file: string, recordCount: number): Promise<DataFile> {
+export async function openAppendOnlyFile(file: string, recordCount: number): Promise<DataFile> {
   const data = await DataFile.open(file).catch((error) => Promise.reject(ioError('load', file, error)));
   if (data.lines !== recordCount) throw new StorageError('damaged', localized('journal_miscounted', file, recordCount, data.lines));
   return data;
 }
 
-/** Appends documents to a file from `openLog`, with one write and one fsync. @throws StorageError */
-export function appendToLog(data: DataFile, documents: readonly Document[]): Promise<void> {
+/** Appends documents to a file from `openAppendOnlyFile`, with one write and one fsync. @throws StorageError */
+export function appendDocuments(data: DataFile, documents: readonly Document[]): Promise<void> {
   return data.insert(documents).catch((error) => Promise.reject(ioError('write', data.file, error)));
 }

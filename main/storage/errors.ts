@@ -20,8 +20,8 @@ export function newerFormatError(file: string): StorageError {
 }
 
 /** Wraps a system error in a StorageError whose message names the error code, the file and a remedy. */
-export function ioError(work: FileOperation, file: string, error: unknown): StorageError {
+export function ioError(operation: FileOperation, file: string, error: unknown): StorageError {
   if (error instanceof StorageError) return error;
   const { code, message } = error as NodeJS.ErrnoException;
-  return new StorageError('io', localized('file_failed', work, file, code ?? message));
+  return new StorageError('io', localized('file_failed', operation, file, code ?? message));
 }

@@ -25,7 +25,7 @@ export async function exists(file: string): Promise<boolean> {
 }
 
 /** Reports whether other users have any permission on a file or folder. It is always false on Windows, which has no such mode bits. */
-export function isOpenToOthers({ mode }: { readonly mode: number }): boolean {
+export function isAccessibleToOthers({ mode }: { readonly mode: number }): boolean {
   return process.platform !== 'win32' && (mode & 0o077) !== 0;
 }
 

@@ -81,7 +81,7 @@ export class HighWaterMark {
  * Leaves a marker outside the data folder to record that this machine has stored sales of the site. If the data folder is lost, the marker
  * keeps the kiosk from bootstrapping the site again and selling the same tickets twice.
  */
-export async function recordHasSales(folder: string, dataFolder: string, uid: string): Promise<void> {
+export async function writeSalesMarker(folder: string, dataFolder: string, uid: string): Promise<void> {
   for (const file of markPaths(folder, dataFolder, salesMarkName(uid))) {
     const isWritten = await makeFolder(path.dirname(file), FOLDER_MODE)
       .then(() => createDurably(file, ''))
@@ -93,8 +93,8 @@ export async function recordHasSales(folder: string, dataFolder: string, uid: st
   }
 }
 
-/** Reports whether `recordHasSales` has been called for a site on this machine. */
-export async function hadSales(folder: string, dataFolder: string, uid: string): Promise<boolean> {
+/** Reports whether `writeSalesMarker` has been called for a site on this machine. */
+export async function hasSalesMarker(folder: string, dataFolder: string, uid: string): Promise<boolean> {
   const files = markPaths(folder, dataFolder, salesMarkName(uid));
   return (await Promise.all(files.map((file) => exists(file).catch(() => false)))).includes(true);
 }

@@ -248,7 +248,7 @@ describe('the archive', () => {
       expect(page.map(({ slot }) => slot)).toEqual(page.map((_, index) => from + index));
       expect(page.length).toBeLessThan(30);
     }
-    expect((await store.archive.readBack(4_000, 10_000)).at(-1)?.slot).toBe(4_000);
+    expect((await store.archive.readBackward(4_000, 10_000)).at(-1)?.slot).toBe(4_000);
     expect(await store.archive.read(6_011, 10)).toEqual([]);
   });
 
@@ -261,7 +261,7 @@ describe('the archive', () => {
       [400, 400, 400],
     ] as const) {
       const forwardPage = await store.archive.read(from, 10_000);
-      const backwardPage = await store.archive.readBack(from, 10_000);
+      const backwardPage = await store.archive.readBackward(from, 10_000);
       expect([forwardPage[0]?.slot, backwardPage.at(-1)?.slot]).toEqual([from, from]);
       for (const page of [forwardPage, backwardPage]) {
         expect(page.map(({ slot }) => slot)).toEqual(page.map((_, index) => page[0]!.slot + index));
@@ -270,11 +270,11 @@ describe('the archive', () => {
       expect(forwardPage.length > 10 || forwardPage.at(-1)?.slot === last).toBe(true);
       expect(backwardPage.length > 10 || backwardPage[0]?.slot === first).toBe(true);
     }
-    expect([await store.archive.read(7, 1), await store.archive.readBack(7, 1)].map((page) => page.map(({ slot }) => slot))).toEqual([
+    expect([await store.archive.read(7, 1), await store.archive.readBackward(7, 1)].map((page) => page.map(({ slot }) => slot))).toEqual([
       [7],
       [7],
     ]);
-    expect((await store.archive.readBack(500, 1))[0]?.slot).toBe(400);
+    expect((await store.archive.readBackward(500, 1))[0]?.slot).toBe(400);
     expect(await store.archive.read(401, 10)).toEqual([]);
   });
 

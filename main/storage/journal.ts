@@ -14,7 +14,7 @@ import {
 import { tryParseJson } from '../json';
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
 import { bootstrapSchema } from '../log/values';
-import { type DataFile, openLog } from './dataFile';
+import { type DataFile, openAppendOnlyFile } from './dataFile';
 import { newerFormatError, StorageError } from './errors';
 import { backUpAndTruncate, syncFolder } from './files';
 import { scan } from './line';
@@ -74,7 +74,7 @@ export class JournalSummary {
 export interface SegmentInfo {
   readonly number: number;
   /** The highest slot that any record in the segment accepts or learns. */
-  highest: Slot;
+  highestSlot: Slot;
 }
 
 export function segmentFile(folder: string, number: number): string {
@@ -107,27 +107,27 @@ export class JournalReader {
     const bytes = await readFile(file);
     const result = scan(bytes);
     const hasFault = result.tail !== 'whole';
-    if (hasFault && (result.tail === 'damaged' || !isLast)) throw this.damagedError(file, `is damaged at byte ${result.goodBytes}`);
+    if (hasFault && (result.tail === 'damaged' || !isLast)) throw this.damagedError(file, `is damaged at byte ${result.intactBytes}`);
     if (result.payloads.length === 0) {
       // Only the last segment may lack a complete header, which means that a crash interrupted its creation.
       if (!isLast || (this.header === null && hasMarker)) throw this.damagedError(file, 'is empty');
-      await this.dropUnused(file, bytes);
+      await this.deleteEmptySegment(file, bytes);
       return;
     }
     if (hasFault) {
-      const copy = await backUpAndTruncate(file, result.goodBytes, bytes);
+      const copy = await backUpAndTruncate(file, result.intactBytes, bytes);
       this.notes.push(
-        `the last write was cut short by a crash: ${bytes.length - result.goodBytes} bytes cut from ${file}, copied to ${copy}`,
+        `the last write was cut short by a crash: ${bytes.length - result.intactBytes} bytes cut from ${file}, copied to ${copy}`,
       );
     }
     // Check the order of the records before NeDB loads the file, because NeDB's rewrite would sort the lines and drop repeated ones.
     for (const [index, payload] of result.payloads.entries()) this.checkLine(file, payload, index === 0);
-    this.segments.push({ number, highest: 0 });
-    this.lastSegment = await openLog(file, result.payloads.length);
+    this.segments.push({ number, highestSlot: 0 });
+    this.lastSegment = await openAppendOnlyFile(file, result.payloads.length);
     for (const { r } of (await this.lastSegment.find()).slice(1)) this.loadRecord(file, r);
   }
 
-  private async dropUnused(file: string, bytes: Buffer): Promise<void> {
+  private async deleteEmptySegment(file: string, bytes: Buffer): Promise<void> {
     if (bytes.length > 0)
       this.notes.push(
         `a new segment of the journal was cut short by a crash before it was used; copied to ${await backUpAndTruncate(file, 0, bytes)}`,
@@ -175,7 +175,7 @@ export class JournalReader {
     this.records.push(parsed.data);
     this.summary.add(parsed.data);
     const segment = this.segments.at(-1)!;
-    segment.highest = Math.max(segment.highest, recordSlot(parsed.data));
+    segment.highestSlot = Math.max(segment.highestSlot, recordSlot(parsed.data));
   }
 
   private damagedError(file: string, problem: string): StorageError {

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { findLedgerFault, type LedgerOnDisk, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
-import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
+import { appendDocuments, type DataFile, type Document, openAppendOnlyFile } from './dataFile';
 import { newerFormatError, StorageError } from './errors';
 import { backUpAndTruncate, exists, FOLDER_MODE, makeFolder, syncFolder, writeDurably } from './files';
 import { markPaths } from './highWaterMark';
@@ -18,7 +18,7 @@ const DAMAGED_FAULT = { reason: 'is damaged', discards: 'folder' } as const;
  */
 export async function readLedger(file: string) {
   const bytes = await readFile(file);
-  const { payloads, tail, goodBytes } = scan(bytes);
+  const { payloads, tail, intactBytes } = scan(bytes);
   const intactPayloads = tail === 'damaged' ? salvage(bytes) : payloads;
   const documents = intactPayloads.map((payload): Document => JSON.parse(payload));
   const ids = new Set(documents.map(({ _id }) => Number(_id)));
@@ -30,7 +30,7 @@ export async function readLedger(file: string) {
   };
   if (tail === 'damaged' && !endsIntact()) missingIds.push(lastId + 1);
   const isInOrder = documents.every(({ _id }, index) => _id === index + 1);
-  return { records: parseRecords(file, documents), tail: isInOrder ? tail : 'damaged', missing: missingIds, goodBytes, bytes };
+  return { records: parseRecords(file, documents), tail: isInOrder ? tail : 'damaged', missing: missingIds, intactBytes, bytes };
 }
 
 function parseRecords(file: string, documents: readonly Document[]): LedgerRecord[] {
@@ -73,14 +73,14 @@ export class LedgerFile {
       contents?.tail === 'damaged' ? DAMAGED_FAULT : findLedgerFault({ records: scannedRecords, expectedCount: counterValue, ...folder });
     if (fault?.discards === 'folder')
       throw new StorageError('damaged', `the ledger ${file} ${fault.reason}, so this kiosk can't know what it has sold`);
-    if (contents?.tail === 'torn') await backUpAndTruncate(file, contents.goodBytes, contents.bytes);
+    if (contents?.tail === 'torn') await backUpAndTruncate(file, contents.intactBytes, contents.bytes);
     if (scannedRecords.length === 0) return [];
-    this.data = await openLog(file, scannedRecords.length);
+    this.data = await openAppendOnlyFile(file, scannedRecords.length);
     const records = parseRecords(file, await this.data.find());
     if (fault !== null) {
       // Make the `lost` record durable before writing a new counter, because a valid counter makes the next start trust the ledger.
       records.push({ t: 'lost' });
-      await appendToLog(this.data, [{ _id: records.length, record: records.at(-1) }]);
+      await appendDocuments(this.data, [{ _id: records.length, record: records.at(-1) }]);
       notes.push(`the ledger ${file} ${fault.reason}: this kiosk keeps its vote, but no longer sells from the reserve that it had`);
     }
     await writeCounter(await this.ensureCounter(), records.length);
@@ -101,9 +101,9 @@ export class LedgerFile {
   private async write(records: readonly LedgerRecord[]): Promise<void> {
     // Create the counter first, because a ledger without one is not trusted.
     const counterPath = await this.ensureCounter();
-    this.data ??= await openLog(this.file, 0);
+    this.data ??= await openAppendOnlyFile(this.file, 0);
     const firstId = this.data.lines + 1;
-    await appendToLog(
+    await appendDocuments(
       this.data,
       records.map((record, index) => ({ _id: firstId + index, record })),
     );

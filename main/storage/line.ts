@@ -97,7 +97,7 @@ function readHeader(text: string): Header | null {
 export interface ScanResult {
   readonly payloads: readonly string[];
   /** The length of the file's intact prefix, in bytes. If the file is torn or damaged, the first bad line starts at this offset. */
-  readonly goodBytes: number;
+  readonly intactBytes: number;
   /** How the file ends: `whole` if it has no fault, `torn` if only the last append group was cut short, and otherwise `damaged`. */
   readonly tail: 'whole' | 'torn' | 'damaged';
 }
@@ -112,7 +112,7 @@ export function scan(bytes: Buffer): ScanResult {
   let offset = 0;
   /** The end of the current append group, or null between groups. */
   let groupEnd: number | null = null;
-  const stop = (isTorn: boolean): ScanResult => ({ payloads, goodBytes: offset, tail: isTorn ? 'torn' : 'damaged' });
+  const stop = (isTorn: boolean): ScanResult => ({ payloads, intactBytes: offset, tail: isTorn ? 'torn' : 'damaged' });
   while (offset < bytes.length) {
     const header = readHeader(bytes.toString('latin1', offset, offset + HEADER_BYTES));
     if (header === null) return stop(isTornHeader(bytes, offset, groupEnd));
@@ -122,23 +122,23 @@ export function scan(bytes: Buffer): ScanResult {
     if (end > bytes.length) return stop(bytes.length < endOfGroup);
     const payload = bytes.toString('latin1', offset + HEADER_BYTES, end);
     const isIntact = hex(crc32(payload)) === header.payloadCrc && (end === bytes.length || bytes[end] === NEWLINE);
-    if (!isIntact) return stop(bytes.length <= endOfGroup && hasNulSector(bytes, offset, Math.min(end + 1, bytes.length)));
+    if (!isIntact) return stop(bytes.length <= endOfGroup && hasZeroedSector(bytes, offset, Math.min(end + 1, bytes.length)));
     payloads.push(payload);
     offset = Math.min(end + 1, bytes.length);
     groupEnd = offset >= endOfGroup ? null : endOfGroup;
   }
-  return { payloads, goodBytes: offset, tail: 'whole' };
+  return { payloads, intactBytes: offset, tail: 'whole' };
 }
 
 /** Reports whether an unreadable header can come from a torn write: it is cut short, or in sectors that were never written. */
 function isTornHeader(bytes: Buffer, offset: number, groupEnd: number | null): boolean {
   const rest = bytes.subarray(offset);
   if (groupEnd !== null && bytes.length > groupEnd) return false;
-  if (rest.length < HEADER_BYTES) return isHeaderPrefix(rest) || hasNulSector(bytes, offset, bytes.length);
+  if (rest.length < HEADER_BYTES) return isHeaderPrefix(rest) || hasZeroedSector(bytes, offset, bytes.length);
   // This header begins a new append group, so the group's length is unknown. The header counts as torn only if the rest of the file is
   // zeros.
   if (groupEnd === null) return endsInZeros(bytes, offset, offset + HEADER_BYTES);
-  return hasNulSector(bytes, offset, Math.min(offset + HEADER_BYTES, bytes.length));
+  return hasZeroedSector(bytes, offset, Math.min(offset + HEADER_BYTES, bytes.length));
 }
 
 function isHeaderPrefix(rest: Buffer): boolean {
@@ -146,7 +146,7 @@ function isHeaderPrefix(rest: Buffer): boolean {
 }
 
 /** Reports whether the range [from, to) overlaps a sector that reads as zeros. Bytes before `from` are not considered. */
-function hasNulSector(bytes: Buffer, from: number, to: number): boolean {
+function hasZeroedSector(bytes: Buffer, from: number, to: number): boolean {
   for (let sector = from - (from % SECTOR_BYTES); sector < to; sector += SECTOR_BYTES) {
     const start = Math.max(sector, from);
     const end = Math.min(sector + SECTOR_BYTES, bytes.length);

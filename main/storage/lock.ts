@@ -19,10 +19,10 @@ export interface Lock {
  * @throws StorageError `locked` if another process holds the lock
  */
 export async function lockFolder(folder: string): Promise<Lock> {
-  const servers = [await listen(await realpath(folder), `the data folder ${folder}`)];
+  const servers = [await acquireLock(await realpath(folder), `the data folder ${folder}`)];
   return {
     add: async (incarnation) => {
-      servers.push(await listen(incarnation, `a copy of the data folder ${folder}`));
+      servers.push(await acquireLock(incarnation, `a copy of the data folder ${folder}`));
     },
     release: async () => {
       await Promise.all(servers.splice(0).map((server) => new Promise((done) => server.close(done))));
@@ -30,7 +30,7 @@ export async function lockFolder(folder: string): Promise<Lock> {
   };
 }
 
-async function listen(key: string, description: string): Promise<net.Server> {
+async function acquireLock(key: string, description: string): Promise<net.Server> {
   const lockedError = () =>
     new StorageError('locked', `another process already uses ${description}; end it first, or give this kiosk a folder of its own`);
   const address = lockAddress(`quorum-kiosk-${hashText(key).slice(0, 32)}`);

@@ -12,11 +12,11 @@ import type { Snapshot } from '../log/snapshot';
 import { commandsIn } from '../log/values';
 import { checkOrigin, ensureAnchor, type Origin } from './anchor';
 import { Archive } from './archive';
-import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
+import { appendDocuments, type DataFile, type Document, openAppendOnlyFile } from './dataFile';
 import { ioError, StorageError } from './errors';
 import { exists, FOLDER_MODE, makeFolder, syncFolder, writeDurably } from './files';
 import { ignoreFolderInGit } from './gitignore';
-import { HighWaterMark, hadSales, type MarkReading, recordHasSales } from './highWaterMark';
+import { HighWaterMark, hasSalesMarker, type MarkReading, writeSalesMarker } from './highWaterMark';
 import {
   checkOwner,
   JOURNAL_VERSION,
@@ -111,12 +111,12 @@ export class Store {
     return this.write('journal', async () => {
       const { lines, bytes } = this.journal.lastSegment;
       if (lines >= SEGMENT_RECORDS_MAX || bytes >= SEGMENT_BYTES_MAX) await this.rotate();
-      await appendToLog(this.journal.lastSegment, this.toDocuments(records));
-      this.track(records);
+      await appendDocuments(this.journal.lastSegment, this.toDocuments(records));
+      this.updateSummary(records);
       this.files.highWaterMark.raise(this.journal.lastId);
       if (!this.hasSales && records.some(allocatesTickets)) {
         this.hasSales = true;
-        await recordHasSales(this.options.marksFolder, this.options.folder, this.options.uid);
+        await writeSalesMarker(this.options.marksFolder, this.options.folder, this.options.uid);
       }
     });
   }
@@ -145,7 +145,7 @@ export class Store {
    */
   checkpoint(records: readonly JournalRecord[]): Promise<void> {
     return this.write('journal', async () => {
-      const firstNeeded = this.journal.segments.find(({ highest }) => highest > this.snapshotSlot)?.number;
+      const firstNeeded = this.journal.segments.find(({ highestSlot }) => highestSlot > this.snapshotSlot)?.number;
       const firstKept = firstNeeded ?? this.journal.segments.at(-1)!.number + 1;
       await this.rotate(firstKept, records);
       this.files.highWaterMark.raise(this.journal.lastId);
@@ -163,16 +163,16 @@ export class Store {
     await this.files.lock.release();
   }
 
-  /** Runs a write, unless an earlier one has failed. `work` selects the error message. @throws the first StorageError of this store */
-  private async write(work: FileOperation, action: () => Promise<void>): Promise<void> {
+  /** Runs a write, unless an earlier one has failed. `operation` selects the error message. @throws the first StorageError of this store */
+  private async write(operation: FileOperation, action: () => Promise<void>): Promise<void> {
     if (this.firstError !== null) throw this.firstError;
     try {
       await action();
     } catch (error) {
       // For a ledger write, report the path that failed, because it may be the counter outside the data folder. Otherwise report the
       // folder.
-      const file = work === 'write' ? (error as NodeJS.ErrnoException).path : undefined;
-      this.firstError ??= ioError(work, file ?? this.options.folder, error);
+      const file = operation === 'write' ? (error as NodeJS.ErrnoException).path : undefined;
+      this.firstError ??= ioError(operation, file ?? this.options.folder, error);
       throw this.firstError;
     }
   }
@@ -184,11 +184,11 @@ export class Store {
     });
   }
 
-  private track(records: readonly JournalRecord[]): void {
+  private updateSummary(records: readonly JournalRecord[]): void {
     const segment = this.journal.segments.at(-1)!;
     for (const record of records) {
       this.journal.summary.add(record);
-      segment.highest = Math.max(segment.highest, recordSlot(record));
+      segment.highestSlot = Math.max(segment.highestSlot, recordSlot(record));
     }
   }
 
@@ -210,8 +210,8 @@ export class Store {
     this.journal.lastId = headerId;
     const previousSegment = this.journal.lastSegment;
     this.journal.lastSegment = await createSegment(this.options, number, [{ _id: headerId, h: header }, ...this.toDocuments(records)]);
-    this.journal.segments.push({ number, highest: 0 });
-    this.track(records);
+    this.journal.segments.push({ number, highestSlot: 0 });
+    this.updateSummary(records);
     await previousSegment.close();
   }
 
@@ -242,8 +242,8 @@ export class Store {
 }
 
 async function createSegment(options: StoreOptions, number: number, documents: readonly Document[]): Promise<DataFile> {
-  const segment = await openLog(segmentFile(options.folder, number), 0);
-  await appendToLog(segment, documents);
+  const segment = await openAppendOnlyFile(segmentFile(options.folder, number), 0);
+  await appendDocuments(segment, documents);
   return segment;
 }
 
@@ -304,7 +304,7 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
   for (const number of segmentNumbers) await reader.read(number, number === segmentNumbers.at(-1), marker !== null);
   const snapshots = new SnapshotFolder(folder);
   if (reader.header === null) {
-    const hasLostSales = await hadSales(options.marksFolder, folder, options.uid);
+    const hasLostSales = await hasSalesMarker(options.marksFolder, folder, options.uid);
     if (hasLostSales)
       notes.push(`tickets of this site were sold on this machine before, and ${folder} lacks them: this kiosk can only join the others`);
     return beginIncarnation(options, lock, { notes, rejoins: options.rejoin === true || hasLostSales });
@@ -399,7 +399,7 @@ async function beginIncarnation(
   const segment = await createSegment(options, 1, [{ _id: 1, h: header }]);
   await writeMarker(options, incarnation);
   const highWaterMark = await HighWaterMark.open(options.marksFolder, options.folder, incarnation, 1);
-  const journal = { summary: new JournalSummary(), segments: [{ number: 1, highest: 0 }], lastId: 1, lastSegment: segment };
+  const journal = { summary: new JournalSummary(), segments: [{ number: 1, highestSlot: 0 }], lastId: 1, lastSegment: segment };
   const files = { lock, snapshots, archive, highWaterMark, ledger: new LedgerFile(options, incarnation) };
   return new Store(options, header, journal, files, { snapshot: null, promised: ZERO_BALLOT, records: [], ledger: [] }, startup.notes);
 }

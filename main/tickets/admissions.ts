@@ -48,27 +48,27 @@ export class Admissions {
 
   /** Appends a row for a ticket, and marks the row of its previous admission, if any, as superseded. */
   private supersede(previous: LastAdmission | null, key: TicketKey, { presence, isReentry, admission, leftAt }: AdmissionState): void {
-    if (previous !== null) this.rows.setByte(previous.row, STATE_OFFSET, PAST);
-    const state = presence === 'in' ? IN : leftAt === undefined ? OUT : OUT_WITH_TIME;
-    const flags = (isReentry ? REENTRY : 0) | (admission.manual ? MANUAL : 0);
+    if (previous !== null) this.rows.setByte(previous.row, STATE_OFFSET, STATE_OBSOLETE);
+    const state = presence === 'in' ? STATE_IN : leftAt === undefined ? STATE_OUT : STATE_OUT_WITH_TIME;
+    const flags = (isReentry ? FLAG_REENTRY : 0) | (admission.manual ? FLAG_MANUAL : 0);
     const writer = new RowWriter().u32(key.sale).u8(key.ticketIndex).u8(state).u8(flags);
     writer.u53(admission.slot).u53(admission.at).u8(admission.kiosk).text(admission.clerk);
     if (leftAt !== undefined) writer.u53(leftAt);
-    this.index.add(formatKey(key), writer.addTo(this.rows));
+    this.index.add(encodeKey(key), writer.addTo(this.rows));
   }
 
   /** Returns the last admission of a ticket, or null if there was none or it was undone. */
   find(key: TicketKey): LastAdmission | null {
-    const row = this.index.find(formatKey(key), (candidate) => {
+    const row = this.index.find(encodeKey(key), (candidate) => {
       const reader = new RowReader(this.rows.read(candidate));
-      return reader.u32() === key.sale && reader.u8() === key.ticketIndex && reader.u8() !== PAST;
+      return reader.u32() === key.sale && reader.u8() === key.ticketIndex && reader.u8() !== STATE_OBSOLETE;
     });
     if (row === null) return null;
     const reader = new RowReader(this.rows.read(row)).skip(KEY_BYTES);
     const [state, flags, slot, at, kiosk] = [reader.u8(), reader.u8(), reader.u53(), reader.u53(), reader.u8()];
-    const admission = { slot, at, kiosk, clerk: reader.text(), ...(flags & MANUAL ? { manual: true as const } : {}) };
-    const checkOut = state === OUT_WITH_TIME ? { leftAt: reader.u53() } : {};
-    return { row, presence: state === IN ? 'in' : 'out', isReentry: (flags & REENTRY) !== 0, admission, ...checkOut };
+    const admission = { slot, at, kiosk, clerk: reader.text(), ...(flags & FLAG_MANUAL ? { manual: true as const } : {}) };
+    const checkOut = state === STATE_OUT_WITH_TIME ? { leftAt: reader.u53() } : {};
+    return { row, presence: state === STATE_IN ? 'in' : 'out', isReentry: (flags & FLAG_REENTRY) !== 0, admission, ...checkOut };
   }
 
   /** Records that a ticket's holder has left. `leftAt` is in ms since 1970. */
@@ -78,7 +78,7 @@ export class Admissions {
 
   /** Undoes an admission, which returns the ticket to its previous state. */
   undo({ row, isReentry }: LastAdmission): void {
-    this.rows.setByte(row, STATE_OFFSET, isReentry ? OUT : PAST);
+    this.rows.setByte(row, STATE_OFFSET, isReentry ? STATE_OUT : STATE_OBSOLETE);
   }
 }
 
@@ -89,15 +89,15 @@ const STATE_OFFSET = KEY_BYTES;
  * The values of a row's state byte. STATE_OBSOLETE marks a row that was undone or superseded. A STATE_OUT_WITH_TIME row has the time of the
  * check-out as an extra last field.
  */
-const IN = 0;
-const OUT = 1;
-const PAST = 2;
-const OUT_WITH_TIME = 3;
+const STATE_IN = 0;
+const STATE_OUT = 1;
+const STATE_OBSOLETE = 2;
+const STATE_OUT_WITH_TIME = 3;
 /** The bits of a row's flags byte, which follows the state byte. */
-const REENTRY = 1;
-const MANUAL = 2;
+const FLAG_REENTRY = 1;
+const FLAG_MANUAL = 2;
 
 /** Encodes a key as a string with one character per byte, which is the form that `RequestIndex` hashes. */
-function formatKey({ sale, ticketIndex }: TicketKey): string {
+function encodeKey({ sale, ticketIndex }: TicketKey): string {
   return String.fromCharCode(sale >>> 24, (sale >>> 16) & 0xff, (sale >>> 8) & 0xff, sale & 0xff, ticketIndex);
 }

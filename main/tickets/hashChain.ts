@@ -4,7 +4,7 @@ import { canonicalJson, hashText } from '../hash';
 import type { Value } from '../log/values';
 
 /** The state hash before slot 1. */
-export const FIRST_HASH = hashText('quorum-kiosk');
+export const INITIAL_HASH = hashText('quorum-kiosk');
 
 /** Computes the state hash of a slot from the previous hash, the entry and its results. Ballots and local times are not included. */
 export function chainHash(previousHash: string, slot: Slot, value: Value, results: readonly CommandResult[]): string {

@@ -1,8 +1,8 @@
 export { hasUnknownSecret } from './commands/admit';
 export type { RecallingCommand } from './commands/recall';
 export { findCancelTarget } from './commands/reversal';
-export { checkTheft } from './commands/roster';
-export { chainHash, FIRST_HASH } from './hashChain';
+export { checkTheftReport } from './commands/roster';
+export { chainHash, INITIAL_HASH } from './hashChain';
 export { deriveSubject, Ledger } from './ledger';
 export { type Refused, refuse, unknownEventMessage } from './refusals';
 export { ALARM_MS, deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from './reserves';

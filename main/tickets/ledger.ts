@@ -9,7 +9,7 @@ import type { RequestId } from '../../shared/domain/ids';
 import type { PrintMarks, Reserve, ReserveSale } from '../../shared/domain/reserves';
 import { invariant } from '../../shared/invariant';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
-import { checkAtGate, findCategoryToCheck, type Scan } from './commands/admit';
+import { checkOfflineScan, findCategoryToCheck, type Scan } from './commands/admit';
 import { resolveBuyPayment, resolveOrder } from './commands/buy';
 import { confirm, type PrintState, print } from './commands/print';
 import { type Refused, refuse, refuseCancelled, refuseReusedId, refuseUnknownSale } from './refusals';
@@ -252,8 +252,8 @@ export class Ledger {
   }
 
   /** Decides a scan from the applied log and the earlier scans of its ticket, by default the unreported ones, without recording it. */
-  checkScan(scan: Scan, earlierScans = this.listUnreported(deriveSubject({ op: 'admit', ...scan }))): ReturnType<typeof checkAtGate> {
-    const result = checkAtGate(this.state(), scan, earlierScans as AdmitCommand[]);
+  checkScan(scan: Scan, earlierScans = this.listUnreported(deriveSubject({ op: 'admit', ...scan }))): ReturnType<typeof checkOfflineScan> {
+    const result = checkOfflineScan(this.state(), scan, earlierScans as AdmitCommand[]);
     if (!result.ok || !result.unreported) return result;
     // The log does not know the category of an unreported ticket, but the kiosk that sold it does.
     const item = this.findSale(scan.sale)?.items.find(({ pool, tickets }) => pool.spec.id === scan.event && tickets.includes(scan.number));

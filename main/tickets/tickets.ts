@@ -28,7 +28,7 @@ import { replace } from './commands/replace';
 import { importSale, lend, settle, writeOff } from './commands/reserve';
 import { cancel, voidSale } from './commands/reversal';
 import { enrol, stolen } from './commands/roster';
-import { FIRST_HASH, HashChain } from './hashChain';
+import { HashChain, INITIAL_HASH } from './hashChain';
 import { FIRST_VERSION, mapTables, packHead, type SnapshotHead, TABLE_KINDS, type TableKind, unpackHead } from './head';
 import { Inventory, Pool } from './pool';
 import { refuseCancelled, refuseExpired, refuseReusedId, refuseWithdrawn, unknownCategoryMessage, unknownEventMessage } from './refusals';
@@ -485,7 +485,7 @@ export class Tickets implements State {
 const EMPTY_HEAD: SnapshotHead = {
   slot: 0,
   time: 0,
-  hash: FIRST_HASH,
+  hash: INITIAL_HASH,
   version: FIRST_VERSION,
   locality: null,
   pools: [],

@@ -206,7 +206,7 @@ function serve(
       printWindowToPdf: (sheet) => main.printWindowToPdf(sheet).catch(throwPdfFailed),
     },
     machine: { isInstalled: installation !== null, restart: main.restart, leaveSite: main.leaveSite },
-    pages: () => createPageDeps(printingDeps),
+    getPageDeps: () => createPageDeps(printingDeps),
     drivers,
     openDrawer,
     log,

@@ -8,7 +8,7 @@ import { keysFile } from '../../site/keyFiles';
 import type { Keyring } from '../../site/keyring';
 import { formatFingerprint } from '../../site/keys';
 import { readFreeSpace } from '../../status/diskSpace';
-import { isOpenToOthers } from '../../storage/files';
+import { isAccessibleToOthers } from '../../storage/files';
 import { readOfflineSales } from '../offlineSales';
 import { readOwner } from '../source';
 
@@ -46,7 +46,7 @@ export async function checkKeys(siteFolder: string, kiosk: number, keyring: Keyr
   if (trust === 'stolen' || trust === 'lost')
     return badCheck('keys', `they were marked as ${trust}, so no kiosk links with this one`, 'let it leave the site, and join again');
   const file = keysFile(siteFolder, kiosk);
-  if (isOpenToOthers(await stat(file))) return badCheck('keys', `${file} can be read by others on this machine`, `chmod 600 ${file}`);
+  if (isAccessibleToOthers(await stat(file))) return badCheck('keys', `${file} can be read by others on this machine`, `chmod 600 ${file}`);
   return goodCheck(
     'keys',
     `the site file pins them; the site's fingerprint is ${formatFingerprint(keyring.uid, keyring.chain(kiosk).at(-1)!)}`,
@@ -73,7 +73,7 @@ export async function checkDataFolder(data: string, uid: string, kiosk: number):
       'the system makes a failing disk read-only: look at the system log, and check the disk',
     );
   if (accessError !== null) return badCheck(name, `${data} can't be written by this user`, userRemedy);
-  if (isOpenToOthers(stats))
+  if (isAccessibleToOthers(stats))
     return warningCheck(name, `${data} can be opened by others on this machine`, `chmod 700 ${data}; the kiosk does so when it starts`);
   const owner = await readOwner(data);
   if (owner !== null && (owner.uid !== uid || owner.kiosk !== kiosk))

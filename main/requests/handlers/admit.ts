@@ -12,7 +12,7 @@ import { currentLocality } from '../../status/status';
 import { deriveReserveId, hasUnknownSecret, parseSaleSlot } from '../../tickets';
 import { readCodeAtGate } from '../codes';
 import type { Submitter } from '../outbox';
-import { findByNumber, type GateState, readNumber } from '../ticketNumbers';
+import { findByNumber, type GateState, resolveTicketNumber } from '../ticketNumbers';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 
 /** Admits a ticket holder. The replicated log decides whether the ticket was already used. An offline kiosk asks its own ledger. */
@@ -71,7 +71,9 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
 /** Decodes the request's code. If the request gives a ticket's number instead, looks up what its code would contain. */
 async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDeps): Promise<CodeCheck> {
   const { code = '', ticket } = request;
-  return ticket === undefined ? readCodeAtGate(code, deps.files, deps.engine.tickets) : readNumber(ticket, readGateState(request, deps));
+  return ticket === undefined
+    ? readCodeAtGate(code, deps.files, deps.engine.tickets)
+    : resolveTicketNumber(ticket, readGateState(request, deps));
 }
 
 /** Returns the reason for refusing a request whose ticket `readTicket` can't find. */

@@ -116,6 +116,6 @@ describe('entering a theft', () => {
   it('locks nobody out if the list has this kiosk or an unknown one', async () => {
     const { keyring, steal } = openKiosk();
     expect([await steal(2, 1), await steal(2, 33)]).toMatchObject([{ said: { code: 'stolen_self' } }, { said: { code: 'no_such_kiosk' } }]);
-    expect(keyring.save().stolen).toEqual([]);
+    expect(keyring.serialize().stolen).toEqual([]);
   });
 });

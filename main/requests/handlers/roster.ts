@@ -9,7 +9,7 @@ import type { Enrolment } from '../../../shared/domain/enrolment';
 import { type LocalizedMessage, localized, messageFields } from '../../../shared/i18n/messages';
 import { type PublicKeys, signEnrolment } from '../../site/keys';
 import { listEnrolledBy } from '../../status/view';
-import { checkTheft } from '../../tickets';
+import { checkTheftReport } from '../../tickets';
 import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
 
@@ -32,7 +32,7 @@ export async function enrolKiosk(
 ): Promise<EnrolResult> {
   const { self, files, engine, driver } = deps;
   // The log refuses keys that another kiosk has, but it does not know the keys that are only pinned in the site file. Check those here.
-  const pinned = files.keyring.pinned().find((other) => other.link === link || other.signing === signing);
+  const pinned = files.keyring.listPinned().find((other) => other.link === link || other.signing === signing);
   if (pinned !== undefined && engine.tickets.roster.get(pinned.kiosk) === undefined)
     return { ok: false, why: localized('number_taken', pinned.kiosk) };
   for (let refused = 0; ; ) {
@@ -77,7 +77,7 @@ export async function handleStolen(command: StolenCommand, submitter: Submitter,
   const { op, requestId, kiosks } = command;
   const { self, files, engine, links } = deps;
   const refuse = refusalFactory(op, requestId);
-  const result = engine.tickets.knownResult(command) ?? checkTheft(engine.tickets, self.id, kiosks);
+  const result = engine.tickets.knownResult(command) ?? checkTheftReport(engine.tickets, self.id, kiosks);
   if (result?.ok === false) return refuse(result.reason, result);
   // A number that is marked as stolen can never be used again, so guard against typos by accepting only known kiosks.
   const unknown = kiosks.find((kiosk) => files.keyring.get(kiosk) === undefined && links.addresses.get(kiosk) === undefined);

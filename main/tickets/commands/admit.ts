@@ -74,7 +74,7 @@ export const admit: CommandHandler<AdmitCommand> = {
  * code with an unknown secret, which may be a replacement that was issued during the outage.
  * @param earlierScans this ticket's scans that are not in the applied log yet, oldest first
  */
-export function checkAtGate(state: State, scan: Scan, earlierScans: readonly AdmitCommand[]): AdmitResult | Refused {
+export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonly AdmitCommand[]): AdmitResult | Refused {
   const { sale, event, number } = scan;
   const isNewer = parseSaleSlot(sale) > state.applied && state.inventory.get(event) !== undefined;
   const secrets = state.ticketSecrets(scan);

@@ -113,7 +113,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
     ),
   );
   const recordedId = sales.deriveRecordedId(offlineSale);
-  const { requestId, notes } = claimRequest(state, offlineSale, recordedId, slot, index);
+  const { requestId, notes } = chooseRequestId(state, offlineSale, recordedId, slot, index);
   const items = offlineSale.items.map(({ event, category, price, tickets }) => {
     const pool = inventory.get(event)!;
     const categoryIndex = pool.ensureCategory(category, price);
@@ -142,7 +142,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
  * Chooses the request id under which an offline sale is recorded. This is the id of the client's request, unless another command has
  * already used that id.
  */
-function claimRequest(
+function chooseRequestId(
   state: State,
   offlineSale: ReserveSale,
   sale: string,
@@ -150,11 +150,11 @@ function claimRequest(
   index: number,
 ): { requestId: string; notes: Note[] } {
   const { requestId, kiosk, clerk } = offlineSale;
-  const altId = `reserve:${sale}:${offlineSale.secret}`;
+  const fallbackId = `reserve:${sale}:${offlineSale.secret}`;
   const earlierSale = state.sales.findByRequest(requestId);
-  if (earlierSale === null) return { requestId: state.findStoredResult(requestId)?.result.ok ? altId : requestId, notes: [] };
+  if (earlierSale === null) return { requestId: state.findStoredResult(requestId)?.result.ok ? fallbackId : requestId, notes: [] };
   if (earlierSale.status === 'never' || earlierSale.status === 'cancelled')
-    return { requestId: altId, notes: [{ kind: 'request_cancelled', sale }] };
+    return { requestId: fallbackId, notes: [{ kind: 'request_cancelled', sale }] };
   const other = formatSaleId(earlierSale);
   // The kiosk may have sent the request before it went offline, and then sold from its reserve instead. If the first attempt also made a
   // sale, cancel that sale here. A separate `cancel` command would not be reliable, because it could expire.
@@ -164,9 +164,18 @@ function claimRequest(
     earlierSale.offlineId === undefined &&
     hasSameItems(earlierSale, toBuyItems(offlineSale));
   const incarnation = state.findOwner(earlierSale) ?? undefined;
-  const command = { op: 'cancel', target: requestId, requestId: altId, kiosk, clerk, issued: slot, at: state.now, incarnation } as const;
+  const command = {
+    op: 'cancel',
+    target: requestId,
+    requestId: fallbackId,
+    kiosk,
+    clerk,
+    issued: slot,
+    at: state.now,
+    incarnation,
+  } as const;
   if (wasAbandoned && cancel.apply(state, command, slot, index).ok) return { requestId, notes: [{ kind: 'replaced', sale, other }] };
-  return { requestId: altId, notes: [{ kind: 'repeated', sale, other }] };
+  return { requestId: fallbackId, notes: [{ kind: 'repeated', sale, other }] };
 }
 
 /**

@@ -31,7 +31,7 @@ export const stolen: CommandHandler<StolenCommand> = {
   fingerprint: ({ kiosks }) => kiosks,
   apply(state, { kiosk: issuer, kiosks }, slot) {
     const { roster, reserves } = state;
-    const refusal = checkTheft(state, issuer, kiosks);
+    const refusal = checkTheftReport(state, issuer, kiosks);
     if (refusal !== null) return refusal;
     for (const kiosk of kiosks) roster.markStolen(kiosk);
     const stolenReserves = reserves.all.filter((reserve) => kiosks.includes(reserve.kiosk) && reserve.state !== 'stolen');
@@ -44,7 +44,7 @@ export const stolen: CommandHandler<StolenCommand> = {
  * Returns a refusal if `issuer` may not report these kiosks as stolen. The issuer must be a member, must not be stolen, and can't report
  * itself. This ensures that the site always keeps at least one member that is not stolen.
  */
-export function checkTheft(state: State, issuer: KioskId, kiosks: readonly KioskId[]): Refused | null {
+export function checkTheftReport(state: State, issuer: KioskId, kiosks: readonly KioskId[]): Refused | null {
   if (kiosks.includes(issuer)) return refuse('stolen', 'not_allowed', 'stolen_self', issuer);
   return checkIssuer(state, 'stolen', issuer);
 }

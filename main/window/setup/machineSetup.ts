@@ -5,7 +5,7 @@ import { log } from '../../kiosk/failStop';
 import type { JoinArguments } from '../../pairing/unattended';
 import { dataFolder, homeFolder } from '../../site/folders';
 import { finishLeaving, type Installation, locateInstalledKiosk, readInstallation, writeInstallation } from '../../site/installation';
-import { loadSite, type Result, refused } from '../../site/load';
+import { loadSite, type Result, toFailure } from '../../site/load';
 import { findExpectedSite } from '../../site/template';
 import { exitApp, exitWithError } from '../exit';
 import { relaunchAfterFailure, showStartFailure } from '../startFailure';
@@ -82,7 +82,7 @@ async function waitForRepair(firstResult: Result<Installation | null>): Promise<
 function findInstallation(): Promise<Result<Installation | null>> {
   return finishLeaving().then(
     () => readInstallation(),
-    (error: unknown) => refused(describeError(error)),
+    (error: unknown) => toFailure(describeError(error)),
   );
 }
 
