@@ -7,8 +7,9 @@ import type { Identity } from './values';
  * Remembers the highest ballot and slot in which each incarnation of a peer has voted, as seen in its Prepare, Promise and Accepted
  * messages.
  *
- * Paxos assumes that an acceptor never forgets a vote, but a disk can be restored from a backup or lie about a sync. So a peer is told its
- * observed votes when it connects, and it stops if its own disk lacks them. The check is best effort and can miss some losses.
+ * Paxos assumes that an acceptor never forgets a vote, but a disk can be restored from a backup or lie about a sync. To detect this, a node
+ * tells each connecting peer which of that peer's votes it has seen. The peer stops if its own disk lacks those votes. The check is best
+ * effort and can miss some losses.
  */
 export class ObservedVotes {
   private readonly dirtyKeys = new Set<VoterKey>();
@@ -28,7 +29,7 @@ export class ObservedVotes {
     this.dirtyKeys.add(key);
   }
 
-  /** Returns journal records for what has changed since the last call. */
+  /** Returns a journal record for each observed vote that has changed since the last call. */
   takeUnsaved(): JournalRecord[] {
     const records = [...this.dirtyKeys].map((key): JournalRecord => ({ t: 'peer', ...this.votes.get(key)! }));
     this.dirtyKeys.clear();

@@ -31,9 +31,9 @@ export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>): void {
 }
 
 /**
- * Returns the value that a recovery commits in an uncommitted slot. This is normally the stored value, because it may have been chosen. An
- * empty slot or a configuration entry becomes a no-op. If the value is a batch that this node proposed as leader, the commands that were
- * never acknowledged are removed, provided that `discardsOnRecovery` allows it.
+ * Returns the value that a recovery commits in an uncommitted slot. This is normally the stored value, because it may have been chosen.
+ * There are two exceptions: - An empty slot or a configuration entry becomes a no-op. - In a batch that this node proposed as leader, a
+ * command is dropped if it was never acknowledged and `discardsOnRecovery` is true for it.
  */
 function salvage(core: Core, slot: Slot): Value {
   const stored = core.log.get(slot);

@@ -6,8 +6,8 @@ import type { JournalRecord } from './journal';
 
 /**
  * Rebuilds a replica's state after a restart, by replaying its journal records, oldest first.
- * @param start the snapshot below the journal, if any; entries up to its slot are ignored
- * @param promised the highest promise in the records that were deleted
+ * @param start the position of the latest snapshot, if any. Entries up to its slot are ignored
+ * @param promised the highest ballot promised in older records that compaction has deleted
  * @throws InvariantError if the records contradict each other, or if an entry below the commit index is missing
  */
 export function replayJournal(records: readonly JournalRecord[], start: LogStart | null, promised: Ballot): DurableState {

@@ -27,11 +27,11 @@ const COMMITTED_MAX = 1_000;
 /**
  * One node of a Multi-Paxos cluster: an acceptor, a learner and, while it leads, a proposer.
  *
- * Like RawNode in etcd/raft, it is a deterministic state machine that does no I/O. The driver passes every event to `step`, and then
- * calls `takeReady` and does what the result says, until nothing is left to do. `counter.test.ts` has a complete driver.
+ * Like RawNode in etcd/raft, it is a deterministic state machine that does no I/O. The driver passes every event to `step`, and then calls
+ * `takeReady` and does what the result says, until nothing is left to do. `counter.test.ts` has a complete driver.
  *
- * Only this class is generic. Its components see just the fields that Paxos needs, and hand back only values that came from the
- * application, which is why the casts at this boundary are sound.
+ * Only this class is generic over the application's types; its components use the base type `App`. The casts between the two are sound,
+ * because the components only return values that the application passed in.
  */
 export class Replica<A extends App = App> {
   private readonly core: Core;
@@ -52,7 +52,8 @@ export class Replica<A extends App = App> {
   private votesSavedAt: Millis = Number.NEGATIVE_INFINITY;
 
   /**
-   * Restores a replica from what is on disk, or creates an empty one. It hands out the committed entries above the snapshot again.
+   * Restores a replica from what is on disk, or creates an empty one. After a restore, `takeReady` returns all committed entries above the
+   * snapshot again, so that the application can replay them.
    * @param memberships the membership entries that the application kept in the snapshot
    * @param rules replaced only by tests, to show that a broken rule is caught
    * @throws InvariantError if the journal contradicts itself
@@ -115,7 +116,7 @@ export class Replica<A extends App = App> {
     return this.core.out.take(committed) as Ready<A>;
   }
 
-  /** Returns a local client's command if it may take effect but has no known outcome, and otherwise null. */
+  /** Returns the local client's command with this id if it is pending, meaning that it may still take effect. Otherwise returns null. */
   findPending(id: RequestId): A['command'] | null {
     return this.core.pending.get(id) ?? null;
   }
@@ -130,7 +131,7 @@ export class Replica<A extends App = App> {
     return this.election.isIdle ? IDLE_TICK_MS : TICK_MS;
   }
 
-  /** Returns the time within which a peer almost always responds to a small message, or 0 if that is not known. */
+  /** Returns an estimated upper bound on the round-trip time of a small message to a peer, or 0 if there is no estimate yet. */
   responseMs(kiosk: KioskId): Millis {
     return this.election.responseMs(kiosk);
   }
@@ -150,7 +151,7 @@ export class Replica<A extends App = App> {
     return this.isReady && this.routing.reachesLeader;
   }
 
-  /** Whether there is no leader, but this node reaches a majority, so that one should be elected soon. */
+  /** Whether an election is expected to succeed soon: this node reaches no leader, but it does reach a majority. */
   get electing(): boolean {
     return this.isReady && !this.routing.reachesLeader && this.election.reachesMajority();
   }
@@ -268,8 +269,8 @@ export class Replica<A extends App = App> {
         this.leadership?.onBarrierAck(from, message);
         return;
       case 'log-request':
-        // Send log pages to a non-member only while this node has a leader. Without one, this node may have the log that a recovery has
-        // abandoned, and must not pass it on. Members always get their pages, because they may need them to elect a leader.
+        // Send log pages to a non-member only while this node has a leader. A node without a leader may hold an obsolete log from before a
+        // forced recovery, and must not spread it. Members are always served, because they may need to catch up in order to elect a leader.
         if (this.canPropose || this.isVotingMember(from)) this.catchUp.onRequest(from, message);
         return;
       case 'log-page':
@@ -306,7 +307,9 @@ export class Replica<A extends App = App> {
     }
   }
 
-  /** Does whatever the new state allows: bootstrap, step down, campaign, propose, forward, and confirm reads. */
+  /**
+   * Makes all progress that is possible after a step: bootstraps, steps down, campaigns, proposes, forwards commands and confirms reads.
+   */
   private advance(): void {
     this.bootstrapper.advance();
     this.leadership?.onDurable();
@@ -397,9 +400,9 @@ export class Replica<A extends App = App> {
   }
 
   /**
-   * Handles the news that the leader of `ballot` has committed the log up to `commitIndex`. This node commits its own entries up to there,
-   * but stops at the first one that is missing or was accepted in another ballot, because a different value may have been chosen in that
-   * slot. It requests the remaining entries from the sender.
+   * Handles a commit index announced by the leader of `ballot`. This node commits its own entries up to `commitIndex`, but stops at the
+   * first entry that is missing or was accepted in another ballot, because a different value may have been chosen in that slot. It requests
+   * the remaining entries from the sender.
    */
   private onCommit(from: Identity, ballot: Ballot, commitIndex: Slot): void {
     const { log, rules, installing } = this.core;
@@ -417,7 +420,7 @@ export class Replica<A extends App = App> {
     if (this.leadership?.hasBallotBelow(promised) === true && this.isVotingMember(from)) this.stepDown();
   }
 
-  /** Reports whether the node is a member for any uncommitted slot. */
+  /** Reports whether the sender belongs to any configuration that governs an uncommitted slot. */
   private isVotingMember(from: Identity): boolean {
     const configurations = this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1);
     return configurations.some(({ members }) => isMember(members, from));
@@ -427,7 +430,10 @@ export class Replica<A extends App = App> {
     return this.core.isBootstrapped && this.core.isVoter && !this.core.leaving && this.leadership === null;
   }
 
-  /** Reports whether this node should remain leader or candidate. If it gives way voluntarily, this also tells a successor to campaign. */
+  /**
+   * Reports whether this node should remain leader or candidate. If it is stepping down voluntarily, this method also tells a successor to
+   * campaign.
+   */
   private shouldKeepLeading(): boolean {
     const { core, leadership } = this;
     if (leadership === null) return false;
@@ -442,8 +448,8 @@ export class Replica<A extends App = App> {
   }
 
   /**
-   * Returns the peer that should lead next. In order of importance, it should reach a majority, have a correct clock, and have the highest
-   * commit index, the highest priority and the lowest id.
+   * Returns the peer that should lead next. Reachable members are ranked by these criteria, in order: reaches a majority, has a correct
+   * clock, highest commit index, highest priority, lowest id.
    */
   private findSuccessor(): Peer | undefined {
     return this.election
@@ -482,8 +488,9 @@ export class Replica<A extends App = App> {
   private onConnected(peer: Peer): void {
     const { core, election } = this;
     const { remembers } = peer;
-    // Check that this node has not forgotten a vote that the peer remembers. A peer that connects for the first time in this run can only
-    // have seen votes of earlier runs. In that case compare with what was on disk at startup, because newer votes could hide a loss.
+    // Check that this node has not forgotten a vote that the peer remembers. A peer that connects for the first time since startup can only
+    // have seen votes from before the restart. In that case, compare with what was on disk at startup, because newer votes could hide a
+    // loss.
     const stored = this.seenPeers.has(peer.kiosk)
       ? { ballot: core.promised, slot: Math.max(core.atStartup.slot, core.lastVoted) }
       : core.atStartup;
@@ -521,8 +528,8 @@ export class Replica<A extends App = App> {
   }
 
   /**
-   * Returns the slot from which this node or incarnation has been removed from the cluster, or null. It remains null until the removal
-   * is in force, because the node's vote may be needed to get there.
+   * If the given node or incarnation has been removed from the cluster, returns the first slot in which it is no longer a member. Otherwise
+   * returns null. It also returns null until that slot is committed, because the node's vote may still be needed.
    */
   fencedFrom(identity: Identity): Slot | null {
     const { configurations, commitIndex } = this.core.log;
@@ -554,7 +561,7 @@ export class Replica<A extends App = App> {
   }
 }
 
-/** Reports whether an input keeps the cluster from being idle. Ticks, heartbeats and housekeeping do not. */
+/** Reports whether an input counts as activity, which resets the cluster's idle timer. Ticks, heartbeats and housekeeping do not count. */
 function isActivity(input: Input): boolean {
   const { type } = input;
   if (type === 'message') return input.message.t !== 'ping' && input.message.t !== 'pong' && input.message.t !== 'commit';

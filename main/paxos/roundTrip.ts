@@ -1,8 +1,9 @@
 import { type Millis, ROUND_TRIP_MAX_MS, SLOW_LINK_GAP_COUNT } from './timing';
 
 interface Estimate {
-  /** The smoothed round-trip time and its mean deviation. */
+  /** The smoothed round-trip time. */
   readonly ms: Millis;
+  /** The smoothed mean deviation of the round-trip time. */
   readonly deviationMs: Millis;
 }
 
@@ -10,25 +11,26 @@ interface Estimate {
  * Estimates the round-trip time to one peer.
  *
  * When a link recovers from an outage, the responses that were held up all arrive at once. They don't reflect the link's usual speed, and
- * counting them would inflate the timeouts and delay the next election. They are therefore ignored, unless such gaps keep recurring.
+ * counting them would inflate the timeouts and delay the next election. They are therefore ignored, unless the outages keep recurring.
  */
 export class RoundTrip {
   private estimate: Estimate | null = null;
   private respondedAt: Millis = Number.NEGATIVE_INFINITY;
-  /** When the peer last resumed responding after a long silence (a gap), and the estimate from before that gap. */
+  /** When the last gap ended. A gap is a long period in which the peer did not respond. */
   private gapEndedAt: Millis = Number.NEGATIVE_INFINITY;
+  /** The value that `estimate` had before the last gap. */
   private estimateBeforeGap: Estimate | null = null;
   /** The number of gaps since the last timely response. */
   private gapCount = 0;
 
-  /** The time within which almost every response arrives, or 0 before the first one. */
+  /** An estimated upper bound on the round-trip time, like TCP's retransmission timeout. It is 0 before the first response. */
   get timeoutMs(): Millis {
     return this.estimate === null ? 0 : Math.min(ROUND_TRIP_MAX_MS, this.estimate.ms + 4 * this.estimate.deviationMs);
   }
 
   /**
    * Records a response.
-   * @param startedAt when the response's heartbeat round started
+   * @param startedAt when the heartbeat round that this response answers was started
    * @param stalledMs how long this node itself has stalled since then
    * @param gapMs a silence that is longer than this counts as a gap
    */

@@ -41,12 +41,12 @@ interface QueuedCommand {
   /** How long after `sentAt` the command is sent again. */
   retryMs: Millis;
   inFlight: boolean;
-  /** If the command must be journaled before it is sent, the journal record that has to reach the disk first. */
+  /** The sequence number of the journal record that must be on disk before the command is sent. Unset if there is none to wait for. */
   lsn?: Lsn;
 }
 
 /**
- * Gets the commands and reads of local clients to the leader, and resends them until they are committed or withdrawn. If the leader is
+ * Forwards the commands and reads of local clients to the leader, and resends them until they are committed or withdrawn. If the leader is
  * not directly reachable, one other node relays them. Duplicates are harmless, because the application applies each request id once.
  */
 export class Routing {
@@ -67,13 +67,13 @@ export class Routing {
     private readonly work: WorkQueue,
   ) {
     this.findPending();
-    // Resend only cancellations and additions of members. Any other pending command waits until its client proposes it again.
+    // Resend only cancellations and requests to add a member. Any other pending command waits until its client proposes it again.
     for (const command of core.pending.values()) if (this.resumesAfterRestart(command)) this.add(command, true);
   }
 
   /**
-   * Works out which local commands have no known outcome after a restart. The outcome of a committed command counts as known, even if the
-   * application has not replayed that command yet.
+   * Rebuilds `core.pending` after a restart, so that it holds the local commands whose outcome is unknown. A committed command is not
+   * pending, even if the application has not replayed it yet.
    */
   private findPending(): void {
     const { config, log, pending } = this.core;
@@ -131,8 +131,9 @@ export class Routing {
   /**
    * Journals a command as pending, so that its client can be told after a restart that it may have taken effect.
    *
-   * The record is written at once if `resumesAfterRestart` is true of the command. Otherwise it is deferred until the next write or tick,
-   * to save a sync. A crash may lose a deferred record, but if the command was chosen, its result can still be found in the log by its id.
+   * If the command is resent automatically after a restart, the record is written at once. Otherwise it is deferred until the next write or
+   * tick, to avoid an extra fsync. A crash may lose a deferred record, but if the command was chosen, its result can still be found in the
+   * log by its id.
    */
   private journalPending(command: Command): void {
     const { pending, out, now } = this.core;
@@ -143,7 +144,7 @@ export class Routing {
     else out.writeLater(record);
   }
 
-  /** Reports whether a command is resent automatically after a restart. Cancellations and additions of a member are. */
+  /** Reports whether a command is resent automatically after a restart. Only cancellations and requests to add a member are. */
   private resumesAfterRestart(command: Command): boolean {
     return this.core.config.cancels(command) !== null || (isChange(command) && command.change.kind === 'add');
   }
@@ -249,7 +250,10 @@ export class Routing {
     }
   }
 
-  /** Returns the serving leader, or else a peer that has a healthy leader and can relay. A removed node has no route. */
+  /**
+   * Returns the node to forward commands to: the serving leader if it is directly reachable, or else a peer that has a healthy leader and
+   * can relay them. Returns null if there is no such node, or if this node has been removed.
+   */
   private nextHop(): KioskId | null {
     if (this.core.isRemoved) return null;
     const leader = this.servingLeader();
@@ -262,7 +266,8 @@ export class Routing {
   }
 
   /**
-   * Returns the serving leader, or null. This relies on heartbeats, because a non-voting node may never have promised the leader's ballot.
+   * Returns the serving leader, or null. The leader is identified from heartbeats rather than from this node's promise, because a learner
+   * may never have promised the leader's ballot.
    */
   private servingLeader(): KioskId | null {
     return this.election.servingNeighbour()?.peer.kiosk ?? null;
@@ -271,7 +276,10 @@ export class Routing {
 
 const UNSENT = { sentAt: Number.NEGATIVE_INFINITY, retryMs: FORWARD_RETRY_MS };
 
-/** Reports whether a request is due to be sent, and if so marks it as sent. Retries back off exponentially, to spare a slow link. */
+/**
+ * Reports whether a request is due to be sent, and if so marks it as sent. Retries back off exponentially, to avoid overloading a slow
+ * link.
+ */
 function markSentIfDue(queued: Pick<QueuedCommand, 'sentAt' | 'retryMs'>, now: Millis): boolean {
   if (now - queued.sentAt < queued.retryMs) return false;
   if (queued.sentAt !== Number.NEGATIVE_INFINITY) queued.retryMs = Math.min(FORWARD_RETRY_MAX_MS, 2 * queued.retryMs);
@@ -279,21 +287,23 @@ function markSentIfDue(queued: Pick<QueuedCommand, 'sentAt' | 'retryMs'>, now: M
   return true;
 }
 
-/** The capacity of each of the two maps of recently committed requests, which keep late duplicates out of the log. */
+/**
+ * The capacity of `WorkQueue.recent` and of `WorkQueue.older`. The leader uses these maps to drop late duplicates of committed requests.
+ */
 const RECENT_MAX = 5_000;
 
 interface WaitingRead {
   readonly id: RequestId;
   readonly from: KioskId;
-  /** The read index, and the round that a majority has to respond to. It is null until the leader is up to date. */
+  /** The read's commit index, and the heartbeat round in which a majority must confirm it. Null until the leader is up to date. */
   confirmation: { readonly index: Slot; readonly round: number } | null;
 }
 
 /**
  * The work that is queued at the leader: commands for the next batches, membership changes, and reads.
  *
- * Reads use the ReadIndex protocol (Ongaro, "Consensus: Bridging Theory and Practice", section 6.4). The leader notes its commit index,
- * and then confirms with a heartbeat round that no majority has moved on to a higher ballot. No lease and no clock is involved.
+ * Reads use the ReadIndex protocol (Ongaro, "Consensus: Bridging Theory and Practice", section 6.4). The leader notes its commit index, and
+ * then confirms with a heartbeat round that a majority has not promised a higher ballot. This relies on neither leases nor clocks.
  */
 export class WorkQueue implements WorkSource, ChangeQueue {
   private readonly commands = new Map<RequestId, Command>();
@@ -312,7 +322,10 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     private readonly election: Election,
   ) {}
 
-  /** Starts a leadership, or ends it if given null. The queues are cleared, because the origins resend their requests to a new leader. */
+  /**
+   * Called with the new `Leadership` when this node campaigns, and with null when it steps down. It clears the queues, which is safe
+   * because the other nodes resend their requests to the new leader.
+   */
   setLeadership(leadership: Leadership | null): void {
     this.leadership = leadership;
     this.commands.clear();
@@ -355,7 +368,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
   next(): Value | null {
     const version = this.nextVersion();
     if (version !== null) return version;
-    // Admit no member while a new version is in flight. A new member that does not support the version would stop at once.
+    // Hold back membership changes while a version entry is in flight. A new member that does not support that version would halt at once.
     const change = this.leadership?.isProposingKind('version') === true ? null : this.nextChange();
     if (change !== null && 'kind' in change) return change;
     const commands: Command[] = [...(change ?? [])];
@@ -376,7 +389,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     this.reads.push({ id, from, confirmation: null });
   }
 
-  /** Starts a heartbeat round for new reads, and removes and returns those that a majority has confirmed. */
+  /** Removes and returns the reads that a majority has confirmed. It also starts a heartbeat round if there are new reads. */
   takeConfirmedReads(): readonly { readonly id: RequestId; readonly from: KioskId; readonly index: Slot }[] {
     const { core, election, leadership } = this;
     if (leadership === null || this.reads.length === 0) return [];
@@ -404,7 +417,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     return this.leadership?.isCancelling(id) === true;
   }
 
-  /** Returns a version entry if all members support a newer version of commands than the log has, and otherwise null. */
+  /** Returns an entry that upgrades the log's command version, if all members support a newer version. Otherwise returns null. */
   private nextVersion(): Value | null {
     const { self, supports, logVersion } = this.core.config;
     if (supports <= logVersion() || this.leadership?.isChangePending === true) return null;
@@ -417,7 +430,10 @@ export class WorkQueue implements WorkSource, ChangeQueue {
       : null;
   }
 
-  /** Reports whether the application's deadline has passed, and no batch is in flight that would advance the log's time anyway. */
+  /**
+   * Reports whether the leader should propose an empty batch to advance the log's time. This is the case if the application's deadline has
+   * passed and no other batch is in flight.
+   */
   private isDeadlineDue(now: number): boolean {
     const deadline = this.core.config.deadline();
     return deadline !== null && now >= deadline && this.leadership?.isProposingKind('batch') !== true;

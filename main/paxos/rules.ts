@@ -2,7 +2,7 @@ import { type Ballot, compareBallots as compare, isSameBallot, type Slot } from 
 import { type Configurations, isMajority, type VoterKey } from './configurations';
 import type { Member, Value } from './values';
 
-/** What the leader has received of one acceptor's promise. */
+/** The leader's record of one acceptor's promise, which may arrive in several pages. */
 export interface PromiseState {
   readonly voter: VoterKey;
   /** Whether all pages of its accepted entries have arrived. */
@@ -12,8 +12,8 @@ export interface PromiseState {
 }
 
 /**
- * The decisions on which safety depends, gathered in one place. The simulator replaces them one at a time with a wrong variant, and
- * must catch each. Production code always uses RULES.
+ * The decisions on which safety depends, gathered in one place. Tests replace one rule at a time with a deliberately wrong variant, and
+ * check that the simulator detects it. Production code always uses RULES.
  */
 export const RULES = {
   /** An acceptor never promises or accepts in a ballot below its promise (P1a in Lamport, "Paxos Made Simple"). */
@@ -37,15 +37,15 @@ export const RULES = {
   promiseCounts: (promise: PromiseState, commitIndex: Slot): boolean => promise.complete && promise.commitIndex <= commitIndex,
   /** Of two values that were accepted for one slot, `b` replaces `a` if its ballot is higher (P2c in "Paxos Made Simple"). */
   replaces: (a: { readonly ballot: Ballot }, b: { readonly ballot: Ballot }): boolean => compare(a.ballot, b.ballot) < 0,
-  /** A new leader proposes the value that it found in phase 1, which may have been chosen. It uses a no-op only if there is none. */
+  /**
+   * A new leader must propose the value that it found in phase 1, because it may have been chosen. If it found none, it proposes a no-op.
+   */
   valueToRepropose: (adopted: Value | undefined, noOp: Value): Value => adopted ?? noOp,
   /** A slot is decided by the configuration that governs it, which need not be the newest. There is none before the bootstrap. */
   electorate: (configurations: Configurations, slot: Slot): readonly Member[] | null => configurations.governing(slot)?.members ?? null,
   /** A quorum is a majority of the members. */
   quorum: (members: readonly Member[], voters: ReadonlySet<VoterKey>): boolean => isMajority(members, voters),
-  /**
-   * A follower may commit a value on the strength of a leader's commit index only if it accepted that value in the same leader's ballot.
-   */
+  /** When a leader announces its commit index, a follower commits only the values that it accepted in that leader's ballot. */
   commitCounts: (acceptedBallot: Ballot, leaderBallot: Ballot): boolean => isSameBallot(acceptedBallot, leaderBallot),
   /** A slot is proposed only within `alpha` slots of the last applied one. Beyond that, its configuration is not yet known. */
   withinWindow: (slot: Slot, applied: Slot, alpha: number): boolean => slot <= applied + alpha,

@@ -6,7 +6,7 @@ import type { MessageOf } from './messages';
 import { type Millis, SNAPSHOT_PINNED_MS } from './timing';
 import { type Identity, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from './values';
 
-/** How much of a transfer is done: `have` out of `of` units. */
+/** The progress of a transfer, counted in snapshot parts or in slots. */
 export interface Progress {
   readonly have: number;
   readonly of: number;
@@ -19,8 +19,9 @@ interface Download {
   /** The snapshot's slot, or 0 until the first chunk arrives. */
   readonly slot: Slot;
   readonly hash: string;
-  /** The total number of parts in the snapshot. `parts` holds those that have fully arrived. */
+  /** The total number of parts in the snapshot. */
   readonly partCount: number;
+  /** The parts that have arrived completely. */
   readonly parts: SnapshotPart[];
   /** The chunks of the next part that have arrived so far. */
   readonly chunks: Uint8Array[];

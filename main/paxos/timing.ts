@@ -10,23 +10,24 @@ export const ALPHA = 16;
 export const HASH_INTERVAL = 64;
 /** A wall clock that is further than this from the median of the members' clocks counts as wrong. */
 export const CLOCK_SKEW_MAX_MS: Millis = 60_000;
-/** The interval between ticks, normally and while idle. It is the resolution of every timeout. */
+/** The normal interval between ticks. Timeouts are checked once per tick, so this is also their resolution. */
 export const TICK_MS: Millis = 50;
+/** The interval between ticks while the cluster is idle. */
 export const IDLE_TICK_MS: Millis = 250;
 /**
- * The interval between heartbeat rounds, normally and while idle. A shorter interval would detect a hung leader sooner, but would cost
- * more: at one command per second, heartbeats are already most of a replica's work. A crashed leader is detected at once in any case,
- * because its links close.
+ * The normal interval between heartbeat rounds. A shorter interval would detect a hung leader sooner, but would cost more: at one command
+ * per second, heartbeats are already most of a replica's work. A crashed leader is detected at once in any case, because its links close.
  */
 export const HEARTBEAT_MS: Millis = 200;
+/** The interval between heartbeat rounds while the cluster is idle. */
 export const IDLE_HEARTBEAT_MS: Millis = 750;
 /** After this long without activity the cluster is idle, and slows down to save power and traffic. */
 export const IDLE_AFTER_MS: Millis = 60_000;
-/** The most pings that are in flight to one peer. A peer on a slow link is therefore pinged less often. */
+/** The maximum number of unanswered pings to one peer. To stay within this limit, a peer on a slow link is pinged less often. */
 export const ROUNDS_IN_FLIGHT = 8;
 /**
- * A peer counts as reachable if it has responded to a recent heartbeat round. A round is recent for this many heartbeat intervals plus
- * twice the peer's response time, which allows for retransmitted packets.
+ * The reachability timeout, in heartbeat intervals. A peer counts as unreachable if it has not responded for this many intervals plus twice
+ * its usual response time. The timeout is long enough to allow for retransmitted packets.
  */
 export const REACH_ROUNDS = 2.75;
 /**
@@ -34,14 +35,14 @@ export const REACH_ROUNDS = 2.75;
  * response time. A lower value shortens a failover but risks needless elections.
  */
 export const SUSPECT_ROUNDS = 2;
-/** A response to a round that is older than this is ignored. */
+/** The longest round-trip time that is accepted. A heartbeat response that takes longer is ignored. */
 export const ROUND_TRIP_MAX_MS: Millis = 5_000;
 /**
  * After a peer has fallen silent this many times in a row, its link counts as slow, and its late responses enter the round-trip estimate.
  * Fewer silences are treated as outages and ignored; see `RoundTrip`.
  */
 export const SLOW_LINK_GAP_COUNT = 3;
-/** If two ticks are more than this many intervals apart, the node itself has stalled, and its peers' silence proves nothing. */
+/** If two ticks are more than this many intervals apart, this node itself has stalled, and does not blame its peers for being silent. */
 export const STALL_TICKS = 2;
 /**
  * How many times in a row a stall of this node may extend a peer's timeout. Without a limit, a node that keeps stalling
@@ -52,19 +53,20 @@ export const TIMEOUT_EXTENSIONS_MAX = 3;
 export const CAMPAIGN_STAGGER_MS: Millis = 100;
 /** A Prepare, an Accept or a barrier is resent after this long without a response. */
 export const RESEND_MS: Millis = 150;
-/** The smallest chunk of a bulk transfer, and the time that one chunk should take; see `ChunkSizer`. */
+/** The smallest chunk size in a bulk transfer; see `ChunkSizer`. */
 export const CHUNK_BYTES = 16 * 1024;
+/** The target time for transferring one chunk. */
 export const CHUNK_MS: Millis = 150;
 /** A forwarded command or read is resent after this long. The interval doubles each time, up to the maximum. */
 export const FORWARD_RETRY_MS: Millis = 500;
 export const FORWARD_RETRY_MAX_MS: Millis = 8_000;
-/** The most commands in one forward message, which keeps it well below the size of a page. */
+/** The maximum number of commands in one `forward` message. This keeps the message much smaller than a page of the log. */
 export const FORWARD_COMMANDS_MAX = 16;
 /** An old snapshot is kept for this long after the last request for it, so that an interrupted transfer can resume. */
 export const SNAPSHOT_PINNED_MS: Millis = 10 * 60_000;
 /** The interval at which the votes observed from peers are journaled. */
 export const SAVE_VOTES_MS: Millis = 1_000;
-/** A leader hands over if a write takes longer than this. */
+/** A leader hands leadership over to another member if a journal write takes longer than this. */
 export const SLOW_DISK_MS: Millis = 1_000;
 /** A leader abandons a transfer of leadership if the target has not taken over after this long, plus two response times. */
 export const HAND_OVER_TIMEOUT_MS: Millis = 300;
@@ -77,10 +79,14 @@ export const BACK_OFF_MAX_MS: Millis = 4_000;
 export const JOIN_LAG_SLOTS = 64;
 /** A node that is more than this many slots behind forwards no new commands, because its clients would have to wait for it to catch up. */
 export const PROPOSE_LAG_SLOTS = 512;
-/** The limits of one batch: the number of commands, and their estimated size as JSON. */
+/** The maximum number of commands in one batch. */
 export const BATCH_COMMANDS_MAX = 256;
+/** The maximum size of one batch, estimated from the length of its commands as JSON. */
 export const BATCH_BYTES_MAX = 64 * 1024;
-/** The most entries in one page, in addition to the limit in bytes. */
+/** The maximum number of log entries in one page. Pages are also limited by their size in bytes. */
 export const PAGE_ENTRIES_MAX = 512;
-/** If a node's state hash differs from a peer's, it waits this many heartbeat rounds for a majority to emerge before it suspends itself. */
+/**
+ * When a node's state hash differs from a peer's, the node waits this many heartbeat rounds for a majority to agree on one hash. If none
+ * does, the node suspends itself.
+ */
 export const DIVERGENCE_ROUNDS = 3;

@@ -40,17 +40,18 @@ export interface Command {
   /** Names the operation. `change` is reserved for `ChangeCommand`. */
   readonly op: string;
   /**
-   * Identifies the request in the whole cluster. A command is resent until it is applied and may therefore be chosen more than once,
-   * so the application must give each id its effect only once (Ongaro, "Consensus: Bridging Theory and Practice", section 6.3).
+   * Identifies the request in the whole cluster. A command is resent until it is applied and may therefore be chosen more than once, so the
+   * application must apply each id at most once (Ongaro, "Consensus: Bridging Theory and Practice", section 6.3).
    */
   readonly requestId: RequestId;
   /** The node at which the client submitted the command. */
   readonly kiosk: KioskId;
   /**
-   * The slot and the time at which the command was submitted. The replica uses them only to recognize a resent command, which the leader
-   * drops if it was recently committed. A client that wants the same id in the log again must therefore change `issued` or `at`.
+   * The last slot that the node had applied when the command was submitted. Together with `at`, it lets the leader recognize and drop a
+   * resent command that was recently committed. To get the same id into the log again, a client must change `issued` or `at`.
    */
   readonly issued?: Slot | undefined;
+  /** The time at which the command was submitted. */
   readonly at?: number | undefined;
 }
 
@@ -64,7 +65,7 @@ export function isSameAttempt(a: Attempt, b: Attempt): boolean {
 export type Change =
   | { readonly kind: 'add'; readonly kiosk: KioskId }
   | { readonly kind: 'remove'; readonly kiosk: KioskId }
-  /** Replaces a member that lost its data by its new incarnation. */
+  /** Lets a member that lost its data vote again, by replacing its old incarnation with the new one. */
   | { readonly kind: 'readmit'; readonly kiosk: KioskId }
   /** Transfers leadership to a member. */
   | { readonly kind: 'leader'; readonly kiosk: KioskId }
@@ -92,7 +93,7 @@ export interface Bootstrap {
   /** The id of the cluster. */
   readonly uid: string;
   readonly members: readonly Member[];
-  /** The version of commands at which the log starts. It is omitted for version 1. */
+  /** The version of the command set that the log starts with. It is omitted for version 1. */
   readonly version?: number | undefined;
 }
 
@@ -148,7 +149,7 @@ export function commandsIn<A extends App = App>(value: Value<NoInfer<A>>): reado
   return [];
 }
 
-/** The application's state after a slot. It replaces the log up to that slot, on disk and for nodes that are far behind. */
+/** The application's state after a slot. It replaces the log up to that slot on disk, and is sent to nodes that are far behind. */
 export interface Snapshot<A extends App = App> {
   readonly slot: Slot;
   /** The application's state hash at that slot. */
@@ -158,7 +159,7 @@ export interface Snapshot<A extends App = App> {
 
 export interface SnapshotPart<A extends App = App> {
   readonly kind: A['partKind'];
-  /** The part's 1 to SNAPSHOT_PART_BYTES bytes. They must never be modified, because successive snapshots may share a part. */
+  /** The part's data, between 1 and SNAPSHOT_PART_BYTES bytes. It must never be modified, because successive snapshots may share a part. */
   readonly bytes: Uint8Array;
 }
 

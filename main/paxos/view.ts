@@ -23,23 +23,26 @@ export interface ReplicaView<A extends App = App> {
   readonly applied: Slot;
   /** The members of the newest committed configuration. */
   readonly members: readonly Member[];
-  /** The first slot that `members` decide, and whether that slot is committed. */
+  /** The first slot that is decided by `members`. */
   readonly inForceFrom: Slot;
+  /** Whether the slot `inForceFrom` is committed. */
   readonly inForce: boolean;
   readonly generation: number;
-  /** Names the recovery that began this generation; see `LogId`. */
+  /** The id of the recovery that started this generation; see `LogId`. */
   readonly recovery: string;
   /** The slot from which this incarnation is no longer a member, or null. */
   readonly removedFrom: Slot | null;
-  /** Whether the members include an earlier incarnation of this node. A `readmit` change lets it vote again. */
+  /**
+   * Whether this node has lost its data, so that the configuration lists an earlier incarnation of it. It can vote again after `readmit`.
+   */
   readonly lostData: boolean;
   /** How long the oldest unsynced journal record has been waiting. */
   readonly diskMs: Millis;
   /** How far the local clock is ahead of the cluster time, or 0 if it is close enough. */
   readonly clockOffMs: Millis;
-  /** The members whose state differs from this node's, while neither side has a majority. */
+  /** The members whose state hash differs from this node's. It is set only while no hash has a majority. */
   readonly disputedBy: readonly KioskId[];
-  /** The progress of catching up, in parts of a snapshot or in slots. It is null unless this node is far behind. */
+  /** The progress of catching up, counted in snapshot parts or in slots. It is null unless this node is far behind. */
   readonly fetching: Progress | null;
   /** The commands of local clients that may take effect but have no known outcome, oldest first. */
   readonly pending: readonly A['command'][];

@@ -15,7 +15,10 @@ interface Claim {
 /** If a claim is refused for one of these reasons, the queue drops the refunded tickets and claims the remaining ones again. */
 const REFUND_REASONS: ReadonlySet<Reason> = new Set(['already_void', 'cancelled']);
 
-/** Claims tickets and receipts before they are printed. The replicated log counts the claims, so only the first print is an original. */
+/**
+ * Claims tickets and receipts before they are printed. A claim is a `print` command in the replicated log. The log counts the claims of
+ * each ticket, so only its first print is an original, and later prints are marked as copies.
+ */
 export class Claims {
   private readonly pendingClaims = new Set<Claim>();
 
@@ -24,7 +27,9 @@ export class Claims {
     private readonly deps: Pick<QueueDeps, 'owns' | 'isOffline' | 'execute'>,
   ) {}
 
-  /** True while a claim awaits its response. No new claim is made meanwhile. A claim that can't be sent while offline does not count. */
+  /**
+   * Whether a claim is waiting for its response, which blocks new claims. Claims that can't be sent while the kiosk is offline are ignored.
+   */
   get isWaiting(): boolean {
     return this.nextClaim !== undefined;
   }
@@ -56,7 +61,7 @@ export class Claims {
     return claim === undefined ? [] : this.send(claim);
   }
 
-  /** Returns the latest versions of jobs that are being claimed. It leaves out those that a clerk has removed meanwhile. */
+  /** Returns the current version of each given job, omitting any that a clerk has removed while it was being claimed. */
   private findRemaining(jobs: readonly PrintJob[]): readonly PrintJob[] {
     return this.jobs.inState('rendering').filter(({ id }) => jobs.some((job) => job.id === id));
   }

@@ -9,12 +9,12 @@ const CONFIRM_BATCH_MS = 2_000;
 /** The delay before a confirmation that has failed is sent again. */
 export const RETRY_MS = 2_000;
 
-/** The failures after which the page has certainly not reached a printer or a file. */
+/** The failure reasons which guarantee that the page never reached a printer or a file. */
 const UNPRINTED_REASONS: ReadonlySet<PrintReason | null> = new Set(['not_rendered', 'not_written', 'not_taken', 'not_sent', 'restarted']);
 
 /** Reports printed tickets to the log, so that no other kiosk offers to print them. */
 export class Confirmations {
-  /** The jobs that have not been confirmed yet: for each id, the `performance.now` time at which the job was done. */
+  /** Maps the id of each printed but unconfirmed job to the `performance.now` time at which it finished. */
   private readonly printedAt = new Map<string, number>();
   private retryAt = 0;
   private readonly reports = new SerialQueue();
@@ -65,7 +65,7 @@ export class Confirmations {
     }
   }
 
-  /** Releases unused claims, and confirms printed tickets. Calls run one after the other. */
+  /** Releases unused claims, and confirms printed tickets. Concurrent calls are serialized. */
   report(): Promise<void> {
     return this.reports.run(() => this.releaseUnprintedClaims().then(() => this.flush()));
   }

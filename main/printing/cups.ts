@@ -103,7 +103,7 @@ function nullIfNoResponse(error: unknown): null {
   return null;
 }
 
-/** Returns the name of a page size in IPP (PWG 5101.1). */
+/** Returns the IPP media name of a page size (PWG 5101.1). */
 function formatMedia({ widthMm, heightMm }: PageSize): string {
   const sheet = SHEETS.find((name) => SHEET_SIZES[name].widthMm === widthMm);
   return sheet === undefined ? `custom_roll_${widthMm}x${heightMm}mm` : SHEET_MEDIA[sheet];
@@ -131,7 +131,10 @@ function parsePrinter(group: Group, defaultName: unknown): PrinterView | null {
   };
 }
 
-/** Derives a printer's state. IPP's state reasons end in a severity, as in media-empty-error (RFC 8011, 5.4.12), which is ignored. */
+/**
+ * Derives a printer's state from its IPP attributes. The severity suffix of a reason (RFC 8011, 5.4.12) is ignored, so `media-empty-error`
+ * is treated as `media-empty`.
+ */
 function parsePrinterState(group: Group): PrinterState {
   const value = group['printer-state-reasons'];
   const reasons = (Array.isArray(value) ? value : [value]).map((reason) => String(reason).replace(/-(error|warning|report)$/, ''));

@@ -14,7 +14,7 @@ export interface QueueDeps {
   readonly saved: SavedQueue;
   /** The output folder of the "PDF to a folder" printer. */
   readonly ticketFolder: string;
-  /** The operating system's spooler. It serves all printers except receipt printers. */
+  /** The operating system's spooler. It handles all printers except receipt printers. */
   readonly spooler: Spooler;
   readonly receiptSpooler: Spooler;
   /** Looks up a sale. Returns null if this kiosk does not know it yet. */
@@ -25,7 +25,10 @@ export interface QueueDeps {
   /** Whether this kiosk owns a sale, which means that it can claim the sale's tickets for printing even while it is offline. */
   readonly owns: (sale: string) => boolean;
   readonly execute: (request: PrintRequest | ConfirmRequest) => Promise<Response>;
-  /** Renders a job in the format of its printer's spooler, or as a PDF for the folder. Rejects with a message for the clerk. */
+  /**
+   * Renders a job in the format that its printer's spooler needs, or as a PDF if it goes to the PDF folder. On failure, it rejects with a
+   * message for the clerk.
+   */
   readonly render: (job: PrintJob, subject: SaleView | Slip) => Promise<Printout>;
   readonly log: (line: string) => void;
   /** The delay before printers and saved jobs are first polled, which lets the kiosk finish starting. */
@@ -34,7 +37,7 @@ export interface QueueDeps {
 
 /**
  * Reports whether printing a sale has to wait for the network. An offline kiosk can claim and confirm only the sales that it owns. It does
- * not try the others, because each attempt would delay the next customer's tickets.
+ * not attempt other sales, because each failed attempt would delay the next customer's tickets.
  */
 export function needsNetwork(deps: Pick<QueueDeps, 'owns' | 'isOffline'>, sale: string): boolean {
   return sale !== NO_SALE && deps.isOffline() && !deps.owns(sale);

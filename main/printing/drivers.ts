@@ -26,12 +26,12 @@ export function findDriver({ system, receipt }: Drivers, printer: string): Drive
 }
 
 /**
- * Sends one page straight to a printer, without the print queue, which would keep the page on disk.
+ * Sends one page straight to a printer. It bypasses the print queue, so that nothing about the page is saved on disk.
  * @throws AppError if the printer does not accept it
  */
 export async function printPage(drivers: Drivers, printer: string, page: Slip, format: PageFormat): Promise<void> {
   const { spooler, render } = findDriver(drivers, printer);
-  // A receipt printer would hold the page until its fault is cleared, with no way to cancel it.
+  // Refuse a receipt printer that has a fault. The page would wait until the fault is cleared, and there would be no way to cancel it.
   const view = (await drivers.receipt.spooler.printers()).find(({ name }) => name === printer);
   if (view !== undefined && !isPrinterUsable(view.state)) throw appError('printer_not_ready', view.label);
   const name = `quorum-kiosk-page-${process.pid}-${Date.now()}`;
@@ -40,8 +40,8 @@ export async function printPage(drivers: Drivers, printer: string, page: Slip, f
 }
 
 /**
- * Prints the test page on a receipt printer, and returns the proof that the printer gives.
- * @throws AppError if the printer is not ready, or stops before the page is out
+ * Prints the test page on a receipt printer, and returns how the printer acknowledged it.
+ * @throws AppError if the printer is not ready, or stops before the page is fully printed
  */
 export function testReceiptPrinter({ receipt }: Drivers, printer: string, language: Language): Promise<Proof> {
   return receipt.spooler.test(printer, (roll) => renderOnRoll([layOutTestPage(language)], roll, receipt.render));

@@ -12,7 +12,7 @@ function pdfFile(folder: string, job: PrintJob): string {
   return path.join(folder, `${prefix}-sale-${job.sale}-${job.id}.pdf`);
 }
 
-/** Writes a job's PDF atomically, for the printer "PDF to a folder". A failure is returned as a value. */
+/** Writes a job's PDF atomically, for the printer "PDF to a folder". It returns an error result instead of throwing. */
 export async function writePdf(folder: string, job: PrintJob, pdf: Uint8Array): Promise<WriteResult> {
   const file = pdfFile(folder, job);
   try {

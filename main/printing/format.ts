@@ -8,7 +8,7 @@ import type { Language } from '../../shared/i18n/languages';
 
 export type PrintTexts = Catalogue['paper'];
 
-/** What every layout needs to know besides its subject. */
+/** The site, clerks and language that are needed to lay out any ticket, receipt or report. */
 export interface PrintContext {
   readonly site: Locality & { readonly id: string };
   /** All clerks of the site, including former ones. */

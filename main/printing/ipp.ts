@@ -5,11 +5,11 @@ import type { Group, Response } from '@sealsystems/ipp';
 import { withTimeout } from '../timeout';
 
 /**
- * The time limits for a whole response from the spooler. A local spooler either responds at once or hangs: in old versions of CUPS, one
- * slow client blocks all others (CVE-2025-58436). Submitting a page gets the longer limit, because after a timeout nobody knows whether the
- * page was printed.
+ * The timeout for a complete response from the spooler. A local spooler either responds at once or hangs: in old versions of CUPS, one slow
+ * client blocks all others (CVE-2025-58436).
  */
 const RESPONSE_TIMEOUT_MS = 5_000;
+/** Submitting a page has a longer timeout, because after a timeout it is unknown whether the page was printed. */
 const SUBMIT_TIMEOUT_MS = 10_000;
 const IPP_PORT = 631;
 const SOCKET_PATHS = ['/run/cups/cups.sock', '/var/run/cups/cups.sock', '/private/var/run/cupsd'];

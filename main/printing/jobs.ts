@@ -4,7 +4,7 @@ import { findReplacements } from '../../shared/domain/sales';
 import { SerialQueue } from '../serialQueue';
 import type { PrintQueueStore } from './store';
 
-/** An index of the jobs that meet a condition, grouped by sale, in the order in which the sales were added. `Jobs` keeps it up to date. */
+/** An index of the jobs that match a predicate. Jobs are grouped by sale, and sales are in insertion order. `Jobs` keeps it up to date. */
 export class JobGroup {
   readonly sales = new Map<string, readonly PrintJob[]>();
   size = 0;
@@ -19,7 +19,7 @@ export class JobGroup {
     else this.sales.delete(sale);
   }
 
-  /** Returns the oldest jobs, adding one whole sale at a time until there are at least `count` jobs or no more sales. */
+  /** Returns the oldest `count` jobs, or all jobs if there are fewer. It never splits a sale, so it may return more than `count`. */
   list(count = Number.POSITIVE_INFINITY): readonly PrintJob[] {
     const result: PrintJob[] = [];
     for (const jobs of this.sales.values()) if (result.push(...jobs) >= count) break;
@@ -61,7 +61,7 @@ export class Jobs {
     this.append(savedJobs.map(failIfUnsent));
   }
 
-  /** Returns the group with this name, and creates it on first use. All calls with the same name must pass the same predicate. */
+  /** Returns the index with this name, and creates it on first use. All calls with the same name must pass the same predicate. */
   group(name: string, predicate: (job: PrintJob) => boolean): JobGroup {
     let group = this.groups.get(name);
     if (group === undefined) {
@@ -139,14 +139,17 @@ export class Jobs {
   }
 }
 
-/** Fails a job that had not reached a printer before a restart. The customer may have left, so a clerk decides whether to print it. */
+/**
+ * Marks a job as failed if it had not reached a printer before a restart. The customer may have left, so a clerk decides whether to print
+ * it.
+ */
 function failIfUnsent(job: PrintJob): PrintJob {
   return job.state === 'queued' || job.state === 'rendering' ? { ...job, state: 'failed', reason: 'restarted' } : job;
 }
 
 export type TicketRef = { readonly event: string; readonly number: number };
 
-/** Drops all other fields of a ticket, because the schemas of requests reject them. */
+/** Returns only a ticket's event and number, because the request schemas reject any other field. */
 export function toTicketRef({ event, number }: TicketRef): TicketRef {
   return { event, number };
 }

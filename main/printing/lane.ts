@@ -12,8 +12,8 @@ export class Lane {
   private isStopped = false;
 
   /**
-   * @param serves whether a printer belongs to this lane. Null stands for the PDF folder
-   * @param runRound never rejects, and resolves with the pause before the next round, in ms
+   * @param serves reports whether a printer belongs to this lane. Null stands for the PDF folder
+   * @param runRound runs one round, and resolves with the pause before the next one, in ms. It must not reject
    */
   constructor(
     readonly name: string,
@@ -40,7 +40,7 @@ export class Lane {
       });
   }
 
-  /** Resolves once the current round has ended. */
+  /** Stops the loop, and resolves once the current round has finished. */
   async stop(): Promise<void> {
     this.isStopped = true;
     clearTimeout(this.timer);

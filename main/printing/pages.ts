@@ -21,8 +21,8 @@ import { box, INK } from './svg';
 import { layOutTicket } from './ticket';
 
 /**
- * Turns SVG pages into a printable document, such as a PDF. Each SVG has the width and height in `size`. On a roll, each page is one piece
- * of paper, and both lengths are whole millimetres. The implementations are in `main/window/print`.
+ * Turns SVG pages into a printable document, such as a PDF. Each SVG has the width and height in `size`. On a roll, the paper is cut after
+ * each page, and the width and height are whole millimetres. The implementations are in `main/window/print`.
  */
 export type DocumentRenderer = (pages: readonly string[], size: PageSize) => Promise<Uint8Array>;
 
@@ -39,14 +39,14 @@ export interface PageFormat {
 }
 
 const COLUMNS = 2;
-/** The space at the top and bottom of a sheet. Half an inch is enough for inkjet printers, which need the most. */
+/** The top and bottom margin of a sheet. Half an inch is enough even for inkjet printers, which need the widest margins. */
 const SHEET_MARGIN_MM = 12.7;
-/** The space between a slip and the line along which it is cut out of a sheet. */
+/** The space between a slip and the cutting line around it on a sheet. */
 const PADDING_MM = 4;
 
 /**
- * Returns previews of a sale's remaining tickets, each marked as an original or a copy as its next print would be.
- * @param hasOtherOwner whether only another kiosk may print the originals, so that this kiosk prints copies
+ * Returns previews of a sale's unrefunded tickets. Each looks as it would if it were printed now, either as an original or as a copy.
+ * @param hasOtherOwner true if only another kiosk may print the originals. This kiosk can then print only copies
  */
 export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwner = false): readonly TicketDocument[] {
   return sale.items.flatMap((item) =>
@@ -70,8 +70,8 @@ export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwn
 }
 
 /**
- * Renders a job as a document. Its errors have a message for the clerk.
- * @param subject the job's sale, or its report
+ * Renders a job as a document. On failure, it rejects with a message for the clerk.
+ * @param subject the sale to print or, for a shift report, the slip that is already laid out
  */
 export function renderJob(job: PrintJob, subject: SaleView | Slip, deps: PageDeps, render: DocumentRenderer): Promise<Printout> {
   const slips =

@@ -58,12 +58,12 @@ export class Printers {
     if (printer === null) return Number.POSITIVE_INFINITY;
     if (!this.isSpoolerResponding(printer)) return 0;
     const state = this.find(printer)?.state ?? 'none';
-    // A receipt printer gets one page at a time, so that a fault leaves at most one ticket in doubt.
+    // A receipt printer gets one page at a time, so that a fault leaves at most one ticket with an unknown outcome.
     const limit = isReceiptPrinter(printer) ? Number(isPrinterUsable(state)) : IN_FLIGHT_MAX[state];
     return Math.max(0, limit - this.jobs.inState('submitted', 'printing').filter((job) => job.printer === printer).length);
   }
 
-  /** Returns the choice with the paper that is loaded in its printer. This is known only for a receipt printer. */
+  /** For a receipt printer, replaces the chosen paper with the roll in the printer's settings. Other choices are returned unchanged. */
   withLoadedPaper({ printer, paper }: PrintChoice): PrintChoice {
     return { printer, paper: this.find(printer)?.receipt?.paper ?? paper };
   }

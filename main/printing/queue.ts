@@ -29,16 +29,20 @@ const IDLE_POLL_MS = 5_000;
 /** The number of tickets per job, so that each job is one page. A job for the PDF folder holds the whole order instead. */
 const TICKETS_PER_JOB: Readonly<Record<Paper, number>> = { roll80: 1, roll58: 1, sheet: 4 };
 const DONE_JOBS_LISTED = 20;
-/** How many of the most recent orders have all their jobs in the view, because a clerk may be watching them. */
+/** The view lists every job of this many recent print orders, because a clerk may be watching their progress. */
 const RECENT_ORDERS_LISTED = 10;
 /** The number of sales whose waiting jobs are checked in one round. If there are more, later rounds continue with the rest. */
 const SALES_PER_ROUND = 50;
 const ID_BYTES = 8;
 
 /**
- * The print queue of a kiosk. Each job is saved, claimed in the log, rendered, saved as submitted, and handed to the spooler with its id as
- * the job name. The queue polls the spooler until the job is printed, and then confirms it in the log. If a crash leaves a job in doubt,
- * the clerk is asked. A page that may have been printed is never resubmitted automatically.
+ * The print queue of a kiosk. Each job goes through these steps:
+ * 1. It is saved to disk, claimed in the log and rendered.
+ * 2. It is marked as submitted on disk, and handed to the spooler with its id as the job name.
+ * 3. The spooler is polled until the job is printed.
+ * 4. The print is confirmed in the log.
+ *
+ * If a job's outcome is unknown after a crash, the clerk is asked. A page that may have been printed is never resubmitted automatically.
  */
 export class PrintQueue {
   private readonly jobs: Jobs;
@@ -49,7 +53,7 @@ export class PrintQueue {
   private version = 0;
   private publishedView: Omit<PrintQueueView, 'version'> | null = null;
   private recentSales: readonly string[] = [];
-  /** The pages of the reports that are queued, by job id. A restart fails every queued job, so they need not be saved. */
+  /** The layout of each queued report, by job id. These are kept only in memory, because a restart marks every queued job as failed. */
   private readonly reports = new Map<string, Slip>();
   private readonly pendingDecisions = new Map<string, Promise<void>>();
   private readonly listeners = new Set<(view: PrintQueueView) => void>();
@@ -74,7 +78,7 @@ export class PrintQueue {
     return { version: this.version, ...this.buildView() };
   }
 
-  /** The printer and paper that the clerk has selected. Without a selection, or if its receipt printer was removed, it is the default. */
+  /** The printer and paper that the clerk has selected. It falls back to the default if nothing is selected or the printer was removed. */
   get choice(): PrintChoice {
     const saved = this.savedChoice;
     return saved === null || this.printers.isRemoved(saved.printer) ? this.printers.defaultChoice() : this.printers.withLoadedPaper(saved);
@@ -150,8 +154,8 @@ export class PrintQueue {
   }
 
   /**
-   * Adds an X or Z report for the selected printer, and removes earlier prints of that shift that have failed. A report is not claimed in
-   * the log, so it is also printed offline. Resolves with the job's id once it is durable.
+   * Queues an X or Z report for the selected printer, and removes any failed report jobs for the same shift. A report is not claimed in the
+   * log, so it can be printed while the kiosk is offline. Resolves with the job's id once it is durable.
    * @throws Error with a message for the clerk
    */
   async addReport(report: NonNullable<PrintJob['report']>, slip: Slip, clerk: string): Promise<string> {
@@ -287,7 +291,7 @@ export class PrintQueue {
     const sales = new Set([...waitingJobs, ...nextJobs].map(({ sale }) => sale));
     for (const job of [...sales].flatMap((sale) => this.forSale(sale).filter(isWaiting))) {
       if (!lane.serves(job.printer)) continue;
-      // Drop a job whose receipt printer was removed. Its tickets are then listed as unprinted again.
+      // Drop a job whose receipt printer was removed. Its tickets then reappear in the list of unprinted sales.
       if (job.state === 'queued' && this.printers.isRemoved(job.printer)) {
         await this.remove(job);
         continue;
@@ -324,9 +328,9 @@ export class PrintQueue {
     return this.jobs.group('unblocked', ({ state, reason }) => state === 'queued' && reason === null).list();
   }
 
-  /** Returns the next jobs for a printer. They are the oldest jobs, all from one sale, and no more than the printer can take now. */
+  /** Returns the next jobs to send to a printer: its oldest queued jobs, all from one sale, and no more than it can take now. */
   private nextGroup(printer: string | null): readonly PrintJob[] {
-    // A job stays in this group while it is being claimed, so it keeps its place if the claim fails.
+    // A job stays in this index while it is being claimed, so it keeps its place if the claim fails.
     const printerJobs = this.jobs.group(`in progress at ${JSON.stringify(printer)}`, (job) => job.printer === printer && isInProgress(job));
     const oldestJobs = this.deps.isOffline()
       ? this.unblockedJobs()
@@ -338,7 +342,7 @@ export class PrintQueue {
     return (
       queuedJobs
         .filter(({ sale, kind, clerk }) => sale === first.sale && kind === first.kind && clerk === first.clerk)
-        // Only tickets are sent in groups. A claim covers only one receipt.
+        // Only ticket jobs are grouped. Receipts and reports are sent one at a time, because a claim can cover only one receipt.
         .slice(0, first.kind === 'tickets' ? capacity : Math.min(1, capacity))
     );
   }
@@ -355,13 +359,13 @@ export class PrintQueue {
   private async sendReport(lane: Lane, queuedJob: PrintJob): Promise<void> {
     const job = await this.jobs.update(queuedJob, { state: 'rendering' });
     const slip = this.reports.get(job.id);
-    // The page is missing if a clerk has removed the job meanwhile.
+    // `slip` is undefined if a clerk has removed the job in the meantime.
     if (slip !== undefined) await this.submit(job, slip);
     this.reports.delete(job.id);
     lane.wake();
   }
 
-  /** Submits the tickets of claimed jobs that are still valid, or their receipt. */
+  /** Renders and submits jobs that have been claimed. Tickets that are no longer valid are left out. */
   private async renderAndSubmit(lane: Lane, jobs: readonly PrintJob[]): Promise<void> {
     for (const claimedJob of jobs) {
       const sale = this.deps.sale(claimedJob.sale);
@@ -378,7 +382,7 @@ export class PrintQueue {
     if (jobs.length > 0) lane.wake();
   }
 
-  /** Renders a job and submits it. Once it is saved as submitted, only the spooler knows its outcome. */
+  /** Renders a job and submits it. After the job is marked as submitted, its outcome has to be obtained from the spooler. */
   private async submit(job: PrintJob, subject: SaleView | Slip): Promise<void> {
     let printout: Printout;
     try {
@@ -455,7 +459,7 @@ export class PrintQueue {
   }
 }
 
-/** Reports whether a job waits for its printer or for a clerk, which may take hours. */
+/** Reports whether a job is waiting for its printer or for a clerk, which may take hours. */
 function isWaiting(job: PrintJob): boolean {
   return job.state === 'queued' || needsClerk(job);
 }

@@ -7,7 +7,7 @@ import { BOLD, gap, paragraph, row, rule, type Slip, stack, stamp } from './slip
 
 type Item = SaleView['items'][number];
 
-/** Lays out the receipt of a sale, with everything that has been refunded since. `copy` is 0 for the original, and n for COPY n. */
+/** Lays out the receipt of a sale, including any refunds. `copy` is 0 for the original; copy n is stamped "COPY n". */
 export function layOutReceipt(sale: SaleView, copy: number, context: PrintContext): Slip {
   const { site } = context;
   const texts = CATALOGUES[context.language].paper;

@@ -27,7 +27,7 @@ interface KioskSnapshot {
 
 const LARGE = { ...BOLD, size: 33 } as const;
 
-/** Lays out an X or Z report. A blind report has only the starting cash and the pay-ins and pay-outs. */
+/** Lays out an X or Z report. A blind report hides the takings, and shows only the starting cash, pay-ins and pay-outs. */
 export function layOutShiftReport(
   report: ShiftReport | BlindShiftReport,
   { printedAt, view, unreportedSales }: KioskSnapshot,

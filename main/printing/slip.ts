@@ -1,8 +1,9 @@
 import { box, escapeXml, INK, LEADING, line, measureText, PAPER, type TextStyle, text, wrapText } from './svg';
 
 /**
- * Everything that is printed is a slip: a column of blocks that is as long as its content. One layout serves all printers. Lengths are in
- * dots of an 80 mm receipt printer, which has 8 per millimetre. A 58 mm printer gets the same slip at two thirds of the size.
+ * The layout of a ticket, receipt or report: a single column of blocks, with no fixed length. The same layout is used for all printers.
+ * Lengths are measured in the dots of an 80 mm receipt printer (8 dots per millimetre). On a 58 mm printer, the slip is scaled to two
+ * thirds.
  */
 export interface Slip {
   /** A description of the slip for screen readers. */
@@ -19,9 +20,9 @@ export interface Block {
 }
 
 export const WIDTH = 576;
-/** Heights and line widths are multiples of this. Three dots become two on a 58 mm roll, so they cover whole dots on both rolls. */
+/** Heights and line widths are multiples of this, so that they are still whole dots when scaled to two thirds for a 58 mm roll. */
 const GRID = 3;
-/** A length that is a whole number of millimetres on both rolls. */
+/** A slip's length is rounded up to a multiple of this, which is 3 mm on an 80 mm roll and 2 mm on a 58 mm roll. */
 const LENGTH_STEP = 24;
 export const MARGIN = 12;
 export const CONTENT_WIDTH = WIDTH - 2 * MARGIN;
@@ -34,7 +35,7 @@ interface ParagraphStyle extends TextStyle {
   readonly size?: number;
   /** The font shrinks, down to `SMALL`, until the text is no taller than this. What still does not fit is cut off. */
   readonly maxHeight?: number;
-  /** The left edge and the width of the text's column. */
+  /** The left edge of the text's column. */
   readonly left?: number;
   readonly width?: number;
 }
@@ -52,7 +53,10 @@ export function paragraph(content: string, style: ParagraphStyle = {}): Block {
   };
 }
 
-/** Returns a label with a value at the right edge. The label wraps in the remaining space. If that is too narrow, the value moves down. */
+/**
+ * Returns a row with a label on the left and a right-aligned value. The label wraps in the space beside the value. If that space is too
+ * narrow, the value goes on its own line.
+ */
 export function row(label: string, value: string, style: ParagraphStyle = {}): Block {
   const longestWord = Math.max(...label.split(' ').map(measureText));
   const fittingSize = Math.floor(CONTENT_WIDTH / (longestWord + measureText(value) + 1));
@@ -91,12 +95,12 @@ export function frame(blocks: readonly Block[], inset: number): Block {
 /** The style of a text inside a frame. */
 export const FRAMED = { anchor: 'middle', left: 36, width: WIDTH - 72 } as const;
 
-/** Returns a framed word, such as COPY or VOID, that can be read across a counter. */
+/** Returns a framed word, such as COPY or VOID, in type large enough to read from across a counter. */
 export function stamp(word: string): Block {
   return frame([paragraph(word.toUpperCase(), { ...FRAMED, ...BOLD, size: 66, maxHeight: 72 })], MARGIN);
 }
 
-/** Puts blocks below each other. `divideSlip` never splits a stack. */
+/** Stacks blocks vertically. `divideSlip` never splits a stack. */
 export function stack(blocks: readonly Block[]): Block {
   return {
     height: blocks.reduce((sum, { height }) => sum + height, 0),
@@ -112,19 +116,19 @@ export function stack(blocks: readonly Block[]): Block {
   };
 }
 
-/** Draws blocks at the same height. Each must keep to its own column. */
+/** Places blocks side by side, with their tops aligned. The caller must make sure that they don't overlap. */
 export function beside(...blocks: readonly Block[]): Block {
   return { height: Math.max(...blocks.map(({ height }) => height)), draw: (top) => blocks.map(({ draw }) => draw(top)).join('') };
 }
 
-/** Returns the length of paper that a slip needs. It is at least its width, because some drivers turn a page that is wider than long. */
+/** Returns the length of paper that a slip needs. This is never less than the width, because some drivers rotate landscape pages. */
 export function measureSlip({ head, body }: Slip): number {
   return Math.max(WIDTH, roundUp(MARGIN + stack([...head, ...body]).height, LENGTH_STEP));
 }
 
 /**
  * Divides a slip into pieces that are no longer than `maxLength`.
- * @param formatPage returns the line that numbers the pieces, if there are several
+ * @param formatPage returns the page number line that ends each piece. It is used only if the slip is divided
  */
 export function divideSlip(slip: Slip, maxLength: number, formatPage: (page: number, count: number) => string): readonly Slip[] {
   if (measureSlip(slip) <= maxLength) return [slip];

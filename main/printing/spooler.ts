@@ -20,7 +20,7 @@ export type SubmitResult =
 export interface Printout {
   /** The document in the spooler's own format, which is PDF for CUPS and a bitmap for receipt printers. */
   readonly document: Uint8Array;
-  /** The size of its pages. On a roll, that is the printable width, and the length that the content needs. */
+  /** The page size. On a roll, the width is the printable width, and the height is the length of the content. */
   readonly size: PageSize;
 }
 

@@ -122,8 +122,8 @@ export class PrintQueueStore {
 }
 
 /**
- * Reports whether a saved job must be dropped if a later update of it may have been lost. This is true of a job that holds a print claim
- * and looks unprinted. The queue would release such a claim, and if the page had in fact been printed, the next print would be a second
+ * Reports whether a saved job must be dropped when a later update to it may have been lost. This applies to a job that holds a print claim
+ * and appears to be unprinted. The queue would release its claim, so if the page had in fact been printed, the next print would be a second
  * original.
  */
 function isUnsafeIfStale(job: PrintJob): boolean {

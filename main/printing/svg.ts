@@ -1,6 +1,6 @@
 import { encode } from 'uqr';
 
-/** Pages use only black and white, because thermal printers have no grey. Lengths are in the dots of a `Slip`. */
+/** Pages use only black and white, because thermal printers have no grey. Lengths are in printer dots; see `Slip`. */
 export const INK = '#000000';
 export const PAPER = '#ffffff';
 /**
@@ -57,7 +57,7 @@ export function drawQrCode(code: string): { readonly side: number; readonly draw
   };
 }
 
-/** Returns an upper bound of a text's width, as a multiple of the font size. */
+/** Returns an upper bound on the width of a text, in ems (multiples of the font size). */
 export function measureText(content: string): number {
   return [...content].reduce((sum, letter) => sum + measureLetter(letter), 0);
 }
@@ -68,7 +68,10 @@ function measureLetter(letter: string): number {
   return hundredths === undefined ? FALLBACK_WIDTH : hundredths / 100;
 }
 
-/** Breaks a text into lines that fit `width` by `height` dots. The font shrinks down to `minSize` if necessary, and the rest is cut off. */
+/**
+ * Breaks a text into lines that fit `width` by `height` dots. The font shrinks down to `minSize` if necessary, and any text that still does
+ * not fit is truncated.
+ */
 export function wrapText(
   content: string,
   width: number,
@@ -97,7 +100,7 @@ function truncate(content: string, width: number, size: number): string {
   return `${letters.join('').trimEnd()}…`;
 }
 
-/** Breaks words into lines no wider than `width`, which is a multiple of the font size. A word that is wider than a line is split. */
+/** Breaks words into lines no wider than `width`, which is given in ems. A word that is wider than a line is split. */
 function breakLines(words: readonly string[], width: number): string[] {
   const lines: string[] = [''];
   for (const word of words) {

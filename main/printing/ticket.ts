@@ -36,7 +36,7 @@ export function layOutTicket({ sale, item, number, code, copy }: TicketContent, 
     paragraph(label.toUpperCase(), { width }),
     paragraph(value, { ...BOLD, width, size }),
   ];
-  // A long event id makes a large code, which may leave no room for the sale beside it.
+  // A long event id makes the QR code larger, which may leave no room for the sale id beside it.
   const isSaleBeside = measureText(sale.sale) * MIN_NUMBER_SIZE <= width;
   return {
     label: `${texts.ticket} ${number}, ${item.eventName}`,

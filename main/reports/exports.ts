@@ -148,7 +148,10 @@ function toShiftRow({ shift, kiosk, clerk, openedAt, float, totals, expected, cl
   ];
 }
 
-/** Returns a row for each pay-in and pay-out; the latter are negative. If some are not known here, one more row has their balance. */
+/**
+ * Returns a row for each pay-in (positive) and pay-out (negative). If this kiosk's history lacks some of them, a final row shows their net
+ * amount.
+ */
 function toMovementRows({ shift, closed, kiosk, totals, movements, hasAllMovements }: ShiftReport, texts: CsvTexts): CsvCell[][] {
   const start = [shift, closed?.z ?? '', kiosk];
   let balance = totals.cashIn - totals.cashOut;

@@ -54,7 +54,7 @@ export class Reports {
     return this.cashMovements.toReport(shift, this.deps.tickets().applied);
   }
 
-  /** Returns the membership changes, newest first. The clerk, kiosk and time are null where the archive lacks the entry. */
+  /** Returns the membership changes, newest first. If a change's entry is missing from the archive, its clerk, kiosk and time are null. */
   async membershipChanges(): Promise<readonly MembershipChange[]> {
     const entries = [...this.deps.tickets().memberships].reverse().slice(0, CHANGES_MAX);
     return Promise.all(

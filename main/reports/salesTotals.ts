@@ -11,7 +11,7 @@ import type { Reversal, SaleFacts, Tickets } from '../tickets';
 /** How many rows or cells are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_TURN = 500;
 const MINUTE_MS = 60_000;
-/** All UTC offsets and clock changes are multiples of this, so a quarter of an hour always lies within one local hour. */
+/** All UTC offsets and daylight saving shifts are multiples of 15 minutes, so a UTC quarter hour never spans two local hours. */
 const QUARTER_HOUR_MS = 15 * MINUTE_MS;
 
 /** Figures for one combination of hour, event, category, kiosk, clerk and payment. */
@@ -48,7 +48,7 @@ export interface TotalsDeps {
  */
 export class SalesTotals {
   private cells = new Map<string, Cell>();
-  /** The sums for the last query. New sales are added to them too, so that an open report need not add up all cells again. */
+  /** The sums for the last query. They are updated with each new sale, so that refreshing a report need not add up all cells again. */
   private sums: ReportAccumulator | null = null;
   private countedState: Tickets | null = null;
   private nextSale = 0;
@@ -60,7 +60,7 @@ export class SalesTotals {
 
   constructor(private readonly deps: TotalsDeps) {}
 
-  /** Builds a report. It covers whole hours: those that begin within the requested period. */
+  /** Builds a report. Totals are kept per hour, so the report covers every hour that begins within the requested period. */
   report(query: ReportQuery): Promise<SalesReport> {
     return this.queue.run(async () => {
       await this.catchUp();
@@ -102,12 +102,12 @@ export class SalesTotals {
     this.nextReversal += 1;
     const facts = tickets.sales.readFacts(reversal.sale);
     if (facts === null) return;
-    // A sale that was cancelled before anybody had a ticket counts as if it had never been made.
+    // Unlike a refund, a cancellation means that the customer never got the tickets, so subtract the sale as if it had never been made.
     if (reversal.status === 'cancelled') this.add(facts, facts, -1);
     else this.countRefund(facts, reversal, tickets.reversals.findBySale(reversal.sale));
   }
 
-  /** Counts `refund`, which is one of the sale's `refunds`. These are listed oldest first. */
+  /** Adds `refund` to the totals. `refunds` lists all refunds of the same sale, oldest first, and includes `refund`. */
   private countRefund(facts: SaleFacts, refund: Reversal, refunds: readonly Reversal[]): void {
     const position = refunds.findIndex(({ ticketIndexes }) => ticketIndexes[0] === refund.ticketIndexes[0]);
     const refundedSoFar = refunds.slice(0, position + 1).flatMap(({ ticketIndexes }) => ticketIndexes);
@@ -117,8 +117,8 @@ export class SalesTotals {
   }
 
   /**
-   * Updates the totals. `side` is 1 to add a sale, -1 to remove a sale, and 'refund' to add a refund. The time, kiosk and clerk are those of
-   * the sale or of the refund.
+   * Adds a sale or a refund to the totals. The second argument gives its time, kiosk and clerk.
+   * @param effect 1 to add a sale, -1 to subtract a sale, or 'refund' to add a refund
    * @param remainingLines the tickets that the customer keeps after a refund
    */
   private add(
@@ -207,7 +207,7 @@ export class ReportAccumulator {
   readonly clerks = new Map<string, MutableFigures>();
   readonly payments = new Map<PaymentKind, MutableFigures>();
 
-  /** @param filter the index of the only event to count, if any, and the period [from, to) */
+  /** @param filter selects the cells in the period [from, to). If `onlyEvent` is set, only the event with that index is counted */
   constructor(readonly filter: { readonly onlyEvent: number | undefined; readonly from: number; readonly to: number }) {}
 
   add({ hour, event, category, kiosk, clerk, payment, figures }: Cell): void {
@@ -224,7 +224,7 @@ export class ReportAccumulator {
   }
 }
 
-/** Returns a sale's lines with only the tickets that `isSelected` selects. Ticket indexes are counted across all lines. */
+/** Filters a sale's lines down to the tickets for which `isSelected` is true. Tickets are indexed consecutively across all lines. */
 function selectLines(lines: SaleFacts['lines'], isSelected: (index: number) => boolean): SaleFacts['lines'] {
   let nextIndex = 0;
   const selectedLines = lines.map((line) => {

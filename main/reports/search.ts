@@ -12,10 +12,7 @@ const ROWS_PER_TURN = 5_000;
 const BLOCK_ROWS = 100;
 const TICKET_NUMBER_PATTERN = /^\d{1,7}$/;
 
-/**
- * The ranges of rows in which the last search found nothing. The map's keys are the ends of the ranges (exclusive), and its values are
- * their starts.
- */
+/** The ranges of rows in which the last search found no match. It maps the end of each range (exclusive) to its start. */
 const emptyRangeCache = new LastResultCache<Map<number, number>>();
 
 export interface SearchDeps {
@@ -67,7 +64,10 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
   return toPage(matches, next || null);
 }
 
-/** Returns the ticket that a code belongs to, even if the code was replaced. Returns null if the code is invalid or has a wrong secret. */
+/**
+ * Returns the ticket that a code belongs to, even if that ticket has since been given a new code. Returns null if the code is invalid or
+ * has a wrong secret.
+ */
 function findScannedTicket(code: CodeCheck, tickets: Tickets): ScannedTicket | null {
   if (!code.ok) return null;
   const secrets = tickets.ticketSecrets(code);
@@ -75,7 +75,7 @@ function findScannedTicket(code: CodeCheck, tickets: Tickets): ScannedTicket | n
   return generation === -1 ? null : { sale: code.sale, event: code.event, number: code.number, generation };
 }
 
-/** Reports whether a search text matches an offline sale. Such a sale is not in the log yet, so the indexes of `Tickets` lack it. */
+/** Reports whether a search text matches an offline sale. Such a sale is not in the log yet, so it can't be looked up in `Tickets`. */
 function matchesText({ sale, requestId, items }: SaleView, text: string, readCode: SearchDeps['readCode']): boolean {
   if (TICKET_NUMBER_PATTERN.test(text)) return items.some(({ tickets }) => tickets.includes(Number(text)));
   if (['', sale, requestId].includes(text)) return true;

@@ -6,8 +6,9 @@ import { computeTakings } from '../../shared/domain/takings';
 export const DRAWER_DEADLINE_MS = 15_000;
 
 /**
- * Reports whether a clerk needs the cash drawer after an action. Closing a shift does not count: the drawer was opened for the count.
- * @param isOwnSale whether this kiosk made a sale, so that its cash belongs in this drawer
+ * Reports whether a clerk needs the cash drawer after an action. It is not needed after closing a shift, because the clerk has already
+ * opened it to count the cash.
+ * @param isOwnSale reports whether a sale was made at this kiosk, in which case its cash belongs in this drawer
  */
 export function movesCash(request: Request, response: Response, currency: string, isOwnSale: (sale: string) => boolean): boolean {
   if (!response.ok) return false;

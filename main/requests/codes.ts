@@ -10,8 +10,8 @@ import { deriveReserveId, hasUnknownSecret, type Tickets } from '../tickets';
 type Verifier = Pick<SiteFiles, 'keyring'> & { readonly site: Pick<SiteFiles['site'], 'oldTicketKeys' | 'oldTicketsBefore'> };
 
 /**
- * Like `verifyCode`, but also accepts a code of version 0.1.0 whose signature can't be checked because its key is gone. Such a code admits
- * a visitor only if it has the secret that the log holds for its sale.
+ * Like `verifyCode`, but also accepts a code printed by version 0.1.0 whose signature can't be checked because the key has been lost. The
+ * gate admits such a code only if its secret matches the sale's secret in the log.
  */
 function verifyForLog(text: string, { keyring, site }: Verifier): CodeVerification {
   const result = verifyCode(text, keyring, site.oldTicketKeys);
@@ -25,16 +25,17 @@ export function readCode(text: string, verifier: Verifier): CodeCheck {
 }
 
 /**
- * Checks a code for a gate. If the log has the code's secret, any signer will do. Otherwise the signature is the only proof, so it must be
- * that of a kiosk that could have made the sale or replaced the ticket.
+ * Checks a code that was scanned at a gate. If the code's secret is in the log, it does not matter which kiosk signed it. Otherwise only
+ * the signature authenticates the code, so the signer must be a kiosk that could have made the sale or replaced the ticket.
  */
 export function readCodeAtGate(text: string, { keyring, site }: Verifier, tickets: Tickets): CodeCheck {
   const result = verifyForLog(text, { keyring, site });
   if (!result.ok) return { ok: false, why: result.said };
   const { ticket, signer } = result;
   const refuse = (why: LocalizedMessage) => ({ ok: false, why }) as const;
-  // Accept a code of version 0.1.0 only for a sale from before the restore (a sale's id starts with its slot). The signature of such a code
-  // may be unchecked, so the holder of one newer ticket could otherwise use its secret to forge the other tickets of that sale.
+  // Codes printed by version 0.1.0 have no signer, and their signature may be unchecked. Accept them only for sales made before the site
+  // was restored from that version (a sale id starts with its slot). Otherwise the holder of a newer ticket could use its secret to forge
+  // the other tickets of the same sale in the old format.
   if (signer === null && Number.parseInt(ticket.sale, 10) >= (site.oldTicketsBefore ?? Infinity))
     return refuse(localized('old_ticket_unknown', ticket.sale));
   if (tickets.sales.find(ticket.sale) === null) {

@@ -39,7 +39,7 @@ function formatRefusal(response: Refusal, currency: string): ConsoleOutput {
   return { text: formatResponse(response, currency), ok: false };
 }
 
-/** Returns a note on the log entries that `show` left out. Unlike the command-line client, the console limits how many it prints. */
+/** Returns a note about the log entries that `show` omitted. Unlike the command-line client, the console prints only a limited number. */
 function describeOmissions({ from, last }: ShowRequest, { firstSlot, nextSlot, state }: ShowResponse): readonly string[] {
   if (last !== undefined) return [];
   if (from !== undefined) return nextSlot === undefined ? [] : [`(more: show --from ${nextSlot})`];

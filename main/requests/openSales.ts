@@ -11,12 +11,12 @@ const REFRESH_MS = 100;
 /** A running kiosk prints its own sales, so other kiosks offer to print them only after this delay. */
 const REMOTE_OFFER_DELAY_MS = 30_000;
 
-/** Tracks the "open" sales: those with tickets that a clerk at this kiosk still has to print, or may print for another kiosk. */
+/** Tracks open sales, meaning sales with unprinted tickets. It lists this kiosk's own, and those that it may print for another kiosk. */
 export class OpenSales {
   private currentView: OpenSalesView = { version: 0, unprinted: [], elsewhere: [] };
   private timer: NodeJS.Timeout | undefined;
   private offerTimer: NodeJS.Timeout | undefined;
-  /** When each unprinted sale of another kiosk will be offered here, by the monotonic clock. */
+  /** For each unprinted sale of another kiosk, the `performance.now` time from which this kiosk offers to print it. */
   private offerAt = new Map<string, number>();
 
   constructor(
@@ -76,7 +76,10 @@ export class OpenSales {
     );
   }
 
-  /** Picks the sales of other kiosks to offer here: at once if their kiosk is offline, otherwise after `REMOTE_OFFER_DELAY_MS`. */
+  /**
+   * Returns the unprinted sales of other kiosks that this kiosk offers to print. A sale is offered at once if its kiosk is disconnected,
+   * and otherwise after `REMOTE_OFFER_DELAY_MS`.
+   */
   private findRemoteSales(unprintedSales: readonly SaleRef[], view: KioskView): readonly RemoteSale[] {
     const now = performance.now();
     const sales = unprintedSales.filter(({ kiosk }) => kiosk !== view.kiosk.id);

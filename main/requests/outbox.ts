@@ -1,4 +1,4 @@
-/** How a command leaves this kiosk. `Outbox` keeps a clerk's commands until they are done, and `Submitter` makes one attempt. */
+/** Submits this kiosk's commands. `Outbox` saves and retries a clerk's commands until they finish. `Submitter` makes a single attempt. */
 
 import { randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
@@ -22,7 +22,7 @@ import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, ref
 
 export const RETRY_MS = 500;
 const PROCESS_ID_BYTES = 6;
-/** How often a request checks whether a starting kiosk has read its log. */
+/** How often a request that arrives during startup checks whether the kiosk has read its log. */
 const POLL_MS = 100;
 
 /** Refusals that come from this kiosk rather than from the log. They are not final, because an earlier attempt may still succeed. */
@@ -37,7 +37,7 @@ export type Resubmit = (command: Command, restored: boolean, onProgress: Progres
 interface Action {
   readonly clerk: string;
   readonly op: string;
-  /** Null until the request has passed its checks. */
+  /** The command to submit. It is null until the request has been validated and turned into a command. */
   command: Command | null;
   /** Whether the command must be kept on disk, because it has taken effect or still may. */
   durable: boolean;
@@ -56,7 +56,7 @@ interface Action {
  * clerk learns how it ended, whether the network stalls, the page reloads or the kiosk restarts.
  */
 export class Outbox extends EventEmitter<{ change: [] }> {
-  /** Set if the actions of an earlier process were lost. */
+  /** A warning for the clerk. It is set if the actions that were saved before the last restart could not be restored. */
   warning: LocalizedMessage | null = null;
   private readonly byId = new Map<RequestId, Action>();
   private version = 0;
@@ -108,7 +108,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     return action?.response === null ? action.command : null;
   }
 
-  /** Forgets an action once a clerk has seen its outcome. `isVisible` tells which actions that clerk may see. */
+  /** Forgets an action once a clerk has seen its outcome. `isVisible` reports which actions that clerk may see. */
   acknowledge(id: RequestId, isVisible: (clerk: string, op: string) => boolean): void {
     const action = this.byId.get(id);
     if (action !== undefined && action.response !== null && isVisible(action.clerk, action.op)) this.forget(id, action);
@@ -151,7 +151,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     const command = action.command!;
     for (let response = firstResponse; ; ) {
       const cancellation = this.findCancellation(command.requestId);
-      // A cancellation also undoes a sale that has just succeeded, so an earlier response is out of date.
+      // A successful cancellation undoes the sale even if it has just succeeded. Discard the earlier response, and ask the log again.
       if (cancellation !== undefined && (await cancellation.outcome).ok) response = null;
       if (response !== null && isFinal(response)) return response;
       const pause = new Promise((resolve) => setTimeout(resolve, RETRY_MS).unref());
@@ -217,7 +217,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     }
   }
 
-  /** Replaces the file after all earlier writes. Resolves with the system's error code, or with null on success. */
+  /** Rewrites the outbox file once all earlier writes have finished. Resolves with the system's error code, or with null on success. */
   private write(): Promise<string | null> {
     const durableCommands = () => [...this.byId.values()].filter(({ durable }) => durable).map(({ command }) => command);
     this.nextWrite ??= this.lastWrite
@@ -294,7 +294,8 @@ export class Submitter {
   /** Saves and submits a command. Resolves with its result, or with a refusal that says why there is none. */
   async submitForOutcome(command: Command, timeoutMs = BUY_TIMEOUT_MS): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
     const { op, requestId } = command;
-    // Refuse with `no_majority`, which is not final, because this kiosk may be lagging behind a log that already has the request.
+    // The command needs a newer log version than this kiosk has applied. The kiosk may only be lagging behind, and the log may already have
+    // the request, so refuse with `no_majority`, which is not a final refusal.
     if (this.deps.engine.tickets.isTooNew(command) && this.deps.engine.tickets.knownResult(command) === null)
       return refusalFactory(op, requestId)('no_majority', messageFields('not_yet'));
     const saveRefusal = await this.outbox.save(command);
@@ -305,7 +306,9 @@ export class Submitter {
   }
 }
 
-/** Turns the log's result into a response. Membership changes and thefts have responses of their own. */
+/**
+ * Turns the log's result into a response. It does not handle membership changes or theft reports, whose handlers build their own responses.
+ */
 export function resultToResponse(op: Exclude<Command['op'], 'change'>, requestId: string, result: CommandResult): Response {
   if (
     result.ok &&
@@ -327,8 +330,8 @@ export function resultToResponse(op: Exclude<Command['op'], 'change'>, requestId
 }
 
 /**
- * Reports whether the outbox had actions when the data folder was last put into quarantine. They are not sent again, because that folder
- * may have been an old copy, but the clerk has to know that they may have taken effect.
+ * Reports whether the outbox held any actions when the data folder was last quarantined. Such actions are not resent, because the folder
+ * may have been an old copy. The clerk must still be warned that they may have taken effect.
  */
 function hasQuarantinedActions(file: string): boolean {
   const quarantineFolder = path.join(path.dirname(file), QUARANTINE_FOLDER);

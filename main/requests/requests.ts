@@ -41,7 +41,7 @@ import { Outbox, resultToResponse, Submitter } from './outbox';
 import { hashPin } from './pins';
 import { ClerkSession } from './session';
 
-/** How long `exit` waits, so that its response can reach the client. */
+/** How long `exit` waits before it kills the process, so that its response can reach the client. */
 const EXIT_DELAY_MS = 20;
 
 /** The exclusive upper bound of a sale's secret, a random 32-bit number that goes into the code of each of its tickets. */
@@ -91,7 +91,7 @@ export class Requests implements KioskService {
     if (performance.now() < drawerDeadline && this.session.clerk?.id === clerk && movesCash(request, response, this.currency, isOwnSale))
       this.openDrawer();
     if (clerk === OPERATOR) this.session.onResponse(response);
-    // The page draws a sale from its response, and a new view would only delay that.
+    // Delay the view update after a sale. The page renders the sale from the response, and building a new view now would slow that down.
     this.deps.feed.changedUrgently(response.ok && op === 'buy' ? FOLLOW_UP_VIEW_MS : 0);
     return response;
   }
@@ -110,7 +110,10 @@ export class Requests implements KioskService {
     return response;
   }
 
-  /** Returns this kiosk's command with this id if its outcome is still unknown, or else null. A retry of a completed sale gives null. */
+  /**
+   * Returns the command with this request id if its outcome is still unknown, and otherwise null. If the command is only a retry of a sale
+   * that has already completed, it also returns null.
+   */
   findOpenCommand(id: string): Command | null {
     const { engine } = this.deps;
     const command = this.actions.findOpenCommand(id) ?? engine.findPending(id);
@@ -144,7 +147,7 @@ export class Requests implements KioskService {
     return this.deps.engine.sale(id);
   }
 
-  /** Returns the tickets that have these printed numbers, with this gate's verdict on each. */
+  /** Looks up tickets by their printed numbers, and reports for each whether this gate would admit it. */
   gateTickets(query: GateQuery): Promise<readonly GateTicket[]> {
     return listGateTickets(query, this.deps);
   }
@@ -295,12 +298,13 @@ export class Requests implements KioskService {
     const startedAt = performance.now();
     const outcome = await this.submitter.submitForOutcome(command, timeoutMs);
     if ('ok' in outcome) {
-      // Add why the offline reserve couldn't make the sale either. Keep the reason `no_majority`, because any other would look final.
+      // Also explain why the offline reserve couldn't make the sale. Keep `no_majority` as the reason, because the outbox would treat the
+      // reserve's reason as final.
       return outcome.reason === 'no_majority' ? { ...outcome, ...engine.escrow.findRefusal(command), reason: outcome.reason } : outcome;
     }
     if (outcome.own || !outcome.result.ok) return resultToResponse('buy', requestId, outcome.result);
     // The sale was made by an earlier attempt. It may have been cancelled or voided since, in a part of the log that this kiosk does not
-    // have yet, so ask a majority first.
+    // have yet, so first confirm with a majority that this kiosk is up to date.
     const remainingMs = Math.max(0, timeoutMs - (performance.now() - startedAt));
     if (!(await driver.confirm(remainingMs)))
       return refusalFactory('buy', requestId)('timeout', messageFields('sold_and_unsure', requestId));
@@ -322,7 +326,7 @@ export class Requests implements KioskService {
     const { tickets, requests, escrow } = this.deps.engine;
     const command = { ...fields, ...base };
     const sale = tickets.sale(command.sale);
-    // If the same request was also sold offline from the reserve, the log will cancel this sale once the offline one is reported.
+    // If the same request was also served offline from the reserve, the log will cancel this sale when the offline sale is reported.
     const isReplaced = escrow.ledger.unreportedSales().some(({ requestId }) => requestId === sale?.requestId);
     const isBeingCancelled = sale !== null && (isReplaced || requests.isBeingCancelled(sale.requestId));
     // Refuse to print a sale that is about to be cancelled, unless this is a retry of a claim that is already in the log.
@@ -380,7 +384,7 @@ export class Requests implements KioskService {
     return submitter.submit({ op: 'hold', ...base, action: { ...action, event: resolution.items[0]!.event, until: time } }, timeoutMs);
   }
 
-  /** Returns the event that an earlier attempt of this request chose, if there was one. */
+  /** Returns the event that an earlier attempt of this hold request used, so that a retry uses the same one. */
   private findHoldEvent(id: string): string | undefined {
     const { engine } = this.deps;
     const pending = engine.findPending(id);
@@ -406,7 +410,7 @@ export class Requests implements KioskService {
     return { ok: true, op: 'shifts', shifts: await Promise.all(views.map((view) => kiosk.reports.shiftReport(view))) };
   }
 
-  /** Changes a shift. If the request names none, it uses the clerk's open shift at this kiosk. */
+  /** Opens, closes or updates a shift. If the request names no shift, it applies to the clerk's open shift at this kiosk. */
   private async changeShift({ action, timeoutMs }: ShiftRequest, base: CommandBase): Promise<Response> {
     if (action.kind === 'open') return this.submitter.submit({ op: 'shift', ...base, action }, timeoutMs);
     const shift = action.shift ?? this.submitter.shiftField(base.clerk).shift;

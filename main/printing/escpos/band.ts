@@ -6,7 +6,8 @@ const REAL_TIME_CODES = [0x04, 0x05, 0x14];
 const WHITE = 0xffff_ffff;
 
 /**
- * Encodes a band of a page as an image command. It takes about 10 ms, so it must not run in the kiosk's thread.
+ * Encodes a band (a horizontal strip of a page) as an ESC/POS image command. This takes about 10 ms, so it must not run in the kiosk's
+ * worker thread, where it would delay heartbeats.
  * @param dots one bit per dot, row by row. The highest bit is on the left, and 1 is black
  * @param width the number of dots in a row, a multiple of 8
  */
@@ -14,7 +15,8 @@ export function encodeBand(dots: Uint8Array, width: number): Uint8Array {
   const pixels = new Uint32Array(dots.length * 8).fill(WHITE);
   const data = new Uint8ClampedArray(pixels.buffer);
   for (let index = 0; index < dots.length; index += 1) {
-    // A printer executes real-time commands even inside an image, where they could open the drawer. Blacken one dot to break them up.
+    // A printer executes real-time commands even inside image data, so a chance pattern of dots could open the drawer. Break up any such
+    // byte sequence by turning one more dot black.
     const byte = dots[index] === DLE && REAL_TIME_CODES.includes(dots[index + 1] ?? 0x04) ? DLE | 0x08 : dots[index]!;
     for (let bit = 0, at = index * 32; byte !== 0 && bit < 8; bit += 1, at += 4)
       if (byte & (0x80 >> bit)) data[at] = data[at + 1] = data[at + 2] = 0;

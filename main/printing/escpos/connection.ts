@@ -6,29 +6,40 @@ import type { Proof, ReceiptPrinterSettings } from '../../../shared/api/receiptP
 import { DOTS_PER_MM, ROLL_WIDTHS_MM } from '../../../shared/domain/paper';
 import * as escpos from './protocol';
 
-/** The polling interval. Timeouts count these ticks instead of real time, so that a stall of the kiosk is not taken for a printer fault. */
+/**
+ * The polling interval. Timeouts count these ticks instead of real time, so that a stall of the kiosk is not mistaken for a printer fault.
+ */
 const TICK_MS = 250;
 /** The printer is shown as unreachable after this many ticks without a response. */
 const SILENT_TICKS = 6;
-/** The connection is closed after this many ticks without a response. If the cable is plugged back in sooner, the page continues. */
+/** The connection is closed after this many ticks without a response. If the cable is plugged back in before then, printing resumes. */
 const DISCONNECT_TICKS = 24;
-/** How many ticks a working printer gets to confirm a page, in addition to two ticks per band. */
+/** The base timeout for a printer to acknowledge a page, in ticks. Two more ticks are added for each band of the page. */
 const PROOF_TICKS = 12;
 /**
- * A response to GS r has no id, so a new connection can't tell its own from those that an earlier connection has requested. It discards
- * them all, and sends no page until none has arrived for this many ticks.
+ * Responses to GS r (the paper status query) carry no id, so a late response to an earlier connection could be mistaken for the
+ * acknowledgement of a page. A new connection therefore discards these responses, and sends no page until none has arrived for this many
+ * ticks.
  */
 const SETTLE_TICKS = 2;
 /** How long to wait for the first response to GS r after connecting. After that, pages are sent anyway. */
 const FIRST_SETTLE_TICKS = 40;
 /** The maximum number of responses to GS r that are treated as left over from earlier connections. */
 const STALE_RESPONSES_MAX = 8;
-/** No printer sends this much in one tick. Reading a flood would stall the kiosk's thread, so the connection is closed. */
+/**
+ * The connection is closed if more bytes than this arrive in one tick. No real printer sends that much, and reading it would stall the
+ * kiosk.
+ */
 const BYTES_PER_TICK_MAX = 4_096;
 /** The first band of a page is short, so that it is encoded quickly and the printer starts at once. */
 const FIRST_BAND_ROWS = 40;
 
-/** `sent` means that the page was delivered to a printer that never confirms pages. `lost` means that an expected proof did not arrive. */
+/**
+ * How the printing of a page ended.
+ * - printed: the printer acknowledged the page.
+ * - sent: the page was delivered to a printer that never acknowledges pages.
+ * - lost: the page may not have been printed, for example because the connection closed or the acknowledgement never arrived.
+ */
 export type PageOutcome = 'printed' | 'sent' | 'lost';
 
 export interface Page {
@@ -36,20 +47,20 @@ export interface Page {
   readonly dots: Uint8Array;
   /** The number of dots in a row. */
   readonly width: number;
-  /** Set for the test page, which requests both kinds of proof in order to find out which the printer supports. */
+  /** Set for the test page, which requests both kinds of acknowledgement (GS ( H and GS r) to detect which one the printer supports. */
   readonly isTest?: true;
-  /** Called once, when the outcome is known. `proof` is the strongest proof that the printer has given for this page. */
+  /** Called once, when the outcome is known. `ack` is the most reliable kind of acknowledgement that the printer sent for this page. */
   readonly onEnd: (outcome: PageOutcome, proof: Proof) => void;
 }
 
-/** What the driver knows about a printer. It outlives each connection. */
+/** What the driver knows about a printer. It is kept across reconnections. */
 export interface DriverState {
   settings: ReceiptPrinterSettings;
   /** The pages that have not been started, oldest first. */
   pendingPages: Page[];
   /** Whether a page may have been interrupted, leaving the printer in the middle of an image with half a ticket uncut. */
   isInterrupted: boolean;
-  /** Whether the printer is known to respond to requests for its state. */
+  /** Whether the printer is known to respond to status polls. */
   respondsToPolls: boolean;
   /** The deadline for a pending request to open the drawer, as a `performance.now` time. */
   pulseDeadline: number;
@@ -60,30 +71,35 @@ export type BandEncoder = (dots: Uint8Array, width: number) => Uint8Array | Prom
 interface PageInFlight {
   readonly page: Page;
   readonly id: string;
-  /** The page is finished when this proof arrives. */
+  /** The kind of acknowledgement that completes the page. */
   readonly expectedProof: Proof;
-  /** The strongest proof that has arrived so far. */
+  /** The most reliable kind of acknowledgement that has arrived so far. */
   proof: Proof;
   isWritten: boolean;
   /** How many more ticks the page may take. Ticks during which the printer can't print do not count. */
   ticksLeft: number;
 }
 
-/** One connection to a receipt printer. It sends one page at a time, waits for its proof, and never sends it again. */
+/** One connection to a receipt printer. It sends one page at a time, waits for the printer to acknowledge it, and never resends a page. */
 export class Connection {
   private readonly reader = new escpos.ResponseReader();
   private readonly timer = setInterval(() => this.tick(), TICK_MS);
   private inFlight: PageInFlight | null = null;
-  /** Undefined until the printer has reported its state. */
+  /** The printer's current fault, or null if it has none. It is undefined until the printer first reports its state. */
   private fault: escpos.Fault | null | undefined;
   /** Whether the printer reports changes of its state without being polled (GS a). */
   private reportsChanges = false;
-  /** Whether the printer may have unread data. A printer with a fault stops reading, so a poll behind that data gets no response. */
+  /**
+   * Whether data may be waiting in the printer's input buffer. A printer with a fault stops reading its input, so it does not answer a poll
+   * that is queued behind such data.
+   */
   private hasBacklog = true;
   private silentTicks = 0;
   private settleTicks: number;
   private staleResponses = 0;
-  /** Whether the printer has sent a GS r response that was not requested. If so, its GS r responses can't serve as proof. */
+  /**
+   * Whether the printer has sent a GS r response that was not requested. If so, its GS r responses can't be trusted as acknowledgements.
+   */
   private sendsUnsolicitedStatus = false;
   private bytesThisTick = 0;
 
@@ -103,7 +119,8 @@ export class Connection {
       onChange();
     });
     link.once('close', () => this.close());
-    // Poll before the padding, because a printer without paper stops reading. Skip this if the poll could land inside an image.
+    // Poll before sending the padding, because a printer without paper stops reading and would never reach a later poll. Skip this after an
+    // interrupted page, because the printer could read the poll as part of the unfinished image.
     if (!isInterrupted) this.write(escpos.QUERY_STATE);
     this.write(escpos.PADDING, escpos.INITIALIZE);
     if (settings.proof === 'status') this.write(escpos.QUERY_PAPER);
@@ -135,7 +152,7 @@ export class Connection {
   close(): void {
     clearInterval(this.timer);
     const { link, inFlight } = this;
-    // A reset discards what has not been delivered. After an ordinary close, the system would deliver it when the cable is back.
+    // A TCP reset discards undelivered data. After a normal close, the OS would still deliver that data once the cable is plugged back in.
     if (link instanceof Socket && !link.destroyed && link.writable && (inFlight !== null || this.silentTicks > 1)) link.resetAndDestroy();
     else link.destroy();
     if (inFlight === null) return;
@@ -155,18 +172,18 @@ export class Connection {
     this.silentTicks += 1;
     this.bytesThisTick = 0;
     const { inFlight, state } = this;
-    // A page without a proof counts as sent only after it has left this process.
+    // If no acknowledgement is expected, the page counts as delivered only once the link's write buffer is empty.
     const isDelivered = inFlight?.isWritten && (inFlight.expectedProof !== 'none' || this.link.writableLength === 0);
     if (isPrinterUsable(state) && this.settleTicks > 0 && --this.settleTicks === 0) this.wake();
     if (state === 'unreachable' && this.silentTicks >= DISCONNECT_TICKS) this.close();
     else if (isDelivered && isPrinterUsable(state) && --inFlight.ticksLeft <= 0) this.onTimeout(inFlight);
-    // Unanswered polls must not pile up. They would also keep TCP from probing the connection to a printer that never answers.
+    // Stop polling a silent printer, so that unanswered polls don't pile up. They would also suppress TCP's keep-alive probes.
     else if (this.silentTicks <= SILENT_TICKS) this.write(escpos.QUERY_STATE);
     this.onChange();
   }
 
   private onTimeout({ page, expectedProof, proof }: PageInFlight): void {
-    // Close the connection, so that a late proof can't be mistaken for that of the next page.
+    // Close the connection, so that a late acknowledgement can't be attributed to the next page.
     if (expectedProof !== 'none' && !page.isTest) this.close();
     else this.end(proof === 'none' ? 'sent' : 'printed');
   }
@@ -204,19 +221,23 @@ export class Connection {
     if (page !== undefined) this.send(page).catch(() => this.close());
   }
 
-  /** Writes each band as soon as it is encoded, so that the printer starts early. Each command is one write, and so is never split. */
+  /**
+   * Sends a page. Each band is written as soon as it is encoded, so that printing starts early. Each command goes out in a single write, so
+   * that a poll can never end up in the middle of it.
+   */
   private async send(page: Page): Promise<void> {
     const { dots, width, isTest } = page;
     const bandBytes = (escpos.BAND_ROWS * width) / 8;
     const bandCount = Math.ceil(dots.length / bandBytes);
     const expectedProof = isTest ? 'status' : (this.printer.settings.proof ?? 'none');
-    // Without a proof, wait for about as long as printing takes, so that pages don't pile up in front of a printer that has stopped.
+    // If the printer does not acknowledge pages, wait about as long as printing takes, so that pages don't pile up at a stopped printer.
     const ticksLeft = expectedProof === 'none' ? bandCount : PROOF_TICKS + 2 * bandCount;
     const id = randomBytes(3).toString('base64');
     const inFlight: PageInFlight = { page, id, expectedProof, proof: 'none', isWritten: false, ticksLeft };
     this.inFlight = inFlight;
     this.hasBacklog = true;
-    // A printer that does not know GS ( H prints it as text. That text belongs on the test page, and not on the next ticket.
+    // A printer that does not support GS ( H prints it as text. Send it first, so that any stray text lands on the test page and not on the
+    // next ticket.
     if (isTest) this.write(escpos.LINE_FEED, escpos.queryId(id), escpos.LINE_FEED);
     const firstBandBytes = (FIRST_BAND_ROWS * width) / 8;
     for (let start = 0, end = firstBandBytes; start < dots.length && this.inFlight === inFlight; start = end, end += bandBytes) {

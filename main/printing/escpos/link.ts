@@ -8,7 +8,9 @@ import type { PrinterAddress } from '../../../shared/api/receiptPrinter';
 const USB_FOLDER = '/dev/usb';
 const CONNECT_TIMEOUT_MS = 3_000;
 const KEEP_ALIVE_MS = 1_000;
-/** The pause between two attempts to read from a device. It doubles from the first value to the second while nothing happens. */
+/**
+ * The minimum and maximum pause between attempts to read or write a USB device. The pause doubles each time that no data is transferred.
+ */
 const DEVICE_PAUSE_MS = [2, 64] as const;
 
 /** Opens a connection to a printer. The stream emits `ready` once it is open. A failure is emitted as `error`, followed by `close`. */
@@ -16,7 +18,8 @@ export function openLink(address: PrinterAddress): Duplex {
   if ('device' in address) return new DeviceStream(address.device);
   const socket = connect({ ...address, noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS });
   let timer: NodeJS.Timeout | undefined;
-  // Start the timer only after the DNS lookup. A lookup can't be cancelled and holds a thread, so retrying it would exhaust the pool.
+  // Start the timeout only after the DNS lookup. A lookup can't be cancelled, so timing it out and retrying would exhaust Node's thread
+  // pool.
   socket.once('connectionAttempt', () => (timer = setTimeout(() => socket.destroy(), CONNECT_TIMEOUT_MS)));
   return socket.once('ready', () => clearTimeout(timer)).once('close', () => clearTimeout(timer));
 }
@@ -34,8 +37,8 @@ export async function listUsbPrinters(): Promise<readonly { readonly address: st
 }
 
 /**
- * A USB printer's device as a stream. The device is polled without blocking, because a blocking call would occupy one of the four threads
- * that the journal needs for its writes, for as long as the printer has no paper.
+ * Wraps a USB printer's device file in a stream. It polls with non-blocking I/O, because a blocking call would hang for as long as the
+ * printer has no paper. That would tie up one of the four threads in Node's pool, which the journal needs for its writes.
  */
 class DeviceStream extends Duplex {
   private file: FileHandle | undefined;
@@ -82,7 +85,7 @@ class DeviceStream extends Duplex {
         pauseMs = count > 0 ? DEVICE_PAUSE_MS[0] : Math.min(2 * pauseMs, DEVICE_PAUSE_MS[1]);
         if (count === 0) await sleep(pauseMs);
       }
-      // A response is likely now, so end a long pause.
+      // The printer is likely to respond now, so reset the backoff and read at once.
       this.pauseMs = DEVICE_PAUSE_MS[0];
       if (this.readTimer === undefined || this.destroyed) return;
       clearTimeout(this.readTimer);

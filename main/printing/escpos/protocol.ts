@@ -6,25 +6,27 @@ const WIDEST_ROW_BYTES = 72;
 
 const toBytes = (...bytes: number[]) => Uint8Array.from(bytes);
 
-/** Completes an image that an earlier connection has left unfinished. Outside an image, a printer ignores these bytes. */
+/** Zero bytes that complete any image that an earlier connection left unfinished. Outside an image, a printer ignores them. */
 export const PADDING = new Uint8Array(BAND_ROWS * WIDEST_ROW_BYTES);
-/** ESC @ resets the settings. After GS a, the printer reports each change of its state, even while it is not reading. */
+/** ESC @ resets the printer's settings. GS a then makes it report every change of its state, even while it is not reading its input. */
 export const INITIALIZE = toBytes(0x1b, 0x40, 0x1d, 0x61, 0x0e);
 export const LINE_FEED = toBytes(0x0a);
 /** ESC d moves the end of a page past the tear-off edge of a printer without a cutter. */
 export const FEED_TO_EDGE = toBytes(0x1b, 0x64, 3);
 /** GS V feeds the paper to the cutter and about 2 mm further, so that the last line has a margin, and cuts it. */
 export const CUT = toBytes(0x1d, 0x56, 66, 20);
-/** DLE EOT 2 is answered on arrival, so it proves nothing about the data before it. */
+/** DLE EOT 2 asks for the printer's state. It is answered immediately, so the response does not show that earlier data has been printed. */
 export const QUERY_STATE = toBytes(0x10, 0x04, 2);
-/** GS r 1 is answered once the data before it has been printed. */
+/** GS r 1 asks for the paper status. It is answered only after all earlier data has been printed. */
 export const QUERY_PAPER = toBytes(0x1d, 0x72, 1);
 /** ESC p opens the drawer once the data before it has been printed. */
 export const PULSE = toBytes(0x1b, 0x70, 0, 25, 250);
-/** DLE DC4 1 opens the drawer on arrival, even without paper. Some printers don't know it, and many ignore it after an error. */
+/** DLE DC4 1 opens the drawer immediately, even without paper. Some printers don't support it, and many ignore it after an error. */
 export const REAL_TIME_PULSE = toBytes(0x10, 0x14, 1, 0, 1);
 
-/** Returns GS ( H, which is answered with `id` once the data before it has been printed. The id is four printable ASCII characters. */
+/**
+ * Returns the command GS ( H, which makes the printer echo `id` after printing all earlier data. `id` is four printable ASCII characters.
+ */
 export function queryId(id: string): Uint8Array {
   return toBytes(0x1d, 0x28, 0x48, 6, 0, 48, 48, ...Buffer.from(id, 'ascii'));
 }
@@ -44,7 +46,7 @@ const BLOCK_BYTES_MAX = 80;
 export class ResponseReader {
   private bytes: number[] = [];
 
-  /** Returns the responses that end in this chunk. Anything else, such as noise, is skipped. */
+  /** Returns the responses that this chunk completes. Unrecognized bytes are skipped. */
   read(chunk: Uint8Array): readonly PrinterResponse[] {
     return [...chunk].flatMap((byte) => (XON_XOFF.includes(byte) ? [] : (this.readByte(byte) ?? [])));
   }
@@ -63,7 +65,7 @@ export class ResponseReader {
   }
 }
 
-/** An open cover takes precedence, because many printers then report an error and a lack of paper as well. */
+/** Maps status bits to a fault. An open cover takes precedence, because many printers then also report an error and no paper. */
 function classifyFault(cover: number, paper: number, error: number): Fault | null {
   return cover ? 'cover_open' : paper ? 'out_of_paper' : error ? 'faulty' : null;
 }

@@ -19,7 +19,7 @@ import { openLink } from './link';
 
 /** The minimum time between two attempts to connect. A connection that has lasted longer than this is reopened at once. */
 const RECONNECT_MS = 1_000;
-/** The drawer opens within this time or not at all, because the clerk may have walked away. */
+/** A request to open the drawer is dropped if it can't be sent within this time, because the clerk may have walked away. */
 const PULSE_DEADLINE_MS = 3_000;
 /** How long `test` waits for a printer's first response. */
 const FIRST_RESPONSE_TIMEOUT_MS = 1_500;
@@ -38,7 +38,7 @@ export interface ReceiptSpoolerDeps {
 interface Printer extends DriverState {
   link: Duplex | null;
   connection: Connection | null;
-  /** The state while there is no connection. */
+  /** The state to report while there is no connection. */
   failure: 'unreachable' | 'no_access';
   lastState: PrinterState;
   reconnectTimer?: NodeJS.Timeout;
@@ -92,7 +92,7 @@ export class ReceiptSpooler implements Spooler {
   }
 
   async find(_printer: string, names: readonly string[]): Promise<ReadonlyMap<string, SpooledState>> {
-    // A page that is not known here was sent by an earlier process, and its proof is lost.
+    // A page that is not known here was sent by an earlier process, so its outcome is unknown.
     return new Map(names.map((name) => [name, this.pages.get(name)?.state ?? { state: 'unknown' }]));
   }
 
@@ -103,7 +103,7 @@ export class ReceiptSpooler implements Spooler {
     else printer.connection?.abandon(page);
   }
 
-  /** Opens the drawer at the printer `preferred` if it has one, or else at the first printer that does. */
+  /** Opens the cash drawer of the `preferred` printer. If that printer has no drawer, it uses the first printer that has one. */
   openDrawer(preferred: string | null): void {
     const printers = [...this.byName.values()].filter(({ settings }) => settings.hasDrawer);
     const printer = printers.find(({ settings }) => settings.name === preferred) ?? printers[0];
@@ -144,8 +144,8 @@ export class ReceiptSpooler implements Spooler {
   }
 
   /**
-   * Prints a test page, detects which proof the printer supports, and saves that in its settings.
-   * @throws AppError if the printer is not ready, or stops before the page is out
+   * Prints a test page, detects how the printer acknowledges pages, and saves the result in the printer's settings.
+   * @throws AppError if the printer is not ready, or stops before the page is fully printed
    */
   async test(name: string, render: (paper: Roll) => Promise<Printout>): Promise<Proof> {
     const printer = this.require(name);

@@ -15,7 +15,9 @@ import type { Submitter } from '../outbox';
 import { findByNumber, type GateState, resolveTicketNumber } from '../ticketNumbers';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 
-/** Admits a ticket holder. The replicated log decides whether the ticket was already used. An offline kiosk asks its own ledger. */
+/**
+ * Admits a ticket holder. The replicated log decides whether the ticket was already used. An offline kiosk checks its own ledger instead.
+ */
 export async function handleAdmit(request: AdmitRequest, base: CommandBase, submitter: Submitter, deps: HandlerDeps): Promise<Response> {
   const code = await readTicket(request, deps);
   if (!code.ok) return refusalFactory('admit', base.requestId)(reasonIfNotFound(request), toMessageFields(code.why));
@@ -43,7 +45,8 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   // A stolen kiosk can sign tickets that were never sold. A sale id starts with its log slot, so if this kiosk has applied that slot and
   // doesn't know the sale, the ticket is forged.
   if (!isKnown && parseSaleSlot(sale) <= tickets.applied) return refuse('unknown_sale', messageFields('never_made', sale));
-  // An unknown secret may be that of a replacement, but only if this kiosk could have missed one.
+  // A code with an unknown secret may belong to a replacement ticket that this kiosk has not heard of yet. If the kiosk is online and up to
+  // date, it would know of any replacement, so the code is forged.
   const isUnconfirmed = tickets.sale(sale) !== null && hasUnknownSecret(tickets, ticket);
   if (isUnconfirmed && deps.feed.view.connection === 'selling') return refuse('bad_code', messageFields('ticket_forged', sale));
   const at = deps.engine.siteTime;
@@ -68,7 +71,7 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
   });
 }
 
-/** Decodes the request's code. If the request gives a ticket's number instead, looks up what its code would contain. */
+/** Identifies the request's ticket, either by decoding its code or by looking up its printed number. */
 async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDeps): Promise<CodeCheck> {
   const { code = '', ticket } = request;
   return ticket === undefined
@@ -76,7 +79,7 @@ async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDe
     : resolveTicketNumber(ticket, readGateState(request, deps));
 }
 
-/** Returns the reason for refusing a request whose ticket `readTicket` can't find. */
+/** Returns the refusal reason to use when `readTicket` fails. */
 function reasonIfNotFound({ ticket }: AdmitRequest | VerifyRequest): Refusal['reason'] {
   return ticket === undefined ? 'bad_code' : 'unknown_sale';
 }
@@ -90,7 +93,10 @@ function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: Han
   return gate ?? dayRange(deps.engine.siteTime, currentLocality(deps).timeZone, 0);
 }
 
-/** Adds details to a refusal: which ticket it is, and when and where it was used, refunded or replaced, or when its event starts. */
+/**
+ * Adds the ticket and an explanation to a refusal. For a used, refunded or replaced ticket, the message says when and where that happened.
+ * For a ticket to another event, it says when that event starts.
+ */
 function addRefusalDetails(plainRefusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, deps: HandlerDeps): Refusal {
   const refusal = { ...plainRefusal, ticket: { sale, event, number } };
   const { tickets } = deps.engine;

@@ -1,4 +1,4 @@
-/** What all handlers of requests share: their dependencies, and the refusals that come from this kiosk rather than from the log. */
+/** Code shared by all request handlers: their dependencies, and helpers for refusals that come from this kiosk rather than from the log. */
 import type { Refusal } from '../../../shared/api/responses';
 import type { Command } from '../../../shared/commands';
 import type { KioskSpec } from '../../../shared/domain/site';
@@ -27,13 +27,13 @@ export interface HandlerDeps {
 /** The fields that every command has. */
 export type CommandBase = Pick<Command, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at' | 'approver'>;
 
-/** Returns a function that builds the refusals of one request. Only a request that changes the state of the site has an id. */
+/** Returns a function that builds the refusals of one request. `requestId` is omitted for requests that have no id, such as reads. */
 export function refusalFactory(op: string, requestId?: string) {
   const id = requestId === undefined ? {} : { requestId };
   return (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op, ...id, reason, ...explanation });
 }
 
-/** Explains why a request ended without a result. `notDone` names the action in the message. */
+/** Explains why a request ended without a result. `notDone` selects the verb in the message, as in "nothing was sold". */
 export function explainOutcome(
   outcome: Exclude<Outcome, { kind: 'applied' }>,
   requestId: string,

@@ -147,7 +147,7 @@ export class MembershipHandler {
   }
 }
 
-/** Returns the fraction of slots 1 to `last` that a kiosk has if its history begins at `firstSlot`. */
+/** Returns the fraction of the slots from 1 to `last` that are covered by a history that starts at `firstSlot`. */
 function historyFraction(firstSlot: Slot, last: Slot): number {
   return firstSlot <= 1 || last === 0 ? 1 : Math.max(0, (last - firstSlot + 1) / last);
 }

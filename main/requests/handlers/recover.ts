@@ -17,7 +17,7 @@ export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequ
   // A removed kiosk never reaches a majority, even while the members go on selling, so it can't tell whether a recovery is needed.
   if (deps.feed.view.role === 'removed') return refuse('not_allowed', messageFields('recover_removed'));
   if (replica.majority || replica.canPropose) return refuse('not_allowed', messageFields('nothing_to_recover'));
-  // The log can't be recovered while a snapshot replaces it.
+  // Recovery is not possible while this kiosk is catching up, because a snapshot may be about to replace its log.
   if (replica.fetching !== null) return refuse('not_allowed', messageFields('recover_while_fetching'));
   const events = deps.engine.tickets.events();
   const eventIds = events.map(({ id }) => id);

@@ -12,7 +12,9 @@ const ROWS_PER_TURN = 2_000;
 
 const lastResponse = new LastResultCache<Promise<Response>>();
 
-/** Lists the refunds still due for cancelled events: their paid tickets that are not void yet in this kiosk's copy of the log. */
+/**
+ * Lists the refunds that are still due for cancelled events. A refund is due for each paid ticket that is not yet void in this kiosk's log.
+ */
 export async function handleRefunds({ event }: RefundsRequest, tickets: Tickets): Promise<Response> {
   const events = tickets.events();
   const eventIds = events.map(({ id }) => id);

@@ -22,8 +22,8 @@ export class Reprinter {
   constructor(private readonly deps: HandlerDeps) {}
 
   /**
-   * Queues the tickets that a `replace` command has given new codes. It skips those that are queued already or have been claimed
-   * since, so that a repeated request prints nothing twice.
+   * Queues the tickets that a `replace` command has given new codes. It skips tickets that are already queued or were claimed for printing
+   * after the replacement, so that a repeated request does not print them twice.
    */
   async printReplacements(response: ReplaceResponse): Promise<ReplaceResponse> {
     const sale = this.deps.engine.sale(response.sale)!;

@@ -39,7 +39,8 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
   const contents = await readLedgerIfRegularFile(file).catch(() => null);
   const ledger = new Ledger(() => engine.tickets, contents?.records ?? []);
   const header = contents?.records.find((record) => record.t === 'begun');
-  // The ledger must come from this site. If its header, which names the site, is damaged, a sale from a known reserve counts as proof.
+  // The ledger must come from this site, which its header names. If the header is damaged, accept the ledger if it has a sale from one of
+  // this site's reserves.
   const isFromKnownReserve = ({ sale, kiosk }: ReserveSale) => engine.tickets.reserves.get(deriveReserveId(sale))?.kiosk === kiosk;
   if (contents === null || !(header === undefined ? ledger.unreportedSales().some(isFromKnownReserve) : header.uid === files.site.uid))
     return refuse('bad_request', messageFields('no_ledger', file));
@@ -69,7 +70,7 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
   return { ok: true, op, requestId, sales, notes: reports.flatMap(({ notes }) => notes), slot: engine.tickets.applied };
 }
 
-/** Returns the paths of the ledger files at the top of the drives that are plugged in. */
+/** Returns the paths of the ledger files in the root folders of the connected drives. */
 export async function findLedgers(folders = mediaFolders()): Promise<readonly string[]> {
   const drives = await listMountPoints(folders);
   const contents = await Promise.all(drives.map(listFolder));

@@ -13,25 +13,29 @@ import { checkTheftReport } from '../../tickets';
 import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
 
-/** A machine that has proved that it knows an invitation's code. `clerk` made the invitation, and `approver` is the manager who approved it. */
+/**
+ * A machine that is joining the site and has presented a valid invitation code. `clerk` is the clerk who created the invitation, and
+ * `approver` is the manager who approved it.
+ */
 export type Newcomer = PublicKeys &
   Pick<EnrolCommand, 'host' | 'port' | 'clerk' | 'approver'> & {
-    /** Without a name, the kiosk is named after its number. */
+    /** The new kiosk's name. If it is null, the name is derived from the kiosk's number, as in "Kiosk 4". */
     readonly name: string | null;
   };
 
 export type EnrolResult = { readonly ok: true; readonly enrolment: Enrolment } | { readonly ok: false; readonly why: LocalizedMessage };
 
 /**
- * Enrols a machine under the next free number, and resolves once this kiosk's keyring has it. After a failure, call it again with the same
- * keys: if the first attempt has reached the log after all, they get the same number.
+ * Enrols a machine under the next free kiosk number, and resolves once the enrolment is in this kiosk's keyring. It is safe to retry with
+ * the same keys: if the first attempt reached the log after all, the machine gets the same number.
  */
 export async function enrolKiosk(
   { link, signing, name, approver, ...fields }: Newcomer,
   deps: Pick<HandlerDeps, 'self' | 'files' | 'engine' | 'driver'>,
 ): Promise<EnrolResult> {
   const { self, files, engine, driver } = deps;
-  // The log refuses keys that another kiosk has, but it does not know the keys that are only pinned in the site file. Check those here.
+  // The log rejects keys that belong to an enrolled kiosk, but it does not know about keys that are only in the site file. Check those
+  // here.
   const pinned = files.keyring.listPinned().find((other) => other.link === link || other.signing === signing);
   if (pinned !== undefined && engine.tickets.roster.get(pinned.kiosk) === undefined)
     return { ok: false, why: localized('number_taken', pinned.kiosk) };
@@ -63,7 +67,7 @@ export async function enrolKiosk(
   }
 }
 
-/** Copies the log's enrolments and thefts into the keyring at once, and resolves when that is saved. */
+/** Copies the enrolled and the stolen kiosks from the log into the keyring immediately, and resolves once the keyring is saved. */
 export function learnRoster({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): Promise<void> {
   const { enrolled, stolen } = engine.tickets.roster;
   return files.learnKeys(
@@ -72,7 +76,10 @@ export function learnRoster({ files, engine }: Pick<HandlerDeps, 'files' | 'engi
   );
 }
 
-/** Locks kiosks out at this kiosk, and then records the theft in the log. If that fails, the reconciler records it later. */
+/**
+ * Handles a report that kiosks were stolen. It first locks them out locally, and then records the theft in the log. If the second step
+ * fails, the reconciler retries it later.
+ */
 export async function handleStolen(command: StolenCommand, submitter: Submitter, deps: HandlerDeps, timeoutMs?: number): Promise<Response> {
   const { op, requestId, kiosks } = command;
   const { self, files, engine, links } = deps;

@@ -5,7 +5,7 @@ import { toEnglish } from '../../../shared/i18n/messages';
 import { listOwnChecks } from '../../../shared/readiness/readiness';
 import type { HandlerDeps } from './handler';
 
-/** Returns this kiosk's state as it sees it. It asks no other kiosk, so it also works without a majority. */
+/** Returns this kiosk's local view of its status. It contacts no other kiosk, so it also works without a majority. */
 export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusResponse {
   const replica = deps.driver.view();
   const { view } = deps.feed;
