@@ -321,7 +321,7 @@ export class Engine {
     }
     if (isTick) {
       guard.tick();
-      requests.tick(guard.problem === null && (replica.canPropose || replica.electing), this.escrow.offline);
+      requests.tick(guard.problem === null && (replica.canPropose || replica.isElecting), this.escrow.offline);
       this.reads.tick(this.online);
       this.reconciler.tick();
     }

@@ -171,7 +171,7 @@ export class Seller {
   /** Whether this kiosk should work offline: no leader is reachable, no election is about to produce one, and offline sales are allowed. */
   private get isCutOff(): boolean {
     const { replica } = this.deps;
-    if (replica.canPropose || (replica.electing && this.leaderlessMs < ELECTION_WAIT_MS)) return false;
+    if (replica.canPropose || (replica.isElecting && this.leaderlessMs < ELECTION_WAIT_MS)) return false;
     return this.guard.maySellOffline;
   }
 

@@ -17,7 +17,7 @@ import { listAddresses } from '../pairing/invitations';
 import { Reports } from '../reports/reports';
 import { readCode, signCode } from '../requests/codes';
 import type { EnqueueReprint } from '../requests/handlers/reprint';
-import { learnRoster } from '../requests/handlers/roster';
+import { syncKeyringWithLog } from '../requests/handlers/roster';
 import type { Outbox } from '../requests/outbox';
 import { Requests } from '../requests/requests';
 import type { ClerkSession } from '../requests/session';
@@ -257,7 +257,7 @@ class Kiosk implements DriverListener {
     driver.input({ type: 'tick' });
     const lastCommandAt = engine.guard.lastCommandAt ?? (await this.history.findLastCommandTime());
     if (lastCommandAt !== null) driver.input({ type: 'last-command-time', at: lastCommandAt });
-    this.learnRoster();
+    this.syncRoster();
     this.checkBlockers();
     void this.runPeriodicTasks();
     this.status.onOpen();
@@ -288,13 +288,13 @@ class Kiosk implements DriverListener {
       case 'applied':
         this.history.add(effect.entry);
         this.links.onApplied(effect.entry.value);
-        if (commandsIn(effect.entry.value).some(({ op }) => op === 'enrol' || op === 'stolen')) this.learnRoster();
+        if (commandsIn(effect.entry.value).some(({ op }) => op === 'enrol' || op === 'stolen')) this.syncRoster();
         return;
       case 'installed': {
         const { slot, hash } = effect.snapshot;
         this.history.setBase({ slot, hash });
         this.links.learnMembers();
-        this.learnRoster();
+        this.syncRoster();
         this.options.log(`this kiosk was far behind and continues from the state of slot ${slot}; older history follows`);
         this.links.historyExchange.tick();
         return;
@@ -343,8 +343,8 @@ class Kiosk implements DriverListener {
   }
 
   /** Updates the keyring with the log's enrolments and thefts, and adds the enrolled kiosks' addresses to the address book. */
-  private learnRoster(): void {
-    void learnRoster({ files: this.files, engine: this.engine });
+  private syncRoster(): void {
+    void syncKeyringWithLog({ files: this.files, engine: this.engine });
     this.links.learnEnrolled();
   }
 

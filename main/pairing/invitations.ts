@@ -8,7 +8,7 @@ import { chooseListenHost, formatAddress, isLoopback, listLocalIpAddresses } fro
 import type { PeerAddress } from '../mesh/options';
 import { MEMBERS_MAX } from '../paxos';
 import { explainNotSent, type HandlerDeps } from '../requests/handlers/handler';
-import { enrolKiosk, type Newcomer } from '../requests/handlers/roster';
+import { enrolKiosk, type JoiningKiosk } from '../requests/handlers/roster';
 import { type EnrolHandler, Inviter, type Joiner } from './inviter';
 import type { Welcome } from './protocol';
 
@@ -67,7 +67,11 @@ function chooseName(wanted: string | null, members: readonly { readonly name: st
   return name;
 }
 
-async function enrolJoiner(joiner: Joiner, inviting: Pick<Newcomer, 'clerk' | 'approver'>, deps: HandlerDeps): ReturnType<EnrolHandler> {
+async function enrolJoiner(
+  joiner: Joiner,
+  inviting: Pick<JoiningKiosk, 'clerk' | 'approver'>,
+  deps: HandlerDeps,
+): ReturnType<EnrolHandler> {
   const { link, signing, name, address, ports } = joiner;
   const { self, engine, driver, links } = deps;
   // A code becomes invalid when the kiosk that issued it is removed from the site.

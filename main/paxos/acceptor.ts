@@ -2,7 +2,7 @@ import { type Ballot, compareBallots, isSameBallot, type Slot } from '../../shar
 import { invariant } from '../../shared/invariant';
 import type { Core } from './core';
 import { type MessageOf, takePage } from './messages';
-import { type Identity, sameValue } from './values';
+import { type Identity, isSameValue } from './values';
 
 /**
  * The acceptor: phases 1b and 2b of Lamport, "Paxos Made Simple", section 2.2, with one promise for all slots.
@@ -63,13 +63,13 @@ export class Acceptor {
         }
         // Once a value is chosen, every higher ballot proposes the same value (P2b in "Paxos Made Simple").
         invariant(
-          slot <= core.log.base || (stored !== undefined && sameValue(stored.value, value)),
+          slot <= core.log.base || (stored !== undefined && isSameValue(stored.value, value)),
           `slot ${slot} is proposed again with another value than the chosen one`,
         );
         continue;
       }
       if (stored !== undefined && isSameBallot(stored.ballot, message.ballot)) {
-        invariant(sameValue(stored.value, value), `slot ${slot} has two values in ballot ${message.ballot.round}`);
+        invariant(isSameValue(stored.value, value), `slot ${slot} has two values in ballot ${message.ballot.round}`);
         continue;
       }
       invariant(stored === undefined || compareBallots(stored.ballot, message.ballot) < 0, `slot ${slot}: the accepted ballot would fall`);

@@ -100,7 +100,7 @@ export class CatchUp {
   get progress(): Progress | null {
     const { lag } = this;
     const { commitIndex } = this.core.log;
-    return this.snapshots.progress ?? (lag === 0 ? null : { have: commitIndex, of: commitIndex + lag });
+    return this.snapshots.progress ?? (lag === 0 ? null : { done: commitIndex, total: commitIndex + lag });
   }
 
   onDisconnected(kiosk: KioskId): void {

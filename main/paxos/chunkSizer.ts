@@ -1,11 +1,11 @@
-import { CHUNK_BYTES, CHUNK_MS, type Millis } from './timing';
+import { CHUNK_BYTES_MIN, CHUNK_TARGET_MS, type Millis } from './timing';
 
 /**
- * Flow control for bulk transfers. It sizes each requested chunk so that the link can carry it in about CHUNK_MS. Heartbeats and votes on
- * the same link are then delayed by no more than that.
+ * Flow control for bulk transfers. It sizes each requested chunk so that the link can carry it in about CHUNK_TARGET_MS. Heartbeats and
+ * votes on the same link are then delayed by no more than that.
  */
 export class ChunkSizer {
-  private size = CHUNK_BYTES;
+  private size = CHUNK_BYTES_MIN;
   private timeoutCount = 0;
 
   constructor(private readonly maxBytes: number) {}
@@ -21,18 +21,18 @@ export class ChunkSizer {
   onArrival(ms: Millis, usualMs: Millis): void {
     this.timeoutCount = 0;
     const transferMs = ms - usualMs;
-    if (transferMs < CHUNK_MS / 2) this.size = Math.min(this.maxBytes, 2 * this.size);
-    else if (transferMs > CHUNK_MS) this.size = Math.max(CHUNK_BYTES, this.size / 2);
+    if (transferMs < CHUNK_TARGET_MS / 2) this.size = Math.min(this.maxBytes, 2 * this.size);
+    else if (transferMs > CHUNK_TARGET_MS) this.size = Math.max(CHUNK_BYTES_MIN, this.size / 2);
   }
 
   /** Reports whether a request that was sent `ms` ago is overdue. The limit doubles with each consecutive timeout. */
   isLate(ms: Millis, usualMs: Millis): boolean {
-    return ms >= usualMs + 2 * CHUNK_MS * 2 ** this.timeoutCount;
+    return ms >= usualMs + 2 * CHUNK_TARGET_MS * 2 ** this.timeoutCount;
   }
 
   /** Records a timeout, and falls back to the smallest size. */
   onTimeout(): void {
     this.timeoutCount = Math.min(5, this.timeoutCount + 1);
-    this.size = CHUNK_BYTES;
+    this.size = CHUNK_BYTES_MIN;
   }
 }

@@ -9,7 +9,7 @@ import type { Message } from './messages';
 import { ObservedVotes } from './observedVotes';
 import type { Rules } from './rules';
 import { type Millis, SLOW_DISK_MS } from './timing';
-import { type Bootstrap, type Command, type Entry, type Member, type RequestId, type Snapshot, sameValue, type Value } from './values';
+import { type Bootstrap, type Command, type Entry, isSameValue, type Member, type RequestId, type Snapshot, type Value } from './values';
 
 /** The part of a replica's state that survives a restart. `Core` describes the fields. */
 export interface DurableState {
@@ -241,7 +241,7 @@ export class Log {
     if (slot <= this.baseSlot) return;
     const stored = this.get(slot);
     if (stored !== undefined && (this.isChosen(slot) || isSameBallot(stored.ballot, ballot))) {
-      invariant(sameValue(stored.value, value), `slot ${slot} would change its value, which is chosen or of the same ballot`);
+      invariant(isSameValue(stored.value, value), `slot ${slot} would change its value, which is chosen or of the same ballot`);
       if (this.isChosen(slot)) return;
     }
     this.entries[slot - this.baseSlot - 1] = { ballot, value };

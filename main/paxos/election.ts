@@ -9,16 +9,16 @@ import {
   BACK_OFF_MAX_MS,
   BACK_OFF_MS,
   CAMPAIGN_STAGGER_MS,
+  ELECTION_TIMEOUT_INTERVALS,
   HEARTBEAT_MS,
   IDLE_AFTER_MS,
   IDLE_HEARTBEAT_MS,
   IDLE_TICK_MS,
   type Millis,
-  REACH_ROUNDS,
+  PINGS_IN_FLIGHT_MAX,
+  REACHABILITY_TIMEOUT_INTERVALS,
   ROUND_TRIP_MAX_MS,
-  ROUNDS_IN_FLIGHT,
   STALL_TICKS,
-  SUSPECT_ROUNDS,
   TICK_MS,
   TIMEOUT_EXTENSIONS_MAX,
 } from './timing';
@@ -175,7 +175,7 @@ export class Election {
    * delivers nothing until the packet has been resent.
    */
   private heartbeatIntervalMs(neighbour: Neighbour): Millis {
-    return Math.max(this.heartbeatMs, neighbour.roundTrip.timeoutMs / ROUNDS_IN_FLIGHT);
+    return Math.max(this.heartbeatMs, neighbour.roundTrip.timeoutMs / PINGS_IN_FLIGHT_MAX);
   }
 
   /**
@@ -199,7 +199,7 @@ export class Election {
   }
 
   private suspectMs(neighbour: Neighbour): Millis {
-    return 2 * neighbour.roundTrip.timeoutMs + SUSPECT_ROUNDS * this.heartbeatIntervalMs(neighbour);
+    return 2 * neighbour.roundTrip.timeoutMs + ELECTION_TIMEOUT_INTERVALS * this.heartbeatIntervalMs(neighbour);
   }
 
   private reachedUntil(neighbour: Neighbour): Millis {
@@ -207,7 +207,7 @@ export class Election {
   }
 
   private reachMs(neighbour: Neighbour): Millis {
-    return 2 * neighbour.roundTrip.timeoutMs + REACH_ROUNDS * this.heartbeatIntervalMs(neighbour);
+    return 2 * neighbour.roundTrip.timeoutMs + REACHABILITY_TIMEOUT_INTERVALS * this.heartbeatIntervalMs(neighbour);
   }
 
   /** Returns the time within which a peer almost always responds. Without an argument, it returns the slowest peer's time. */
@@ -339,7 +339,7 @@ export class Election {
     const voters = new Set<VoterKey>();
     if (compareBallots(this.core.promised, ballot) <= 0) voters.add(voterKey(this.core.config.self));
     for (const { peer, confirmed } of this.neighbours.values()) {
-      if (confirmed !== null && this.core.rules.confirms(confirmed.round, round) && compareBallots(confirmed.promised, ballot) <= 0) {
+      if (confirmed !== null && this.core.rules.confirmsRead(confirmed.round, round) && compareBallots(confirmed.promised, ballot) <= 0) {
         voters.add(voterKey(peer));
       }
     }

@@ -13,7 +13,7 @@ import type { JournalRecord } from './journal';
 import { entryBytes, type PeerStatus, takePage } from './messages';
 import { ObservedVotes } from './observedVotes';
 import { replayJournal } from './replay';
-import { ALPHA, CHUNK_BYTES, CHUNK_MS, HEARTBEAT_MS } from './timing';
+import { ALPHA, CHUNK_BYTES_MIN, CHUNK_TARGET_MS, HEARTBEAT_MS } from './timing';
 import { type Entry, type Member, NO_OP, type Value } from './values';
 
 const ballotArbitrary = fc.record({ round: fc.nat(3), priority: fc.nat(2), kiosk: fc.nat(3), incarnation: fc.constantFrom('a', 'b') });
@@ -245,17 +245,17 @@ describe('pages', () => {
 
 describe('the pace of a transfer', () => {
   it('grows on a fast network; after lost answers it starts small again and waits longer', () => {
-    const sizer = new ChunkSizer(5 * CHUNK_BYTES);
+    const sizer = new ChunkSizer(5 * CHUNK_BYTES_MIN);
     const sizes = [1, 2, 3].map(() => {
-      sizer.onArrival(CHUNK_MS, CHUNK_MS);
-      return sizer.bytes / CHUNK_BYTES;
+      sizer.onArrival(CHUNK_TARGET_MS, CHUNK_TARGET_MS);
+      return sizer.bytes / CHUNK_BYTES_MIN;
     });
     expect(sizes).toEqual([2, 4, 5]);
-    const isOverdue = () => sizer.isLate(2 * CHUNK_MS, 0);
+    const isOverdue = () => sizer.isLate(2 * CHUNK_TARGET_MS, 0);
     expect(isOverdue()).toBe(true);
     sizer.onTimeout();
-    expect([sizer.bytes, isOverdue()]).toEqual([CHUNK_BYTES, false]);
-    sizer.onArrival(CHUNK_MS, 0);
-    expect([sizer.bytes, isOverdue()]).toEqual([CHUNK_BYTES, true]);
+    expect([sizer.bytes, isOverdue()]).toEqual([CHUNK_BYTES_MIN, false]);
+    sizer.onArrival(CHUNK_TARGET_MS, 0);
+    expect([sizer.bytes, isOverdue()]).toEqual([CHUNK_BYTES_MIN, true]);
   });
 });

@@ -24,7 +24,7 @@ export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>): void {
     log.choose(slot);
   };
   const { last } = log;
-  for (let slot = log.commitIndex + 1; slot <= last; slot += 1) learn(slot, salvage(core, slot));
+  for (let slot = log.commitIndex + 1; slot <= last; slot += 1) learn(slot, chooseRecoveredValue(core, slot));
   const recovery: Recovery = { kind: 'recovery', generation: log.configurations.generation + 1, members: [config.self], ...details };
   learn(last + 1, recovery);
   core.follow(log.configurations);
@@ -35,7 +35,7 @@ export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>): void {
  * There are two exceptions: - An empty slot or a configuration entry becomes a no-op. - In a batch that this node proposed as leader, a
  * command is dropped if it was never acknowledged and `discardsOnRecovery` is true for it.
  */
-function salvage(core: Core, slot: Slot): Value {
+function chooseRecoveredValue(core: Core, slot: Slot): Value {
   const stored = core.log.get(slot);
   if (stored === undefined || stored.value.kind === 'configuration') return NO_OP;
   if (stored.value.kind !== 'batch' || !sameIdentity(stored.ballot, core.config.self)) return stored.value;
@@ -49,7 +49,7 @@ function salvage(core: Core, slot: Slot): Value {
  * Adds to `core.unacknowledged` the commands that this node has proposed as leader but not committed. It is called when the leader loses
  * its majority. The commands of local clients are also journaled as pending, so that they are still known after a restart.
  */
-export function noteUnacknowledged(core: Core): void {
+export function recordUnacknowledged(core: Core): void {
   const { log, config, pending, unacknowledged } = core;
   for (let slot = log.commitIndex + 1; slot <= log.last; slot += 1) {
     const stored = log.get(slot);

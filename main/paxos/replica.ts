@@ -12,17 +12,17 @@ import type { Input, LogStart, Peer, Ready } from './io';
 import type { JournalRecord, ObservedVote, PersistedState } from './journal';
 import { Leadership } from './leadership';
 import type { Message, MessageOf, PeerStatus } from './messages';
-import { forceRecovery, noteUnacknowledged } from './recovery';
+import { forceRecovery, recordUnacknowledged } from './recovery';
 import { replayJournal } from './replay';
 import { Routing, WorkQueue } from './routing';
 import { RULES, type Rules } from './rules';
 import { SnapshotExchange } from './snapshots';
-import { IDLE_TICK_MS, type Millis, SAVE_VOTES_MS, TICK_MS } from './timing';
+import { IDLE_TICK_MS, type Millis, SAVE_VOTES_INTERVAL_MS, TICK_MS } from './timing';
 import { type App, commandsIn, type Entry, type Identity, type RequestId, type Snapshot } from './values';
 import { buildView, type ReplicaView } from './view';
 
 /** The most entries that one `takeReady` returns, so that replaying a long log does not block everything else. */
-const COMMITTED_MAX = 1_000;
+const ENTRIES_PER_READY_MAX = 1_000;
 
 /**
  * One node of a Multi-Paxos cluster: an acceptor, a learner and, while it leads, a proposer.
@@ -100,7 +100,7 @@ export class Replica<A extends App = App> {
   /** Returns the work that has accumulated since the last call. Call it again if it returned committed entries, as there may be more. */
   takeReady(): Ready<A> {
     const committed: Entry[] = [];
-    while (this.lastTakenSlot < this.core.log.commitIndex && committed.length < COMMITTED_MAX) {
+    while (this.lastTakenSlot < this.core.log.commitIndex && committed.length < ENTRIES_PER_READY_MAX) {
       this.lastTakenSlot += 1;
       const stored = this.core.log.get(this.lastTakenSlot);
       invariant(stored !== undefined, `chosen slot ${this.lastTakenSlot} is not held`);
@@ -152,7 +152,7 @@ export class Replica<A extends App = App> {
   }
 
   /** Whether an election is expected to succeed soon: this node reaches no leader, but it does reach a majority. */
-  get electing(): boolean {
+  get isElecting(): boolean {
     return this.isReady && !this.routing.reachesLeader && this.election.reachesMajority();
   }
 
@@ -345,7 +345,7 @@ export class Replica<A extends App = App> {
     this.leadership?.tick();
     this.catchUp.tick();
     this.snapshots.tick();
-    if (this.core.now - this.votesSavedAt < SAVE_VOTES_MS) return;
+    if (this.core.now - this.votesSavedAt < SAVE_VOTES_INTERVAL_MS) return;
     this.votesSavedAt = this.core.now;
     for (const record of this.core.peers.takeUnsaved()) this.core.write(record);
   }
@@ -554,7 +554,7 @@ export class Replica<A extends App = App> {
 
   private stepDown(): void {
     if (this.leadership === null) return;
-    if (!this.election.reachesMajority()) noteUnacknowledged(this.core);
+    if (!this.election.reachesMajority()) recordUnacknowledged(this.core);
     this.leadership = null;
     this.work.setLeadership(null);
     this.election.broadcastStatus();

@@ -53,7 +53,7 @@ export class Routing {
   private readonly commands = new Map<RequestId, QueuedCommand>();
   /** The commands that have not yet been sent to the current target. */
   private unsent: QueuedCommand[] = [];
-  private tickedAt: Millis = Number.NEGATIVE_INFINITY;
+  private retriesCheckedAt: Millis = Number.NEGATIVE_INFINITY;
   private readonly reads = new Map<RequestId, Pick<QueuedCommand, 'sentAt' | 'retryMs'>>();
   /** For each read that this node has relayed, the node that is waiting for its index. */
   private readonly relayedReads = new Map<RequestId, KioskId>();
@@ -66,7 +66,7 @@ export class Routing {
     private readonly catchUp: CatchUp,
     private readonly work: WorkQueue,
   ) {
-    this.findPending();
+    this.rebuildPending();
     // Resend only cancellations and requests to add a member. Any other pending command waits until its client proposes it again.
     for (const command of core.pending.values()) if (this.resumesAfterRestart(command)) this.add(command, true);
   }
@@ -75,7 +75,7 @@ export class Routing {
    * Rebuilds `core.pending` after a restart, so that it holds the local commands whose outcome is unknown. A committed command is not
    * pending, even if the application has not replayed it yet.
    */
-  private findPending(): void {
+  private rebuildPending(): void {
     const { config, log, pending } = this.core;
     const decidedIds = new Set<RequestId>();
     for (const { value } of log.range(log.base + 1, log.commitIndex)) {
@@ -218,8 +218,8 @@ export class Routing {
     const dueCommands = unsentCommands.filter(maySend);
     this.unsent = unsentCommands.filter(({ lsn }) => lsn !== undefined && !this.core.out.isDurable(lsn));
     for (const queued of dueCommands) queued.sentAt = now;
-    if (now - this.tickedAt < TICK_MS) return dueCommands;
-    this.tickedAt = now;
+    if (now - this.retriesCheckedAt < TICK_MS) return dueCommands;
+    this.retriesCheckedAt = now;
     for (const queued of this.commands.values()) if (maySend(queued) && markSentIfDue(queued, now)) dueCommands.push(queued);
     return dueCommands;
   }
@@ -380,7 +380,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
       commands.push(command);
     }
     const now = this.election.time.now;
-    return commands.length > 0 || this.isDeadlineDue(now) ? { kind: 'batch', at: now, commands } : null;
+    return commands.length > 0 || this.needsEmptyBatch(now) ? { kind: 'batch', at: now, commands } : null;
   }
 
   read(id: RequestId, from: KioskId): void {
@@ -434,7 +434,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
    * Reports whether the leader should propose an empty batch to advance the log's time. This is the case if the application's deadline has
    * passed and no other batch is in flight.
    */
-  private isDeadlineDue(now: number): boolean {
+  private needsEmptyBatch(now: number): boolean {
     const deadline = this.core.config.deadline();
     return deadline !== null && now >= deadline && this.leadership?.isProposingKind('batch') !== true;
   }

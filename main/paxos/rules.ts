@@ -21,7 +21,7 @@ export const RULES = {
   /** A leader's own vote counts only once it is on disk, like any other. */
   ownVoteCounts: (durable: boolean): boolean => durable,
   /** A heartbeat response confirms a read only if its round started after the read arrived. An older response may predate a new leader. */
-  confirms: (responseRound: number, readRound: number): boolean => responseRound >= readRound,
+  confirmsRead: (responseRound: number, readRound: number): boolean => responseRound >= readRound,
   /** Slot 1 is chosen only when every initial member has signed the same entry. */
   isBootstrapped: (signatureCount: number, memberCount: number): boolean => signatureCount === memberCount,
   /** A configuration is not proposed while an earlier one is pending. */

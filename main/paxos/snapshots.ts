@@ -8,8 +8,8 @@ import { type Identity, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } 
 
 /** The progress of a transfer, counted in snapshot parts or in slots. */
 export interface Progress {
-  readonly have: number;
-  readonly of: number;
+  readonly done: number;
+  readonly total: number;
 }
 
 /** The state of a snapshot that is being fetched. */
@@ -51,8 +51,10 @@ export class SnapshotExchange {
   }
 
   get progress(): Progress | null {
-    if (this.core.installing) return { have: 1, of: 1 };
-    return this.download === null || !this.isBusy ? null : { have: this.download.parts.length, of: Math.max(1, this.download.partCount) };
+    if (this.core.installing) return { done: 1, total: 1 };
+    return this.download === null || !this.isBusy
+      ? null
+      : { done: this.download.parts.length, total: Math.max(1, this.download.partCount) };
   }
 
   /** Sets the snapshot that is served to peers. */

@@ -24,17 +24,17 @@ export const IDLE_HEARTBEAT_MS: Millis = 750;
 /** After this long without activity the cluster is idle, and slows down to save power and traffic. */
 export const IDLE_AFTER_MS: Millis = 60_000;
 /** The maximum number of unanswered pings to one peer. To stay within this limit, a peer on a slow link is pinged less often. */
-export const ROUNDS_IN_FLIGHT = 8;
+export const PINGS_IN_FLIGHT_MAX = 8;
 /**
  * The reachability timeout, in heartbeat intervals. A peer counts as unreachable if it has not responded for this many intervals plus twice
  * its usual response time. The timeout is long enough to allow for retransmitted packets.
  */
-export const REACH_ROUNDS = 2.75;
+export const REACHABILITY_TIMEOUT_INTERVALS = 2.75;
 /**
  * The election timeout, in heartbeat intervals. A leader is suspected if it has not responded for this many intervals plus twice its usual
  * response time. A lower value shortens a failover but risks needless elections.
  */
-export const SUSPECT_ROUNDS = 2;
+export const ELECTION_TIMEOUT_INTERVALS = 2;
 /** The longest round-trip time that is accepted. A heartbeat response that takes longer is ignored. */
 export const ROUND_TRIP_MAX_MS: Millis = 5_000;
 /**
@@ -54,9 +54,9 @@ export const CAMPAIGN_STAGGER_MS: Millis = 100;
 /** A Prepare, an Accept or a barrier is resent after this long without a response. */
 export const RESEND_MS: Millis = 150;
 /** The smallest chunk size in a bulk transfer; see `ChunkSizer`. */
-export const CHUNK_BYTES = 16 * 1024;
+export const CHUNK_BYTES_MIN = 16 * 1024;
 /** The target time for transferring one chunk. */
-export const CHUNK_MS: Millis = 150;
+export const CHUNK_TARGET_MS: Millis = 150;
 /** A forwarded command or read is resent after this long. The interval doubles each time, up to the maximum. */
 export const FORWARD_RETRY_MS: Millis = 500;
 export const FORWARD_RETRY_MAX_MS: Millis = 8_000;
@@ -65,7 +65,7 @@ export const FORWARD_COMMANDS_MAX = 16;
 /** An old snapshot is kept for this long after the last request for it, so that an interrupted transfer can resume. */
 export const SNAPSHOT_PINNED_MS: Millis = 10 * 60_000;
 /** The interval at which the votes observed from peers are journaled. */
-export const SAVE_VOTES_MS: Millis = 1_000;
+export const SAVE_VOTES_INTERVAL_MS: Millis = 1_000;
 /** A leader hands leadership over to another member if a journal write takes longer than this. */
 export const SLOW_DISK_MS: Millis = 1_000;
 /** A leader abandons a transfer of leadership if the target has not taken over after this long, plus two response times. */

@@ -188,6 +188,6 @@ export function createValueSchema<A extends App>(app: AppSchemas<A>): z.ZodType<
 }
 
 /** Reports whether two values are deeply equal, regardless of the order of their keys. */
-export function sameValue(a: Value, b: Value): boolean {
+export function isSameValue(a: Value, b: Value): boolean {
   return a === b || canonicalJson(a) === canonicalJson(b);
 }

@@ -76,7 +76,7 @@ export function buildView(deps: ReplicaComponents, canPropose: boolean, now: Mil
   const { core, election, bootstrapper, catchUp, leadership } = deps;
   const { newest } = core.log.configurations;
   return {
-    role: currentRole(deps),
+    role: determineRole(deps),
     ballot: core.promised,
     leader: leadership !== null ? core.config.self.kiosk : findLeader(deps),
     canPropose,
@@ -114,7 +114,7 @@ function findLeader({ core, election }: ReplicaComponents): KioskId | null {
   return election.servingNeighbour()?.peer.kiosk ?? null;
 }
 
-function currentRole({ core, election, bootstrapper, leadership }: ReplicaComponents): ReplicaView['role'] {
+function determineRole({ core, election, bootstrapper, leadership }: ReplicaComponents): ReplicaView['role'] {
   if (!core.isBootstrapped) return bootstrapper.isInitialMember ? 'bootstrapping' : 'learner';
   if (leadership !== null) return leadership.isServing ? 'leader' : 'candidate';
   if (!core.isVoter) return core.isRemoved ? 'removed' : 'learner';

@@ -7,7 +7,7 @@ import { findTicketStatus, hasOldCode, type Jobs, toTicketRef } from './jobs';
 /** How long a printed ticket waits for the rest of its sale to print, so that they can all be confirmed in one request. */
 const CONFIRM_BATCH_MS = 2_000;
 /** The delay before a confirmation that has failed is sent again. */
-export const RETRY_MS = 2_000;
+export const CONFIRM_RETRY_MS = 2_000;
 
 /** The failure reasons which guarantee that the page never reached a printer or a file. */
 const UNPRINTED_REASONS: ReadonlySet<PrintReason | null> = new Set(['not_rendered', 'not_written', 'not_taken', 'not_sent', 'restarted']);
@@ -17,7 +17,7 @@ export class Confirmations {
   /** Maps the id of each printed but unconfirmed job to the `performance.now` time at which it finished. */
   private readonly printedAt = new Map<string, number>();
   private retryAt = 0;
-  private readonly reports = new SerialQueue();
+  private readonly reportQueue = new SerialQueue();
 
   constructor(
     private readonly jobs: Jobs,
@@ -46,7 +46,7 @@ export class Confirmations {
 
   /** Releases the claims of pages that certainly were not printed, so that their next print is not marked as a copy. */
   async releaseUnprintedClaims(): Promise<void> {
-    for (const job of this.jobs.group('unreleased', hasUnusedClaim).list()) {
+    for (const job of this.jobs.getIndex('unreleased', hasUnusedClaim).list()) {
       if (needsNetwork(this.deps, job.sale)) continue;
       const tickets = job.tickets.filter(({ copy }) => copy !== null);
       const unprintedCopies = [job, ...tickets].flatMap(({ copy }) => copy ?? []);
@@ -67,7 +67,7 @@ export class Confirmations {
 
   /** Releases unused claims, and confirms printed tickets. Concurrent calls are serialized. */
   report(): Promise<void> {
-    return this.reports.run(() => this.releaseUnprintedClaims().then(() => this.flush()));
+    return this.reportQueue.run(() => this.releaseUnprintedClaims().then(() => this.flush()));
   }
 
   private async flush(): Promise<void> {
@@ -80,7 +80,7 @@ export class Confirmations {
       const hasUnfinishedJobs = this.jobs.unfinishedForSale(saleId).length > 0;
       if (hasUnfinishedJobs && saleJobs.every((job) => now - this.printedAt.get(job.id)! < CONFIRM_BATCH_MS)) continue;
       if (!(await this.confirm(saleId, saleJobs))) {
-        this.retryAt = performance.now() + RETRY_MS;
+        this.retryAt = performance.now() + CONFIRM_RETRY_MS;
         return;
       }
       for (const job of saleJobs) {

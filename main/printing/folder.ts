@@ -6,7 +6,7 @@ import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 export type WriteResult = { readonly ok: true; readonly file: string } | { readonly ok: false; readonly detail: string };
 
 /** Returns the path of a job's PDF. The event and the sale make the name readable, and the job id makes it unique. */
-function pdfFile(folder: string, job: PrintJob): string {
+function getPdfPath(folder: string, job: PrintJob): string {
   if (job.report !== undefined) return path.join(folder, `report-shift-${job.report.shift}-${job.id}.pdf`);
   const prefix = job.kind === 'receipt' ? 'receipt' : (job.tickets[0]?.event ?? 'tickets');
   return path.join(folder, `${prefix}-sale-${job.sale}-${job.id}.pdf`);
@@ -14,7 +14,7 @@ function pdfFile(folder: string, job: PrintJob): string {
 
 /** Writes a job's PDF atomically, for the printer "PDF to a folder". It returns an error result instead of throwing. */
 export async function writePdf(folder: string, job: PrintJob, pdf: Uint8Array): Promise<WriteResult> {
-  const file = pdfFile(folder, job);
+  const file = getPdfPath(folder, job);
   try {
     await makeFolder(folder, FOLDER_MODE);
     await writeDurably(file, pdf);
@@ -25,7 +25,7 @@ export async function writePdf(folder: string, job: PrintJob, pdf: Uint8Array): 
 }
 
 export async function pdfExists(folder: string, job: PrintJob): Promise<boolean> {
-  return access(pdfFile(folder, job)).then(
+  return access(getPdfPath(folder, job)).then(
     () => true,
     () => false,
   );

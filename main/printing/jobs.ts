@@ -5,7 +5,7 @@ import { SerialQueue } from '../serialQueue';
 import type { PrintQueueStore } from './store';
 
 /** An index of the jobs that match a predicate. Jobs are grouped by sale, and sales are in insertion order. `Jobs` keeps it up to date. */
-export class JobGroup {
+export class JobIndex {
   readonly sales = new Map<string, readonly PrintJob[]>();
   size = 0;
   private cursor = this.sales.values();
@@ -40,18 +40,18 @@ export class JobGroup {
 
 /**
  * The jobs of a print queue. A job is changed on disk before it is changed in memory. Thousands of jobs may wait while a printer is off, so
- * they are indexed by sale and by `JobGroup`, and a change touches only the jobs of one sale.
+ * they are indexed by sale and by `JobIndex`, and a change touches only the jobs of one sale.
  */
 export class Jobs {
   /** Every printer that has had a job since this process started. Null stands for the PDF folder. */
   readonly printers = new Set<string | null>();
-  private readonly groups = new Map<string, JobGroup>();
-  readonly all = new JobGroup(() => true);
-  readonly inProgress = this.group('in progress', isInProgress);
-  readonly needingClerk = this.group('need a clerk', needsClerk);
+  private readonly indexes = new Map<string, JobIndex>();
+  readonly all = new JobIndex(() => true);
+  readonly inProgress = this.getIndex('in progress', isInProgress);
+  readonly needingClerk = this.getIndex('need a clerk', needsClerk);
   /** Jobs that have been added but are not durable yet. */
   private unsavedJobs: readonly PrintJob[] = [];
-  private readonly changes = new SerialQueue();
+  private readonly writeQueue = new SerialQueue();
 
   constructor(
     private readonly store: PrintQueueStore,
@@ -62,14 +62,14 @@ export class Jobs {
   }
 
   /** Returns the index with this name, and creates it on first use. All calls with the same name must pass the same predicate. */
-  group(name: string, predicate: (job: PrintJob) => boolean): JobGroup {
-    let group = this.groups.get(name);
-    if (group === undefined) {
-      group = new JobGroup(predicate);
-      for (const [sale, jobs] of this.all.sales) group.update(sale, jobs);
-      this.groups.set(name, group);
+  getIndex(name: string, predicate: (job: PrintJob) => boolean): JobIndex {
+    let index = this.indexes.get(name);
+    if (index === undefined) {
+      index = new JobIndex(predicate);
+      for (const [sale, jobs] of this.all.sales) index.update(sale, jobs);
+      this.indexes.set(name, index);
     }
-    return group;
+    return index;
   }
 
   forSale(sale: string): readonly PrintJob[] {
@@ -78,7 +78,7 @@ export class Jobs {
 
   /** Returns the jobs that are in any of these states. */
   inState(...states: readonly PrintState[]): readonly PrintJob[] {
-    return this.group(states.join(), ({ state }) => states.includes(state)).list();
+    return this.getIndex(states.join(), ({ state }) => states.includes(state)).list();
   }
 
   get isBusy(): boolean {
@@ -104,13 +104,13 @@ export class Jobs {
 
   /** Applies a change to the latest version of a job. A job that was removed in the meantime stays removed. */
   update(job: PrintJob, change: Partial<PrintJob>): Promise<PrintJob> {
-    return this.changes.run(async () => {
+    return this.writeQueue.run(async () => {
       const current = this.forSale(job.sale).find(({ id }) => id === job.id);
       if (current === undefined) return { ...job, ...change };
       const updated = { ...current, ...change };
       await this.store.save(updated);
       const saleJobs = this.forSale(job.sale).map((other) => (other.id === job.id ? updated : other));
-      this.index(job.sale, saleJobs);
+      this.reindexSale(job.sale, saleJobs);
       this.onChange();
       return updated;
     });
@@ -118,24 +118,24 @@ export class Jobs {
 
   async remove(job: PrintJob): Promise<void> {
     const otherJobs = this.forSale(job.sale).filter(({ id }) => id !== job.id);
-    this.index(job.sale, otherJobs);
+    this.reindexSale(job.sale, otherJobs);
     await this.removeFromDisk(job).finally(this.onChange);
   }
 
   /** Removes the job from disk only. It stays in memory, so the clerk can still see it in the queue. */
   removeFromDisk(job: PrintJob): Promise<void> {
-    return this.changes.run(() => this.store.remove(job.id));
+    return this.writeQueue.run(() => this.store.remove(job.id));
   }
 
   private append(jobs: readonly PrintJob[]): void {
     for (const job of jobs) {
       this.printers.add(job.printer);
-      this.index(job.sale, [...this.forSale(job.sale), job]);
+      this.reindexSale(job.sale, [...this.forSale(job.sale), job]);
     }
   }
 
-  private index(sale: string, jobs: readonly PrintJob[]): void {
-    for (const group of [this.all, ...this.groups.values()]) group.update(sale, jobs);
+  private reindexSale(sale: string, jobs: readonly PrintJob[]): void {
+    for (const index of [this.all, ...this.indexes.values()]) index.update(sale, jobs);
   }
 }
 

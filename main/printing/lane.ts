@@ -12,14 +12,14 @@ export class Lane {
   private isStopped = false;
 
   /**
-   * @param serves reports whether a printer belongs to this lane. Null stands for the PDF folder
+   * @param handlesPrinter reports whether a printer belongs to this lane. Null stands for the PDF folder
    * @param runRound runs one round, and resolves with the pause before the next one, in ms. It must not reject
    */
   constructor(
     readonly name: string,
     readonly spooler: Spooler,
     readonly claims: Claims,
-    readonly serves: (printer: string | null) => boolean,
+    readonly handlesPrinter: (printer: string | null) => boolean,
     private readonly runRound: (lane: Lane) => Promise<number>,
     firstPauseMs: number,
   ) {

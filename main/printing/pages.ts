@@ -15,9 +15,9 @@ import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import type { PrintContext } from './format';
 import { layOutReceipt } from './receipt';
-import { divideSlip, drawSlip, measureSlip, type Slip, WIDTH } from './slip';
+import { divideSlip, drawSlip, measureSlip, SLIP_WIDTH, type Slip } from './slip';
 import type { Printout } from './spooler';
-import { box, INK } from './svg';
+import { box, INK_COLOR } from './svg';
 import { layOutTicket } from './ticket';
 
 /**
@@ -93,7 +93,7 @@ export async function renderSlips(slips: readonly Slip[], format: PageFormat, re
 /** Makes a document with one page per slip. All pages are as long as the longest slip. */
 export async function renderOnRoll(slips: readonly Slip[], roll: Roll, render: DocumentRenderer): Promise<Printout> {
   const length = Math.max(...slips.map(measureSlip));
-  const size = { widthMm: ROLL_WIDTHS_MM[roll], heightMm: (length * ROLL_WIDTHS_MM[roll]) / WIDTH };
+  const size = { widthMm: ROLL_WIDTHS_MM[roll], heightMm: (length * ROLL_WIDTHS_MM[roll]) / SLIP_WIDTH };
   const pages = slips.map((slip) => drawSlip(slip, `width="${size.widthMm}mm" height="${size.heightMm}mm"`, length));
   return { document: await render(pages, size), size };
 }
@@ -115,12 +115,12 @@ function drawSheets(slips: readonly Slip[], size: PageSize, language: Language):
   const maxHeight = (size.heightMm - 2 * SHEET_MARGIN_MM) / rows - 2 * PADDING_MM;
   const pieces = rows > 1 ? slips : divideSlip(slips[0]!, maxHeight * DOTS_PER_MM, CATALOGUES[language].paper.page);
   const length = Math.max(...pieces.map(measureSlip));
-  const [width, height] = [WIDTH / DOTS_PER_MM, Math.min(maxHeight, length / DOTS_PER_MM)];
+  const [width, height] = [SLIP_WIDTH / DOTS_PER_MM, Math.min(maxHeight, length / DOTS_PER_MM)];
   const [cellWidth, cellHeight] = [width + 2 * PADDING_MM, height + 2 * PADDING_MM];
   const drawCell = (piece: Slip, index: number) => {
     const x = (size.widthMm - COLUMNS * cellWidth) / 2 + (index % COLUMNS) * cellWidth;
     const y = SHEET_MARGIN_MM + Math.floor(index / COLUMNS) * cellHeight;
-    const outline = box(x, y, cellWidth, cellHeight, `fill="none" stroke="${INK}" stroke-width="0.2"`);
+    const outline = box(x, y, cellWidth, cellHeight, `fill="none" stroke="${INK_COLOR}" stroke-width="0.2"`);
     return outline + drawSlip(piece, `x="${x + PADDING_MM}" y="${y + PADDING_MM}" width="${width}" height="${height}"`, length);
   };
   const pages: string[] = [];

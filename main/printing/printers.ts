@@ -78,7 +78,7 @@ export class Printers {
       this.isSpoolerResponding(printer.name!) ? printer : { ...printer, state: 'unreachable' as const, detail: null },
     );
     const hasJobs = (name: string | null) =>
-      this.jobs.group(`open at ${JSON.stringify(name)}`, (job) => job.printer === name && job.state !== 'done').size > 0;
+      this.jobs.getIndex(`open at ${JSON.stringify(name)}`, (job) => job.printer === name && job.state !== 'done').size > 0;
     for (const name of [choice.printer, ...[...this.jobs.printers].filter(hasJobs)]) {
       if (name === null || isReceiptPrinter(name) || printers.some((printer) => printer.name === name)) continue;
       printers.push({ name, label: name, isDefault: false, state: this.isSpoolerResponding(name) ? 'none' : 'unreachable', detail: null });

@@ -15,7 +15,7 @@ import type { SaleView } from '../../shared/api/service';
 import type { Paper } from '../../shared/domain/paper';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { Claims } from './claims';
-import { Confirmations, RETRY_MS } from './confirmations';
+import { CONFIRM_RETRY_MS, Confirmations } from './confirmations';
 import { needsNetwork, type PrintOrder, type QueueDeps } from './deps';
 import { pdfExists, writePdf } from './folder';
 import { hasOldCode, includesTicket, isObsolete, isVoid, Jobs, type TicketRef } from './jobs';
@@ -54,7 +54,7 @@ export class PrintQueue {
   private publishedView: Omit<PrintQueueView, 'version'> | null = null;
   private recentSales: readonly string[] = [];
   /** The layout of each queued report, by job id. These are kept only in memory, because a restart marks every queued job as failed. */
-  private readonly reports = new Map<string, Slip>();
+  private readonly reportSlips = new Map<string, Slip>();
   private readonly pendingDecisions = new Map<string, Promise<void>>();
   private readonly listeners = new Set<(view: PrintQueueView) => void>();
 
@@ -65,8 +65,8 @@ export class PrintQueue {
     this.confirmations = new Confirmations(this.jobs, deps);
     this.savedChoice = choice;
     void this.printers.refresh(deps.receiptSpooler);
-    const createLane = (name: string, spooler: Spooler, serves: Lane['serves']) =>
-      new Lane(name, spooler, new Claims(this.jobs, deps), serves, (lane) => this.runRound(lane), deps.firstPollMs ?? 0);
+    const createLane = (name: string, spooler: Spooler, handlesPrinter: Lane['handlesPrinter']) =>
+      new Lane(name, spooler, new Claims(this.jobs, deps), handlesPrinter, (lane) => this.runRound(lane), deps.firstPollMs ?? 0);
     const isBuiltIn = (printer: string | null) => printer === null || isReceiptPrinter(printer);
     this.lanes = [
       createLane('system', deps.spooler, (printer) => !isBuiltIn(printer)),
@@ -163,7 +163,7 @@ export class PrintQueue {
     if (this.jobs.unfinishedForSale(NO_SALE).some((job) => isSameShift(job) && job.report?.z === report.z))
       throw appError('report_under_way');
     const job: PrintJob = { ...this.createJob(NO_SALE, clerk, this.choice), kind: 'report', report };
-    this.reports.set(job.id, slip);
+    this.reportSlips.set(job.id, slip);
     await this.jobs.add([job]);
     for (const failedJob of this.forSale(NO_SALE).filter(isSameShift).filter(needsClerk)) await this.remove(failedJob);
     this.findLane(job.printer).wake();
@@ -211,7 +211,7 @@ export class PrintQueue {
   }
 
   private findLane(printer: string | null): Lane {
-    return this.lanes.find((lane) => lane.serves(printer))!;
+    return this.lanes.find((lane) => lane.handlesPrinter(printer))!;
   }
 
   private async applyDecision(id: string, decision: PrintDecision): Promise<void> {
@@ -231,10 +231,12 @@ export class PrintQueue {
 
   /** Runs one round of a lane, and returns the pause before the next one, in ms. */
   private async runRound(lane: Lane): Promise<number> {
-    const isInLane = (job: PrintJob) => lane.serves(job.printer);
+    const isInLane = (job: PrintJob) => lane.handlesPrinter(job.printer);
     try {
       await this.printers.refresh(lane.spooler);
-      const waitingJobs = this.jobs.group(`waiting in ${lane.name}`, (job) => isInLane(job) && isWaiting(job)).nextBatch(SALES_PER_ROUND);
+      const waitingJobs = this.jobs
+        .getIndex(`waiting in ${lane.name}`, (job) => isInLane(job) && isWaiting(job))
+        .nextBatch(SALES_PER_ROUND);
       const spooledJobs = this.jobs.inState('submitted', 'printing').filter(isInLane);
       await this.pollSpooler([...spooledJobs, ...waitingJobs.filter(({ state }) => state === 'unknown')]);
       await this.prune(lane, waitingJobs);
@@ -244,8 +246,8 @@ export class PrintQueue {
       this.deps.log(`printing: ${(error as Error).message}`);
     }
     this.publish();
-    const isBusy = this.jobs.group(`in progress in ${lane.name}`, (job) => isInLane(job) && isInProgress(job)).size > 0;
-    return isBusy ? BUSY_POLL_MS : this.confirmations.hasPending ? RETRY_MS : IDLE_POLL_MS;
+    const isBusy = this.jobs.getIndex(`in progress in ${lane.name}`, (job) => isInLane(job) && isInProgress(job)).size > 0;
+    return isBusy ? BUSY_POLL_MS : this.confirmations.hasPending ? CONFIRM_RETRY_MS : IDLE_POLL_MS;
   }
 
   /** Asks the spooler for the state of the jobs that were submitted to it. If it does not respond, it is not asked again in this round. */
@@ -287,10 +289,10 @@ export class PrintQueue {
    * checks only the sales of `waitingJobs` and the sales that are next in line for each printer.
    */
   private async prune(lane: Lane, waitingJobs: readonly PrintJob[]): Promise<void> {
-    const nextJobs = [...this.jobs.printers].filter(lane.serves).flatMap((printer) => this.nextGroup(printer));
+    const nextJobs = [...this.jobs.printers].filter(lane.handlesPrinter).flatMap((printer) => this.nextGroup(printer));
     const sales = new Set([...waitingJobs, ...nextJobs].map(({ sale }) => sale));
     for (const job of [...sales].flatMap((sale) => this.forSale(sale).filter(isWaiting))) {
-      if (!lane.serves(job.printer)) continue;
+      if (!lane.handlesPrinter(job.printer)) continue;
       // Drop a job whose receipt printer was removed. Its tickets then reappear in the list of unprinted sales.
       if (job.state === 'queued' && this.printers.isRemoved(job.printer)) {
         await this.remove(job);
@@ -314,9 +316,9 @@ export class PrintQueue {
   /** Sends each printer as many pages as it can take. */
   private async send(lane: Lane): Promise<void> {
     for (const job of this.deps.isOffline() ? this.unblockedJobs() : [])
-      if (lane.serves(job.printer) && needsNetwork(this.deps, job.sale)) await this.jobs.update(job, { reason: 'no_majority' });
+      if (lane.handlesPrinter(job.printer) && needsNetwork(this.deps, job.sale)) await this.jobs.update(job, { reason: 'no_majority' });
     await this.renderAndSubmit(lane, await lane.claims.retry());
-    for (const printer of [...this.jobs.printers].filter(lane.serves)) {
+    for (const printer of [...this.jobs.printers].filter(lane.handlesPrinter)) {
       if (lane.claims.isWaiting) return;
       const group = this.nextGroup(printer);
       if (group.length > 0) await this.sendGroup(lane, group);
@@ -325,13 +327,16 @@ export class PrintQueue {
 
   /** Returns the queued jobs that are not known to be waiting for a majority. */
   private unblockedJobs(): readonly PrintJob[] {
-    return this.jobs.group('unblocked', ({ state, reason }) => state === 'queued' && reason === null).list();
+    return this.jobs.getIndex('unblocked', ({ state, reason }) => state === 'queued' && reason === null).list();
   }
 
   /** Returns the next jobs to send to a printer: its oldest queued jobs, all from one sale, and no more than it can take now. */
   private nextGroup(printer: string | null): readonly PrintJob[] {
     // A job stays in this index while it is being claimed, so it keeps its place if the claim fails.
-    const printerJobs = this.jobs.group(`in progress at ${JSON.stringify(printer)}`, (job) => job.printer === printer && isInProgress(job));
+    const printerJobs = this.jobs.getIndex(
+      `in progress at ${JSON.stringify(printer)}`,
+      (job) => job.printer === printer && isInProgress(job),
+    );
     const oldestJobs = this.deps.isOffline()
       ? this.unblockedJobs()
       : printerJobs.list(this.jobs.inState('rendering', 'submitted', 'printing').length + 1);
@@ -358,10 +363,10 @@ export class PrintQueue {
 
   private async sendReport(lane: Lane, queuedJob: PrintJob): Promise<void> {
     const job = await this.jobs.update(queuedJob, { state: 'rendering' });
-    const slip = this.reports.get(job.id);
+    const slip = this.reportSlips.get(job.id);
     // `slip` is undefined if a clerk has removed the job in the meantime.
     if (slip !== undefined) await this.submit(job, slip);
-    this.reports.delete(job.id);
+    this.reportSlips.delete(job.id);
     lane.wake();
   }
 
@@ -432,7 +437,7 @@ export class PrintQueue {
 
   private async remove(job: PrintJob): Promise<void> {
     this.confirmations.drop(job);
-    this.reports.delete(job.id);
+    this.reportSlips.delete(job.id);
     await this.jobs.remove(job);
   }
 
@@ -444,7 +449,7 @@ export class PrintQueue {
       jobs: [...sales].flatMap((sale) => this.forSale(sale)).sort((a, b) => a.at - b.at),
       needsClerkCount: needingClerk.size,
       inProgressCount: inProgress.size,
-      blockedSaleCount: this.jobs.group('blocked', ({ reason }) => reason === 'no_majority').sales.size,
+      blockedSaleCount: this.jobs.getIndex('blocked', ({ reason }) => reason === 'no_majority').sales.size,
       printers: this.printers.list(this.choice),
       choice: this.choice,
     };

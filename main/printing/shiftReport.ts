@@ -25,7 +25,7 @@ interface KioskSnapshot {
   readonly unreportedSales: readonly SaleView[];
 }
 
-const LARGE = { ...BOLD, size: 33 } as const;
+const LARGE_BOLD = { ...BOLD, size: 33 } as const;
 
 /** Lays out an X or Z report. A blind report hides the takings, and shows only the starting cash, pay-ins and pay-outs. */
 export function layOutShiftReport(
@@ -44,7 +44,9 @@ export function layOutShiftReport(
   const layOutFigures = (shift: ShiftView) => {
     const { totals, expected, closed } = shift;
     const countRows =
-      closed === null ? [] : [row(texts.counted, money(closed.counted), LARGE), row(texts.difference, money(closed.difference), LARGE)];
+      closed === null
+        ? []
+        : [row(texts.counted, money(closed.counted), LARGE_BOLD), row(texts.difference, money(closed.difference), LARGE_BOLD)];
     const kinds = SHIFT_PAYMENT_KINDS.map((kind) => {
       const [sold, back] = [totals.sold[kind], totals.back[kind]];
       return stack([
@@ -56,7 +58,7 @@ export function layOutShiftReport(
       ...section([
         ...listCashFlow(shift, catalogue).map(layOutLine),
         rule('thick'),
-        row(paper.expected, money(expected), LARGE),
+        row(paper.expected, money(expected), LARGE_BOLD),
         ...countRows,
       ]),
       ...section(listChangesSinceClosing(shift, catalogue).map(layOutLine)),

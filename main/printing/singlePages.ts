@@ -1,8 +1,8 @@
 import type { RecoverySheet } from '../../shared/api/backups';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
-import { BOLD, FRAMED, frame, gap, paragraph, rule, type Slip, WIDTH } from './slip';
-import { drawQrCode } from './svg';
+import { BOLD, FRAMED_TEXT, frame, gap, paragraph, rule, SLIP_WIDTH, type Slip } from './slip';
+import { createQrCode } from './svg';
 
 /** Lays out the sheet with the site's fingerprint and the code that decrypts its backups. */
 export function layOutRecoverySheet({ site, fingerprint, backupCode, date }: RecoverySheet, language: Language): Slip {
@@ -31,13 +31,13 @@ export function layOutRecoverySheet({ site, fingerprint, backupCode, date }: Rec
  * code for testing a scanner.
  */
 export function layOutTestPage(language: Language): Slip {
-  const { side, draw } = drawQrCode('quorum-kiosk test');
+  const { sideLength, draw } = createQrCode('quorum-kiosk test');
   const content = [
     gap(24),
-    paragraph('TEST', { ...FRAMED, ...BOLD, size: 120 }),
-    { height: side, draw: (top: number) => draw((WIDTH - side) / 2, top) },
+    paragraph('TEST', { ...FRAMED_TEXT, ...BOLD, size: 120 }),
+    { height: sideLength, draw: (top: number) => draw((SLIP_WIDTH - sideLength) / 2, top) },
     gap(24),
-    paragraph(CATALOGUES[language].assistant.testPage, { ...FRAMED, size: 33 }),
+    paragraph(CATALOGUES[language].assistant.testPage, { ...FRAMED_TEXT, size: 33 }),
     gap(36),
   ];
   return { label: 'TEST', head: [], body: [frame(content, 0)] };

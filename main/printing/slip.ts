@@ -1,4 +1,4 @@
-import { box, escapeXml, INK, LEADING, line, measureText, PAPER, type TextStyle, text, wrapText } from './svg';
+import { box, escapeXml, INK_COLOR, LEADING, line, measureText, PAPER_COLOR, type TextStyle, text, wrapText } from './svg';
 
 /**
  * The layout of a ticket, receipt or report: a single column of blocks, with no fixed length. The same layout is used for all printers.
@@ -19,21 +19,21 @@ export interface Block {
   readonly draw: (top: number) => string;
 }
 
-export const WIDTH = 576;
+export const SLIP_WIDTH = 576;
 /** Heights and line widths are multiples of this, so that they are still whole dots when scaled to two thirds for a 58 mm roll. */
-const GRID = 3;
+const GRID_DOTS = 3;
 /** A slip's length is rounded up to a multiple of this, which is 3 mm on an 80 mm roll and 2 mm on a 58 mm roll. */
 const LENGTH_STEP = 24;
 export const MARGIN = 12;
-export const CONTENT_WIDTH = WIDTH - 2 * MARGIN;
+export const CONTENT_WIDTH = SLIP_WIDTH - 2 * MARGIN;
 /** The smallest font size. On a 58 mm roll it is 18 dots, about the size of a receipt printer's own small font. */
-export const SMALL = 27;
+export const MIN_FONT_SIZE = 27;
 const FRAME_WIDTH = 9;
 export const BOLD = { weight: 700 } as const;
 
 interface ParagraphStyle extends TextStyle {
   readonly size?: number;
-  /** The font shrinks, down to `SMALL`, until the text is no taller than this. What still does not fit is cut off. */
+  /** The font shrinks, down to `MIN_FONT_SIZE`, until the text is no taller than this. Any excess is truncated. */
   readonly maxHeight?: number;
   /** The left edge of the text's column. */
   readonly left?: number;
@@ -42,13 +42,13 @@ interface ParagraphStyle extends TextStyle {
 
 /** Returns a block of text, wrapped into as many lines as it needs. */
 export function paragraph(content: string, style: ParagraphStyle = {}): Block {
-  const { size = SMALL, maxHeight = Number.POSITIVE_INFINITY, left = MARGIN, width = CONTENT_WIDTH, anchor } = style;
-  const wrapped = wrapText(content, width, maxHeight, size, SMALL);
+  const { size = MIN_FONT_SIZE, maxHeight = Number.POSITIVE_INFINITY, left = MARGIN, width = CONTENT_WIDTH, anchor } = style;
+  const wrapped = wrapText(content, width, maxHeight, size, MIN_FONT_SIZE);
   const x = left + (anchor === 'end' ? width : anchor === 'middle' ? width / 2 : 0);
-  const leading = roundUp(wrapped.size * LEADING, GRID);
-  const baseline = roundUp(wrapped.size * 0.85, GRID);
+  const leading = roundUp(wrapped.size * LEADING, GRID_DOTS);
+  const baseline = roundUp(wrapped.size * 0.85, GRID_DOTS);
   return {
-    height: wrapped.lines.length * leading + 2 * GRID,
+    height: wrapped.lines.length * leading + 2 * GRID_DOTS,
     draw: (top) => wrapped.lines.map((words, index) => text(x, top + baseline + index * leading, wrapped.size, words, style)).join(''),
   };
 }
@@ -60,9 +60,9 @@ export function paragraph(content: string, style: ParagraphStyle = {}): Block {
 export function row(label: string, value: string, style: ParagraphStyle = {}): Block {
   const longestWord = Math.max(...label.split(' ').map(measureText));
   const fittingSize = Math.floor(CONTENT_WIDTH / (longestWord + measureText(value) + 1));
-  if (fittingSize < SMALL) return stack([paragraph(label, style), paragraph(value, { ...style, anchor: 'end' })]);
-  const size = Math.min(style.size ?? SMALL, fittingSize);
-  return beside(
+  if (fittingSize < MIN_FONT_SIZE) return stack([paragraph(label, style), paragraph(value, { ...style, anchor: 'end' })]);
+  const size = Math.min(style.size ?? MIN_FONT_SIZE, fittingSize);
+  return sideBySide(
     paragraph(label, { ...style, size, width: CONTENT_WIDTH - (measureText(value) + 0.5) * size }),
     paragraph(value, { ...style, size, anchor: 'end' }),
   );
@@ -73,11 +73,11 @@ export function gap(height: number): Block {
 }
 
 export function rule(kind: 'thick' | 'thin' | 'dashed'): Block {
-  const thickness = kind === 'thick' ? 2 * GRID : GRID;
-  const attributes = `stroke="${INK}" stroke-width="${thickness}"${kind === 'dashed' ? ' stroke-dasharray="12 6"' : ''}`;
+  const thickness = kind === 'thick' ? 2 * GRID_DOTS : GRID_DOTS;
+  const attributes = `stroke="${INK_COLOR}" stroke-width="${thickness}"${kind === 'dashed' ? ' stroke-dasharray="12 6"' : ''}`;
   return {
     height: 15 + thickness,
-    draw: (top) => line(MARGIN, top + 3 + thickness / 2, WIDTH - MARGIN, top + 3 + thickness / 2, attributes),
+    draw: (top) => line(MARGIN, top + 3 + thickness / 2, SLIP_WIDTH - MARGIN, top + 3 + thickness / 2, attributes),
   };
 }
 
@@ -85,19 +85,19 @@ export function rule(kind: 'thick' | 'thin' | 'dashed'): Block {
 export function frame(blocks: readonly Block[], inset: number): Block {
   const content = stack([gap(2 * FRAME_WIDTH), ...blocks, gap(FRAME_WIDTH)]);
   const left = inset + FRAME_WIDTH / 2;
-  const attributes = `fill="none" stroke="${INK}" stroke-width="${FRAME_WIDTH}"`;
+  const attributes = `fill="none" stroke="${INK_COLOR}" stroke-width="${FRAME_WIDTH}"`;
   return {
     height: content.height + 12,
-    draw: (top) => box(left, top + FRAME_WIDTH / 2, WIDTH - 2 * left, content.height - FRAME_WIDTH, attributes) + content.draw(top),
+    draw: (top) => box(left, top + FRAME_WIDTH / 2, SLIP_WIDTH - 2 * left, content.height - FRAME_WIDTH, attributes) + content.draw(top),
   };
 }
 
 /** The style of a text inside a frame. */
-export const FRAMED = { anchor: 'middle', left: 36, width: WIDTH - 72 } as const;
+export const FRAMED_TEXT = { anchor: 'middle', left: 36, width: SLIP_WIDTH - 72 } as const;
 
 /** Returns a framed word, such as COPY or VOID, in type large enough to read from across a counter. */
 export function stamp(word: string): Block {
-  return frame([paragraph(word.toUpperCase(), { ...FRAMED, ...BOLD, size: 66, maxHeight: 72 })], MARGIN);
+  return frame([paragraph(word.toUpperCase(), { ...FRAMED_TEXT, ...BOLD, size: 66, maxHeight: 72 })], MARGIN);
 }
 
 /** Stacks blocks vertically. `divideSlip` never splits a stack. */
@@ -117,13 +117,13 @@ export function stack(blocks: readonly Block[]): Block {
 }
 
 /** Places blocks side by side, with their tops aligned. The caller must make sure that they don't overlap. */
-export function beside(...blocks: readonly Block[]): Block {
+export function sideBySide(...blocks: readonly Block[]): Block {
   return { height: Math.max(...blocks.map(({ height }) => height)), draw: (top) => blocks.map(({ draw }) => draw(top)).join('') };
 }
 
 /** Returns the length of paper that a slip needs. This is never less than the width, because some drivers rotate landscape pages. */
 export function measureSlip({ head, body }: Slip): number {
-  return Math.max(WIDTH, roundUp(MARGIN + stack([...head, ...body]).height, LENGTH_STEP));
+  return Math.max(SLIP_WIDTH, roundUp(MARGIN + stack([...head, ...body]).height, LENGTH_STEP));
 }
 
 /**
@@ -147,8 +147,8 @@ export function divideSlip(slip: Slip, maxLength: number, formatPage: (page: num
  * @param placement the attributes that give the element its size and position
  */
 export function drawSlip(slip: Slip, placement = '', length = measureSlip(slip)): string {
-  const content = box(0, 0, WIDTH, length, `fill="${PAPER}"`) + stack([...slip.head, ...slip.body]).draw(MARGIN);
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${length}" ${placement} role="img" aria-label="${escapeXml(slip.label)}">${content}</svg>`;
+  const content = box(0, 0, SLIP_WIDTH, length, `fill="${PAPER_COLOR}"`) + stack([...slip.head, ...slip.body]).draw(MARGIN);
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${SLIP_WIDTH} ${length}" ${placement} role="img" aria-label="${escapeXml(slip.label)}">${content}</svg>`;
 }
 
 function roundUp(length: number, step: number): number {

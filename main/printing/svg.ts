@@ -1,8 +1,8 @@
 import { encode } from 'uqr';
 
 /** Pages use only black and white, because thermal printers have no grey. Lengths are in printer dots; see `Slip`. */
-export const INK = '#000000';
-export const PAPER = '#ffffff';
+export const INK_COLOR = '#000000';
+export const PAPER_COLOR = '#ffffff';
 /**
  * The widths of the characters from space to ~, in hundredths of the font size. Text is laid out without a browser to measure it, so the
  * table assumes DejaVu Sans Bold, the widest font that may be used.
@@ -17,7 +17,7 @@ const FALLBACK_WIDTH = 1.05;
 /** The height of a line, as a multiple of the font size. */
 export const LEADING = 1.08;
 /** The size of a QR code's module: exactly 6 dots on an 80 mm roll and 4 on a 58 mm roll, so that all modules are sharp and equal. */
-const QR_MODULE = 6;
+const QR_MODULE_DOTS = 6;
 /** The white border that scanners need around a QR code, in modules (ISO 18004). */
 const QUIET_ZONE = 4;
 /**
@@ -32,7 +32,7 @@ export interface TextStyle {
 }
 
 export function text(x: number, y: number, size: number, content: string, { anchor = 'start', weight = 400 }: TextStyle = {}): string {
-  return `<text x="${x}" y="${y}" font-family="${FONT}" font-size="${size}" font-weight="${weight}" text-anchor="${anchor}" fill="${INK}">${escapeXml(content)}</text>`;
+  return `<text x="${x}" y="${y}" font-family="${FONT}" font-size="${size}" font-weight="${weight}" text-anchor="${anchor}" fill="${INK_COLOR}">${escapeXml(content)}</text>`;
 }
 
 export function box(x: number, y: number, width: number, height: number, attributes: string): string {
@@ -44,16 +44,16 @@ export function line(x1: number, y1: number, x2: number, y2: number, attributes:
 }
 
 /** Encodes a QR code. Returns its width, which includes the quiet zone, and a function that draws it as a single path. */
-export function drawQrCode(code: string): { readonly side: number; readonly draw: (x: number, y: number) => string } {
+export function createQrCode(code: string): { readonly sideLength: number; readonly draw: (x: number, y: number) => string } {
   const { data, size } = encode(code, { ecc: 'M', border: QUIET_ZONE });
   // Each run of dark modules in a row is one rectangle.
   const runs = data.flatMap((modules, row) =>
     [...modules.map(Number).join('').matchAll(/1+/g)].map(({ 0: run, index }) => `M${index} ${row}h${run.length}v1H${index}z`),
   );
   return {
-    side: size * QR_MODULE,
+    sideLength: size * QR_MODULE_DOTS,
     draw: (x, y) =>
-      `<path transform="translate(${x} ${y}) scale(${QR_MODULE})" d="${runs.join('')}" fill="${INK}" shape-rendering="crispEdges"/>`,
+      `<path transform="translate(${x} ${y}) scale(${QR_MODULE_DOTS})" d="${runs.join('')}" fill="${INK_COLOR}" shape-rendering="crispEdges"/>`,
   };
 }
 

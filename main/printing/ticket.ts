@@ -2,8 +2,8 @@ import type { SaleView } from '../../shared/api/service';
 import { findReplacements, isReplacementPrint } from '../../shared/domain/sales';
 import { CATALOGUES } from '../../shared/i18n';
 import { formatDate, formatPrice, formatSeller, formatTime, type PrintContext } from './format';
-import { BOLD, beside, gap, MARGIN, paragraph, row, rule, type Slip, stack, stamp, WIDTH } from './slip';
-import { drawQrCode, measureText } from './svg';
+import { BOLD, gap, MARGIN, paragraph, row, rule, SLIP_WIDTH, type Slip, sideBySide, stack, stamp } from './slip';
+import { createQrCode, measureText } from './svg';
 
 const MIN_NUMBER_SIZE = 39;
 
@@ -29,8 +29,8 @@ export function layOutTicket({ sale, item, number, code, copy }: TicketContent, 
   ];
   const mark = invalidMark ?? (marks.join(' · ') || null);
   const details = { ...BOLD, size: 33, maxHeight: 72 };
-  const qrCode = drawQrCode(code);
-  const width = WIDTH - MARGIN - qrCode.side;
+  const qrCode = createQrCode(code);
+  const width = SLIP_WIDTH - MARGIN - qrCode.sideLength;
   // The clerk at the gate types these numbers if the QR code can't be scanned.
   const field = (label: string, value: string, size: number) => [
     paragraph(label.toUpperCase(), { width }),
@@ -59,11 +59,11 @@ export function layOutTicket({ sale, item, number, code, copy }: TicketContent, 
       ...(item.checkId ? [paragraph(texts.showId)] : []),
       gap(6),
       rule('dashed'),
-      beside(
+      sideBySide(
         stack([gap(21), ...field(texts.ticket, String(number), 96), gap(12), ...(isSaleBeside ? field(texts.sale, sale.sale, 60) : [])]),
         {
-          height: qrCode.side,
-          draw: (top) => qrCode.draw(WIDTH - qrCode.side, top),
+          height: qrCode.sideLength,
+          draw: (top) => qrCode.draw(SLIP_WIDTH - qrCode.sideLength, top),
         },
       ),
       ...(isSaleBeside ? [] : [row(texts.sale.toUpperCase(), sale.sale, { ...BOLD, size: 48 })]),

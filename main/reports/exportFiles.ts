@@ -19,7 +19,7 @@ export async function writeWithUniqueName(folder: string, name: string, contents
     const { name: base, ext } = path.parse(path.basename(name));
     for (let copy = 1; copy <= SAME_NAME_FILES_MAX; copy += 1) {
       const file = path.join(folder, copy === 1 ? `${base}${ext}` : `${base}-${copy}${ext}`);
-      if ((await createDurably(file, contents).catch(nullIfTaken)) !== null) return file;
+      if ((await createDurably(file, contents).catch(nullIfExists)) !== null) return file;
     }
   } catch (error) {
     throw appError('export_unwritable', folder, (error as NodeJS.ErrnoException).code ?? String(error));
@@ -28,7 +28,7 @@ export async function writeWithUniqueName(folder: string, name: string, contents
 }
 
 /** A `catch` handler that returns null if the file already exists, and rethrows any other error. */
-function nullIfTaken(error: NodeJS.ErrnoException): null {
+function nullIfExists(error: NodeJS.ErrnoException): null {
   if (error.code !== 'EEXIST') throw error;
   return null;
 }

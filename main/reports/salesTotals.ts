@@ -9,7 +9,7 @@ import { SerialQueue } from '../serialQueue';
 import type { Reversal, SaleFacts, Tickets } from '../tickets';
 
 /** How many rows or cells are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
-const ROWS_PER_TURN = 500;
+const ROWS_PER_YIELD = 500;
 const MINUTE_MS = 60_000;
 /** All UTC offsets and daylight saving shifts are multiples of 15 minutes, so a UTC quarter hour never spans two local hours. */
 const QUARTER_HOUR_MS = 15 * MINUTE_MS;
@@ -69,20 +69,20 @@ export class SalesTotals {
   }
 
   private async catchUp(): Promise<void> {
-    for (let rowsLeft = ROWS_PER_TURN; ; rowsLeft -= 1) {
+    for (let rowsLeft = ROWS_PER_YIELD; ; rowsLeft -= 1) {
       const tickets = this.deps.tickets();
-      if (tickets !== this.countedState || tickets.sales.corrections !== this.correctionCount) this.restart(tickets);
+      if (tickets !== this.countedState || tickets.sales.corrections !== this.correctionCount) this.reset(tickets);
       if (this.nextSale < tickets.sales.count) this.countSale(tickets);
       else if (this.nextReversal < tickets.reversals.count) this.countReversal(tickets);
       else return;
       if (rowsLeft > 0) continue;
-      rowsLeft = ROWS_PER_TURN;
+      rowsLeft = ROWS_PER_YIELD;
       await setImmediate();
     }
   }
 
   /** Starts counting from the beginning. This is needed after a snapshot has replaced the state, or a payment was corrected. */
-  private restart(tickets: Tickets): void {
+  private reset(tickets: Tickets): void {
     this.cells = new Map();
     this.sums = null;
     this.countedState = tickets;
@@ -124,7 +124,7 @@ export class SalesTotals {
   private add(
     { payment, lines }: SaleFacts,
     { at, kiosk, clerk }: Pick<SaleFacts, 'at' | 'kiosk' | 'clerk'>,
-    side: 1 | -1 | 'refund',
+    effect: 1 | -1 | 'refund',
     remainingLines: readonly Line[] = [],
   ): void {
     const hour = this.findHourStart(at);
@@ -136,14 +136,14 @@ export class SalesTotals {
         const inScope = (other: Line) => scope === 'site' || (other.event === event && (scope === 'event' || other.category === category));
         const saleCount = lines.find(inScope) === line && !remainingLines.some(inScope) ? 1 : 0;
         const figures = delta.figures[scope];
-        if (side === 'refund') {
+        if (effect === 'refund') {
           figures.refundedSales += saleCount;
           figures.refundedTickets += tickets;
           figures.refundedCents += cents;
         } else {
-          figures.sales += side * saleCount;
-          figures.tickets += side * tickets;
-          figures.cents += side * cents;
+          figures.sales += effect * saleCount;
+          figures.tickets += effect * tickets;
+          figures.cents += effect * cents;
         }
         addFigures(cell.figures[scope], figures);
       }
@@ -168,7 +168,7 @@ export class SalesTotals {
       this.sums = new ReportAccumulator({ onlyEvent, from, to });
       for (const [index, cell] of [...this.cells.values()].entries()) {
         this.sums.add(cell);
-        if (index % ROWS_PER_TURN === ROWS_PER_TURN - 1) await setImmediate();
+        if (index % ROWS_PER_YIELD === ROWS_PER_YIELD - 1) await setImmediate();
       }
     }
     const { totals, events, categories, hours, kiosks, clerks, payments } = this.sums!;

@@ -7,7 +7,7 @@ import { SaleMatcher, type Tickets } from '../tickets';
 import { LastResultCache } from './lastResult';
 
 /** How many rows are searched before yielding to the event loop. A slice of this size takes a millisecond or two. */
-const ROWS_PER_TURN = 5_000;
+const ROWS_PER_YIELD = 5_000;
 /** Rows are searched in aligned blocks of this size, so that a repeated search can skip the blocks without a match. */
 const BLOCK_ROWS = 100;
 const TICKET_NUMBER_PATTERN = /^\d{1,7}$/;
@@ -59,7 +59,7 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
     else if (next % BLOCK_ROWS === 0) gapEnd ??= next;
     next = page.next ?? 0;
     if (gapEnd !== null) gaps.set(gapEnd, next);
-    if (blockCount % (ROWS_PER_TURN / BLOCK_ROWS) === 0) await setImmediate();
+    if (blockCount % (ROWS_PER_YIELD / BLOCK_ROWS) === 0) await setImmediate();
   }
   return toPage(matches, next || null);
 }

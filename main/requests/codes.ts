@@ -7,20 +7,20 @@ import { type CodeVerification, signTicketCode, verifyCode } from '../signing/co
 import type { SiteFiles } from '../site/siteFiles';
 import { deriveReserveId, hasUnknownSecret, type Tickets } from '../tickets';
 
-type Verifier = Pick<SiteFiles, 'keyring'> & { readonly site: Pick<SiteFiles['site'], 'oldTicketKeys' | 'oldTicketsBefore'> };
+type VerificationKeys = Pick<SiteFiles, 'keyring'> & { readonly site: Pick<SiteFiles['site'], 'oldTicketKeys' | 'oldTicketsBefore'> };
 
 /**
  * Like `verifyCode`, but also accepts a code printed by version 0.1.0 whose signature can't be checked because the key has been lost. The
  * gate admits such a code only if its secret matches the sale's secret in the log.
  */
-function verifyForLog(text: string, { keyring, site }: Verifier): CodeVerification {
+function verifyAllowingLostKey(text: string, { keyring, site }: VerificationKeys): CodeVerification {
   const result = verifyCode(text, keyring, site.oldTicketKeys);
   return !result.ok && result.unverified !== undefined ? { ok: true, ...result.unverified } : result;
 }
 
 /** Checks only the signature of a code. That is enough to look up a sale, but not to let anybody in. */
-export function readCode(text: string, verifier: Verifier): CodeCheck {
-  const result = verifyForLog(text, verifier);
+export function readCode(text: string, keys: VerificationKeys): CodeCheck {
+  const result = verifyAllowingLostKey(text, keys);
   return result.ok ? { ok: true, ...result.ticket } : { ok: false, why: result.said };
 }
 
@@ -28,8 +28,8 @@ export function readCode(text: string, verifier: Verifier): CodeCheck {
  * Checks a code that was scanned at a gate. If the code's secret is in the log, it does not matter which kiosk signed it. Otherwise only
  * the signature authenticates the code, so the signer must be a kiosk that could have made the sale or replaced the ticket.
  */
-export function readCodeAtGate(text: string, { keyring, site }: Verifier, tickets: Tickets): CodeCheck {
-  const result = verifyForLog(text, { keyring, site });
+export function readCodeAtGate(text: string, { keyring, site }: VerificationKeys, tickets: Tickets): CodeCheck {
+  const result = verifyAllowingLostKey(text, { keyring, site });
   if (!result.ok) return { ok: false, why: result.said };
   const { ticket, signer } = result;
   const refuse = (why: LocalizedMessage) => ({ ok: false, why }) as const;

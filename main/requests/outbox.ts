@@ -21,9 +21,9 @@ import { commandFingerprint } from '../tickets';
 import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handlers/handler';
 
 export const RETRY_MS = 500;
-const PROCESS_ID_BYTES = 6;
+const RUN_ID_BYTES = 6;
 /** How often a request that arrives during startup checks whether the kiosk has read its log. */
-const POLL_MS = 100;
+const STARTUP_POLL_MS = 100;
 
 /** Refusals that come from this kiosk rather than from the log. They are not final, because an earlier attempt may still succeed. */
 const LOCAL_REFUSAL_REASONS: ReadonlySet<Reason> = new Set(['timeout', 'no_majority', 'faulty']);
@@ -129,7 +129,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     const outcome = Promise.resolve().then(async () => {
       const onProgress = (progress: ProgressResponse) => this.update(action, { progress, delayed: true });
       const firstResponse = attempt === null ? null : await this.tryOnce(id, action, () => attempt(onProgress));
-      const response = await this.complete(action, firstResponse, onProgress);
+      const response = await this.retryUntilFinal(action, firstResponse, onProgress);
       if (action.command === null || op === 'cancel') this.forget(id, action);
       else this.update(action, { response });
       return response;
@@ -140,7 +140,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
   }
 
   /** Retries until the response is final, and returns it. `firstResponse` is null for an action restored from disk. */
-  private async complete(action: Action, firstResponse: Response | null, onProgress: ProgressListener): Promise<Response> {
+  private async retryUntilFinal(action: Action, firstResponse: Response | null, onProgress: ProgressListener): Promise<Response> {
     if (firstResponse !== null && !action.durable) return firstResponse;
     if (firstResponse?.ok === false && firstResponse.reason !== 'timeout' && !isFinal(firstResponse)) {
       // The command never left this kiosk. Remove it from disk before reporting the refusal, or a restart could still send it.
@@ -239,7 +239,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
 
 /** Submits the commands of this kiosk's clients to the engine, and turns their outcomes into responses. */
 export class Submitter {
-  private readonly processId = randomBytes(PROCESS_ID_BYTES).toString('hex');
+  private readonly runId = randomBytes(RUN_ID_BYTES).toString('hex');
   private requestCount = 0;
 
   constructor(
@@ -249,11 +249,11 @@ export class Submitter {
 
   newRequestId(): string {
     this.requestCount += 1;
-    return `k${this.deps.self.id}-${this.processId}:${this.requestCount}`;
+    return `k${this.deps.self.id}-${this.runId}:${this.requestCount}`;
   }
 
   /** Returns the fields common to all commands. `approver` is the manager who authorized the request, if any. */
-  baseFields(
+  buildBaseFields(
     request: { readonly id?: string | undefined; readonly clerk?: string | undefined },
     approver: string | undefined,
   ): CommandBase {
@@ -269,7 +269,7 @@ export class Submitter {
   }
 
   /** Returns a command's `shift` field: the clerk's open shift at this kiosk, or nothing if there is none. */
-  shiftField(clerk: string): { shift?: number } {
+  buildShiftField(clerk: string): { shift?: number } {
     const openShift = this.deps.engine.tickets.shifts.findOpen(this.deps.self.id, clerk);
     return openShift === null ? {} : { shift: openShift.shift };
   }
@@ -287,7 +287,8 @@ export class Submitter {
     const problem = deps.engine.problem;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
     const deadline = performance.now() + NO_MAJORITY_MS;
-    while (deps.engine.tickets.applied === 0 && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    while (deps.engine.tickets.applied === 0 && performance.now() < deadline)
+      await new Promise((resolve) => setTimeout(resolve, STARTUP_POLL_MS));
     return deps.engine.tickets.applied > 0 ? null : refuse('no_majority', explainNotSent(notDone, deps));
   }
 

@@ -76,13 +76,13 @@ export class Requests implements KioskService {
 
   async handle(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
     const clerk = actor.kind === 'clerk' ? this.session.clerk?.id : undefined;
-    if (clerk === undefined || !isMutating(request)) return this.attempt(request, actor, onProgress);
+    if (clerk === undefined || !isMutating(request)) return this.authorizeAndExecute(request, actor, onProgress);
     const { op, id = this.submitter.newRequestId() } = request;
     // Only the first call with this id may open the drawer. The outbox skips the callback for an id that it already has.
     let drawerDeadline = 0;
     const response = await this.actions.run(id, { op, clerk }, (reportProgress) => {
       if (!this.hasResult(id)) drawerDeadline = performance.now() + DRAWER_DEADLINE_MS;
-      return this.attempt({ ...request, id }, actor, (progress) => {
+      return this.authorizeAndExecute({ ...request, id }, actor, (progress) => {
         reportProgress(progress);
         onProgress?.(progress);
       });
@@ -101,7 +101,7 @@ export class Requests implements KioskService {
     return engine.wasServedOffline(id) || (engine.tickets.findSaleByRequest(id) ?? engine.tickets.findStoredResult(id)) !== null;
   }
 
-  private async attempt(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
+  private async authorizeAndExecute(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
     const authorization = actor.kind === 'operator' ? { request } : await this.session.authorize(request, actor.approval);
     if ('ok' in authorization) return authorization;
     const startedAt = performance.now();
@@ -154,7 +154,7 @@ export class Requests implements KioskService {
 
   /** Dispatches an authorized request to its handler. `approver` is the manager who authorized it, if any. */
   private async execute(request: Request, approver?: string, onProgress: ProgressListener = () => {}): Promise<Response> {
-    if (isMutating(request)) return this.executeMutating(request, this.submitter.baseFields(request, approver), onProgress);
+    if (isMutating(request)) return this.executeMutating(request, this.submitter.buildBaseFields(request, approver), onProgress);
     const { deps } = this;
     switch (request.op) {
       case 'verify':
@@ -275,7 +275,7 @@ export class Requests implements KioskService {
       ...(expects === undefined ? {} : { expects }),
       ...(hold === undefined ? {} : { hold }),
       secret: randomInt(1, SECRET_LIMIT),
-      ...this.submitter.shiftField(base.clerk),
+      ...this.submitter.buildShiftField(base.clerk),
     };
     return this.submitBuy(command, request.timeoutMs);
   }
@@ -340,7 +340,7 @@ export class Requests implements KioskService {
     const { id: _, timeoutMs, tickets: __, ...fields } = request;
     const tickets = this.resolveTickets(request, base);
     if ('ok' in tickets) return tickets;
-    return this.submitter.submit({ ...fields, ...base, ...this.submitter.shiftField(base.clerk), ...tickets }, timeoutMs);
+    return this.submitter.submit({ ...fields, ...base, ...this.submitter.buildShiftField(base.clerk), ...tickets }, timeoutMs);
   }
 
   private async replace(request: ReplaceRequest, base: CommandBase): Promise<Response> {
@@ -413,7 +413,7 @@ export class Requests implements KioskService {
   /** Opens, closes or updates a shift. If the request names no shift, it applies to the clerk's open shift at this kiosk. */
   private async changeShift({ action, timeoutMs }: ShiftRequest, base: CommandBase): Promise<Response> {
     if (action.kind === 'open') return this.submitter.submit({ op: 'shift', ...base, action }, timeoutMs);
-    const shift = action.shift ?? this.submitter.shiftField(base.clerk).shift;
+    const shift = action.shift ?? this.submitter.buildShiftField(base.clerk).shift;
     if (shift === undefined) return refusalFactory('shift', base.requestId)('no_shift', messageFields('no_own_shift', base.clerk));
     return this.submitter.submit({ op: 'shift', ...base, action: { ...action, shift } }, timeoutMs);
   }

@@ -513,7 +513,7 @@ describe('red variants', () => {
       return node.reads;
     };
     expect(readWith({})).toEqual([]);
-    expect(readWith({ confirms: () => true }), 'a read without a fresh round').toEqual(['stale']);
+    expect(readWith({ confirmsRead: () => true }), 'a read without a fresh round').toEqual(['stale']);
   });
 
   it('chooses slots while a snapshot is being installed (S16): caught by the scenario', () => {

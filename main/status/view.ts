@@ -96,7 +96,7 @@ function explainNotSelling({ replica, problem, reportedRemovedFrom, linkError }:
   // Check for removal before bootstrap. Otherwise a new machine with a removed kiosk's id would claim to be waiting for the site to open.
   if (removedFrom !== null && replica.bootstrap?.kind !== 'disagreement') return { kind: 'removed', slot: removedFrom };
   if (replica.bootstrap !== null) return replica.bootstrap;
-  if (replica.fetching !== null) return { kind: 'fetching', ...replica.fetching };
+  if (replica.fetching !== null) return { kind: 'fetching', have: replica.fetching.done, of: replica.fetching.total };
   return { kind: replica.majority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
 }
 

@@ -26,7 +26,7 @@ export class EscrowRig {
   readonly office = new TestBoxOffice();
   readonly replica = {
     canPropose: false,
-    electing: false,
+    isElecting: false,
     clusterTime: 0,
     isSending: (id: string) => this.proposed.some(({ requestId }) => requestId === id),
     view: () => ({ pending: this.pending, peers: [] }),

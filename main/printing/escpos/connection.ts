@@ -11,11 +11,11 @@ import * as escpos from './protocol';
  */
 const TICK_MS = 250;
 /** The printer is shown as unreachable after this many ticks without a response. */
-const SILENT_TICKS = 6;
+const UNREACHABLE_TICKS = 6;
 /** The connection is closed after this many ticks without a response. If the cable is plugged back in before then, printing resumes. */
 const DISCONNECT_TICKS = 24;
 /** The base timeout for a printer to acknowledge a page, in ticks. Two more ticks are added for each band of the page. */
-const PROOF_TICKS = 12;
+const ACK_TIMEOUT_TICKS = 12;
 /**
  * Responses to GS r (the paper status query) carry no id, so a late response to an earlier connection could be mistaken for the
  * acknowledgement of a page. A new connection therefore discards these responses, and sends no page until none has arrived for this many
@@ -50,11 +50,11 @@ export interface Page {
   /** Set for the test page, which requests both kinds of acknowledgement (GS ( H and GS r) to detect which one the printer supports. */
   readonly isTest?: true;
   /** Called once, when the outcome is known. `ack` is the most reliable kind of acknowledgement that the printer sent for this page. */
-  readonly onEnd: (outcome: PageOutcome, proof: Proof) => void;
+  readonly onEnd: (outcome: PageOutcome, ack: Proof) => void;
 }
 
 /** What the driver knows about a printer. It is kept across reconnections. */
-export interface DriverState {
+export interface PrinterContext {
   settings: ReceiptPrinterSettings;
   /** The pages that have not been started, oldest first. */
   pendingPages: Page[];
@@ -72,9 +72,9 @@ interface PageInFlight {
   readonly page: Page;
   readonly id: string;
   /** The kind of acknowledgement that completes the page. */
-  readonly expectedProof: Proof;
+  readonly expectedAck: Proof;
   /** The most reliable kind of acknowledgement that has arrived so far. */
-  proof: Proof;
+  ack: Proof;
   isWritten: boolean;
   /** How many more ticks the page may take. Ticks during which the printer can't print do not count. */
   ticksLeft: number;
@@ -106,7 +106,7 @@ export class Connection {
   /** Takes ownership of an open link. `onChange` is called whenever `state` may have changed. */
   constructor(
     private readonly link: Duplex,
-    private readonly printer: DriverState,
+    private readonly printer: PrinterContext,
     private readonly encodeBand: BandEncoder,
     private readonly onChange: () => void,
   ) {
@@ -157,11 +157,11 @@ export class Connection {
     else link.destroy();
     if (inFlight === null) return;
     this.printer.isInterrupted = true;
-    this.end('lost');
+    this.finishPage('lost');
   }
 
   private get isSilent(): boolean {
-    return this.printer.respondsToPolls && this.silentTicks >= SILENT_TICKS;
+    return this.printer.respondsToPolls && this.silentTicks >= UNREACHABLE_TICKS;
   }
 
   private write(...commands: readonly Uint8Array[]): void {
@@ -173,19 +173,19 @@ export class Connection {
     this.bytesThisTick = 0;
     const { inFlight, state } = this;
     // If no acknowledgement is expected, the page counts as delivered only once the link's write buffer is empty.
-    const isDelivered = inFlight?.isWritten && (inFlight.expectedProof !== 'none' || this.link.writableLength === 0);
+    const isDelivered = inFlight?.isWritten && (inFlight.expectedAck !== 'none' || this.link.writableLength === 0);
     if (isPrinterUsable(state) && this.settleTicks > 0 && --this.settleTicks === 0) this.wake();
     if (state === 'unreachable' && this.silentTicks >= DISCONNECT_TICKS) this.close();
     else if (isDelivered && isPrinterUsable(state) && --inFlight.ticksLeft <= 0) this.onTimeout(inFlight);
     // Stop polling a silent printer, so that unanswered polls don't pile up. They would also suppress TCP's keep-alive probes.
-    else if (this.silentTicks <= SILENT_TICKS) this.write(escpos.QUERY_STATE);
+    else if (this.silentTicks <= UNREACHABLE_TICKS) this.write(escpos.QUERY_STATE);
     this.onChange();
   }
 
-  private onTimeout({ page, expectedProof, proof }: PageInFlight): void {
+  private onTimeout({ page, expectedAck, ack }: PageInFlight): void {
     // Close the connection, so that a late acknowledgement can't be attributed to the next page.
-    if (expectedProof !== 'none' && !page.isTest) this.close();
-    else this.end(proof === 'none' ? 'sent' : 'printed');
+    if (expectedAck !== 'none' && !page.isTest) this.close();
+    else this.finishPage(ack === 'none' ? 'sent' : 'printed');
   }
 
   private onResponse(response: escpos.PrinterResponse): void {
@@ -200,12 +200,12 @@ export class Connection {
       this.sendNext();
     } else if (response.kind === 'id') {
       if (response.id !== inFlight?.id) return;
-      inFlight.proof = 'id';
-      if (inFlight.expectedProof === 'id') this.end('printed');
+      inFlight.ack = 'id';
+      if (inFlight.expectedAck === 'id') this.finishPage('printed');
     } else if (this.settleTicks > 0 && ++this.staleResponses <= STALE_RESPONSES_MAX) this.settleTicks = SETTLE_TICKS;
-    else if (inFlight?.expectedProof === 'status' && inFlight.isWritten && !this.sendsUnsolicitedStatus) {
-      if (inFlight.proof === 'none') inFlight.proof = 'status';
-      this.end(response.hasPaper ? 'printed' : 'lost');
+    else if (inFlight?.expectedAck === 'status' && inFlight.isWritten && !this.sendsUnsolicitedStatus) {
+      if (inFlight.ack === 'none') inFlight.ack = 'status';
+      this.finishPage(response.hasPaper ? 'printed' : 'lost');
     } else this.sendsUnsolicitedStatus = true;
   }
 
@@ -229,16 +229,16 @@ export class Connection {
     const { dots, width, isTest } = page;
     const bandBytes = (escpos.BAND_ROWS * width) / 8;
     const bandCount = Math.ceil(dots.length / bandBytes);
-    const expectedProof = isTest ? 'status' : (this.printer.settings.proof ?? 'none');
+    const expectedAck = isTest ? 'status' : (this.printer.settings.proof ?? 'none');
     // If the printer does not acknowledge pages, wait about as long as printing takes, so that pages don't pile up at a stopped printer.
-    const ticksLeft = expectedProof === 'none' ? bandCount : PROOF_TICKS + 2 * bandCount;
+    const ticksLeft = expectedAck === 'none' ? bandCount : ACK_TIMEOUT_TICKS + 2 * bandCount;
     const id = randomBytes(3).toString('base64');
-    const inFlight: PageInFlight = { page, id, expectedProof, proof: 'none', isWritten: false, ticksLeft };
+    const inFlight: PageInFlight = { page, id, expectedAck, ack: 'none', isWritten: false, ticksLeft };
     this.inFlight = inFlight;
     this.hasBacklog = true;
     // A printer that does not support GS ( H prints it as text. Send it first, so that any stray text lands on the test page and not on the
     // next ticket.
-    if (isTest) this.write(escpos.LINE_FEED, escpos.queryId(id), escpos.LINE_FEED);
+    if (isTest) this.write(escpos.LINE_FEED, escpos.encodeIdQuery(id), escpos.LINE_FEED);
     const firstBandBytes = (FIRST_BAND_ROWS * width) / 8;
     for (let start = 0, end = firstBandBytes; start < dots.length && this.inFlight === inFlight; start = end, end += bandBytes) {
       // A poll after each band shows that the printer is alive while it works through a long page.
@@ -247,14 +247,14 @@ export class Connection {
     if (this.inFlight !== inFlight) return;
     // Most 58 mm printers have no cutter, so feed the page far enough to be torn off.
     if (width <= ROLL_WIDTHS_MM.roll58 * DOTS_PER_MM) this.write(escpos.FEED_TO_EDGE);
-    this.write(escpos.CUT, ...{ id: [escpos.queryId(id)], status: [escpos.QUERY_PAPER], none: [] }[expectedProof]);
+    this.write(escpos.CUT, ...{ id: [escpos.encodeIdQuery(id)], status: [escpos.QUERY_PAPER], none: [] }[expectedAck]);
     inFlight.isWritten = true;
   }
 
-  private end(outcome: PageOutcome): void {
-    const { page, proof } = this.inFlight!;
+  private finishPage(outcome: PageOutcome): void {
+    const { page, ack } = this.inFlight!;
     this.inFlight = null;
-    page.onEnd(outcome, proof);
+    page.onEnd(outcome, ack);
     this.wake();
   }
 }

@@ -11,7 +11,7 @@ const KEEP_ALIVE_MS = 1_000;
 /**
  * The minimum and maximum pause between attempts to read or write a USB device. The pause doubles each time that no data is transferred.
  */
-const DEVICE_PAUSE_MS = [2, 64] as const;
+const DEVICE_BACKOFF_MS = [2, 64] as const;
 
 /** Opens a connection to a printer. The stream emits `ready` once it is open. A failure is emitted as `error`, followed by `close`. */
 export function openLink(address: PrinterAddress): Duplex {
@@ -42,7 +42,7 @@ export async function listUsbPrinters(): Promise<readonly { readonly address: st
  */
 class DeviceStream extends Duplex {
   private file: FileHandle | undefined;
-  private pauseMs: number = DEVICE_PAUSE_MS[0];
+  private pauseMs: number = DEVICE_BACKOFF_MS[0];
   private readTimer: NodeJS.Timeout | undefined;
   private readonly buffer = Buffer.alloc(64);
 
@@ -70,7 +70,7 @@ class DeviceStream extends Duplex {
           if (this.destroyed) return;
           if (count > 0) return void this.push(Buffer.from(this.buffer.subarray(0, count)));
           this.readTimer = setTimeout(() => this._read(), this.pauseMs);
-          this.pauseMs = Math.min(2 * this.pauseMs, DEVICE_PAUSE_MS[1]);
+          this.pauseMs = Math.min(2 * this.pauseMs, DEVICE_BACKOFF_MS[1]);
         },
         // EINVAL means that the printer has no channel for responses. It can still print.
         (error: NodeJS.ErrnoException) => error.code === 'EINVAL' || this.destroy(error),
@@ -79,14 +79,14 @@ class DeviceStream extends Duplex {
 
   override _write(bytes: Buffer, _encoding: string, done: (error?: Error) => void): void {
     const writeAll = async () => {
-      for (let offset = 0, pauseMs: number = DEVICE_PAUSE_MS[0]; offset < bytes.length && !this.destroyed; ) {
+      for (let offset = 0, pauseMs: number = DEVICE_BACKOFF_MS[0]; offset < bytes.length && !this.destroyed; ) {
         const count = await this.file!.write(bytes, offset).then(({ bytesWritten }) => bytesWritten, zeroIfBusy);
         offset += count;
-        pauseMs = count > 0 ? DEVICE_PAUSE_MS[0] : Math.min(2 * pauseMs, DEVICE_PAUSE_MS[1]);
+        pauseMs = count > 0 ? DEVICE_BACKOFF_MS[0] : Math.min(2 * pauseMs, DEVICE_BACKOFF_MS[1]);
         if (count === 0) await sleep(pauseMs);
       }
       // The printer is likely to respond now, so reset the backoff and read at once.
-      this.pauseMs = DEVICE_PAUSE_MS[0];
+      this.pauseMs = DEVICE_BACKOFF_MS[0];
       if (this.readTimer === undefined || this.destroyed) return;
       clearTimeout(this.readTimer);
       this._read();

@@ -27,7 +27,7 @@ export const REAL_TIME_PULSE = toBytes(0x10, 0x14, 1, 0, 1);
 /**
  * Returns the command GS ( H, which makes the printer echo `id` after printing all earlier data. `id` is four printable ASCII characters.
  */
-export function queryId(id: string): Uint8Array {
+export function encodeIdQuery(id: string): Uint8Array {
   return toBytes(0x1d, 0x28, 0x48, 6, 0, 48, 48, ...Buffer.from(id, 'ascii'));
 }
 

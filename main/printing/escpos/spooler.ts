@@ -14,7 +14,7 @@ import { DOTS_PER_MM, type Roll } from '../../../shared/domain/paper';
 import { appError, localized } from '../../../shared/i18n/messages';
 import { SerialQueue } from '../../serialQueue';
 import type { Printout, SpooledState, Spooler, Submission, SubmitResult } from '../spooler';
-import { type BandEncoder, Connection, type DriverState, type Page } from './connection';
+import { type BandEncoder, Connection, type Page, type PrinterContext } from './connection';
 import { openLink } from './link';
 
 /** The minimum time between two attempts to connect. A connection that has lasted longer than this is reopened at once. */
@@ -35,7 +35,7 @@ export interface ReceiptSpoolerDeps {
   readonly openLink?: typeof openLink;
 }
 
-interface Printer extends DriverState {
+interface Printer extends PrinterContext {
   link: Duplex | null;
   connection: Connection | null;
   /** The state to report while there is no connection. */
@@ -53,7 +53,7 @@ export class ReceiptSpooler implements Spooler {
   private readonly byName = new Map<string, Printer>();
   private readonly pages = new Map<string, { readonly page: Page; state: SpooledState }>();
   private readonly events = new EventEmitter<{ change: [] }>();
-  private readonly changes = new SerialQueue();
+  private readonly writeQueue = new SerialQueue();
 
   constructor(private readonly deps: ReceiptSpoolerDeps) {
     const sentJobs = deps.jobs.filter(({ state }) => state === 'submitted' || state === 'printing' || state === 'unknown');
@@ -117,12 +117,12 @@ export class ReceiptSpooler implements Spooler {
    * @throws AppError if another printer has the address, or if the change can't be saved
    */
   save(name: string | null, form: ReceiptPrinterForm): Promise<string> {
-    return this.changes.run(async () => {
-      const old = name === null ? undefined : this.require(name);
+    return this.writeQueue.run(async () => {
+      const old = name === null ? undefined : this.requirePrinter(name);
       const parse = ({ address }: ReceiptPrinterForm) => parsePrinterAddress(address.toLowerCase());
-      const atAddress = this.settings.find((other) => isDeepStrictEqual(parse(other), parse(form)));
-      if (old !== undefined && atAddress === old.settings) return this.store(old, form);
-      if (atAddress !== undefined) throw appError('printer_exists', atAddress.label);
+      const printerAtAddress = this.settings.find((other) => isDeepStrictEqual(parse(other), parse(form)));
+      if (old !== undefined && printerAtAddress === old.settings) return this.updateSettings(old, form);
+      if (printerAtAddress !== undefined) throw appError('printer_exists', printerAtAddress.label);
       const newName = name ?? RECEIPT_PRINTER_PREFIX + randomBytes(4).toString('hex');
       const settings = { ...form, name: newName, proof: null, reportsStatus: false };
       await this.deps.save([...this.settings.filter((other) => other.name !== name), settings]);
@@ -134,8 +134,8 @@ export class ReceiptSpooler implements Spooler {
 
   /** @throws AppError if there is no such printer, or if the change can't be saved */
   remove(name: string): Promise<void> {
-    return this.changes.run(async () => {
-      const printer = this.require(name);
+    return this.writeQueue.run(async () => {
+      const printer = this.requirePrinter(name);
       await this.deps.save(this.settings.filter((other) => other.name !== name));
       this.byName.delete(name);
       this.disconnect(printer);
@@ -148,7 +148,7 @@ export class ReceiptSpooler implements Spooler {
    * @throws AppError if the printer is not ready, or stops before the page is fully printed
    */
   async test(name: string, render: (paper: Roll) => Promise<Printout>): Promise<Proof> {
-    const printer = this.require(name);
+    const printer = this.requirePrinter(name);
     const printout = await render(printer.settings.paper);
     const signal = AbortSignal.timeout(FIRST_RESPONSE_TIMEOUT_MS);
     while (!signal.aborted && (printer.lastState === 'unreachable' || printer.lastState === 'untold'))
@@ -168,7 +168,7 @@ export class ReceiptSpooler implements Spooler {
       this.events.off('change', onChange);
       this.withdraw(printer, [page]);
     });
-    await this.changes.run(() => this.store(printer, { proof, reportsStatus: printer.respondsToPolls }));
+    await this.writeQueue.run(() => this.updateSettings(printer, { proof, reportsStatus: printer.respondsToPolls }));
     return proof;
   }
 
@@ -177,13 +177,13 @@ export class ReceiptSpooler implements Spooler {
     for (const printer of this.byName.values()) this.disconnect(printer);
   }
 
-  private require(name: string): Printer {
+  private requirePrinter(name: string): Printer {
     const printer = this.byName.get(name);
     if (printer === undefined) throw appError('printer_removed');
     return printer;
   }
 
-  private async store(printer: Printer, change: Partial<ReceiptPrinterSettings>): Promise<string> {
+  private async updateSettings(printer: Printer, change: Partial<ReceiptPrinterSettings>): Promise<string> {
     const settings = { ...printer.settings, ...change };
     await this.deps.save(this.settings.map((other) => (other === printer.settings ? settings : other)));
     printer.settings = settings;

@@ -5,7 +5,7 @@ import type { HandlerDeps } from './handler';
 import { handleRecover } from './recover';
 import { handleShow } from './show';
 
-function createIsolatedKiosk(fetching: { readonly have: number; readonly of: number } | null) {
+function createIsolatedKiosk(fetching: { readonly done: number; readonly total: number } | null) {
   const recoveries: unknown[] = [];
   const events = [
     { id: 'match', remaining: 9 },
@@ -28,8 +28,8 @@ function createIsolatedKiosk(fetching: { readonly have: number; readonly of: num
 
 it('a kiosk is not recovered while it installs a snapshot', () => {
   for (const fetching of [
-    { have: 3, of: 7 },
-    { have: 1, of: 1 },
+    { done: 3, total: 7 },
+    { done: 1, total: 1 },
   ]) {
     const { deps, recoveries } = createIsolatedKiosk(fetching);
     expect(handleRecover({ op: 'recover', site: 'test' }, deps)).toMatchObject({

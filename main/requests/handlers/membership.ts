@@ -102,7 +102,7 @@ export class MembershipHandler {
     const base = { ok: true as const, op, requestId: command.requestId, kiosk };
     const replica = this.deps.driver.view();
     const chosenSlot = this.deps.engine.requests.findChosenSlot(command);
-    if (chosenSlot !== null) return { ...base, progress: 'voting', percent: percent(replica.commitIndex - chosenSlot, ALPHA) };
+    if (chosenSlot !== null) return { ...base, progress: 'voting', percent: toPercent(replica.commitIndex - chosenSlot, ALPHA) };
     if (command.change.kind === 'remove') return this.measureRemoval(base, replica, kiosk);
     if (command.change.kind === 'leader' || command.change.kind === 'address') return { ...base, progress: 'voting', percent: 0 };
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
@@ -110,19 +110,19 @@ export class MembershipHandler {
       return {
         ...base,
         progress: 'catching_up',
-        percent: percent(replica.applied, Math.max(replica.applied, ...replica.peers.map(({ commitIndex }) => commitIndex))),
+        percent: toPercent(replica.applied, Math.max(replica.applied, ...replica.peers.map(({ commitIndex }) => commitIndex))),
       };
     if (peer === undefined || !Number.isFinite(peer.heardMs)) return { ...base, progress: 'contacting', percent: 0 };
-    return { ...base, progress: 'catching_up', percent: percent(peer.commitIndex, replica.commitIndex) };
+    return { ...base, progress: 'catching_up', percent: toPercent(peer.commitIndex, replica.commitIndex) };
   }
 
   /** Returns the progress of a removal, which has to wait until a majority of the remaining members have the whole history. */
   private measureRemoval(base: Omit<ProgressResponse, 'progress' | 'percent'>, replica: EngineView, kiosk: number): ProgressResponse {
     const remainingMembers = replica.members.filter((member) => member.kiosk !== kiosk);
     const fractions = remainingMembers.map((member) => {
-      if (member.kiosk === this.deps.self.id) return historyFraction(this.deps.history.firstSlot, replica.applied);
+      if (member.kiosk === this.deps.self.id) return computeHistoryFraction(this.deps.history.firstSlot, replica.applied);
       const peer = replica.peers.find((other) => other.kiosk === member.kiosk);
-      return peer === undefined || peer.firstSlot === 0 ? 0 : historyFraction(peer.firstSlot, peer.applied);
+      return peer === undefined || peer.firstSlot === 0 ? 0 : computeHistoryFraction(peer.firstSlot, peer.applied);
     });
     const majorityFractions = fractions.sort((a, b) => b - a).slice(0, Math.floor(remainingMembers.length / 2) + 1);
     const minFraction = Math.min(1, ...majorityFractions);
@@ -148,10 +148,10 @@ export class MembershipHandler {
 }
 
 /** Returns the fraction of the slots from 1 to `last` that are covered by a history that starts at `firstSlot`. */
-function historyFraction(firstSlot: Slot, last: Slot): number {
+function computeHistoryFraction(firstSlot: Slot, last: Slot): number {
   return firstSlot <= 1 || last === 0 ? 1 : Math.max(0, (last - firstSlot + 1) / last);
 }
 
-function percent(part: number, whole: number): number {
+function toPercent(part: number, whole: number): number {
   return whole <= 0 ? 0 : Math.max(0, Math.min(100, Math.floor((100 * part) / whole)));
 }

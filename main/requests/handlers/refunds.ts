@@ -8,7 +8,7 @@ import { SaleMatcher, type Tickets, unknownEventMessage } from '../../tickets';
 
 const LISTED_SALES_MAX = 100;
 /** The number of rows scanned before yielding to the event loop. */
-const ROWS_PER_TURN = 2_000;
+const ROWS_PER_YIELD = 2_000;
 
 const lastResponse = new LastResultCache<Promise<Response>>();
 
@@ -32,7 +32,7 @@ async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[
   for (const { id } of cancelledEvents) {
     const matcher = new SaleMatcher({ status: 'live', event: tickets.eventIndex(id) });
     for (let next: number | null = tickets.sales.count; next !== null; await setImmediate()) {
-      const page = tickets.sales.search(matcher, next, ROWS_PER_TURN, ROWS_PER_TURN);
+      const page = tickets.sales.search(matcher, next, ROWS_PER_YIELD, ROWS_PER_YIELD);
       for (const row of page.sales) {
         const sale = tickets.view(row);
         const items = sale.items.filter((item) => item.event === id && item.price > 0);

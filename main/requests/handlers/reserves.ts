@@ -49,7 +49,9 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
   const steps = [
     () => unreportedCommands(['shift']),
     () =>
-      ledger.unreportedSales().map((sale) => ({ op, ...submitter.baseFields({ clerk }, approver), sale: ledger.toStandaloneSale(sale) })),
+      ledger
+        .unreportedSales()
+        .map((sale) => ({ op, ...submitter.buildBaseFields({ clerk }, approver), sale: ledger.toStandaloneSale(sale) })),
     () => unreportedCommands(['print', 'confirm', 'admit']),
   ];
   const reports: OfflineSalesReport[] = [];

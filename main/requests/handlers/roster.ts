@@ -17,7 +17,7 @@ import { type HandlerDeps, refusalFactory } from './handler';
  * A machine that is joining the site and has presented a valid invitation code. `clerk` is the clerk who created the invitation, and
  * `approver` is the manager who approved it.
  */
-export type Newcomer = PublicKeys &
+export type JoiningKiosk = PublicKeys &
   Pick<EnrolCommand, 'host' | 'port' | 'clerk' | 'approver'> & {
     /** The new kiosk's name. If it is null, the name is derived from the kiosk's number, as in "Kiosk 4". */
     readonly name: string | null;
@@ -30,7 +30,7 @@ export type EnrolResult = { readonly ok: true; readonly enrolment: Enrolment } |
  * the same keys: if the first attempt reached the log after all, the machine gets the same number.
  */
 export async function enrolKiosk(
-  { link, signing, name, approver, ...fields }: Newcomer,
+  { link, signing, name, approver, ...fields }: JoiningKiosk,
   deps: Pick<HandlerDeps, 'self' | 'files' | 'engine' | 'driver'>,
 ): Promise<EnrolResult> {
   const { self, files, engine, driver } = deps;
@@ -39,10 +39,10 @@ export async function enrolKiosk(
   const pinned = files.keyring.listPinned().find((other) => other.link === link || other.signing === signing);
   if (pinned !== undefined && engine.tickets.roster.get(pinned.kiosk) === undefined)
     return { ok: false, why: localized('number_taken', pinned.kiosk) };
-  for (let refused = 0; ; ) {
+  for (let takenNumber = 0; ; ) {
     if (engine.problem !== null) return { ok: false, why: engine.problem };
     const earlier = engine.tickets.roster.findByKey({ link, signing });
-    const kiosk = earlier?.kiosk ?? Math.max(refused, findHighestNumber(deps)) + 1;
+    const kiosk = earlier?.kiosk ?? Math.max(takenNumber, findHighestNumber(deps)) + 1;
     if (kiosk > KIOSK_ID_MAX) return { ok: false, why: localized('numbers_used_up') };
     const command: EnrolCommand = {
       op: 'enrol',
@@ -59,16 +59,16 @@ export async function enrolKiosk(
     if (outcome?.kind !== 'applied') return { ok: false, why: localized('enrol_no_majority') };
     const { result } = outcome;
     if (result.ok) {
-      await learnRoster(deps);
+      await syncKeyringWithLog(deps);
       return { ok: true, enrolment: engine.tickets.roster.get(kiosk)!.enrolment };
     }
     if (result.said.code !== 'number_taken' || earlier !== undefined) return { ok: false, why: result.said };
-    refused = kiosk;
+    takenNumber = kiosk;
   }
 }
 
 /** Copies the enrolled and the stolen kiosks from the log into the keyring immediately, and resolves once the keyring is saved. */
-export function learnRoster({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): Promise<void> {
+export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): Promise<void> {
   const { enrolled, stolen } = engine.tickets.roster;
   return files.learnKeys(
     enrolled.map(({ enrolment }) => enrolment),
