@@ -3,11 +3,14 @@ import { InvariantError, invariant } from '../../shared/invariant';
 import { type MembershipEntry, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart, snapshotHeadSchema } from '../log/snapshot';
 import { SNAPSHOT_PART_KINDS } from '../log/values';
 
-/** The command version that applies to a log until an entry sets a higher one. */
+/** The version of the command set with which a log starts. A later entry may raise it. */
 export const FIRST_VERSION = 1;
 const SNAPSHOT_VERSION = 1;
 
-/** The part of the state that is not stored in tables. `locality` is null only in the empty state before slot 1, which is never saved. */
+/**
+ * The head of a snapshot, which holds all state except the row tables. `locality` is null only before slot 1 is applied, and that empty
+ * state is never saved.
+ */
 export type SnapshotHead = Omit<ReturnType<typeof snapshotHeadSchema.parse>, 'format' | 'locality' | 'membership'> & {
   readonly locality: Locality | null;
   readonly membership: readonly MembershipEntry[];

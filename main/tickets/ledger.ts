@@ -21,30 +21,32 @@ type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;
 type CommandRecord = Extract<LedgerRecord, { t: 'command' }>;
 
 /**
- * One kiosk's record of what it has done offline: sales, print claims, scans and opened shifts. Until these are reported to the log, the
- * ledger decides commands in place of the log. It uses the same rules, and takes both the applied state and its own unreported records into
- * account. The ledger is not part of the replicated state. The caller must make each record durable before revealing the outcome to
- * anybody.
+ * One kiosk's record of what it has done offline: sales, print claims, scans and opened shifts. It is not part of the replicated state.
+ *
+ * While the kiosk is offline, the ledger computes the results of commands in place of the log. It applies the same rules as the log, to the
+ * replicated state plus the records that it has not reported yet. The caller must make each record durable before revealing the result.
  */
 export class Ledger {
   /** The number of records. */
   length = 0;
-  /** False if the ledger is empty, or if its last record is `ended`. */
+  /** Whether the ledger is active. It is inactive while it is empty, and while its last record is of type `ended`. */
   inUse = false;
-  /** The offline sales by sale id, and their ids by request. */
+  /** The offline sales, by sale id. */
   private readonly sales = new Map<string, SaleRecord>();
+  /** Maps the id of a request to the id of the offline sale that it made. */
   private readonly byRequest = new Map<RequestId, string>();
   /** The offline commands other than sales, by the id of the client's request. */
   private readonly commands = new Map<RequestId, CommandRecord>();
-  /** For each clerk, the last command that opened a shift. */
+  /** For each clerk, the most recent command that opened a shift offline. */
   private readonly openings = new Map<string, ShiftCommand>();
-  /** For each reserve: how many sales it has made, and the last number that it sold of each event. */
+  /** For each reserve, the number of sales made from it, and the highest ticket number sold for each event. */
   private readonly reserveUsage = new Map<string, { sales: number; readonly soldUpTo: Map<string, number> }>();
   private readonly closedReserves = new Set<string>();
-  /** The ledger is complete for the reserves and sales from this slot on. Records about earlier ones may have been lost. */
+  /** The ledger has all records about reserves and sales from this slot on. Records about earlier ones may have been lost. */
   private completeFrom = 0;
-  /** The sales (by id) and commands (grouped by `deriveSubject`) that were not yet in the log when last checked, oldest first. */
+  /** The ids of the offline sales that have not been seen in the log yet, oldest first. */
   private readonly salesToReport = new Set<string>();
+  /** The offline commands that have not been seen in the log yet, oldest first. The keys come from `deriveSubject`. */
   private readonly commandsToReport = new Map<string, OfflineCommand[]>();
 
   /** Replays the records. `state` returns this kiosk's replicated state, which may be older than the ledger after a restart. */
@@ -73,7 +75,7 @@ export class Ledger {
     return parseSaleSlot(id) >= this.completeFrom;
   }
 
-  /** Whether the ledger has lost records and has not been resumed yet. It is true from a `lost` record until the next `resumed` record. */
+  /** Whether the ledger has lost records and is waiting for a `resumed` record, which marks the slot from which it is complete again. */
   get mustResume(): boolean {
     return this.completeFrom === Number.POSITIVE_INFINITY;
   }
@@ -103,7 +105,10 @@ export class Ledger {
     return null;
   }
 
-  /** Returns an unreported sale marked as printed and without an owner. It is used when this ledger's print commands can't be reported. */
+  /**
+   * Returns a copy of an unreported sale that can be logged without its print commands, for example when a lost kiosk's ledger is imported.
+   * The copy has no owner and all its tickets count as claimed, so it can never be printed as an original again.
+   */
   toStandaloneSale(sale: ReserveSale): ReserveSale {
     const tickets = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => `${event} ${number}`));
     const commands = this.listUnreported(deriveSubject({ op: 'print', sale: sale.sale }));
@@ -115,7 +120,7 @@ export class Ledger {
     return markAsPrinted({ ...sale, marks: { ...sale.marks, confirmed } });
   }
 
-  /** Stops reporting a sale that the log can't record, and the sale's print claims. Both are reported again after a restart. */
+  /** Stops trying to report a sale that the log can't record, along with its print commands. They are tried again after a restart. */
   skipReporting(id: string): void {
     this.salesToReport.delete(id);
     this.commandsToReport.delete(deriveSubject({ op: 'print', sale: id }));
@@ -127,8 +132,8 @@ export class Ledger {
   }
 
   /**
-   * Returns up to `limit` commands that are ready to be reported, and that may be applied in any order. It picks the oldest unreported
-   * command for each drawer, ticket or sale (see `deriveSubject`), and skips a command whose sale has to be reported first.
+   * Returns up to `limit` commands that are ready to be reported to the log. It picks only the oldest unreported command for each drawer,
+   * ticket or sale, so the commands may be applied in any order. A command is skipped while the sale that it refers to is unreported.
    */
   nextReports(limit: number): readonly OfflineCommand[] {
     const reports: OfflineCommand[] = [];
@@ -140,19 +145,22 @@ export class Ledger {
     return reports;
   }
 
-  /** Reports whether the ledger must decide this command, because it has unreported work on the same ticket, sale or drawer. */
+  /**
+   * Reports whether a command must be executed by the ledger rather than by the log. That is the case while the ledger has unreported
+   * records about the same ticket, sale or cash drawer.
+   */
   mustDecide(command: OfflineCommand): boolean {
     const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.unreportedSale(command.sale) !== null;
     return isOwnPrint || this.listUnreported(deriveSubject(command)).length > 0;
   }
 
-  /** Returns the command with which a clerk has opened a shift that the log does not have yet, or null. */
+  /** Returns the command that opened a clerk's shift offline. Returns null if there is none, or if it is already in the log. */
   unreportedOpening(clerk: string): ShiftCommand | null {
     const opening = this.openings.get(clerk);
     return opening === undefined || this.isReported(opening) ? null : opening;
   }
 
-  /** Whether an offline sale or shift is still unreported, in which case the log does not know how much cash is in the drawers. */
+  /** Whether any offline sale or shift is still unreported. If so, the log does not know how much cash is in this kiosk's drawers. */
   get hasUnreportedCash(): boolean {
     return this.hasUnreportedOpening || this.unreportedSales().length > 0;
   }
@@ -161,7 +169,7 @@ export class Ledger {
     return [...this.openings.values()].some((opening) => !this.isReported(opening));
   }
 
-  /** Returns the number of the shift that a clerk has opened offline, if it is reported and still open. Otherwise it returns null. */
+  /** Returns the number of the shift that a clerk opened offline. Returns null unless that shift is in the log and still open. */
   findOpenedShift(clerk: string): number | null {
     const opening = this.openings.get(clerk);
     const shift = opening === undefined ? null : this.findShift(opening.requestId, opening);
@@ -178,7 +186,10 @@ export class Ledger {
     return this.sales.get(this.byRequest.get(id) ?? '')?.sale;
   }
 
-  /** Returns the ids of the sales that are missing from a damaged ledger, inferred from gaps in each reserve's sequence of sale ids. */
+  /**
+   * Returns the ids of the sales that are missing from a damaged ledger. Sales are numbered consecutively within each reserve, so a gap
+   * reveals a missing one.
+   */
   missingSales(): readonly string[] {
     const missing = new Set<string>();
     for (const id of this.sales.keys()) {
@@ -193,13 +204,13 @@ export class Ledger {
     return this.reserveUsage.has(reserve);
   }
 
-  /** Returns the numbers of a reserve that this kiosk has not sold, in ascending order. */
+  /** Returns the ticket numbers for an event that this kiosk has not yet sold from a reserve, in ascending order. */
   unsoldNumbers(reserve: Reserve, event: string): readonly number[] {
     const soldUpTo = this.reserveUsage.get(reserve.id)?.soldUpTo.get(event) ?? 0;
     return listEventNumbers(reserve, event).filter((number) => number > soldUpTo);
   }
 
-  /** Plans a buy from a reserve without changing anything. Returns the sale's ledger record, or a refusal. `at` is in ms since 1970. */
+  /** Returns the ledger record for selling from a reserve, or a refusal. It does not change the ledger. `at` is in ms since 1970. */
   planSale(command: BuyCommand, reserve: Reserve, at: number): SaleRecord | Refused {
     const state = this.state();
     const order = resolveOrder(state, command);
@@ -238,9 +249,10 @@ export class Ledger {
   }
 
   /**
-   * Plans an offline command without changing anything. Returns its ledger record, which includes the result, or a refusal.
+   * Computes the result of an offline command without changing the ledger. Returns a ledger record that includes the result, or a refusal.
    * @param at the time in ms since 1970
-   * @param inFlight other commands of this kiosk that may have taken effect in the log. Their print claims and admissions count as applied
+   * @param inFlight this kiosk's commands that may already have taken effect in the log. Print claims and admissions among them are assumed
+   * to have succeeded
    */
   planCommand(request: OfflineCommand, at: number, inFlight: readonly Command[]): CommandRecord | Refused {
     const requestId = `offline:${request.kiosk}:${at.toString(36)}:${this.length}`;
@@ -251,7 +263,10 @@ export class Ledger {
     return result.ok ? { t: 'command', command, result: { ...result, slot: this.state().applied, offline: true } } : result;
   }
 
-  /** Decides a scan from the applied log and the earlier scans of its ticket, by default the unreported ones, without recording it. */
+  /**
+   * Decides whether the gate accepts a scan, without recording it. The decision is based on the applied log and on `earlierScans`, which
+   * defaults to the unreported scans of the same ticket.
+   */
   checkScan(scan: Scan, earlierScans = this.listUnreported(deriveSubject({ op: 'admit', ...scan }))): ReturnType<typeof checkOfflineScan> {
     const result = checkOfflineScan(this.state(), scan, earlierScans as AdmitCommand[]);
     if (!result.ok || !result.unreported) return result;
@@ -274,7 +289,10 @@ export class Ledger {
     return sale.status === 'cancelled' ? refuseCancelled(command) : toBuyResult(sale);
   }
 
-  /** Returns the view of a sale if the sale or its printing is not reported yet. Otherwise returns null, and the log's view applies. */
+  /**
+   * Returns the view of a sale that is unreported or has unreported print commands. For any other sale it returns null, and the caller
+   * should use the replicated state.
+   */
   view(id: string): SaleView | null {
     const marks = this.findMarks(id);
     if (marks === null) return null;
@@ -282,14 +300,14 @@ export class Ledger {
     return sale.row === NO_ROW.row ? { ...toSaleView(sale, [], () => undefined), unreported: true } : this.state().view(sale);
   }
 
-  /** Returns the print state of a sale if the sale or its printing is not reported yet, and otherwise null. */
+  /** Returns the print state of a sale that is unreported or has unreported print commands. For any other sale it returns null. */
   findMarks(id: string): PrintMarks | null {
     const commands = this.listUnreported(deriveSubject({ op: 'print', sale: id }));
     const sale = commands.length > 0 || this.unreportedSale(id) !== null ? this.findSale(id) : null;
     return sale === null ? null : replayPrints(sale, commands).marks;
   }
 
-  /** Computes the result of a command. `earlierCommands` lists the unreported commands with the same subject. */
+  /** Computes the result of a command. `earlierCommands` lists the unreported commands for the same drawer, ticket or sale. */
   private execute(command: OfflineCommand, earlierCommands: readonly OfflineCommand[]): CommandResult {
     const state = this.state();
     switch (command.op) {
@@ -337,8 +355,8 @@ export class Ledger {
   }
 
   /**
-   * Reports whether an offline command has reached the log. If an offline sale was logged without an owner, its print commands count as
-   * reported too, because the sale was logged with their effects; see `toStandaloneSale`.
+   * Reports whether an offline command has reached the log. A sale that was logged without an owner already includes the effects of its
+   * print commands (see `toStandaloneSale`), so those commands count as reported too.
    */
   private isReported(command: OfflineCommand): boolean {
     const state = this.state();
@@ -360,7 +378,7 @@ export class Ledger {
     return offlineSale === null ? this.state().sales.find(id) : this.toSale(offlineSale);
   }
 
-  /** Converts an offline sale to a `Sale`. Returns null if the applied log is too old to know its events and categories. */
+  /** Converts an offline sale to a `Sale`. Returns null if one of its events or categories is not in the applied log yet. */
   private toSale(offlineSale: ReserveSale): Sale | null {
     const items = offlineSale.items.flatMap(({ event, category, price, tickets }) => {
       const pool = this.state().inventory.get(event);
@@ -378,8 +396,8 @@ export class Ledger {
 const NO_ROW = { row: -1, index: 0, claimsOffset: 0, replacements: [] };
 
 /**
- * Returns the subject of a command: a key for the drawer, ticket or sale printout that it affects. Only earlier commands with the same
- * subject can change a command's result.
+ * Returns a command's subject: a key that identifies the cash drawer, ticket or printout that it affects, such as "drawer anna". A
+ * command's result depends only on earlier commands with the same subject.
  */
 export function deriveSubject(
   command:
@@ -401,7 +419,7 @@ function toUnreportedResult({ sale, items, payment, shift, remaining }: ReserveS
   return { ok: true, op: 'buy', sale, items: soldItems, total, payment, shift, remaining, slot: parseSaleSlot(sale), unreported: true };
 }
 
-/** Applies print claims and confirmations to a copy of a sale's marks. Returns those marks, and the result of the last command. */
+/** Applies `print` and `confirm` commands to a copy of a sale's print state. Returns the new state and the last command's result. */
 function replayPrints(sale: Sale, commands: readonly OfflineCommand[]): { marks: PrintMarks; result: CommandResult | undefined } {
   const marks = { claims: [...sale.claims], confirmed: [...sale.confirmed], receipts: sale.receipts };
   const sales: PrintState['sales'] = {
@@ -417,8 +435,8 @@ function replayPrints(sale: Sale, commands: readonly OfflineCommand[]): { marks:
   const results = commands.map((command) => {
     if (command.op === 'confirm') return confirm.apply({ sales }, command, sale.slot);
     invariant(command.op === 'print', `a ${command.op} is applied to the paper of sale ${formatSaleId(sale)}`);
-    // The owner of the sale is taken to be the incarnation in the command, because only the owner prints offline. If the ledger may have
-    // lost print claims, the command has no incarnation, so it does not count as the owner's and gets copies instead of originals.
+    // Only a sale's owner prints offline, so treat the command's incarnation as the owner. If the ledger may have lost print claims, the
+    // command has no incarnation. It then fails the owner check, and gets copies instead of originals.
     return print.apply({ sales, findOwner: () => command.incarnation ?? '' }, command, sale.slot);
   });
   return { marks, result: results.at(-1) };

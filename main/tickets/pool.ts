@@ -7,14 +7,14 @@ import type { PoolState } from '../log/snapshot';
 import { Holds } from './holds';
 
 /**
- * To compute a kiosk's fair share, the remaining tickets are divided into one share per kiosk plus this many shares that stay in the pool.
- * Reserves therefore shrink as the event sells out.
+ * The number of shares that stay in the pool when the remaining tickets are divided among the kiosks' reserves. Each kiosk gets at most
+ * remaining / (kiosks + POOL_SHARES) tickets, so reserves shrink as the event sells out.
  */
 const POOL_SHARES = 7;
 
 /**
- * A recall ends this long after the last attempt of the buy that caused it. A waiting buy is retried every second, which renews the recall.
- * Before version 3, a recall lasted a minute.
+ * How long a recall of reserves lasts. The buy that caused the recall is retried every second while it waits, and each attempt restarts
+ * this period. Before version 3, a recall lasted a minute.
  */
 export const RECALL_MS = 10_000;
 const LEGACY_RECALL_MS = 60_000;
@@ -29,21 +29,23 @@ type Category = PoolSpec['categories'][number];
 type ChangedTimes = { readonly [Time in keyof EventTimes]?: EventTimes[Time] | null };
 
 /**
- * The tickets of one event, numbered from 1. The lowest free number is sold first. Each recovery reverses the direction, so that
- * if the old majority is still running, it and the recovered kiosk sell from opposite ends.
+ * The tickets of one event, numbered from 1. Normally the lowest free number is sold first. Each recovery reverses that order, because the
+ * old majority may still be running. The two sides then sell from opposite ends of the range, which delays any collision.
  */
 export class Pool {
   /** The free ticket numbers, as ascending, non-adjacent ranges. */
   private free: Range[];
   private freeCount: number;
-  /** The holes that lowering the capacity has left in the ticket numbers, as ascending ranges. These numbers no longer exist. */
+  /** The ticket numbers that were removed by lowering the capacity, as ascending ranges. */
   private gaps: Range[] = [];
-  /** How many numbers are held back from sale, because a lost kiosk or a lost part of the log may have sold them. */
+  /** How many tickets are withheld from sale because they may already have been sold, by a lost kiosk or in log entries that were lost. */
   heldBack = 0;
-  /** How many numbers are in open reserves. The numbers themselves are listed in `Reserves`. */
+  /** How many tickets are lent to open reserves. `Reserves` lists their numbers. */
   lent = 0;
   private recalled: NonNullable<PoolState['recalled']> | null = null;
-  /** Numbers that are on two valid tickets because of a wrong write-off. The first refund of such a number does not free it. */
+  /**
+   * Ticket numbers that were sold twice because a reserve was written off wrongly. Refunding one of the two sales does not free the number.
+   */
   private soldTwice: number[] = [];
   /** Whether the highest free number is sold first. */
   private downward = false;
@@ -64,7 +66,9 @@ export class Pool {
     this.freeCount = spec.capacity;
   }
 
-  /** Changes settings that no other state depends on. The times, capacity, categories and `keep` have methods of their own. */
+  /**
+   * Changes the event's simple settings. Its times, capacity, categories and reserve limit affect other state, and have separate setters.
+   */
   configure(settings: Partial<Pick<PoolSpec, 'name' | 'uid' | 'reentry'>>): void {
     this.spec = { ...this.spec, ...settings };
   }
@@ -79,17 +83,20 @@ export class Pool {
     return Math.max(0, this.freeCount - this.holds.tickets);
   }
 
-  /** Returns how many tickets the customer with this hold can buy. After a recovery, this may be fewer than were held. */
+  /**
+   * Returns how many tickets a customer with this hold can buy: the held tickets plus the available ones. After a recovery, the result may
+   * be smaller than the hold.
+   */
   availableWith({ n }: Hold): number {
     return Math.min(this.freeCount, this.available + n);
   }
 
-  /** Whether numbers may be lent: the event is on sale, and its reserves are not being recalled. */
+  /** Whether tickets may be lent to reserves. The event must be on sale, and no recall may be in effect. */
   get canLend(): boolean {
     return this.open && (this.recalled === null || this.remaining > this.recalled.left);
   }
 
-  /** Whether at least one category has no quota. An offline kiosk can't enforce quotas, so it sells only such categories. */
+  /** Whether the event can be sold offline. That requires a category without a quota, because an offline kiosk can't enforce quotas. */
   get sellsOffline(): boolean {
     return this.categories.some(({ quota }) => quota === undefined);
   }
@@ -101,12 +108,15 @@ export class Pool {
     return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.remaining / (POOL_SHARES + kioskCount))) : 0;
   }
 
-  /** The size of the reserve that a `lend` command from before version 3 gets. */
+  /** The reserve size for `lend` commands from before version 3, which do not request a size. */
   get legacyShare(): number {
     return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.available / (POOL_SHARES + 1))) : 0;
   }
 
-  /** Suspends lending for `ms`, or until `remaining` increases, so that the recalled numbers go to the waiting buyer. */
+  /**
+   * Starts a recall, which suspends lending so that returned tickets go to the waiting buyer. It lasts for `ms`, or until `remaining`
+   * increases.
+   */
   recall(now: number, ms: number | undefined): void {
     this.recalled = { left: this.remaining, at: now, ms };
   }
@@ -151,7 +161,7 @@ export class Pool {
     return this.spec.capacity + countNumbers(this.gaps);
   }
 
-  /** The last number in selling order that is sold or lent. If there is none, it is the number that will be sold first. */
+  /** The last ticket number, in selling order, that is no longer free. If all numbers are free, this is the one that will be sold first. */
   get lastTaken(): number {
     if (!this.downward) return Math.max(1, this.highestSold);
     const [first, count] = this.free[0] ?? [1, 0];
@@ -163,17 +173,17 @@ export class Pool {
     return this.salesEndState === 'ended';
   }
 
-  /** When sales will end automatically, in ms since 1970. It is null if the event is not on sale or has no such end. */
+  /** When sales will end automatically, in ms since 1970. It is null if the event is not on sale, or if no end is scheduled. */
   get salesEnd(): number | null {
     return this.open && this.salesEndState === undefined ? salesEndTime(this.spec) : null;
   }
 
-  /** When sales, a hold or a recall will next end automatically, in ms since 1970, or infinity if never. */
+  /** The next time at which sales end, a hold expires or a recall ends, in ms since 1970. It is infinity if there is none. */
   get deadline(): number {
     return Math.min(this.salesEnd ?? Number.POSITIVE_INFINITY, this.holds.deadline, this.recallEnd);
   }
 
-  /** Ends the event's sales, holds and recall if their deadlines have passed at `now`, the log's time. */
+  /** Handles the deadlines that have passed by `now`, the log's time. This may end a recall, expire holds and close sales. */
   advance(now: number): void {
     if (now >= this.recallEnd) this.recalled = null;
     this.holds.expire(now);
@@ -235,7 +245,10 @@ export class Pool {
     this.spec = { ...this.spec, capacity };
   }
 
-  /** Replaces the categories that are on sale. Those that are omitted are retired, because old sales refer to them by index. */
+  /**
+   * Replaces the categories that are on sale. An omitted category is marked as retired rather than deleted, because old sales refer to it
+   * by index.
+   */
   setCategories(newCategories: readonly CategorySpec[]): void {
     const byId = new Map(newCategories.map((category) => [category.id, category]));
     const retained = this.spec.categories.map((category): Category => {
@@ -247,12 +260,14 @@ export class Pool {
     this.spec = { ...this.spec, categories: [...retained, ...byId.values()] };
   }
 
-  /** Reports whether the gate checked IDs for this category before version 5, when it checked all categories on sale except the first. */
+  /** Reports whether a category needs an ID check under the rule from before version 5: every category after the first one on sale does. */
   hasLegacyIdCheck(categoryIndex: number): boolean {
     return categoryIndex > this.spec.categories.findIndex(({ retired }) => !retired);
   }
 
-  /** Stores the rule of `hasLegacyIdCheck` as settings, so that the gate checks the same IDs after the update to version 5. */
+  /**
+   * Sets `checkId` on each category for which `hasLegacyIdCheck` is true, so that the gate behaves the same after the update to version 5.
+   */
   migrateIdChecks(): void {
     const categories = this.spec.categories.map((category, index) =>
       this.hasLegacyIdCheck(index) ? { ...category, checkId: true } : category,
@@ -282,11 +297,14 @@ export class Pool {
     for (const range of toRanges(numbers)) this.add(range);
   }
 
-  /** Takes a number that a kiosk sold from a reserve that was written off. Returns false if the number is not free. */
+  /**
+   * Takes a specific ticket number, which a kiosk sold offline from a reserve that was later written off. Returns false if it is not free.
+   */
   takeIfFree(number: number): boolean {
     const excess = number - this.highestNumber;
     if (excess > 0 || this.gaps.some(([first, count]) => number >= first && number < first + count)) {
-      // The capacity was reduced in the meantime. Raise it to cover this number, but hold back the numbers in between.
+      // The number no longer exists, because the capacity was lowered. Raise the capacity to include it. Any other numbers that this adds
+      // are held back from sale.
       this.spec = { ...this.spec, capacity: this.spec.capacity + Math.max(1, excess) };
       this.heldBack += Math.max(0, excess - 1);
       this.gaps = subtractRange(this.gaps, number, number);
@@ -305,7 +323,7 @@ export class Pool {
     return this.soldTwice.includes(number);
   }
 
-  /** Returns the index of a category, whether or not it is on sale. A category that was lost in a recovery is added as retired. */
+  /** Returns the index of a category, even a retired one. If it does not exist because a recovery lost it, it is added as retired. */
   ensureCategory(id: string, price: number): number {
     const { categories } = this.spec;
     const index = categories.findIndex((category) => category.id === id);
@@ -344,10 +362,11 @@ export class Pool {
   }
 
   /**
-   * Adapts the pool to a recovery, after which other kiosks may have sold tickets that this log lacks. Reverses the selling order.
-   * @param soldTo the last number that others may have sold, in selling order. All free numbers up to that one are held back
-   * @param reserveCount how many reserves may be missing from this log. For each, another `keep` numbers are held back
-   * @returns a function that reports whether others may have sold a number
+   * Adjusts the pool after a recovery, because other kiosks may have made sales that are missing from this log. It reverses the selling
+   * order, and holds back the ticket numbers that may have been sold.
+   * @param soldTo the last number, in selling order, that other kiosks may have sold. All free numbers up to it are held back
+   * @param reserveCount how many reserves may be missing from this log. For each of them, another `spec.keep` numbers are held back
+   * @returns a function that reports whether other kiosks may have sold a given number
    */
   recover(soldTo: number | undefined, reserveCount: number): (number: number) => boolean {
     const { downward, freeCount: previousCount } = this;
@@ -492,7 +511,7 @@ export function expandRange([first, count]: Range): number[] {
   return Array.from({ length: count }, (_, index) => first + index);
 }
 
-/** The pools of all events, in the order in which they were added. None is ever removed, because old sales refer to them. */
+/** The pools of all events, in the order in which they were added. Pools are never removed, because sales refer to them by index. */
 export class Inventory {
   readonly pools: Pool[];
   private readonly byId: Map<string, Pool>;
@@ -513,8 +532,8 @@ export class Inventory {
   }
 
   /**
-   * Returns the pool for a buy that names no event: the next event that has tickets on sale. If there is none, it falls back to the next
-   * open event, and then to the next event.
+   * Returns the pool to use when a buy names no event. This is the soonest event that is on sale and not sold out. Failing that, it is the
+   * soonest event on sale, or else the soonest of all events.
    */
   findDefaultPool(now: number): Pool | undefined {
     const soonest = (pools: readonly Pool[]) => {
@@ -532,9 +551,9 @@ export class Inventory {
   }
 
   /**
-   * Returns, for each event, the ticket number up to which a recovery holds numbers back. `seen` has the highest numbers that the operator
-   * has seen sold, or 0 for none. An event with reserves is included even if the operator saw no sales, because the lost part of the log
-   * may have lent some of its numbers.
+   * Returns, for each event, the ticket number up to which a recovery must hold tickets back from sale. An event that uses reserves is
+   * included even if the operator saw no sales, because the lost log entries may have lent some of its tickets.
+   * @param seen for each event, the last ticket number that the operator has seen sold, or 0 for none
    */
   computeHeldBack(seen: HeldBackRanges): HeldBackRanges {
     return seen.flatMap(({ event, upTo }) => {
@@ -552,7 +571,7 @@ export class Inventory {
     return null;
   }
 
-  /** When sales, a hold or a recall will next end automatically, in ms since 1970, or infinity if never. */
+  /** The earliest `deadline` of any pool, in ms since 1970. It is infinity if there is none. */
   get deadline(): number {
     return this.nextDeadline;
   }
@@ -562,7 +581,7 @@ export class Inventory {
     this.nextDeadline = Math.min(...this.pools.map(({ deadline }) => deadline));
   }
 
-  /** Ends the sales, holds and recalls that are due at `now`, the log's time. */
+  /** Handles the deadlines of all events that have passed by `now`, the log's time. */
   advance(now: number): void {
     if (now < this.nextDeadline) return;
     for (const pool of this.pools) pool.advance(now);

@@ -7,7 +7,7 @@ import { formatSaleId, type Sale } from './sales';
 
 export type Refused = Extract<CommandResult, { ok: false }>;
 
-/** The maximum number of names listed in a message before it says how many more there are. */
+/** The maximum number of names that a message lists. Any further names are only counted. */
 const NAMES_MAX = 12;
 
 /** Returns the names to list in a message, and how many were left out. */

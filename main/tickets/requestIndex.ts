@@ -17,7 +17,7 @@ const FNV_PRIME = 0x01000193;
 export class RequestIndex {
   private readonly tables = new Array<Table | undefined>(SHARD_COUNT);
 
-  /** Returns the first row with this id's hash for which `matches` is true, or null. */
+  /** Returns the row of a request id, or null. `matches` is called for each row with the same hash, and must check that the id is equal. */
   find(id: RequestId, matches: (row: number) => boolean): number | null {
     const hash = hashRequestId(id);
     return this.findTable(hash).find(hash, matches);
@@ -28,7 +28,7 @@ export class RequestIndex {
     this.findTable(hash).add(hash, row);
   }
 
-  /** Adds an id that is stored as ASCII bytes in a table. */
+  /** Like `add`, but reads the id from `length` ASCII bytes at offset `at`, which avoids creating a string. */
   addBytes(view: DataView, at: number, length: number, row: number): void {
     let hash = FNV_OFFSET_BASIS;
     for (let index = at; index < at + length; index += 1) hash = Math.imul(hash ^ view.getUint8(index), FNV_PRIME);

@@ -7,9 +7,12 @@ import type { Inventory, Pool } from './pool';
 
 /** How long a kiosk is banned from borrowing a reserve once its removal has begun. */
 const REMOVAL_BAN_MS = 60_000;
-/** How long an alarm is shown, unless it is resolved sooner. An alarm for a ticket sold twice is shown at least until the event is over. */
+/** How long an alarm is shown, unless it is resolved sooner. If a ticket was sold twice, the alarm also stays until the event is over. */
 export const ALARM_MS = 24 * 60 * 60 * 1_000;
-/** The size of each reserve's range of sale ids. It exceeds the size of a batch, so offline and online sale ids can't collide. */
+/**
+ * How many sale ids are set aside for each reserve. This is more than the number of commands in a batch, so the id of an offline sale can't
+ * collide with that of an online sale.
+ */
 const IDS_PER_RESERVE = MAX_RESERVE_TOTAL + 1;
 
 type Item = Reserve['items'][number];
@@ -20,13 +23,17 @@ export function formatOfflineSaleId(reserve: string, nth: number): string {
   return `${slot}.${Number(index) * IDS_PER_RESERVE + nth}`;
 }
 
-/** Returns the id of the reserve that made an offline sale. For an online sale, the result matches no reserve. */
+/**
+ * Returns the id of the reserve from which an offline sale was made, such as 12.3 for 12.3001. For an online sale, no such reserve exists.
+ */
 export function deriveReserveId(sale: string): string {
   const [slot, index] = sale.split('.');
   return `${slot}.${Math.floor(Number(index) / IDS_PER_RESERVE)}`;
 }
 
-/** Returns the slot in the id of a sale or a reserve. For an offline sale, this is the slot in which its reserve was lent. */
+/**
+ * Returns the slot part of a sale id or reserve id, such as 12 for 12.3. For an offline sale, it is the slot in which the reserve was lent.
+ */
 export function parseSaleSlot(id: string): number {
   return Number.parseInt(id, 10);
 }
@@ -46,7 +53,10 @@ export function listReserveNumbers({ items }: Reserve): TicketNumbers[] {
   return items.flatMap(({ event, tickets }) => (tickets.length === 0 ? [] : [{ event, tickets }]));
 }
 
-/** Tracks which kiosk holds which ticket numbers (escrow; O'Neil, 1986), and keeps the pools' `lent` and `heldBack` counts up to date. */
+/**
+ * Tracks the ticket numbers that are lent to each kiosk for offline sales, and keeps each pool's `lent` and `heldBack` counts up to date.
+ * This is the escrow method (O'Neil, 1986).
+ */
 export class Reserves {
   constructor(
     private readonly inventory: Inventory,
@@ -97,23 +107,25 @@ export class Reserves {
   }
 
   /**
-   * Reports whether this `lend` directly follows the kiosk's newest reserve, which the command names in `after`. A `lend` from before
-   * version 3 has no `wanted` field, and also requires that the incarnation holds no reserve.
+   * Reports whether a `lend` command is up to date, meaning that its `after` field names the kiosk's newest reserve. This rejects
+   * duplicates and late commands. A `lend` from before version 3, which has no `wanted` field, is also rejected if the incarnation still
+   * holds a reserve.
    */
   isNext({ kiosk, incarnation, after, wanted: requested }: LendCommand): boolean {
     return after === this.findNewestId(kiosk) && (requested !== undefined || this.heldBy(incarnation).length === 0);
   }
 
   /**
-   * Returns how many numbers of each event a kiosk should hold among `kioskCount` kiosks. Lending and settling do not change the result.
-   * @param kiosk the kiosk, or null to get the shares of a member that is not being removed
+   * Returns how many tickets for each event a kiosk should hold in reserve. Lending and settling do not change the result.
+   * @param kiosk the kiosk, or null for any member that is not being removed
+   * @param kioskCount how many kiosks share the tickets
    * @param now the log's time
    */
   fairShares(kiosk: KioskId | null, kioskCount: number, now: number): ReadonlyMap<string, number> {
     return this.allot(kiosk, now, (pool) => (pool.sellsOffline ? pool.fairShare(kioskCount) : 0));
   }
 
-  /** Returns how many numbers of each event a `lend` gets. */
+  /** Returns how many tickets a `lend` command is granted for each event. */
   computeGrant({ kiosk, wanted: requested }: LendCommand, now: number): ReadonlyMap<string, number> {
     return this.allot(kiosk, now, ({ spec, canLend, available, legacyShare }) => {
       if (requested === undefined) return legacyShare;
@@ -121,7 +133,10 @@ export class Reserves {
     });
   }
 
-  /** Divides one reserve among the events, soonest first, up to MAX_RESERVE_TOTAL tickets. A kiosk that is being removed gets nothing. */
+  /**
+   * Allots `share(pool)` tickets to each event, soonest event first, until the total reaches MAX_RESERVE_TOTAL. A kiosk that is being
+   * removed gets nothing.
+   */
   private allot(kiosk: KioskId | null, now: number, share: (pool: Pool) => number): ReadonlyMap<string, number> {
     const shares = new Map<string, number>();
     if (now < (this.borrower(kiosk)?.leavingUntil ?? 0)) return shares;
@@ -141,7 +156,7 @@ export class Reserves {
     return next;
   }
 
-  /** Creates a reserve. `shares` says how many numbers it takes from each event's pool. */
+  /** Creates a reserve. `shares` maps each event to the number of tickets to take from its pool. */
   lend(holder: Omit<Reserve, 'state' | 'items'>, shares: ReadonlyMap<string, number>): Reserve {
     const items = [...shares].map(([event, n]): Item => {
       const tickets = this.pool(event).lend(n);
@@ -176,9 +191,9 @@ export class Reserves {
   }
 
   /**
-   * Ends a reserve. The numbers that are certainly unsold go back to the pool, and the others are held back from sale. Returns the numbers
-   * that went back to the pool.
+   * Ends a reserve. Tickets that are certainly unsold go back to the pool, and the rest are held back from sale.
    * @param state the new state of the reserve; a settled reserve is deleted
+   * @returns the ticket numbers that went back to the pool
    */
   end(
     reserve: Reserve,
@@ -202,8 +217,8 @@ export class Reserves {
   }
 
   /**
-   * After a recovery, marks the lent numbers for which `mayBeSold` is true, so that they are never put back on sale. In the lost part of
-   * the log, they may have been returned to the pool and sold.
+   * Marks the lent ticket numbers for which `mayBeSold` is true, so that they are never put back on sale. This is needed after a recovery,
+   * because the lost log entries may have returned these numbers to the pool and sold them.
    */
   markUncertain(event: string, mayBeSold: (number: number) => boolean): void {
     for (const item of this.all.flatMap(({ items }) => items))
@@ -212,7 +227,7 @@ export class Reserves {
 
   private removeNumbers({ state }: Reserve, item: Item, shouldRemove: (number: number) => boolean): number[] {
     const removed = item.tickets.filter(shouldRemove);
-    // Make a new array, because earlier results refer to the old one.
+    // Replace the array instead of changing it, because the results of earlier commands still refer to it.
     item.tickets = item.tickets.filter((number) => !shouldRemove(number));
     this.pool(item.event)[state === 'open' ? 'lent' : 'heldBack'] -= removed.length;
     return removed;

@@ -9,7 +9,10 @@ export interface Reversal {
   readonly ticketIndexes: readonly number[];
   /** `void` for a refund, and `cancelled` for a sale that was cancelled before the customer got a ticket. */
   readonly status: 'cancelled' | 'void';
-  /** True if the sale's shift was already closed. The closing report then still counts the sale, and lists the cancellation separately. */
+  /**
+   * True if the sale was cancelled after its shift had closed. The shift's closing report still counts the sale, and lists the cancellation
+   * separately.
+   */
   readonly afterClose: boolean;
   readonly slot: Slot;
   /** The log's time, in ms since 1970. */
@@ -21,7 +24,7 @@ export interface Reversal {
   readonly reason: string | null;
 }
 
-/** The values of a row's status byte, which follows the sale's row number. */
+/** The values of the status byte in a reversal's row. */
 const CANCELLED = 0;
 const VOID = 1;
 const CANCELLED_AFTER_CLOSE = 2;

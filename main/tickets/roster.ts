@@ -2,7 +2,9 @@ import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import type { EnrolledKiosk, RosterState } from '../log/snapshot';
 
-/** Records which kiosks were enrolled through the log, which of those are not members yet, and which kiosks were stolen. */
+/**
+ * Tracks the kiosks that were enrolled through the log, including whether each is still joining, and the kiosks that were reported stolen.
+ */
 export class Roster {
   constructor(private readonly current: RosterState = { enrolled: [], joining: [], stolen: [] }) {}
 
@@ -24,12 +26,12 @@ export class Roster {
     return this.enrolled.find(({ enrolment }) => enrolment.kiosk === kiosk);
   }
 
-  /** Returns the enrolment that has either of these keys. */
+  /** Returns the enrolment that has the same link key or the same signing key. */
   findByKey({ link, signing }: Pick<Enrolment, 'link' | 'signing'>): Enrolment | undefined {
     return this.enrolled.find(({ enrolment }) => enrolment.link === link || enrolment.signing === signing)?.enrolment;
   }
 
-  /** Whether a kiosk is enrolled and may still add itself to the members. */
+  /** Reports whether a kiosk is enrolled but not yet a member, and is allowed to add itself as one. */
   isJoining(kiosk: KioskId): boolean {
     return this.current.joining.includes(kiosk);
   }
@@ -45,7 +47,7 @@ export class Roster {
     if (!this.isJoining(kiosk)) this.current.joining.push(kiosk);
   }
 
-  /** Ends a kiosk's permission to add itself, and returns whether it had one. */
+  /** Revokes a kiosk's permission to add itself as a member. Returns whether it had that permission. */
   endJoining(kiosk: KioskId): boolean {
     const wasJoining = this.isJoining(kiosk);
     this.current.joining = this.current.joining.filter((other) => other !== kiosk);

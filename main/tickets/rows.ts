@@ -6,7 +6,7 @@ const LENGTH_BYTES = 2;
 const ROW_BYTES_MAX = 0xffff;
 
 interface Chunk {
-  /** The number of the first row in this chunk. */
+  /** The row number of this chunk's first row. */
   readonly first: number;
   bytes: Uint8Array;
   view: DataView;
@@ -15,7 +15,7 @@ interface Chunk {
   starts: Uint32Array;
   /** How many rows this chunk holds. */
   rows: number;
-  /** True if a snapshot refers to these bytes, so that they must be copied before the next change. */
+  /** True if a snapshot refers to these bytes. They must then be copied before they are changed. */
   shared: boolean;
 }
 
@@ -40,7 +40,7 @@ export class Rows {
     return this.nextRow;
   }
 
-  /** The number of the oldest row that is kept. */
+  /** The row number of the oldest row that has not been dropped. */
   get first(): number {
     return this.chunks[0]?.first ?? this.nextRow;
   }
@@ -78,8 +78,8 @@ export class Rows {
   }
 
   /**
-   * Drops the oldest chunks for as long as `isExpired` is true for a chunk's last row. The newest chunk is always kept. Returns
-   * whether any chunk was dropped.
+   * Drops expired chunks, oldest first. A chunk has expired if `isExpired` is true for its last row. The newest chunk is always kept.
+   * Returns whether any chunk was dropped.
    */
   dropWhile(isExpired: (lastRow: number) => boolean): boolean {
     let dropCount = 0;

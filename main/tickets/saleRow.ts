@@ -24,9 +24,9 @@ export function unpackReceipts(byte: number): number {
 }
 
 /**
- * Byte offsets of the fields in a sale's row. The fields are: slot (8), index (2), kiosk (1), status and receipt claims (1), time (8),
- * remaining (4), kind of payment (1), cash given (4), shift (4), secret (4), request id, clerk, one byte of print claims per ticket, and
- * the lines. An offline sale ends with its sale id.
+ * Byte offsets of the fields in a sale's row. These fields come first, with their sizes in bytes: slot (8), index (2), kiosk (1), status
+ * and receipt claims (1), time (8), remaining (4), kind of payment (1), cash given (4), shift (4) and secret (4). They are followed by the
+ * request id, the clerk, one byte of print claims per ticket, and the line items. The row of an offline sale ends with its sale id.
  */
 export const ROW_OFFSETS = { index: 8, kiosk: 10, status: 11, at: 12, payment: 24, shift: 29, id: 37 } as const;
 
@@ -40,7 +40,7 @@ export interface SaleCriteria {
   /** The time of the sale lies in [from, to), in ms since 1970. */
   readonly from?: number | undefined;
   readonly to?: number | undefined;
-  /** The index of the event among all events of the site. */
+  /** The event's index in `Inventory.pools`. */
   readonly event?: number | undefined;
   /** A ticket number that the sale must include. If `event` is given, the ticket must be for that event. */
   readonly ticket?: number | undefined;
@@ -115,15 +115,16 @@ export interface SaleFacts {
   readonly at: number;
   readonly payment: PaymentKind;
   readonly lines: readonly {
-    /** The index of the event among all events, and the index of the category within that event. */
+    /** The event's index in `Inventory.pools`. */
     readonly event: number;
+    /** The category's index within the event. */
     readonly category: number;
     readonly tickets: number;
     readonly cents: number;
   }[];
 }
 
-/** Reads the fields that reports use from a row. Returns null for a request that was cancelled before it made a sale. */
+/** Reads only the fields that reports need from a sale's row. Returns null for a request that was cancelled before it made a sale. */
 export function readSaleFacts({ view, at }: Row): SaleFacts | null {
   if (unpackStatus(view.getUint8(at + ROW_OFFSETS.status)) === 'never') return null;
   const payment = PAYMENT_KINDS[view.getUint8(at + ROW_OFFSETS.payment)];

@@ -29,8 +29,9 @@ import {
 
 /** The count of a ticket's print claims saturates at this value. */
 const CLAIMS_MAX = 63;
-/** Flags in a ticket's claims byte: RETURNED if it was refunded or cancelled, and CONFIRMED if it is known to be printed. */
+/** A flag in a ticket's claims byte. It marks a ticket that was refunded or cancelled. */
 const RETURNED = 64;
+/** A flag in a ticket's claims byte. It marks a ticket that is known to be printed. */
 const CONFIRMED = 128;
 /** A flag in a row's index field. It marks an offline sale, whose id is stored at the end of the row. */
 const OFFLINE_FLAG = 0x8000;
@@ -58,7 +59,10 @@ export interface NewSale {
   readonly slot: Slot;
   /** The position of the sale's command in its batch, starting at 1. */
   readonly index: number;
-  /** The sale id, set only for an offline sale. For such a sale, `slot` and `index` refer to the command that reported it. */
+  /**
+   * The sale id of an offline sale; undefined for an online sale. If it is set, `slot` and `index` refer to the command that reported the
+   * sale.
+   */
   readonly offlineId?: string | undefined;
   /** True if only the kiosk that made the sale may print its originals or cancel it; see `State.findOwner`. */
   readonly own?: boolean | undefined;
@@ -67,7 +71,7 @@ export interface NewSale {
   /** The log's time, in ms since 1970. */
   readonly at: number;
   readonly payment: PaymentDetails;
-  /** The shift whose cash drawer got the money; null for none. */
+  /** The shift in which the sale was made, or null if it was made outside a shift. */
   readonly shift: number | null;
   /** The secret that is embedded in the codes of the sale's tickets; 0 if there is none. */
   readonly secret: number;
@@ -83,11 +87,11 @@ export interface Sale extends NewSale {
   readonly receipts: number;
   /** How many times each ticket has been claimed for printing, in the order of the items. */
   readonly claims: readonly number[];
-  /** Whether each ticket is known to be printed, in the same order. */
+  /** Whether each ticket is known to be printed, in the order of the items. */
   readonly confirmed: readonly boolean[];
-  /** Whether each ticket was refunded or cancelled, in the same order. */
+  /** Whether each ticket was refunded or cancelled, in the order of the items. */
   readonly returned: readonly boolean[];
-  /** The replacements of its tickets, oldest first. */
+  /** The replacements that were issued for this sale's tickets, oldest first. */
   readonly replacements: readonly Replacement[];
   /** The byte offset of the tickets' claims in the row. */
   readonly claimsOffset: number;
@@ -96,10 +100,11 @@ export interface Sale extends NewSale {
 /** All sales in log order. The table also has a row for each request that was cancelled before it made a sale. */
 export class Sales {
   private readonly index = new RequestIndex();
-  /** The rows of offline sales, by sale id and by request id. An offline sale shadows an online one with the same request id. */
+  /** The row numbers of offline sales, by sale id. */
   private readonly offlineById = new Map<string, number>();
+  /** The row numbers of offline sales, by request id. An offline sale takes precedence over an online one with the same request id. */
   private readonly offlineByRequest = new Map<RequestId, number>();
-  /** The replacements of all tickets, oldest first. They are rare, so they are not stored in the rows. */
+  /** All ticket replacements, oldest first. They are rare, so they are kept here rather than in the rows. */
   readonly replacements: Replacement[] = [];
   private readonly replacementsByRow = new Map<number, readonly Replacement[]>();
   /** How many payments have been corrected since this kiosk started. Reports recompute their totals when it changes. */
@@ -123,7 +128,7 @@ export class Sales {
     this.write(sale, 'live');
   }
 
-  /** Adds an offline sale together with its print marks. */
+  /** Adds an offline sale that a kiosk has reported, including the state of its printing. */
   addReported(reported: NewSale, { claims, confirmed, receipts }: PrintMarks): Sale {
     this.write(reported, 'live');
     const sale = this.read(this.count - 1);
@@ -134,14 +139,14 @@ export class Sales {
     return this.read(sale.row);
   }
 
-  /** Returns the recorded form of an offline sale, or null if it is not reported yet. */
+  /** Looks up an offline sale in this table. Returns null if the sale has not been reported yet. */
   findReported(offlineSale: Pick<ReserveSale, 'sale' | 'secret'>): Sale | null {
     return this.find(this.deriveRecordedId(offlineSale));
   }
 
   /**
-   * Returns the id under which an offline sale is recorded. Normally this is the id on its tickets. A kiosk whose disk was restored from a
-   * backup may use an id twice. The second sale is then recorded under that id followed by the sale's secret.
+   * Returns the id under which an offline sale is recorded. Normally this is the id on its tickets. However, a kiosk whose disk was
+   * restored from a backup may use the same id twice. The second sale then gets its secret appended to the id.
    */
   deriveRecordedId({ sale, secret }: Pick<ReserveSale, 'sale' | 'secret'>): string {
     const existingSale = this.find(sale);
@@ -189,7 +194,7 @@ export class Sales {
     return null;
   }
 
-  /** Marks tickets as returned, by their indexes in the sale. When the last one is returned, the sale gets the given status. */
+  /** Marks the tickets at these indexes as refunded or cancelled. If the sale has no valid tickets left, its status changes to `status`. */
   markReturned(sale: Sale, ticketIndexes: readonly number[], status: Exclude<SaleStatus, 'live'>): void {
     for (const ticketIndex of ticketIndexes) this.mark(sale, ticketIndex, RETURNED);
     if (listValidIndexes(sale).length === ticketIndexes.length)
@@ -197,8 +202,8 @@ export class Sales {
   }
 
   /**
-   * Gives a ticket a new secret, and marks it as not printed. Its original counts as claimed, because the sale's owner may have printed it
-   * offline, and because a new code must never be on an unmarked original.
+   * Gives a ticket a new secret, and marks it as not printed. It raises the ticket's claim count to at least 1, because a new code must
+   * never be printed as an original. Even if the log has no claim, the sale's owner may have printed the original offline.
    */
   replace({ row, claims, claimsOffset }: Sale, replacement: Omit<Replacement, 'row' | 'copy'>): void {
     const copy = Math.max(1, claims[replacement.ticketIndex]!);
@@ -271,7 +276,9 @@ export class Sales {
     return { sales, next: row > this.rows.first ? row : null };
   }
 
-  /** Reads the fields that reports use, which is faster than `read`. Returns null if the row is a cancelled request and not a sale. */
+  /**
+   * Reads only the fields that reports need, which is faster than `read`. Returns null if the row is a cancelled request and not a sale.
+   */
   readFacts(row: number): SaleFacts | null {
     return readSaleFacts(this.rows.read(row));
   }
@@ -287,7 +294,7 @@ export class Sales {
     return null;
   }
 
-  /** The number of the oldest row that is kept. */
+  /** The row number of the oldest row in the table. */
   get first(): number {
     return this.rows.first;
   }
@@ -403,7 +410,7 @@ export function needsPrinting({ items, confirmed, returned }: Sale): boolean {
   return cancelled.some((isCancelled, index) => !isCancelled && !confirmed[index] && !returned[index]);
 }
 
-/** Returns the items of a sale reduced to the tickets with these indexes. */
+/** Returns the items of a sale, keeping only the tickets at the given indexes. */
 export function selectTickets({ items }: Items, ticketIndexes: readonly number[]): Items {
   const selectedIndexes = new Set(ticketIndexes);
   let first = 0;
@@ -462,8 +469,8 @@ export function hasSameItems({ items }: Sale, requestedItems: readonly BuyItem[]
 
 /**
  * Builds the view of a sale for screens and printers.
- * @param reversals its refunds and cancellations, oldest first
- * @param findAdmission returns the last admission with the ticket at this index in the sale, if there is one
+ * @param reversals the sale's refunds and cancellations, oldest first
+ * @param findAdmission returns a ticket's most recent admission, if any, given the ticket's index in the sale
  * @throws InvariantError if the row is a cancelled request and not a sale
  */
 export function toSaleView(

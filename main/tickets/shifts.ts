@@ -30,11 +30,11 @@ export function toTransaction(sale: Pick<NewSale, 'payment' | 'items'>, currency
 type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<NonNullable<ShiftView['closed']>, 'cancelledSince'> };
 
 /**
- * The shifts with their cash drawers. A clerk has at most one open shift per kiosk, and the shift's totals are updated as sales are
- * applied. A closed shift never changes: later sales are refused, and later cancellations are listed separately. Each closed shift has a Z
- * report (closing report), whose number is derived from the shift's row so that the numbering has no gaps.
+ * Tracks the shifts and their cash drawers. A clerk has at most one open shift per kiosk, whose totals are updated as sales are applied. A
+ * closed shift never changes: later sales are refused, and later cancellations are listed separately. Closing a shift produces a Z report
+ * (closing report). Z reports are numbered in the order of closing, without gaps.
  *
- * A sale need not have a shift. For the shift `null`, every check passes and no totals change.
+ * A sale need not belong to a shift. If a method is given `null` as the shift, its checks pass and no totals change.
  */
 export class Shifts {
   private readonly open: Map<number | null, OpenShift>;
@@ -92,7 +92,7 @@ export class Shifts {
     return row === undefined ? null : this.readClosed(row);
   }
 
-  /** Returns up to `limit` shifts with numbers below `before` (or any number, if it is null), newest first. */
+  /** Returns up to `limit` shifts, newest first. If `before` is not null, only shifts with lower numbers are included. */
   list(before: number | null, limit: number): readonly ShiftView[] {
     const views: ShiftView[] = [];
     for (let shift = Math.min(this.lastShift, (before ?? this.lastShift + 1) - 1); shift >= 1 && views.length < limit; shift -= 1)
@@ -100,7 +100,9 @@ export class Shifts {
     return views;
   }
 
-  /** Reports whether a drawer holds at least `cents`. It is always true for a closed shift. */
+  /**
+   * Reports whether a shift's drawer holds at least `cents`. If the shift is null or not open, the check is skipped and this returns true.
+   */
   hasCash(shift: number | null, cents: number): boolean {
     const open = this.open.get(shift);
     return open === undefined || toShiftView(open).expected >= cents;

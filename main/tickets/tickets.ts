@@ -40,7 +40,7 @@ import { Rows } from './rows';
 import { findTicketIndex, hasSameItems, listSecrets, type Sale, Sales, toBuyResult, toSaleView, toSoldItems } from './sales';
 import { Shifts, toTransaction } from './shifts';
 
-/** For how many slots the result of a command is kept. Sales and membership changes are kept permanently. */
+/** How long the result of a command is kept, in slots. The results of sales and membership changes are kept permanently. */
 export const RESULTS_KEPT_SLOTS = 100_000;
 /** A command that was first issued more than this many slots ago is refused as `expired`, unless its result is known. */
 export const EXPIRY_SLOTS = 50_000;
@@ -72,7 +72,7 @@ function findHandler({ op }: Command): CommandHandler<Command> {
   return HANDLERS[op];
 }
 
-/** If the command reports what a kiosk has executed offline, returns the client's original request. Otherwise it returns null. */
+/** Recovers the client's original request from a command that a kiosk executed offline. Returns null for any other command. */
 function toOriginalRequest(command: Command): Command | null {
   if (!('offline' in command) || command.offline === undefined) return null;
   const { offline: requestId, ...rest } = command;
@@ -94,10 +94,10 @@ export type ResolvedItems =
   { readonly ok: true; readonly items: readonly BuyItem[] } | { readonly ok: false; readonly refusal: MessageFields };
 
 /**
- * The replicated state machine, which applies the log. The same log must give the same state, results and hash at every kiosk, so it uses
- * no clock, random numbers or locale.
+ * The replicated state machine, which applies the log. The same log must give the same state, results and hash at every kiosk, so this
+ * class uses no clock, random numbers or locale.
  *
- * Each request takes effect at most once (Ongaro's dissertation, section 6.3), because the state includes the results of earlier ones.
+ * The state includes the results of earlier requests, so that each request takes effect at most once (Ongaro's dissertation, section 6.3).
  */
 export class Tickets implements State {
   readonly clerks: Map<string, Clerk>;
@@ -110,9 +110,9 @@ export class Tickets implements State {
   readonly roster: Roster;
   /** The results that never expire: those of successful membership changes and of commands that were executed offline. */
   private readonly permanentResults: ResultTable;
-  /** The results of all other requests, except those recorded in `sales`. Each is kept for RESULTS_KEPT_SLOTS slots. */
+  /** The results that are neither permanent nor recorded in `sales`. Each is kept for RESULTS_KEPT_SLOTS slots. */
   readonly recentResults: ResultTable;
-  /** The rows of all tables, by the name that they have in a snapshot. */
+  /** The row tables, keyed by their names in a snapshot. */
   private readonly tables: Readonly<Record<TableKind, Rows>>;
   private readonly membership: MembershipEntry[];
   private slot: Slot;
@@ -177,7 +177,7 @@ export class Tickets implements State {
     return { slot: this.slot, hash: this.hash, parts: [...packHead(head), ...tableParts] };
   }
 
-  /** The configurations, oldest first. A replica that starts from a snapshot needs them. */
+  /** Every list of members that the site has had, oldest first. A replica that starts from a snapshot needs them. */
   get memberships(): readonly MembershipEntry[] {
     return this.membership;
   }
@@ -194,7 +194,9 @@ export class Tickets implements State {
     return this.membership.some(({ members }) => members.some((member) => member.kiosk === kiosk));
   }
 
-  /** Returns the owner of a sale: the incarnation that its kiosk had when the sale entered the log. It is null if the sale has none. */
+  /**
+   * Returns the owner of a sale, or null if it has none. The owner is the selling kiosk's incarnation at the time the sale entered the log.
+   */
   findOwner({ own, slot, kiosk }: Sale): string | null {
     const members = own ? this.membership.findLast((entry) => entry.slot <= slot)!.members : [];
     return members.find((member) => member.kiosk === kiosk)?.incarnation ?? null;
@@ -227,8 +229,8 @@ export class Tickets implements State {
   }
 
   /**
-   * When sales, a hold or a recall will next end, in ms since 1970, or null. The leader proposes an empty batch then, to advance the log's
-   * time.
+   * The next deadline in ms since 1970, such as the end of sales or the expiry of a hold, or null if there is none. At that time the leader
+   * proposes an empty batch, to advance the log's time.
    */
   get deadline(): number | null {
     const next = Math.min(this.inventory.deadline, this.reserves.findDeadline(this.time));
@@ -265,7 +267,7 @@ export class Tickets implements State {
     return this.findEarlierResult(command) ?? (this.isExpired(command) ? refuseExpired(command) : null);
   }
 
-  /** Reports whether a command needs a newer version than the applied log allows, so that some kiosk may not understand it. */
+  /** Reports whether a command needs a newer version than the log allows so far. Some kiosks may not understand such a command. */
   isTooNew(command: Command): boolean {
     const { since } = findLoggedDefinition(command.op);
     return since !== undefined && since(command as never) > this.version;
@@ -296,7 +298,7 @@ export class Tickets implements State {
     );
   }
 
-  /** Returns the index of an event among all events, which is how sales refer to it; undefined if the event is unknown. */
+  /** Returns an event's index in `inventory.pools`, or undefined if the event is unknown. Rows of sales refer to events by this index. */
   eventIndex(id: string): number | undefined {
     const index = this.inventory.pools.findIndex(({ spec }) => spec.id === id);
     return index === -1 ? undefined : index;
@@ -309,8 +311,8 @@ export class Tickets implements State {
   }
 
   /**
-   * Fills in the default event and category for items that name none. A retry resolves to the same items as the first attempt, whatever is
-   * on sale now.
+   * Fills in the default event and category wherever an item omits them. A retry resolves to the same items as the first attempt, even if
+   * the defaults have changed since.
    * @param now the time in ms since 1970
    * @param originalItems the items of the first attempt, if this is a retry
    */
@@ -395,9 +397,9 @@ export class Tickets implements State {
   }
 
   /**
-   * Records the result of a configuration entry. Unlike other commands it never expires, because an addition may wait a long time for the
-   * new kiosk to catch up.
-   * @param changed false if the entry was chosen while another change was pending, and so has no effect
+   * Records the result of a membership change. Unlike other commands, a membership change never expires, because it may have to wait a long
+   * time for a new kiosk to catch up.
+   * @param changed false if the entry has no effect, because it was chosen while another change was pending
    */
   private configure(slot: Slot, { command }: ConfigurationEntry, changed: boolean): CommandResult {
     const storedResult = this.findEarlierResult(command);
@@ -418,16 +420,17 @@ export class Tickets implements State {
     const request = toOriginalRequest(command);
     if (request !== null) return this.applyReport(command, request, slot, index);
     const result = this.isExpired(command) ? refuseExpired(command) : this.applyCommand(command, slot, index);
-    // Store the result, with two exceptions. A successful buy is already recorded among the sales, and a `lent` refusal is not final
-    // because the request will be retried.
+    // Store the result, with two exceptions. A successful buy is already recorded in `sales`. A `lent` refusal (the tickets are in
+    // reserves) is not final, because the request will be retried.
     if (result.ok ? result.op !== 'buy' : result.reason !== 'lent') this.storeResult(command, result);
     return result;
   }
 
   /**
-   * Applies the report of a command that a kiosk executed offline, using the time at which the kiosk executed it. The kiosk may also have
-   * sent the client's original request before it went offline. Whichever of the two reaches the log first takes effect, and the other gets
-   * the same result. The exception is a request that was refused, which does not keep the report from being applied.
+   * Applies a command that a kiosk executed offline and is now reporting. The command keeps its original time.
+   *
+   * The kiosk may also have sent the client's original request before it went offline. Whichever of the two reaches the log first takes
+   * effect, and the other gets the same result. However, if the original request was refused, the report is still applied.
    */
   private applyReport(report: Command, request: Command, slot: Slot, index: number): CommandResult {
     const storedResult = this.findEarlierResult(request);

@@ -13,8 +13,8 @@ export type BrowserWindow = Electron.BrowserWindow;
 const OPEN_TIMEOUT_MS = 5_000;
 
 /**
- * Opens a file in its default application. Resolves with an error message, or '' on success. A timeout counts as success, because failures
- * are reported at once, whereas some desktops report success only when the viewer is closed.
+ * Opens a file in its default application. Resolves with an error message, or '' on success. A timeout counts as success: failures are
+ * reported at once, but some desktops do not report success until the viewer is closed.
  */
 export function openPath(file: string): Promise<string> {
   return withTimeout(electron.shell.openPath(file), OPEN_TIMEOUT_MS, 'the viewer').catch((error: Error) =>

@@ -19,7 +19,7 @@ export function exitApp(status: number): void {
   else if (!isExiting) {
     isExiting = true;
     armShutdownWatchdog(status);
-    // Remove the listener that would report the end of the thread as a fault.
+    // Remove the watchdog's listener, which would treat the thread's exit as a crash.
     kioskThread.removeAllListeners('exit');
     void kioskThread.terminate().then(() => app.exit(status));
   }

@@ -18,7 +18,7 @@ import { peekWindowSpec } from './windowSpec';
 
 installFailStop(exitApp);
 
-/** Chromium's switches that turn off all or part of the page's sandbox. ELECTRON_DISABLE_SANDBOX sets the first one. */
+/** The Chromium switches that turn off all or part of the page's sandbox. Setting ELECTRON_DISABLE_SANDBOX implies `no-sandbox`. */
 const UNSAFE_SWITCHES = ['no-sandbox', 'no-zygote-sandbox', 'disable-seccomp-filter-sandbox', 'single-process'];
 
 /** Returns the app's own arguments. An unpackaged app also has its path on the command line, which is skipped. */

@@ -27,7 +27,7 @@ import type { KioskThread, MainThread } from './worker';
 
 /**
  * The main thread's side of a kiosk. The kiosk itself runs in a worker thread (`worker.ts`), so that no window or dialog can delay its
- * heartbeats and votes. That thread can't use Electron, so the two threads call each other through birpc. Calls arrive in order and have no
+ * heartbeats and votes. The worker can't use Electron, so the two threads call each other through birpc. Calls arrive in order and have no
  * time limit. Arguments and results are copied; an error keeps its message but not its class.
  */
 
@@ -38,7 +38,8 @@ export interface KioskSetup {
 }
 
 /**
- * Returns the kiosk that the command line names, or else the installed kiosk. If there is neither, it ends the process and returns null.
+ * Determines which kiosk to run: the one named on the command line, or else the one installed on this machine. If there is neither, it ends
+ * the process and returns null.
  */
 export async function findKiosk(argv: readonly string[]): Promise<KioskSetup | null> {
   const parsed = parseKioskArguments(argv);
@@ -56,7 +57,7 @@ export async function findKiosk(argv: readonly string[]): Promise<KioskSetup | n
 }
 
 /**
- * Opens a kiosk's window if `peekWindowSpec` could not identify the kiosk earlier. On failure it ends the process and returns null.
+ * Opens a kiosk's window. This is the slow path, used when `peekWindowSpec` returned null. On failure it ends the process and returns null.
  */
 export async function openWindowFor({ args, installation }: KioskSetup): Promise<KioskWindow | null> {
   const { loadWindowSpec } = await import('./setup/machineSetup');
@@ -67,9 +68,10 @@ export async function openWindowFor({ args, installation }: KioskSetup): Promise
 }
 
 /**
- * Starts the kiosk in the worker thread and connects it to its window. If an installed kiosk can't start, the window shows why and the
- * start is retried, because nobody may be there to restart it. The same goes for any kiosk with a disk error. Otherwise a failed start ends
- * the process.
+ * Starts the kiosk in the worker thread and connects it to its window.
+ *
+ * If an installed kiosk fails to start, the window shows the error and the start is retried, because the machine may be unattended. A disk
+ * error is retried in the same way for any kiosk. Any other failure ends the process.
  */
 export async function startKioskInWorker(worker: Worker, { args, installation }: KioskSetup, kioskWindow: KioskWindow): Promise<void> {
   const { window, ipc } = kioskWindow;
@@ -163,7 +165,7 @@ export function watchSuspendAndResume(onSleep: () => void): void {
   powerMonitor.on('resume', onSleep);
 }
 
-/** Returns the functions with which the kiosk's thread prints and opens files. */
+/** Returns the functions that the kiosk's thread calls to print and to open files. */
 function createDesktop({ window }: KioskWindow) {
   const printPage = new HiddenPage(true);
   const spooler: Spooler = new SystemSpooler(new HiddenPage(), new HiddenPage());

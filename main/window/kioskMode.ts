@@ -1,10 +1,10 @@
 import type { BrowserWindow, Input } from 'electron';
 import { powerSaveBlocker } from './electron';
 
-/** The text-editing keys, which are the only ones that kiosk mode allows in combination with Control or Command. */
+/** The keys used for editing text. Kiosk mode blocks Control or Command in combination with any other key. */
 const EDITING_KEYS = new Set(['a', 'c', 'v', 'x', 'z', 'backspace', 'delete', 'arrowleft', 'arrowright', 'home', 'end']);
 
-/** Whether a key would leave the kiosk's page or change how it is shown. */
+/** Reports whether kiosk mode blocks a key press, because it could leave the kiosk's page or change how the page is shown. */
 export function isBlockedKey({ key, control, meta, alt }: Pick<Input, 'key' | 'control' | 'meta' | 'alt'>): boolean {
   const name = key.toLowerCase();
   if (/^f\d{1,2}$/.test(name)) return true;

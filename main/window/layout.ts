@@ -11,18 +11,20 @@ const MAX_VIEWPORTS: readonly Size[] = [
   { width: 800, height: 1000 },
   { width: 1440, height: 810 },
 ];
-/** The compact layout (renderer/frame/compact.css) needs at least `width` by `height`, and is used up to `maxHeight`. */
+/** The viewport sizes for the compact layout (renderer/frame/compact.css): at least `width` by `height`, and at most `maxHeight` tall. */
 const COMPACT_VIEWPORT = { width: 560, height: 400, maxHeight: 580 };
-/** A landscape viewport needs this size to show the demo's buttons in the regular layout. */
+/** The smallest landscape viewport in which the regular layout has room for the demo's buttons. */
 const DEMO_VIEWPORT: Size = { width: 861, height: 665 };
 export const COLUMN_COUNT = 3;
 /**
- * The room for a window's frame, in pixels. On Linux a window's bounds exclude its frame, and Electron doesn't report the frame's size. The
- * title bar of GNOME is the tallest of the common ones.
+ * The space to leave for a window's frame, in pixels. On Linux a window's bounds exclude its frame, and Electron doesn't report the frame's
+ * size. These values fit GNOME, which has the tallest title bar of the common desktops.
  */
 const FRAME = process.platform === 'linux' ? { top: 37, border: 1 } : { top: 0, border: 0 };
 
-/** Returns the zoom factor for a window's content: below 1 if no layout fits into it, above 1 on a large screen. */
+/**
+ * Returns the zoom factor for a window's content. It is below 1 if the window is too small for any layout, and above 1 on a large screen.
+ */
 export function computeZoomFactor({ width, height }: Size): number {
   const zoomToFit = (viewports: readonly Size[]) =>
     Math.max(...viewports.map((viewport) => Math.min(width / viewport.width, height / viewport.height)));
@@ -38,9 +40,9 @@ export function computeTileZoomFactor(size: Size): number {
 }
 
 /**
- * Returns the bounds of a demo window. Tiles 1 to 3 are the screen's columns, and tiles 4 to 6 are their lower halves. Further tiles
- * overlap those halves.
- * @param isShared whether one of the first three tiles shares its column with a window below it
+ * Returns the bounds of a demo window. The screen is divided into three columns. Tiles 1 to 3 each fill a column, tiles 4 to 6 take the
+ * lower halves of the columns, and any further tiles overlap tiles 4 to 6.
+ * @param isShared for tiles 1 to 3, whether to leave the lower half of the column free for another window
  */
 export function computeTileBounds(screen: Rectangle, tile: number, isShared: boolean, frame = FRAME): Rectangle {
   const isLower = tile > COLUMN_COUNT;

@@ -21,8 +21,8 @@ const PINGS_PER_FRAME = 3;
 /** The GPU process counts as hung after this many pings without the requested frame. */
 const MISSED_FRAMES_MAX = 5;
 /**
- * The script that each ping runs in the page. It requests an animation frame if one is due, and returns whether an earlier request is still
- * waiting. A page without a body is skipped, because it has nothing to draw.
+ * The script that each ping runs in the page. It requests an animation frame every PINGS_PER_FRAME pings, and evaluates to true if the
+ * previously requested frame has not arrived. A page without a body is skipped, because it has nothing to draw.
  */
 const PING_SCRIPT = `window.pingsSinceFrame = document.body === null ? 0 : (window.pingsSinceFrame ?? 0) + 1;
 if (window.pingsSinceFrame === ${PINGS_PER_FRAME}) requestAnimationFrame(() => { window.pingsSinceFrame = 0; });
@@ -111,8 +111,8 @@ function watchFrames(window: BrowserWindow, log: (line: string) => void): (hasDr
 }
 
 /**
- * Kills the process of a page, and returns whether it had one. `forcefullyCrashRenderer` is not enough: on Linux it asks the process to
- * crash, which a stopped process can't do.
+ * Kills a page's renderer process. Returns false if there was none. `forcefullyCrashRenderer` is not enough: on Linux it asks the process
+ * to crash itself, which a suspended process can't do.
  */
 export function killPage(contents: WebContents): boolean {
   // Also kill Chromium's network service, because the load may be stuck there, even for a local file. Chromium restarts the service.

@@ -27,7 +27,7 @@ const MEDIA_TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
-/** Returns the file and the media type for an app:// address, or null unless it names a file of a known type inside the folder. */
+/** Returns the file and media type for an app:// URL. Returns null if the file is outside `folder` or has an unknown extension. */
 export function resolvePageFile(address: string, folder: string): { readonly file: string; readonly type: string } | null {
   if (!isAppUrl(address)) return null;
   let name: string;

@@ -5,16 +5,16 @@ import { log } from '../kiosk/failStop';
 import { app } from './electron';
 
 /**
- * The maximum length of the temporary folder's path. Chromium's lock is a socket in that folder, which adds up to 46 bytes to the path, and
- * Chromium crashes if the total exceeds Linux's limit of 107 bytes.
+ * The maximum length of the temporary folder's path, in bytes. Chromium creates a socket in that folder for its lock, and crashes if the
+ * socket's path exceeds Linux's limit of 107 bytes. The socket's own name takes up to 46 of them.
  */
 const TMPDIR_BYTES_MAX = 61;
 
 /**
  * Makes `folder` Chromium's profile and locks it. Call it before Chromium writes anything. Returns false if another process has the lock.
  *
- * Electron also refuses the lock if it can't write the lock's files, which are in the profile and in the temporary folder. The window then
- * opens without the lock, so that it can say what is wrong with the disk. This is safe because the data folder has a lock of its own.
+ * Locking also fails if the profile or the temporary folder is not writable. In that case this returns true, so that the window can open
+ * and report the disk problem. Running without the lock is safe, because the data folder has a lock of its own.
  */
 export function claimProfile(folder: string): boolean {
   if (process.platform === 'linux' && Buffer.byteLength(os.tmpdir()) > TMPDIR_BYTES_MAX) {

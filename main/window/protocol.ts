@@ -11,7 +11,7 @@ export function resolveBuildPath(...names: readonly string[]): string {
   return path.join(app.getAppPath(), 'out', ...names);
 }
 
-/** Registers the scheme of the app's pages. Call it before the app is ready. */
+/** Registers the app:// URL scheme. Call it before the app is ready. */
 export function registerScheme(): void {
   protocol.registerSchemesAsPrivileged([
     { scheme: SCHEME, privileges: { standard: true, secure: true, supportFetchAPI: false, codeCache: true } },
@@ -21,8 +21,8 @@ export function registerScheme(): void {
 let isSetUp = false;
 
 /**
- * Locks down the session of all windows and serves the page's files. Call it when the app is ready and the profile's folder is set,
- * before the first window.
+ * Applies the security restrictions to the session that all windows share, and starts serving the page's files. Call it after the app is
+ * ready and the profile folder is set, but before opening the first window.
  */
 export function setupSession(): void {
   if (isSetUp) return;

@@ -10,7 +10,7 @@ const INTERVAL_MS = 2_000;
 const DRAW_DELAY_MS = 400;
 const CAPTURE_TIMEOUT_MS = 10_000;
 
-/** Saves a PNG of the window to a file, for machines without a screen. Returns a function to call when the page has changed. */
+/** Keeps an up-to-date PNG of the window in `file`, for machines without a screen. Returns a function to call whenever the page changes. */
 export function setupScreenshots(window: BrowserWindow, isSelling: () => Promise<boolean>, file: string, log: (line: string) => void) {
   let isScheduled = false;
   let isFirst = true;

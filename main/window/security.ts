@@ -1,7 +1,7 @@
 import type { Session, WebContents, WebPreferences } from 'electron';
 import { app } from './electron';
 
-/** All security settings of the kiosk's page, independent of Electron's defaults. */
+/** The security settings of the kiosk's page. All are set explicitly, so that they do not depend on Electron's defaults. */
 export const PAGE_PREFERENCES: WebPreferences = {
   contextIsolation: true,
   sandbox: true,
@@ -13,7 +13,7 @@ export const PAGE_PREFERENCES: WebPreferences = {
   webviewTag: false,
   navigateOnDragDrop: false,
   spellcheck: false,
-  // Nobody at a counter may open the developer tools, by any key or menu.
+  // Disable the developer tools entirely, so that no shortcut or menu can open them.
   devTools: false,
   // The page's timers must keep running when another window covers it.
   backgroundThrottling: false,

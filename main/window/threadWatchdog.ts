@@ -8,8 +8,9 @@ const PING_INTERVAL_MS = 1_000;
 const MISSED_PINGS_MAX = 30;
 
 /**
- * Throws an uncaught error, which ends the process, if the kiosk's thread exits or stops responding. Otherwise the window would go on
- * showing its last view. Pings are counted rather than timed, so a pause of the whole process or machine does not count.
+ * Watches the kiosk's thread. If the thread exits or stops responding, this throws an uncaught error to end the process, so that the window
+ * does not keep showing stale data. Pings are counted rather than timed, so suspending the process or the machine is not mistaken for a
+ * hang.
  */
 export function watchKioskThread(worker: EventEmitter, ping: () => Promise<unknown>): void {
   worker.once('exit', (status) => {
@@ -27,9 +28,9 @@ export function watchKioskThread(worker: EventEmitter, ping: () => Promise<unkno
 }
 
 /**
- * Watches the main thread from the kiosk's thread. Returns the function that the main thread must call as its ping. If the pings stop after
- * the first one, the process is killed, because a hung main thread freezes the window and ignores signals. The kill is not logged, because
- * only the main thread writes the log file.
+ * Watches the main thread from the kiosk's thread. Returns a ping function that the main thread must call regularly. Watching begins with
+ * the first ping. If the pings stop, the process is killed, because a hung main thread freezes the window and ignores signals. The kill is
+ * not logged, because only the main thread writes the log file.
  */
 export function watchMainThread(): () => void {
   let missedPings: number | null = null;

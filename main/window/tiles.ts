@@ -11,9 +11,11 @@ const PLACEMENT_TOLERANCE_PX = 48;
 type TiledWindow = Pick<BrowserWindow, 'getBounds' | 'setBounds' | 'isDestroyed'>;
 
 /**
- * Places a demo window in its tile of the screen, and halves it when the window below opens. It stays halved if that window closes, so that
- * a crashed kiosk can return to its place. A window that the user has moved, resized or maximised is left alone. The windows are separate
- * processes whose links may be unplugged, so each announces itself with a file in `folder`, which they all share.
+ * Places a demo window in its tile of the screen, and halves its height when another window opens below it. It stays at half height if that
+ * window closes, so that a crashed kiosk can return to its place. A window that the user has moved, resized or maximised is left alone.
+ *
+ * Each window is a separate process, and the demo can disconnect their network links. A lower window therefore announces itself by writing
+ * a pid file to the shared `folder`.
  */
 export function keepTiled(window: TiledWindow, tile: number, screen: Rectangle, folder: string): void {
   const pidFile = (other: number) => path.join(folder, `window-${other}.pid`);

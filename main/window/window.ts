@@ -43,8 +43,8 @@ export function relaunch(): void {
 }
 
 /**
- * Opens a kiosk's window. If another process already has it open, or if systemd is to run the kiosk instead, this ends the process and
- * resolves with null.
+ * Opens a kiosk's window. It ends the process and resolves with null instead if the kiosk is already open in another process, or if the
+ * kiosk has been handed over to systemd.
  */
 export async function openWindow({ folder, title, kioskMode }: WindowSpec): Promise<KioskWindow | null> {
   // Each kiosk has its own profile and lock.
@@ -121,7 +121,7 @@ export function createAppWindow(options: BrowserWindowConstructorOptions, comput
   window.once('ready-to-show', () => {
     window.show();
     updateZoom();
-    // On Linux, the content still has its old size while this event is handled.
+    // Defer the update, because on Linux the content still has its old size while `resize` is being handled.
     window.on('resize', () => setImmediate(updateZoom));
   });
   return window;

@@ -18,8 +18,9 @@ export function formatWindowTitle(kiosk: KioskId, name: string, site: string): s
 }
 
 /**
- * Returns the window spec of the kiosk named on the command line, or of the installed one, without loading the code that validates a site.
- * It is synchronous because Chromium's profile, which is in the kiosk's folder, must be set before the app is ready.
+ * Quickly determines the window spec for the kiosk named on the command line, or for the installed kiosk. To save time, it does not load
+ * the code that validates a site. It is synchronous because it finds the folder for Chromium's profile, which must be set before the app is
+ * ready.
  * @param mayBeInstalled whether to use the installed kiosk if the command line names none
  * @returns null if anything is missing or invalid. The full startup code then reports the error, or runs the setup assistant.
  */
@@ -39,8 +40,9 @@ export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean)
 }
 
 /**
- * Extracts the options that have a value, and the kiosk id under the key `id`. Returns null if the arguments are unclear. They are
- * validated later by `parseKioskArguments`, which is not used here because loading commander would delay the window by 10 ms.
+ * Parses the command line into a map of option values, with the kiosk id under the key `id`. Returns null if the arguments are malformed.
+ * `parseKioskArguments` validates them fully later. It is not used here, because loading the commander library would delay the window by 10
+ * ms.
  */
 function peekArguments(argv: readonly string[]): ReadonlyMap<string, string> | null {
   const args = new Map<string, string>();

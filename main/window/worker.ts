@@ -26,7 +26,7 @@ import { createPageDeps, createSystemDriver, setupPrinting } from './print/print
 import { isSupervised } from './setup/supervisor';
 import { watchMainThread } from './threadWatchdog';
 
-/** The kiosk's thread: the replica, its links and its disk, the print queue, and the routes of the page. */
+/** The entry point of the kiosk's worker thread, which runs the replica, networking, storage, the print queue and the page's routes. */
 
 interface StartOptions {
   readonly args: KioskArguments;
@@ -36,7 +36,7 @@ interface StartOptions {
   readonly systemLanguage: Language;
 }
 
-/** What the main thread can ask of this thread. */
+/** The functions that the main thread can call in the kiosk's thread. */
 export interface KioskThread {
   /** Starts the kiosk. After a failure it may be called again. */
   start(options: StartOptions): Promise<Result<RunningKiosk['readyInfo']>>;
@@ -49,7 +49,7 @@ export interface KioskThread {
   stop(): void;
 }
 
-/** What this thread can ask of the main thread (`kiosk.ts`). The spooler is used on Windows only. */
+/** The functions that the kiosk's thread can call in the main thread (`kiosk.ts`). The `Spooler` methods are used only on Windows. */
 export interface MainThread extends Desktop, Omit<Machine, 'isInstalled'>, Omit<Spooler, 'tracksJobs'> {
   log(line: string): void;
   /** Called once this process has locked the data folder, so that a log file may be opened in it. */
@@ -72,7 +72,7 @@ process.on('unhandledRejection', (error) => {
   throw error;
 });
 
-/** The maximum delay before a job's intermediate states are published to the page. */
+/** The maximum delay before the progress of a print job is published to the page. */
 const QUEUE_PUBLISH_DELAY_MS = 500;
 
 let runningKiosk: RunningKiosk | undefined;
@@ -85,8 +85,8 @@ const functions: KioskThread = {
     runningKiosk?.onActivity();
     // A page that calls a route may have lost its last result, for example in a reload, so the next update must not be a patch.
     publisher.reset(route);
-    // Publish the view again shortly. This call may return a short-lived state that is over before the next regular update is built. No
-    // update would then be sent, and the page would keep showing that state.
+    // Publish the view again shortly. This call may return a transient state that is gone before the next regular check for changes. That
+    // check would then see no change and send nothing, leaving the page stuck on the transient state.
     if (route === 'view') setTimeout(() => void publisher.publish(route), VIEW_INTERVAL_MS);
     return router(route, argument);
   },

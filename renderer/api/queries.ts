@@ -5,8 +5,8 @@ import type { KioskView, SaleView } from '../../shared/api/service';
 import { type Argument, type Arguments, call, type Result, type RouteName } from './call';
 
 /**
- * The page's only cache. A query is refetched whenever the log changes, unless its `staleTime` is 'static', and is dropped when no
- * screen uses it. The main process is reachable without a network, so `networkMode` is 'always'.
+ * The page's only cache. A query is refetched whenever the log changes, unless its `staleTime` is 'static', and is dropped when no screen
+ * uses it. `networkMode` is 'always' because calls go to the main process, and must not pause when the machine is offline.
  */
 export const queryClient = new QueryClient({
   defaultOptions: {
@@ -42,14 +42,15 @@ export function useRoute<N extends RouteName>(route: N, ...argument: Arguments<N
 }
 
 /**
- * Reads a sale, and keeps it up to date. Returns null if the id is null or unknown, while the sale is loading, or if `isWanted` rejects it.
+ * Returns a sale and keeps it up to date. Returns null while the sale is loading, if the id is null or unknown, or if `isWanted` returns
+ * false.
  */
 export function useSaleView(id: string | null, isWanted = (_sale: SaleView) => true) {
   const select = (sale: SaleView | null) => (sale !== null && isWanted(sale) ? sale : undefined);
   return useQuery({ ...routeQuery('sale', id ?? ''), enabled: id !== null, select }).data ?? null;
 }
 
-/** Calls a route that changes something on this machine. To change the log, use `useAction`. */
+/** Returns a mutation for a route that changes something on this machine only. To change the log, use `useAction`. */
 export function useCall<N extends Exclude<RouteName, 'execute' | 'approve'>>(route: N) {
   return useMutation({ mutationFn: (argument: Argument<N>) => call(route, ...([argument] as Arguments<N>)) });
 }
@@ -71,8 +72,8 @@ export function sessionKey({ session: { state, clerk } }: KioskView): string {
 export function subscribeToKiosk(): void {
   const logPosition = (view?: KioskView) => `${view?.applied} ${view?.reserve?.unreported.length}`;
   /**
-   * The last pushed result of each route, to which the next patch applies. The query cache can't serve as this base, because responses to
-   * calls overwrite it.
+   * The last pushed result of each route, which is the base for the next patch. The query cache can't be used for this, because ordinary
+   * fetches also write to it.
    */
   const lastResults = new Map<string, object>();
   window.kiosk.onUpdate((route, update) => {

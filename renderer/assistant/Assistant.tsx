@@ -17,7 +17,7 @@ const FLOWS = [
   { name: 'restore', Flow: RestoreSite, Icon: ArchiveRestore },
 ] as const;
 
-/** The first screen of an installed app: create a site, join one, or restore one. */
+/** The setup assistant, shown when an installed app has no site yet. It offers to create, join or restore one. */
 export function Assistant() {
   const language = useLanguage();
   const { data: state, error, refetch } = useRoute('setupState');

@@ -4,19 +4,19 @@ import { TextField } from '../ui/fields';
 
 interface CodeFieldProps {
   readonly label: string;
-  /** The number of characters between two dashes, as on the screen or sheet from which the code is copied. */
+  /** The number of characters in each dash-separated group. It should match the screen or sheet from which the user copies the code. */
   readonly groupLength: number;
   readonly value: string;
   readonly onValue: (value: string) => void;
 }
 
-/** A field for a code of letters and digits, which it shows in capitals and in groups as the code is typed. */
+/** A text field for an alphanumeric code. As the user types, it converts the code to upper case and inserts dashes between the groups. */
 export function CodeField({ groupLength, onValue, ...props }: CodeFieldProps) {
   const input = useRef<HTMLInputElement>(null);
   const regroup = (typed: string) => {
     const field = input.current!;
     const caret = groupCode(typed.slice(0, field.selectionStart ?? typed.length), groupLength).length;
-    // Write the value before React does, which would move the caret to the end during a correction.
+    // Set the value and the caret here. If React set the value, the caret would jump to the end when the user edits the middle of the code.
     field.value = groupCode(typed, groupLength);
     field.setSelectionRange(caret, caret);
     onValue(field.value);

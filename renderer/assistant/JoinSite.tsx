@@ -8,10 +8,12 @@ import { CodeField } from './CodeField';
 import { MachineStep, useMachineSetup } from './MachineStep';
 import { type FlowProps, Step, useSteps } from './Step';
 
-/** The errors that mean that no inviting kiosk was discovered. After one of them, the form also asks for that kiosk's address. */
+/** The error codes for failing to discover the inviting kiosk. After such an error, the form also asks for that kiosk's address. */
 const NOT_FOUND_CODES: readonly string[] = ['join_nobody_found', 'join_nobody_invites'];
 
-/** Joins a site. The invitation code is asked for last, so that no questions remain once the site has enrolled this machine. */
+/**
+ * The flow for joining a site. It asks for the invitation code last, so that the setup is complete once the site has enrolled this machine.
+ */
 export function JoinSite({ template, onBack }: FlowProps) {
   const texts = messages.assistant;
   const { step, navigation, goToNext } = useSteps(texts.flows.join.title, ['machine', 'code'], onBack);

@@ -48,7 +48,7 @@ export function useMachineSetup(template: SiteTemplate | null, site: { readonly 
   };
 }
 
-/** Asks for this machine's printer, and for how the kiosk runs on it. */
+/** The step that asks for this machine's printer and its other settings, such as kiosk mode and starting at login. */
 export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title' | 'children'> & { machine: MachineSetup }) {
   const { choices, printers, sheet, refresh, update } = machine;
   /** The receipt printer being edited, null for a new one, or undefined while the dialog is closed. */

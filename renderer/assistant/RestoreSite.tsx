@@ -108,8 +108,8 @@ function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summa
 }
 
 /**
- * Shows which site and kiosk a backup comes from, and asks the user to confirm that it is genuine. The program can't decide that: the user
- * must compare the recovery sheet, and know which kiosks were stolen.
+ * Shows which site and kiosk a backup comes from, and asks the user to confirm that it is genuine. The program can't verify this by itself.
+ * The user must compare the fingerprint with the one on the recovery sheet, and check that none of the listed kiosks was stolen.
  */
 function CheckStep({ summary, ...navigation }: Navigation & { summary: BackupSummary; onNext: () => void }) {
   const { site, place, at, timeZone, sales, fingerprint, chain } = summary;

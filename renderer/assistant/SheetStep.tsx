@@ -7,8 +7,9 @@ import { Button } from '../ui/Button';
 import { Step } from './Step';
 
 /**
- * The last step of creating or restoring a site. The site exists by now, so there is no way back. The user may skip printing the
- * recovery sheet, because it is only needed for backups, and the Backups dialog shows it again before the first backup.
+ * The last step of creating or restoring a site, which shows the recovery sheet. It has no Back button, because the site already exists.
+ * The user may skip printing the sheet, because it is only needed for backups, and the Backups dialog shows it again before the first
+ * backup.
  */
 export function SheetStep({ sheet, choices }: NonNullable<AssistantState['finished']>) {
   const [print, save, start] = [useCall('printFirstSheet'), useCall('saveFirstSheet'), useCall('startSelling')];

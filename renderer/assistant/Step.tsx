@@ -6,7 +6,7 @@ import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { type DisplayError, ErrorLine } from '../ui/errors';
 
-/** The props of the first screen's three flows: creating, joining and restoring a site. */
+/** The props of the setup assistant's three flows: creating, joining and restoring a site. */
 export interface FlowProps {
   readonly template: SiteTemplate | null;
   /** Returns to the choice between the three flows. */
@@ -31,7 +31,7 @@ export interface StepProps {
 }
 
 /**
- * Tracks the current step of a flow. `navigation` has the props for that step's `Step`.
+ * Tracks the current step of a flow. Spread the returned `navigation` into the props of `Step`.
  * @param onExit called by the Back button of the first step
  */
 export function useSteps<S extends string>(flowTitle: string, steps: readonly S[], onExit: () => void) {
@@ -44,8 +44,7 @@ export function useSteps<S extends string>(flowTitle: string, steps: readonly S[
 }
 
 /**
- * One step of a flow on the first screen. Only the step's content scrolls, so that the error and the buttons stay above the on-screen
- * keyboard.
+ * One step of the setup assistant. Only the step's content scrolls, so that the error and the buttons stay above the on-screen keyboard.
  */
 export function Step({ title, progress, onBack, onNext, next, canContinue = true, busy = false, error = null, children }: StepProps) {
   const heading = useRef<HTMLHeadingElement>(null);

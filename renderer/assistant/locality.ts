@@ -13,7 +13,8 @@ PAB PEN PGK PHP PKR PLN PYG QAR RON RSD RUB RWF SAR SBD SCR SDG SEK SGD SHP SLE 
 UAH UGX USD UYU UZS VES VND VUV WST XAF XCD XCG XOF XPF YER ZAR ZMW ZWG`.split(/\s/);
 
 /**
- * The ids that a site can't have, because the id names its folder: the other folders beside it, and the file names that Windows reserves.
+ * Ids that a site can't use, because the id becomes the name of its folder. They are the names of the app's other folders, and the file
+ * names that Windows reserves.
  */
 const RESERVED_IDS = ['assistant', 'tools', 'demo', 'con', 'prn', 'aux', 'nul', ...[...'123456789'].flatMap((n) => [`com${n}`, `lpt${n}`])];
 
@@ -36,7 +37,7 @@ export function listCurrencies(chosen: string, locale: string): readonly Option[
   return [...new Set([chosen, ...CURRENCIES])].map((value) => ({ value, label: `${names.of(value)} (${value})` }));
 }
 
-/** Lists the time zones by their cities, with the chosen one first. */
+/** Lists the time zones, with the chosen one first. Each label starts with the city, as in "Berlin, Europe". */
 export function listTimeZones(chosen: string): readonly Option[] {
   return [...new Set([chosen, ...Intl.supportedValuesOf('timeZone')])].map((value) => ({
     value,

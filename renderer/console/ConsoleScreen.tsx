@@ -11,7 +11,7 @@ import { EMPTY_LINE, editLine, recallLine } from './consoleHistory';
 import { Output } from './Output';
 import type { ConsoleLog } from './useConsole';
 
-/** Commands that change nothing and have a button. */
+/** The read-only commands that have a shortcut button. */
 const SHORTCUTS = ['status', 'shifts', 'help'];
 
 /** A console that accepts the commands of the command-line client and prints the same output. */
@@ -23,7 +23,7 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
   useEffect(() => {
     input.current?.focus();
   }, []);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new observer reports at once, so this also scrolls when the output grows
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new ResizeObserver fires at once, which scrolls to each new entry
   useEffect(() => {
     const element = output.current!;
     const observer = new ResizeObserver(() => element.scrollTo({ top: element.scrollHeight }));
@@ -106,7 +106,7 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
   );
 }
 
-/** Returns the words that a line can be completed with, including this site's events, kiosks and clerks. */
+/** Returns the words for tab completion, including the ids of this site's events, kiosks and clerks. */
 function buildVocabulary({ events, kiosks, session }: KioskView): Vocabulary {
   const eventIds = events.map(({ id }) => id);
   const ticketTypes = events.flatMap(({ id, categories }) => [id, ...categories.map((category) => `${id}/${category.id}`)]);

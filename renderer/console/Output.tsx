@@ -1,12 +1,12 @@
 import { type CSSProperties, memo } from 'react';
 import { formatTimestamp } from '../ui/format';
 
-/** A longer output is shown as plain text, because laying out its phrases would be slow. */
+/** Output with more lines than this is shown as plain text, because formatting each line would be slow. */
 const LINES_MAX = 500;
 /** Matches a UTC time that stands alone as a word. Times in JSON or in quotes don't match. */
 const UTC_TIME = /(?<=^|\s)\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g;
 
-/** Displays the client's text with its times in `timeZone`. A long line wraps after a punctuation mark, and continues further indented. */
+/** Displays a command's output, with UTC times converted to `timeZone`. Long lines wrap at punctuation, with a hanging indent. */
 export const Output = memo(function Output({ text, timeZone }: { text: string; timeZone: string }) {
   const localize = (part: string) => part.replace(UTC_TIME, (time) => formatTimestamp(Date.parse(time), timeZone));
   const lines = text.split(/(?<=\n)/);

@@ -12,7 +12,7 @@ export interface Vocabulary {
   readonly options: Readonly<Record<string, readonly string[]>>;
 }
 
-/** Completes the last word of a console line, like a shell; null if nothing matches. */
+/** Completes the last word of a console line, as a shell does. Returns null if nothing matches. */
 export function complete(line: string, { commands, after, options }: Vocabulary): Completion | null {
   const start = line.lastIndexOf(' ') + 1;
   const word = line.slice(start);

@@ -7,7 +7,7 @@ import { toDisplayError } from '../ui/errors';
 
 const ENTRIES_MAX = 200;
 
-/** A command line and its output. The text is null while the command is running. */
+/** A command that was entered in the console (`line`) and its output (`text`). `text` is null while the command is running. */
 export interface ConsoleEntry {
   readonly key: number;
   readonly line: string;

@@ -13,7 +13,7 @@ import { ErrorLine } from '../ui/errors';
 import { formatDate } from '../ui/format';
 import { StatusLine } from '../ui/layout';
 
-/** How often the drives are searched, so that a USB stick appears when it is plugged in. */
+/** How often the drives are searched for calendars, so that the files on a newly inserted USB stick show up. */
 const POLL_MS = 2_000;
 
 /** The first step of an import: choosing a file. In kiosk mode there is no file dialog, because it would give access to the desktop. */

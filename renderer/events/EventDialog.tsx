@@ -34,7 +34,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
   const savedForm = toEventForm(event, view.site);
   const form = { ...savedForm, ...edits };
   const savedPrices = JSON.stringify(savedForm.categories);
-  /** The saved prices as they were when the manager began editing them. Used to detect a concurrent change by another manager. */
+  /** The saved prices at the moment the manager began editing them. They are used to detect a concurrent change by another manager. */
   const [basePrices, setBasePrices] = useState(savedPrices);
   const { run, busy, error, setError, dialog } = useAction(onClose);
   const update = (patch: Partial<EventForm>) => {

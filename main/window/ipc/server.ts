@@ -5,8 +5,8 @@ import { ipcMain } from '../electron';
 import { isAppUrl } from '../pages';
 
 /**
- * Passes calls from one window's page to a router. The window opens before its kiosk runs, so each call waits until `serve` has enabled its
- * route.
+ * Passes calls from one window's page to a router. The window opens before the kiosk is running, so a call waits until its route has been
+ * enabled with `serve`.
  */
 export class IpcServer {
   private router: Router | null = null;

@@ -6,9 +6,9 @@ import { attachDevTools, type HiddenPage } from './hiddenPage';
 const TIMEOUT_MS = 5_000;
 
 /**
- * Runs in the hidden page. It draws an SVG on a canvas, whose pixels do not depend on the display's scale factor, and returns one bit per
- * dot in base64. Each dot is black or white by its brightness, because dithering would fray the QR code. The canvas is reused, and is
- * cleared while the image loads.
+ * The source of a function that runs in the hidden page, and converts an SVG to a base64 bitmap with one bit per dot. It draws on a canvas,
+ * so that the result does not depend on the display's scale factor. It applies a brightness threshold, because dithering would blur the
+ * edges of the QR code. The canvas is reused, and is cleared while the image loads.
  */
 const RASTERIZE = `async (svg, width, height) => {
   const image = new Image();
@@ -32,8 +32,8 @@ interface Evaluation {
 }
 
 /**
- * Returns a function that draws pages for a receipt printer, one below the other, with one bit per dot. It rejects if two attempts at a
- * page fail or time out.
+ * Returns a function that renders pages for a receipt printer as a single bitmap, with one bit per dot and the pages stacked vertically.
+ * That function rejects if a page fails or times out twice.
  */
 export function createBitmapRenderer(page: HiddenPage): DocumentRenderer {
   return async (svgs, { widthMm, heightMm }) => {
@@ -51,17 +51,19 @@ export function createBitmapRenderer(page: HiddenPage): DocumentRenderer {
       };
       bitmaps.push(await page.runWithRetry(draw, TIMEOUT_MS));
     }
-    // Return a plain array, because `slice` of a Buffer does not copy.
+    // Return a plain Uint8Array rather than a Buffer, whose `slice` method does not copy.
     return new Uint8Array(Buffer.concat(bitmaps));
   };
 }
 
-/** Encodes a band for a receipt printer. The library is loaded on first use. */
+/** Encodes a band (a horizontal strip of a page) as an ESC/POS image command. The encoder is loaded on first use. */
 export async function encodeBand(dots: Uint8Array, width: number): Promise<Uint8Array> {
   return (await import('../../printing/escpos/band')).encodeBand(dots, width);
 }
 
-/** Starts the hidden page, and loads the fonts and the encoder. If that fails, the first print does it again. */
+/**
+ * Starts the hidden page and loads the fonts and the encoder, to speed up the first print. Errors are ignored, because that print retries.
+ */
 export function warmUpBitmapRenderer(page: HiddenPage): void {
   createBitmapRenderer(page)(['<svg xmlns="http://www.w3.org/2000/svg"><text y="20">0</text></svg>'], { widthMm: 72, heightMm: 25 })
     .then((dots) => encodeBand(dots, 72 * DOTS_PER_MM))

@@ -10,15 +10,18 @@ const WARM_UP_TIMEOUT_MS = 5_000;
 /** A second attempt gets this many times the timeout of the first, in case the machine is merely slow. */
 const RETRY_FACTOR = 4;
 
-/** A hidden page without scripts, for printing. It is reused because starting one is slower than a print. Tasks run serially. */
+/**
+ * A hidden page for printing, with JavaScript disabled. It is reused, because starting a page takes longer than printing. Its tasks run one
+ * at a time.
+ */
 export class HiddenPage {
   private window: BrowserWindow | null = null;
   private readonly tasks = new SerialQueue();
 
   /**
-   * @param offscreen whether to render offscreen. Set it only for a page that never prints to a system printer. It saves CPU time, because
-   * the compositor of an ordinary hidden window keeps running 60 times a second long after each document. `hide()` would stop the
-   * compositor too, but it lowers the priority of the page's process.
+   * @param offscreen whether to render offscreen, which saves CPU time. Never set it for a page that prints to a system printer. Without
+   * it, a hidden window's compositor keeps running at 60 Hz long after each document. Calling `hide()` would also stop the compositor, but
+   * would lower the priority of the page's process.
    */
   constructor(private readonly offscreen = false) {}
 
@@ -49,7 +52,7 @@ export class HiddenPage {
     const contents = this.window.webContents;
     let onCrash = () => {};
     const result = new Promise<T>((resolve, reject) => {
-      // Chromium must finish reporting the crash before the page is destroyed.
+      // Defer the rejection, because it destroys the page, and Chromium must finish reporting the crash first.
       onCrash = () => setImmediate(reject, appError('print_page_crashed'));
       contents.once('render-process-gone', onCrash);
       work(contents).then(resolve, (error) => setImmediate(reject, error));
@@ -78,7 +81,7 @@ async function loadBlank(contents: WebContents): Promise<void> {
   if (contents.getURL() === '') await contents.loadURL('about:blank');
 }
 
-/** Returns the page's connection for the DevTools protocol, and opens it on first use. */
+/** Returns the page's DevTools protocol connection, opening it on first use. */
 export async function attachDevTools(contents: WebContents): Promise<WebContents['debugger']> {
   if (!contents.debugger.isAttached()) {
     await loadBlank(contents);

@@ -21,8 +21,8 @@ import { buildPagesHtml } from './pageHtml';
  */
 const FIRST_POLL_MS = 1_000;
 /**
- * How long to wait after a view change before resuming the print queue. This lets the page draw first, because the queue's first run has to
- * load the printing code.
+ * How long to wait after the kiosk's view changes before resuming the print queue. The queue's first run has to load the printing code, and
+ * the delay lets the window draw first.
  */
 const RESUME_DELAY_MS = 100;
 
@@ -46,13 +46,13 @@ export function createPageDeps({ kiosk, language }: Pick<PrintingDeps, 'kiosk' |
   };
 }
 
-/** Returns this platform's spooler and a renderer for its document format: CUPS with PDF or, on Windows, Electron's printing with HTML. */
+/** Returns the print driver for this platform. Windows prints HTML through Electron, and other systems print PDFs through CUPS. */
 export function createSystemDriver(renderPdf: DocumentRenderer, windowsSpooler: Spooler): Driver {
   if (process.platform !== 'win32') return { spooler: new CupsSpooler(), render: renderPdf };
   return { spooler: windowsSpooler, render: async (pages, size) => new TextEncoder().encode(buildPagesHtml(pages, size)) };
 }
 
-/** Creates the kiosk's print queue. It renders pages in a hidden page of this app, and claims each print in the log. */
+/** Creates the kiosk's print queue. The queue records a claim in the log for each print, and renders documents in a hidden page. */
 export function setupPrinting(deps: PrintingDeps): PrintQueue {
   const { service } = deps.kiosk;
   const { system, receipt, renderPdf } = deps.drivers;
@@ -77,7 +77,7 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
     firstPollMs: FIRST_POLL_MS,
   });
   receipt.spooler.subscribe(() => void queue.onReceiptPrinterChange());
-  // Resume the queue on every new view. Jobs may be waiting for a majority or for a sale's outcome, and either one changes the view.
+  // Resume the queue whenever the view changes. Jobs may be waiting for a majority or for a sale's outcome, and both show up in the view.
   service.subscribe((view) => {
     latestView = view;
     if (view.connection !== 'starting') setTimeout(() => queue.resume(), RESUME_DELAY_MS);

@@ -15,7 +15,7 @@ const DEFAULT_PRINTER_TTL_MS = 60_000;
 const LIST_TIMEOUT_MS = 10_000;
 /** A print needs a timeout, because a driver may open a dialog behind this window and wait forever. */
 const PRINT_TIMEOUT_MS = 60_000;
-/** Electron's messages for errors that it finds before it sends anything to the system. */
+/** The error messages that Electron returns before it has sent anything to the system's spooler. They mean that nothing was printed. */
 const PREFLIGHT_ERRORS: ReadonlySet<string> = new Set([
   'Invalid printer settings',
   'Invalid deviceName provided',
@@ -33,7 +33,7 @@ export class SystemSpooler implements Spooler {
   private defaultPrinter: string | null = null;
   private defaultFetchedAt = Number.NEGATIVE_INFINITY;
 
-  /** Listing and printing have a hidden page each, so that a print that hangs does not delay the list of printers. */
+  /** Takes separate hidden pages for listing printers and for printing, so that a hung print does not block the list. */
   constructor(
     private readonly listPage: Pick<HiddenPage, 'run'>,
     private readonly printPage: Pick<HiddenPage, 'run'>,
@@ -114,7 +114,7 @@ function toPrinterView({ name, displayName }: PrinterInfo, defaultPrinter: strin
   return { name, label: displayName || name, isDefault: name === defaultPrinter, state: 'untold', detail: null };
 }
 
-/** Returns the default printer of Windows, or null. Electron has not reported it since version 36. */
+/** Asks Windows for the name of the default printer, which Electron no longer reports since version 36. Returns null if it is unknown. */
 async function findWindowsDefaultPrinter(): Promise<string | null> {
   const script = '[Console]::OutputEncoding = [Text.Encoding]::UTF8; (Get-CimInstance Win32_Printer -Filter "Default = TRUE").Name';
   return runCommand('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script], LIST_TIMEOUT_MS).then(

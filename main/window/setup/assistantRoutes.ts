@@ -39,7 +39,7 @@ const choices = machineChoicesSchema;
 const typedTextSchema = z.string().max(300);
 const noArgument = z.void();
 
-/** The routes of the first screen. Anyone may call them, because this machine has no site yet. */
+/** Creates the routes of the setup assistant. They need no sign-in, because this machine has no site, and therefore no clerks, yet. */
 export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, onFinish, log }: AssistantDeps) {
   let inspected: InspectedBackup | null = null;
   let isSettingUp = false;
@@ -50,7 +50,10 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
     if (finished === null) throw appError('setup_out_of_order');
     return finished;
   };
-  /** Installs the files that `makeFiles` returns, and builds the site's recovery sheet. Only one call ever succeeds. */
+  /**
+   * Installs the files that `makeFiles` returns, and builds the site's recovery sheet. It throws if another call is running or has
+   * succeeded.
+   */
   const setUp = async (machineChoices: MachineChoices, makeFiles: () => Promise<KioskFiles>, data?: string) => {
     if (isSettingUp) throw appError('setup_out_of_order');
     isSettingUp = true;
@@ -96,7 +99,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
     createSite: route('anyone', z.strictObject({ site: newSiteSchema, choices }), async ({ site, choices }) => {
       finished = await setUp(choices, () => draftNewSite(site));
     }),
-    /** Joins a site, and starts the kiosk. It does not show the recovery sheet, because the user need not be a manager. */
+    /** Joins a site and starts the kiosk. The recovery sheet is not shown, because the user may not be a manager. */
     joinSite: route(
       'anyone',
       z.strictObject({ code: typedTextSchema, name: typedTextSchema, address: typedTextSchema.nullable(), choices }),
@@ -119,7 +122,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       z.strictObject({ file: z.string().max(4_096), code: typedTextSchema.nullable() }),
       async ({ file, code }) => {
         inspected = null;
-        // The ticket keys of release 0.1.0 are not in its backups, but this machine may still have them.
+        // Backups from release 0.1.0 do not include the keys for signing tickets, but this machine's old installation may still have them.
         const old = file.startsWith(homeFolder() + path.sep) ? null : await readOldInstallation();
         inspected = unwrap(await inspectBackup(file, code, undefined, old === null ? undefined : path.join(homeFolder(), old.site)));
         return inspected.summary;

@@ -9,16 +9,21 @@ import { readSiteFiles } from '../../site/siteFiles';
 
 export type FailureRoutes = ReturnType<typeof createFailureRoutes>;
 
-/** The routes of an installed kiosk that can't start. They need no PIN, because no PIN can be checked. */
+/**
+ * Creates the routes that are served while an installed kiosk can't start. They need no PIN, because only a running kiosk can check one.
+ */
 function createFailureRoutes(relaunch: () => void) {
   return {
-    /** Returns the language that was chosen at the setup. The kiosk's own settings are in a folder that it may be unable to open. */
+    /**
+     * Returns the default settings, with the language chosen during setup. The saved settings are in the data folder, which may be
+     * unreadable.
+     */
     settings: route('anyone', z.void(), async (): Promise<Settings> => {
       const installation = await readInstallation();
       return { ...DEFAULT_SETTINGS, language: installation.ok ? (installation.value?.language ?? null) : null };
     }),
     maySetUpAgain: route('anyone', z.void(), isBeyondRepair),
-    /** Leaves the site, keeps its data, and restarts on the first screen. */
+    /** Leaves the site without erasing the data, and restarts the program, which then shows the setup assistant. */
     setUpAgain: route('anyone', z.void(), async () => {
       if (!(await isBeyondRepair())) return;
       await leaveSite({ erase: false });
@@ -27,7 +32,9 @@ function createFailureRoutes(relaunch: () => void) {
   };
 }
 
-/** Returns a router that serves these routes, and answers all others with the reason why the kiosk can't start. */
+/**
+ * Returns a router for a kiosk that can't start. It serves the routes from `createFailureRoutes`, and fails all other calls with `reason`.
+ */
 export function createFailureRouter(reason: LocalizedMessage, relaunch: () => void): Router {
   const routes = createFailureRoutes(relaunch);
   const router = createRouter(routes, () => ({ state: 'signed_out', clerk: null }), log);

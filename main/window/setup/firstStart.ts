@@ -19,7 +19,7 @@ import { createAssistantRoutes } from './assistantRoutes';
 
 const WINDOW_SIZE = { width: 1024, height: 720 };
 
-/** Shows the first screen in its own window. Resolves with null if the user closes it before finishing. */
+/** Shows the setup assistant in its own window. Resolves with null if the user closes the window before finishing. */
 export async function runAssistant(log: (line: string) => void): Promise<Installation | null> {
   if (!claimProfile(path.join(homeFolder(), 'assistant'))) return null;
   await app.whenReady();
@@ -30,7 +30,7 @@ export async function runAssistant(log: (line: string) => void): Promise<Install
   window.setMenu(null);
   const printPage = new HiddenPage();
   const renderPdf = createPdfRenderer(printPage);
-  // The printers are saved together with the site, which does not exist yet.
+  // `save` does nothing, because there is no data folder yet. The printers are saved later, when the site is installed.
   const spooler = new ReceiptSpooler({ printers: [], jobs: [], save: async () => {}, encodeBand });
   return new Promise((resolve) => {
     const routes = createAssistantRoutes({
@@ -42,7 +42,7 @@ export async function runAssistant(log: (line: string) => void): Promise<Install
       documentsFolder: () => app.getPath('documents'),
       chooseFolder: async () => (await dialog.showOpenDialog(window, { properties: ['openDirectory'] })).filePaths[0],
       onFinish(installation) {
-        // A printer takes one connection at a time, and the kiosk is about to open its own.
+        // Disconnect from the receipt printers. Each accepts only one connection at a time, and the kiosk is about to open its own.
         spooler.stop();
         resolve(installation);
         // Close the window only after the response has been sent to the page.

@@ -13,7 +13,9 @@ import { openWindow } from '../window';
 import { formatWindowTitle, type WindowSpec } from '../windowSpec';
 import { setStartAtLogin } from './startAtLogin';
 
-/** Returns the kiosk of this machine, and sets the machine up if it is new. If that fails, it returns null and ends the process. */
+/**
+ * Returns the kiosk that is installed on this machine, running the setup first if needed. On failure it ends the process and returns null.
+ */
 export async function findInstalledKiosk(
   argv: readonly string[],
   { base: baseArguments, join }: ArgumentsWithoutId,
@@ -30,7 +32,10 @@ export async function findInstalledKiosk(
   return { args: { ...baseArguments, ...locateInstalledKiosk(installation), metrics: installation.metrics }, installation };
 }
 
-/** Finds the installation, or makes it from unattended.json or on the first screen. If that fails, it returns null and ends the process. */
+/**
+ * Returns this machine's installation. If there is none, it creates one from unattended.json, or else runs the setup assistant. On failure
+ * it ends the process and returns null.
+ */
 async function setUpMachine(): Promise<Installation | null> {
   const result = await findInstallation();
   if (result.ok) return result.value ?? (await joinUnattended()) ?? askForInstallation();
@@ -53,7 +58,10 @@ async function joinFromArguments(join: JoinArguments, argv: readonly string[]): 
   return null;
 }
 
-/** Handles unattended.json. If that fails, for example because its code is old, it returns null, so that the first screen is shown. */
+/**
+ * Joins a site as specified in unattended.json. Returns null if there is no such file or if joining fails, for example because the
+ * invitation has expired. The caller then shows the setup assistant.
+ */
 async function joinUnattended(): Promise<Installation | null> {
   const { joinFromUnattendedFile } = await import('../../pairing/unattended');
   const result = await joinFromUnattendedFile(await findExpectedSite());
@@ -69,7 +77,7 @@ async function askForInstallation(): Promise<Installation | null> {
   return installation;
 }
 
-/** Shows what is wrong with the files of the installation, and restarts the program once they are repaired. */
+/** Shows why the installation can't be read and keeps retrying. Restarts the program once the files have been repaired. */
 async function waitForRepair(firstResult: Result<Installation | null>): Promise<void> {
   const folder = path.join(homeFolder(), 'assistant');
   const kioskWindow = await openWindow({ folder, title: 'Quorum Kiosk', kioskMode: false });
@@ -78,7 +86,7 @@ async function waitForRepair(firstResult: Result<Installation | null>): Promise<
   relaunchAfterFailure(kioskWindow);
 }
 
-/** Reads the installation. The result's value is null if the first screen has to be shown. */
+/** Reads this machine's installation. The result's value is null if the machine has to be set up first. */
 function findInstallation(): Promise<Result<Installation | null>> {
   return finishLeaving().then(
     () => readInstallation(),

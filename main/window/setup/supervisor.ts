@@ -17,7 +17,7 @@ const FATAL_RESTART_DELAY_S = 25;
 /** The timeout for a systemctl call. `systemctl start` gets `FATAL_RESTART_DELAY_S` on top, because it may have to wait that long. */
 const SYSTEMCTL_TIMEOUT_MS = 10_000;
 
-/** These arguments set up the machine. Their effect is saved, so a restart leaves them out. */
+/** The options that set up the machine. Their effect is saved, so they are omitted when the program restarts. */
 const SETUP_OPTIONS = ['--join', '--code-file', '--name'];
 const SETUP_FLAGS = ['--kiosk-mode', '--start-at-login', '--print-at-once'];
 /** These flags are passed to the unit's first run only, not to restarts. */
@@ -47,19 +47,19 @@ ExecStart=:${command.map(quote).join(' ')}
 WorkingDirectory=-${folder.replaceAll('%', '%%')}
 ${variables.map(([name, value]) => `Environment=${quote(`${name}=${value}`)}`).join('\n')}
 Restart=on-failure
-# This signal ends a kiosk that was told to stop and hangs.
+# SIGALRM kills a kiosk that hangs during a requested stop, so it must not cause a restart.
 RestartPreventExitStatus=SIGALRM
 RestartSec=${RESTART_DELAY_S}
 ExecStopPost=/bin/sh -c 'test "$$EXIT_STATUS" != ${FATAL_STATUS} || touch "${FATAL_MARKER}"'
 ExecStartPre=/bin/sh -c 'if rm "${FATAL_MARKER}" 2>/dev/null; then sleep ${FATAL_RESTART_DELAY_S}; fi'
-# The page's process may end before the kiosk has left, or run out of memory by itself.
+# Send SIGTERM to the main process only, and keep the kiosk running if the page's process runs out of memory.
 KillMode=mixed
 OOMPolicy=continue
 `;
 }
 
 function withoutSetupArguments(argv: readonly string[]): readonly string[] {
-  // Only an installed app saves its metrics address. A kiosk in a checkout needs the option at every start.
+  // An installed app saves its metrics address. A kiosk that runs from a source checkout does not, and needs `--metrics` at every start.
   const options = isInstalled() ? [...SETUP_OPTIONS, '--metrics'] : SETUP_OPTIONS;
   return argv.filter(
     (argument, index) =>
@@ -68,19 +68,19 @@ function withoutSetupArguments(argv: readonly string[]): readonly string[] {
   );
 }
 
-/** Returns this program's arguments without those that apply to one start only. */
+/** Returns the arguments for restarting this program: the current ones, minus the setup options and the flags for the first run. */
 export function listRestartArguments(): string[] {
   return withoutSetupArguments(process.argv.slice(1)).filter((argument) => !FIRST_RUN_FLAGS.includes(argument));
 }
 
 /**
- * Starts this program as a systemd user service, which replaces this process and is restarted after a crash.
- * @returns null if the service has started, or else the reason why it has not
+ * Starts this program as a systemd user service, so that it is restarted after a crash. On success, the caller should exit.
+ * @returns null if the service has started, and otherwise an error message
  */
 export async function handOverToSystemd(): Promise<string | null> {
   const { XDG_RUNTIME_DIR, APPIMAGE, DISPLAY, WAYLAND_DISPLAY } = process.env;
   if (process.platform !== 'linux' || !XDG_RUNTIME_DIR) return 'this user has no systemd';
-  // Without a display, as in an ssh session, systemd would restart the kiosk for ever.
+  // Without a display, as in an ssh session, the kiosk would fail to start, and systemd would restart it forever.
   if (!DISPLAY && !WAYLAND_DISPLAY) return 'there is no display';
   const argv = withoutSetupArguments(process.argv.slice(1));
   const folder = path.join(XDG_RUNTIME_DIR, 'systemd', 'user');
