@@ -38,7 +38,9 @@ export class Borrower {
   get hasReturnedAll(): boolean {
     const { ledger } = this;
     const holdsReserve = this.heldReserves.some(({ id, state }) => state === 'open' && !ledger.isLost(id));
-    return !holdsReserve && this.inFlight === null && ledger.unreportedSales().length === 0 && ledger.nextReports(1).length === 0;
+    return (
+      !holdsReserve && this.inFlight === null && ledger.unreportedSales().length === 0 && ledger.listReportableCommands(1).length === 0
+    );
   }
 
   onApplied(command: Command, result: CommandResult): void {
@@ -70,7 +72,7 @@ export class Borrower {
     const { replica, tickets, rules, enqueueInput } = this.deps;
     if (!replica.canPropose || tickets().commandsVersion < RESERVES_VERSION) return;
     if (!rules.maySettle(this.ledger.length, this.writer.durableCount)) return;
-    for (const command of this.supportsOfflineVersion ? this.ledger.nextReports(MAX_SALES_PER_SETTLE) : [])
+    for (const command of this.supportsOfflineVersion ? this.ledger.listReportableCommands(MAX_SALES_PER_SETTLE) : [])
       if (!replica.isSending(command.requestId)) enqueueInput({ type: 'propose', command });
     if (this.inFlight !== null) return;
     const { shares } = this;
@@ -135,14 +137,14 @@ export class Borrower {
   private nextSettleCommand(): CommandBody | null {
     const { ledger, heldReserves } = this;
     // Shifts must be reported before their sales, because the log assigns the shift numbers.
-    if (ledger.hasUnreportedOpening) return null;
+    if (ledger.hasUnreportedShift) return null;
     const unreported = ledger.unreportedSales();
     // Take the reserve id from the sale, because the applied log may lack that reserve after a restart or a recovery.
     const reserve =
       unreported[0] === undefined ? heldReserves.find((item) => this.mayReturnUnsold(item))?.id : deriveReserveId(unreported[0].sale);
     if (reserve === undefined) return null;
     const reserveSales = unreported.filter(({ sale }) => deriveReserveId(sale) === reserve);
-    const sales = reserveSales.slice(0, MAX_SALES_PER_SETTLE).map((sale) => (sale.own ? sale : ledger.toStandaloneSale(sale)));
+    const sales = reserveSales.slice(0, MAX_SALES_PER_SETTLE).map((sale) => (sale.own ? sale : ledger.toUnownedSale(sale)));
     const isLast = sales.length === reserveSales.length && heldReserves.some((item) => item.id === reserve && this.mayReturnUnsold(item));
     return { op: 'settle', reserve, incarnation: this.deps.config.self.incarnation, sales, last: isLast };
   }

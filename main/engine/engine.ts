@@ -157,7 +157,7 @@ export class Engine {
 
   /** Returns a clerk's open shift at this kiosk, or null. A shift that was opened offline has the number 0 until it is reported. */
   findOpenShift(clerk: string): ShiftView | null {
-    const opening = this.escrow.ledger.unreportedOpening(clerk);
+    const opening = this.escrow.ledger.findUnreportedShift(clerk);
     if (opening?.action.kind !== 'open') return this.application.shifts.findOpen(this.config.self.kiosk, clerk);
     return toShiftView(createOpenShift(0, this.application.applied, opening, opening.action.float));
   }

@@ -187,7 +187,7 @@ export class Seller {
 
   private dependsOnLedger(command: Command): boolean {
     const { ledger } = this;
-    if (ledger.has(command.requestId) || (isOfflineCommand(command) && ledger.mustDecide(command))) return true;
+    if (ledger.has(command.requestId) || (isOfflineCommand(command) && ledger.mustExecuteLocally(command))) return true;
     return this.mustWaitForReport(command) || (command.op === 'cancel' && this.findCancelRefusal(command) !== null);
   }
 
@@ -211,7 +211,7 @@ export class Seller {
     const { ledger } = this;
     switch (command.op) {
       case 'buy':
-        return ledger.unreportedOpening(command.clerk) !== null;
+        return ledger.findUnreportedShift(command.clerk) !== null;
       case 'cancel':
         return ledger.unreportedSale(ledger.findByRequest(command.target)?.sale ?? '') !== null;
       case 'void':
@@ -230,7 +230,7 @@ export class Seller {
     const result = this.ledger.knownResult(command) ?? (command.op === 'cancel' ? this.findCancelRefusal(command) : null);
     if (result !== null) this.writer.respond(command, result);
     else if (this.mustWaitForOtherScan(command)) return false;
-    else if (isOfflineCommand(command) && this.ledger.mustDecide(command)) this.execute(command);
+    else if (isOfflineCommand(command) && this.ledger.mustExecuteLocally(command)) this.execute(command);
     else if (this.mustWaitForReport(command)) return command.op === 'buy' && this.serveIfDue({ command, since });
     else this.deps.submit({ type: 'propose', command: this.withLedgerFields(command) });
     return true;
@@ -242,7 +242,7 @@ export class Seller {
     // If the ledger has an unreported command for the same ticket, sale or cash drawer, serve this command at once. If it waited and a
     // leader came back, the log could apply the two commands in the wrong order.
     const isDue =
-      Math.max(this.leaderlessMs, now() - since) >= OFFLINE_AFTER_MS || (command.op !== 'buy' && this.ledger.mustDecide(command));
+      Math.max(this.leaderlessMs, now() - since) >= OFFLINE_AFTER_MS || (command.op !== 'buy' && this.ledger.mustExecuteLocally(command));
     if (!isDue || !this.isCutOff) return false;
     // There is nothing left to do if the log already has a result, for example because the request was cancelled.
     if (tickets().knownResult(command) !== null) return true;
@@ -312,7 +312,7 @@ export class Seller {
     if (offlineSale !== undefined && (loggedSale === null ? !deps.replica.canPropose : loggedSale.requestId !== target))
       return refuse('cancel', 'not_allowed', 'sold_alone', offlineSale.sale);
     const id = offlineSale?.sale ?? (loggedSale === null ? '' : formatSaleId(loggedSale));
-    const marks = ledger.findMarks(id);
+    const marks = ledger.findPrintMarks(id);
     const isClaimed = marks !== null && (marks.receipts > 0 || marks.claims.some((claims) => claims > 0));
     return deps.rules.mayCancel(isClaimed) ? null : refuse('cancel', 'printed', 'printed', id);
   }

@@ -6,7 +6,7 @@ import { toWallClock } from '../../shared/domain/day';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
 import type { Locality } from '../../shared/domain/site';
 import { SerialQueue } from '../serialQueue';
-import type { Reversal, SaleFacts, Tickets } from '../tickets';
+import type { Reversal, SaleReportFields, Tickets } from '../tickets';
 
 /** How many rows or cells are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_YIELD = 500;
@@ -32,7 +32,7 @@ interface Cell {
 const SCOPES = ['site', 'event', 'category'] as const;
 type Scope = (typeof SCOPES)[number];
 
-type Line = SaleFacts['lines'][number];
+type Line = SaleReportFields['lines'][number];
 
 type MutableFigures = { -readonly [K in keyof Figures]: Figures[K] };
 
@@ -92,28 +92,28 @@ export class SalesTotals {
   }
 
   private countSale(tickets: Tickets): void {
-    const facts = tickets.sales.readFacts(this.nextSale);
+    const saleFields = tickets.sales.readReportFields(this.nextSale);
     this.nextSale += 1;
-    if (facts !== null) this.add(facts, facts, 1);
+    if (saleFields !== null) this.add(saleFields, saleFields, 1);
   }
 
   private countReversal(tickets: Tickets): void {
     const reversal = tickets.reversals.read(this.nextReversal);
     this.nextReversal += 1;
-    const facts = tickets.sales.readFacts(reversal.sale);
-    if (facts === null) return;
+    const saleFields = tickets.sales.readReportFields(reversal.sale);
+    if (saleFields === null) return;
     // Unlike a refund, a cancellation means that the customer never got the tickets, so subtract the sale as if it had never been made.
-    if (reversal.status === 'cancelled') this.add(facts, facts, -1);
-    else this.countRefund(facts, reversal, tickets.reversals.findBySale(reversal.sale));
+    if (reversal.status === 'cancelled') this.add(saleFields, saleFields, -1);
+    else this.countRefund(saleFields, reversal, tickets.reversals.findBySale(reversal.sale));
   }
 
   /** Adds `refund` to the totals. `refunds` lists all refunds of the same sale, oldest first, and includes `refund`. */
-  private countRefund(facts: SaleFacts, refund: Reversal, refunds: readonly Reversal[]): void {
+  private countRefund(saleFields: SaleReportFields, refund: Reversal, refunds: readonly Reversal[]): void {
     const position = refunds.findIndex(({ ticketIndexes }) => ticketIndexes[0] === refund.ticketIndexes[0]);
     const refundedSoFar = refunds.slice(0, position + 1).flatMap(({ ticketIndexes }) => ticketIndexes);
-    const lines = selectLines(facts.lines, (index) => refund.ticketIndexes.includes(index));
-    const remainingLines = selectLines(facts.lines, (index) => !refundedSoFar.includes(index));
-    this.add({ ...facts, lines }, refund, 'refund', remainingLines);
+    const lines = selectLines(saleFields.lines, (index) => refund.ticketIndexes.includes(index));
+    const remainingLines = selectLines(saleFields.lines, (index) => !refundedSoFar.includes(index));
+    this.add({ ...saleFields, lines }, refund, 'refund', remainingLines);
   }
 
   /**
@@ -122,8 +122,8 @@ export class SalesTotals {
    * @param remainingLines the tickets that the customer keeps after a refund
    */
   private add(
-    { payment, lines }: SaleFacts,
-    { at, kiosk, clerk }: Pick<SaleFacts, 'at' | 'kiosk' | 'clerk'>,
+    { payment, lines }: SaleReportFields,
+    { at, kiosk, clerk }: Pick<SaleReportFields, 'at' | 'kiosk' | 'clerk'>,
     effect: 1 | -1 | 'refund',
     remainingLines: readonly Line[] = [],
   ): void {
@@ -225,7 +225,7 @@ export class ReportAccumulator {
 }
 
 /** Filters a sale's lines down to the tickets for which `isSelected` is true. Tickets are indexed consecutively across all lines. */
-function selectLines(lines: SaleFacts['lines'], isSelected: (index: number) => boolean): SaleFacts['lines'] {
+function selectLines(lines: SaleReportFields['lines'], isSelected: (index: number) => boolean): SaleReportFields['lines'] {
   let nextIndex = 0;
   const selectedLines = lines.map((line) => {
     const start = nextIndex;

@@ -329,7 +329,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'accepts a late lend',
-    variant: { corrupt: ({ reserves }) => Object.assign(reserves, { isNext: () => true }) },
+    variant: { corrupt: ({ reserves }) => Object.assign(reserves, { isLendUpToDate: () => true }) },
     caughtBy: /late lend/,
   },
   {

@@ -5,7 +5,7 @@ import type { Note, ReserveView } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { describeNote } from '../../shared/i18n/reserveText';
 import type { Driver } from '../kiosk/driver';
-import { ALARM_MS, listReserveNumbers, type Tickets } from '../tickets';
+import { ALARM_DURATION_MS, listReserveNumbers, type Tickets } from '../tickets';
 
 /** Returns the non-empty reserves, ordered by kiosk. A reserve is `lost` if its holder has left the site or has lost its data. */
 export function listReserves(driver: Driver): readonly ReserveView[] {
@@ -59,7 +59,7 @@ export function listMissingReserveWarnings({ inventory, reserves, memberships, n
 function isUnresolved(tickets: Tickets, note: Note, raisedAt: number): boolean {
   const { now, inventory } = tickets;
   if ('scan' in note) return true;
-  const isRecent = now - raisedAt < ALARM_MS;
+  const isRecent = now - raisedAt < ALARM_DURATION_MS;
   const sales = () => [note.sale, ...('other' in note ? [note.other] : [])].map((id) => tickets.sale(id));
   if (note.kind === 'event_lost') return isRecent && sales().includes(null);
   if (note.kind !== 'sold_twice') return isRecent && sales().every((sale) => sale?.status === 'live');

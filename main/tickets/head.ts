@@ -38,7 +38,7 @@ export function packHead(head: SnapshotHead): SnapshotPart[] {
 export function unpackHead(snapshot: Snapshot): SnapshotHead {
   const pieces = snapshot.parts.filter(({ kind }) => kind === 'head').map(({ bytes }) => bytes);
   const decoder = new TextDecoder();
-  const { format, ...head } = parse(pieces.map((bytes) => decoder.decode(bytes, { stream: true })).join(''));
+  const { format, ...head } = parseHead(pieces.map((bytes) => decoder.decode(bytes, { stream: true })).join(''));
   invariant(format === SNAPSHOT_VERSION, `the snapshot of slot ${head.slot} has format ${format}: update this kiosk`);
   invariant(
     head.slot === snapshot.slot && head.hash === snapshot.hash,
@@ -47,7 +47,7 @@ export function unpackHead(snapshot: Snapshot): SnapshotHead {
   return head;
 }
 
-function parse(text: string): SnapshotHead & { readonly format: number } {
+function parseHead(text: string): SnapshotHead & { readonly format: number } {
   let value: unknown;
   try {
     value = JSON.parse(text);

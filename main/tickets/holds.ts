@@ -4,11 +4,11 @@ import { parseTime } from '../../shared/domain/eventTimes';
 /** The tickets of one event that are held for customers. A hold is only a count: numbers are assigned when the tickets are sold. */
 export class Holds {
   private readonly byId: Map<string, Hold>;
-  private ticketCount: number;
+  private heldTotal: number;
 
   constructor(holds: readonly Hold[] = []) {
     this.byId = new Map(holds.map((hold) => [hold.id, hold]));
-    this.ticketCount = holds.reduce((total, { n }) => total + n, 0);
+    this.heldTotal = holds.reduce((total, { n }) => total + n, 0);
   }
 
   get all(): readonly Hold[] {
@@ -16,8 +16,8 @@ export class Holds {
   }
 
   /** How many tickets are held in total. */
-  get tickets(): number {
-    return this.ticketCount;
+  get ticketCount(): number {
+    return this.heldTotal;
   }
 
   /** When the next hold expires, in ms since 1970, or infinity if there is none. */
@@ -31,7 +31,7 @@ export class Holds {
 
   add(hold: Hold): void {
     this.byId.set(hold.id, hold);
-    this.ticketCount += hold.n;
+    this.heldTotal += hold.n;
   }
 
   /** Takes up to `n` tickets from a hold, and removes the hold if none are left. */
@@ -39,7 +39,7 @@ export class Holds {
     const takenCount = Math.min(n, heldCount);
     if (takenCount === heldCount) this.byId.delete(id);
     else this.byId.set(id, { ...rest, id, n: heldCount - takenCount });
-    this.ticketCount -= takenCount;
+    this.heldTotal -= takenCount;
   }
 
   /** Removes the holds that have expired at `now`, the log's time in ms since 1970. */

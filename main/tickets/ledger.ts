@@ -38,7 +38,7 @@ export class Ledger {
   /** The offline commands other than sales, by the id of the client's request. */
   private readonly commands = new Map<RequestId, CommandRecord>();
   /** For each clerk, the most recent command that opened a shift offline. */
-  private readonly openings = new Map<string, ShiftCommand>();
+  private readonly shiftOpenCommands = new Map<string, ShiftCommand>();
   /** For each reserve, the number of sales made from it, and the highest ticket number sold for each event. */
   private readonly reserveUsage = new Map<string, { sales: number; readonly soldUpTo: Map<string, number> }>();
   private readonly closedReserves = new Set<string>();
@@ -109,7 +109,7 @@ export class Ledger {
    * Returns a copy of an unreported sale that can be logged without its print commands, for example when a lost kiosk's ledger is imported.
    * The copy has no owner and all its tickets count as claimed, so it can never be printed as an original again.
    */
-  toStandaloneSale(sale: ReserveSale): ReserveSale {
+  toUnownedSale(sale: ReserveSale): ReserveSale {
     const tickets = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => `${event} ${number}`));
     const commands = this.listUnreported(deriveSubject({ op: 'print', sale: sale.sale }));
     const printedTickets = commands.flatMap((command) =>
@@ -135,7 +135,7 @@ export class Ledger {
    * Returns up to `limit` commands that are ready to be reported to the log. It picks only the oldest unreported command for each drawer,
    * ticket or sale, so the commands may be applied in any order. A command is skipped while the sale that it refers to is unreported.
    */
-  nextReports(limit: number): readonly OfflineCommand[] {
+  listReportableCommands(limit: number): readonly OfflineCommand[] {
     const reports: OfflineCommand[] = [];
     for (const subject of this.commandsToReport.keys()) {
       const [oldest] = this.listUnreported(subject);
@@ -149,29 +149,29 @@ export class Ledger {
    * Reports whether a command must be executed by the ledger rather than by the log. That is the case while the ledger has unreported
    * records about the same ticket, sale or cash drawer.
    */
-  mustDecide(command: OfflineCommand): boolean {
+  mustExecuteLocally(command: OfflineCommand): boolean {
     const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.unreportedSale(command.sale) !== null;
     return isOwnPrint || this.listUnreported(deriveSubject(command)).length > 0;
   }
 
   /** Returns the command that opened a clerk's shift offline. Returns null if there is none, or if it is already in the log. */
-  unreportedOpening(clerk: string): ShiftCommand | null {
-    const opening = this.openings.get(clerk);
+  findUnreportedShift(clerk: string): ShiftCommand | null {
+    const opening = this.shiftOpenCommands.get(clerk);
     return opening === undefined || this.isReported(opening) ? null : opening;
   }
 
   /** Whether any offline sale or shift is still unreported. If so, the log does not know how much cash is in this kiosk's drawers. */
   get hasUnreportedCash(): boolean {
-    return this.hasUnreportedOpening || this.unreportedSales().length > 0;
+    return this.hasUnreportedShift || this.unreportedSales().length > 0;
   }
 
-  get hasUnreportedOpening(): boolean {
-    return [...this.openings.values()].some((opening) => !this.isReported(opening));
+  get hasUnreportedShift(): boolean {
+    return [...this.shiftOpenCommands.values()].some((opening) => !this.isReported(opening));
   }
 
   /** Returns the number of the shift that a clerk opened offline. Returns null unless that shift is in the log and still open. */
   findOpenedShift(clerk: string): number | null {
-    const opening = this.openings.get(clerk);
+    const opening = this.shiftOpenCommands.get(clerk);
     const shift = opening === undefined ? null : this.findShift(opening.requestId, opening);
     return shift !== null && this.state().shifts.isOpen(shift) ? shift : null;
   }
@@ -244,7 +244,7 @@ export class Ledger {
     const remaining = unsoldByEvent.get(items[0]!.event)!.length;
     const ownership = state.commandsVersion >= OFFLINE_VERSION ? ({ own: true } as const) : {};
     const sale = { sale: id, requestId, kiosk, clerk, at, shift, secret, payment, remaining, items, marks, ...ownership };
-    const opening = this.unreportedOpening(clerk)?.requestId;
+    const opening = this.findUnreportedShift(clerk)?.requestId;
     return { t: 'sale', sale, ...(opening === undefined ? {} : { opening }) };
   }
 
@@ -294,14 +294,14 @@ export class Ledger {
    * should use the replicated state.
    */
   view(id: string): SaleView | null {
-    const marks = this.findMarks(id);
+    const marks = this.findPrintMarks(id);
     if (marks === null) return null;
     const sale = { ...this.findSale(id)!, ...marks };
     return sale.row === NO_ROW.row ? { ...toSaleView(sale, [], () => undefined), unreported: true } : this.state().view(sale);
   }
 
   /** Returns the print state of a sale that is unreported or has unreported print commands. For any other sale it returns null. */
-  findMarks(id: string): PrintMarks | null {
+  findPrintMarks(id: string): PrintMarks | null {
     const commands = this.listUnreported(deriveSubject({ op: 'print', sale: id }));
     const sale = commands.length > 0 || this.unreportedSale(id) !== null ? this.findSale(id) : null;
     return sale === null ? null : replayPrints(sale, commands).marks;
@@ -344,7 +344,7 @@ export class Ledger {
     const subject = deriveSubject(command);
     this.commands.set(command.offline!, record);
     this.commandsToReport.set(subject, [...(this.commandsToReport.get(subject) ?? []), command]);
-    if (command.op === 'shift') this.openings.set(command.clerk, command);
+    if (command.op === 'shift') this.shiftOpenCommands.set(command.clerk, command);
   }
 
   private listUnreported(subject: string): readonly OfflineCommand[] {
@@ -356,7 +356,7 @@ export class Ledger {
 
   /**
    * Reports whether an offline command has reached the log. A sale that was logged without an owner already includes the effects of its
-   * print commands (see `toStandaloneSale`), so those commands count as reported too.
+   * print commands (see `toUnownedSale`), so those commands count as reported too.
    */
   private isReported(command: OfflineCommand): boolean {
     const state = this.state();

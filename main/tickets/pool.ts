@@ -80,7 +80,7 @@ export class Pool {
 
   /** The number of tickets that can be sold without recalling a reserve. */
   get available(): number {
-    return Math.max(0, this.freeCount - this.holds.tickets);
+    return Math.max(0, this.freeCount - this.holds.ticketCount);
   }
 
   /**
@@ -126,7 +126,7 @@ export class Pool {
   }
 
   /** Sets the maximum size of each kiosk's reserve. This ends any recall. */
-  setKeep(keep: number): void {
+  setReserveLimit(keep: number): void {
     this.spec = { ...this.spec, keep };
     this.recalled = null;
   }
@@ -151,7 +151,7 @@ export class Pool {
   }
 
   /** The highest number that is not free because it is sold, lent or held back. It is 0 if there is none. */
-  get highestSold(): number {
+  get highestTaken(): number {
     const { highestNumber } = this;
     const [first, count] = this.free.at(-1) ?? [highestNumber + 1, 0];
     return first + count > highestNumber ? first - 1 : highestNumber;
@@ -163,7 +163,7 @@ export class Pool {
 
   /** The last ticket number, in selling order, that is no longer free. If all numbers are free, this is the one that will be sold first. */
   get lastTaken(): number {
-    if (!this.downward) return Math.max(1, this.highestSold);
+    if (!this.downward) return Math.max(1, this.highestTaken);
     const [first, count] = this.free[0] ?? [1, 0];
     return Math.min(this.highestNumber, first === 1 ? count + 1 : 1);
   }
@@ -395,7 +395,7 @@ export class Pool {
       ...(this.ended ? { ended: true } : {}),
       ...(this.salesEndState === 'reopened' ? { reopened: true } : {}),
       ...(this.cancelled ? { cancelled: true } : {}),
-      ...(this.holds.tickets > 0 ? { holds: this.holds.all } : {}),
+      ...(this.holds.ticketCount > 0 ? { holds: this.holds.all } : {}),
       ...(lent > 0 ? { lent } : {}),
       ...(heldBack > 0 ? { heldBack } : {}),
       ...(this.downward ? { downward: true } : {}),
@@ -418,7 +418,7 @@ export class Pool {
       ...(this.soldTwice.length > 0 ? { soldTwice: this.soldTwice } : {}),
       ...(this.heldBack > 0 ? { heldBack: this.heldBack } : {}),
       ...(this.downward ? { downward: true } : {}),
-      ...(this.holds.tickets > 0 ? { holds: this.holds.all } : {}),
+      ...(this.holds.ticketCount > 0 ? { holds: this.holds.all } : {}),
     };
   }
 

@@ -8,11 +8,11 @@ import { formatSaleId, type Sale } from './sales';
 export type Refused = Extract<CommandResult, { ok: false }>;
 
 /** The maximum number of names that a message lists. Any further names are only counted. */
-const NAMES_MAX = 12;
+const LISTED_NAMES_MAX = 12;
 
 /** Returns the names to list in a message, and how many were left out. */
 function truncateNames(names: readonly string[]): [names: readonly string[], more: number] {
-  return [names.slice(0, NAMES_MAX), Math.max(0, names.length - NAMES_MAX)];
+  return [names.slice(0, LISTED_NAMES_MAX), Math.max(0, names.length - LISTED_NAMES_MAX)];
 }
 
 export function unknownEventMessage(event: string, eventIds: readonly string[]): MessageFields {

@@ -20,12 +20,12 @@ export class RequestIndex {
   /** Returns the row of a request id, or null. `matches` is called for each row with the same hash, and must check that the id is equal. */
   find(id: RequestId, matches: (row: number) => boolean): number | null {
     const hash = hashRequestId(id);
-    return this.findTable(hash).find(hash, matches);
+    return this.getOrCreateTable(hash).find(hash, matches);
   }
 
   add(id: RequestId, row: number): void {
     const hash = hashRequestId(id);
-    this.findTable(hash).add(hash, row);
+    this.getOrCreateTable(hash).add(hash, row);
   }
 
   /** Like `add`, but reads the id from `length` ASCII bytes at offset `at`, which avoids creating a string. */
@@ -33,10 +33,10 @@ export class RequestIndex {
     let hash = FNV_OFFSET_BASIS;
     for (let index = at; index < at + length; index += 1) hash = Math.imul(hash ^ view.getUint8(index), FNV_PRIME);
     hash = mixBits(hash);
-    this.findTable(hash).add(hash, row);
+    this.getOrCreateTable(hash).add(hash, row);
   }
 
-  private findTable(hash: number): Table {
+  private getOrCreateTable(hash: number): Table {
     const index = hash >>> (32 - SHARD_BITS);
     this.tables[index] ??= new Table();
     return this.tables[index];

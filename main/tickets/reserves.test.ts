@@ -249,6 +249,6 @@ describe('a report', () => {
     office.sellOffline('a', '1 match');
     ledger.add(ledger.planCommand({ ...print, requestId: 'p', kiosk: 1, clerk: 'ann', issued: 0, at: 0 }, 0, []) as LedgerRecord);
     ledger.skipReporting(print.sale);
-    expect(ledger.nextReports(1)).toEqual([]);
+    expect(ledger.listReportableCommands(1)).toEqual([]);
   });
 });

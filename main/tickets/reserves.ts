@@ -8,7 +8,7 @@ import type { Inventory, Pool } from './pool';
 /** How long a kiosk is banned from borrowing a reserve once its removal has begun. */
 const REMOVAL_BAN_MS = 60_000;
 /** How long an alarm is shown, unless it is resolved sooner. If a ticket was sold twice, the alarm also stays until the event is over. */
-export const ALARM_MS = 24 * 60 * 60 * 1_000;
+export const ALARM_DURATION_MS = 24 * 60 * 60 * 1_000;
 /**
  * How many sale ids are set aside for each reserve. This is more than the number of commands in a batch, so the id of an offline sale can't
  * collide with that of an online sale.
@@ -76,9 +76,9 @@ export class Reserves {
     return this.current.alarms;
   }
 
-  /** Deletes the alarms about gate scans that are older than ALARM_MS. `now` is the log's time. */
+  /** Deletes the alarms about gate scans that are older than ALARM_DURATION_MS. `now` is the log's time. */
   advance(now: number): void {
-    const isExpired = ({ note, at }: ReservesState['alarms'][number]) => 'scan' in note && now - at >= ALARM_MS;
+    const isExpired = ({ note, at }: ReservesState['alarms'][number]) => 'scan' in note && now - at >= ALARM_DURATION_MS;
     if (this.alarms.some(isExpired)) this.current.alarms = this.alarms.filter((alarm) => !isExpired(alarm));
   }
 
@@ -97,7 +97,7 @@ export class Reserves {
   }
 
   /** Returns the unsettled reserve that contains a ticket number. */
-  findHolder(event: string, number: number): Reserve | undefined {
+  findByTicket(event: string, number: number): Reserve | undefined {
     return this.all.find((reserve) => listEventNumbers(reserve, event).includes(number));
   }
 
@@ -111,7 +111,7 @@ export class Reserves {
    * duplicates and late commands. A `lend` from before version 3, which has no `wanted` field, is also rejected if the incarnation still
    * holds a reserve.
    */
-  isNext({ kiosk, incarnation, after, wanted: requested }: LendCommand): boolean {
+  isLendUpToDate({ kiosk, incarnation, after, wanted: requested }: LendCommand): boolean {
     return after === this.findNewestId(kiosk) && (requested !== undefined || this.heldBy(incarnation).length === 0);
   }
 
@@ -170,7 +170,7 @@ export class Reserves {
   }
 
   /** Bans a kiosk from borrowing for REMOVAL_BAN_MS, so that it returns its reserve before it is removed. `now` is the log's time. */
-  recallFrom(kiosk: KioskId, now: number): void {
+  banFromBorrowing(kiosk: KioskId, now: number): void {
     const borrower = this.borrower(kiosk);
     if (borrower !== undefined) borrower.leavingUntil = now + REMOVAL_BAN_MS;
   }
@@ -183,7 +183,7 @@ export class Reserves {
 
   /** Removes a sold number from the reserve that holds it. Returns false if no reserve does. */
   takeSold(event: string, number: number): boolean {
-    const reserve = this.findHolder(event, number);
+    const reserve = this.findByTicket(event, number);
     const item = reserve?.items.find((candidate) => candidate.event === event);
     if (reserve === undefined || item === undefined) return false;
     this.removeNumbers(reserve, item, (other) => other === number);

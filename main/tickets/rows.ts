@@ -11,10 +11,10 @@ interface Chunk {
   bytes: Uint8Array;
   view: DataView;
   usedBytes: number;
-  /** The byte offset at which the contents of each row begin. */
-  starts: Uint32Array;
+  /** The byte offset of each row, just past its length prefix. */
+  rowOffsets: Uint32Array;
   /** How many rows this chunk holds. */
-  rows: number;
+  rowCount: number;
   /** True if a snapshot refers to these bytes. They must then be copied before they are changed. */
   shared: boolean;
 }
@@ -53,7 +53,7 @@ export class Rows {
     chunk.view.setUint16(chunk.usedBytes, length);
     const start = chunk.usedBytes + LENGTH_BYTES;
     chunk.bytes.set(bytes.subarray(0, length), start);
-    addRowStart(chunk, start);
+    addRowOffset(chunk, start);
     chunk.usedBytes = start + length;
     this.nextRow += 1;
     return this.nextRow - 1;
@@ -62,7 +62,7 @@ export class Rows {
   /** Returns a view of a row. It throws InvariantError if there is no such row. */
   read(row: number): Row {
     const chunk = this.findChunk(row);
-    return { view: chunk.view, at: chunk.starts[row - chunk.first]! };
+    return { view: chunk.view, at: chunk.rowOffsets[row - chunk.first]! };
   }
 
   /** Sets one byte of a row, copying its chunk first if a snapshot shares it. */
@@ -74,7 +74,7 @@ export class Rows {
       chunk.view = toDataView(chunk.bytes);
       chunk.shared = false;
     }
-    chunk.bytes[chunk.starts[row - chunk.first]! + offset] = value;
+    chunk.bytes[chunk.rowOffsets[row - chunk.first]! + offset] = value;
   }
 
   /**
@@ -110,22 +110,30 @@ export class Rows {
     for (const [index, bytes] of chunks.entries()) {
       const isLast = index === chunks.length - 1;
       // The last chunk will grow, so it needs memory of its own.
-      const chunk = rows.addChunk(isLast ? enlarge(bytes) : bytes);
+      const chunk = rows.addChunk(isLast ? copyToFullSizeBuffer(bytes) : bytes);
       chunk.usedBytes = bytes.length;
       chunk.shared = !isLast;
       let at = 0;
-      for (; at + LENGTH_BYTES <= chunk.usedBytes; at += LENGTH_BYTES + chunk.view.getUint16(at)) addRowStart(chunk, at + LENGTH_BYTES);
+      for (; at + LENGTH_BYTES <= chunk.usedBytes; at += LENGTH_BYTES + chunk.view.getUint16(at)) addRowOffset(chunk, at + LENGTH_BYTES);
       invariant(at === chunk.usedBytes, 'a table of the snapshot ends within a row');
-      invariant(chunk.rows > 0, 'a table of the snapshot has an empty part');
-      rows.nextRow += chunk.rows;
+      invariant(chunk.rowCount > 0, 'a table of the snapshot has an empty part');
+      rows.nextRow += chunk.rowCount;
     }
     return rows;
   }
 
   private addChunk(bytes: Uint8Array = new Uint8Array(SNAPSHOT_PART_BYTES)): Chunk {
     const previous = this.chunks.at(-1);
-    if (previous !== undefined) previous.starts = previous.starts.slice(0, previous.rows);
-    const chunk: Chunk = { first: this.nextRow, bytes, view: toDataView(bytes), usedBytes: 0, starts: NO_STARTS, rows: 0, shared: false };
+    if (previous !== undefined) previous.rowOffsets = previous.rowOffsets.slice(0, previous.rowCount);
+    const chunk: Chunk = {
+      first: this.nextRow,
+      bytes,
+      view: toDataView(bytes),
+      usedBytes: 0,
+      rowOffsets: NO_OFFSETS,
+      rowCount: 0,
+      shared: false,
+    };
     this.chunks.push(chunk);
     return chunk;
   }
@@ -145,24 +153,24 @@ export class Rows {
   }
 }
 
-const NO_STARTS = new Uint32Array(0);
-const MIN_STARTS_CAPACITY = 256;
+const NO_OFFSETS = new Uint32Array(0);
+const MIN_OFFSETS_CAPACITY = 256;
 
-function addRowStart(chunk: Chunk, start: number): void {
-  if (chunk.rows === chunk.starts.length) {
-    const grown = new Uint32Array(Math.max(MIN_STARTS_CAPACITY, 2 * chunk.rows));
-    grown.set(chunk.starts);
-    chunk.starts = grown;
+function addRowOffset(chunk: Chunk, start: number): void {
+  if (chunk.rowCount === chunk.rowOffsets.length) {
+    const grown = new Uint32Array(Math.max(MIN_OFFSETS_CAPACITY, 2 * chunk.rowCount));
+    grown.set(chunk.rowOffsets);
+    chunk.rowOffsets = grown;
   }
-  chunk.starts[chunk.rows] = start;
-  chunk.rows += 1;
+  chunk.rowOffsets[chunk.rowCount] = start;
+  chunk.rowCount += 1;
 }
 
 function toDataView(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-function enlarge(bytes: Uint8Array): Uint8Array {
+function copyToFullSizeBuffer(bytes: Uint8Array): Uint8Array {
   const buffer = new Uint8Array(Math.max(SNAPSHOT_PART_BYTES, bytes.length));
   buffer.set(bytes);
   return buffer;

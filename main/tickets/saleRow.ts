@@ -5,17 +5,17 @@ import { invariant } from '../../shared/invariant';
 import type { Row } from './rows';
 
 /** The status of a row. `never` marks a request that was cancelled before it made a sale. */
-export type Status = SaleStatus | 'never';
-const STATUSES: readonly Status[] = ['live', 'cancelled', 'void', 'never'];
+export type RowStatus = SaleStatus | 'never';
+const STATUSES: readonly RowStatus[] = ['live', 'cancelled', 'void', 'never'];
 /** How many low bits of the status byte hold the status. The remaining bits count the receipt's print claims. */
 const STATUS_BITS = 2;
 export const RECEIPTS_MAX = 63;
 
-export function packStatus(status: Status, receipts: number): number {
+export function packStatus(status: RowStatus, receipts: number): number {
   return STATUSES.indexOf(status) | (receipts << STATUS_BITS);
 }
 
-export function unpackStatus(byte: number): Status {
+export function unpackStatus(byte: number): RowStatus {
   return STATUSES[byte & (2 ** STATUS_BITS - 1)]!;
 }
 
@@ -109,7 +109,7 @@ function hasTicket(view: DataView, itemsOffset: number, event: number | undefine
 }
 
 /** The fields of a sale that reports use. */
-export interface SaleFacts {
+export interface SaleReportFields {
   readonly kiosk: KioskId;
   readonly clerk: string;
   readonly at: number;
@@ -125,7 +125,7 @@ export interface SaleFacts {
 }
 
 /** Reads only the fields that reports need from a sale's row. Returns null for a request that was cancelled before it made a sale. */
-export function readSaleFacts({ view, at }: Row): SaleFacts | null {
+export function readSaleReportFields({ view, at }: Row): SaleReportFields | null {
   if (unpackStatus(view.getUint8(at + ROW_OFFSETS.status)) === 'never') return null;
   const payment = PAYMENT_KINDS[view.getUint8(at + ROW_OFFSETS.payment)];
   invariant(payment !== undefined, 'a sale was paid in no known way');

@@ -19,10 +19,10 @@ import {
   packStatus,
   RECEIPTS_MAX,
   ROW_OFFSETS,
-  readSaleFacts,
-  type SaleFacts,
+  type RowStatus,
+  readSaleReportFields,
   type SaleMatcher,
-  type Status,
+  type SaleReportFields,
   unpackReceipts,
   unpackStatus,
 } from './saleRow';
@@ -40,7 +40,7 @@ const OWNED_FLAG = 0x4000;
 const FLAGS = OFFLINE_FLAG | OWNED_FLAG;
 
 /** The part of `Sales` that the `print` and `confirm` commands use. */
-export type PrintTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt'>;
+export type PrintClaimTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt'>;
 
 /** One line of a sale: tickets of one category. */
 export interface SaleItem {
@@ -82,7 +82,7 @@ export interface NewSale {
 
 export interface Sale extends NewSale {
   readonly row: number;
-  readonly status: Status;
+  readonly status: RowStatus;
   /** How many times the sale's receipt has been claimed for printing. */
   readonly receipts: number;
   /** How many times each ticket has been claimed for printing, in the order of the items. */
@@ -134,7 +134,7 @@ export class Sales {
     const sale = this.read(this.count - 1);
     this.indexOfflineSale(sale);
     for (const ticketIndex of sale.claims.keys())
-      this.mark(sale, ticketIndex, confirmed[ticketIndex] ? CONFIRMED : 0, Math.min(CLAIMS_MAX, claims[ticketIndex] ?? 0));
+      this.updateClaimsByte(sale, ticketIndex, confirmed[ticketIndex] ? CONFIRMED : 0, Math.min(CLAIMS_MAX, claims[ticketIndex] ?? 0));
     this.rows.setByte(sale.row, ROW_OFFSETS.status, packStatus('live', Math.min(RECEIPTS_MAX, receipts)));
     return this.read(sale.row);
   }
@@ -196,7 +196,7 @@ export class Sales {
 
   /** Marks the tickets at these indexes as refunded or cancelled. If the sale has no valid tickets left, its status changes to `status`. */
   markReturned(sale: Sale, ticketIndexes: readonly number[], status: Exclude<SaleStatus, 'live'>): void {
-    for (const ticketIndex of ticketIndexes) this.mark(sale, ticketIndex, RETURNED);
+    for (const ticketIndex of ticketIndexes) this.updateClaimsByte(sale, ticketIndex, RETURNED);
     if (listValidIndexes(sale).length === ticketIndexes.length)
       this.rows.setByte(sale.row, ROW_OFFSETS.status, packStatus(status, sale.receipts));
   }
@@ -237,18 +237,18 @@ export class Sales {
   /** Claims a ticket for printing, and returns the number of earlier claims. */
   claim(sale: Sale, ticketIndex: number): number {
     const previousClaims = sale.claims[ticketIndex]!;
-    this.mark(sale, ticketIndex, 0, Math.min(CLAIMS_MAX, previousClaims + 1));
+    this.updateClaimsByte(sale, ticketIndex, 0, Math.min(CLAIMS_MAX, previousClaims + 1));
     return previousClaims;
   }
 
   /** Releases the last claim of a ticket, because nothing was printed. */
   unclaim(sale: Sale, ticketIndex: number): void {
-    this.mark(sale, ticketIndex, 0, sale.claims[ticketIndex]! - 1);
+    this.updateClaimsByte(sale, ticketIndex, 0, sale.claims[ticketIndex]! - 1);
   }
 
   /** Records that a ticket was printed. */
   confirm(sale: Sale, ticketIndex: number): void {
-    this.mark(sale, ticketIndex, CONFIRMED);
+    this.updateClaimsByte(sale, ticketIndex, CONFIRMED);
   }
 
   /** The number of rows. It counts sales, and requests that were cancelled before they made a sale. */
@@ -279,8 +279,8 @@ export class Sales {
   /**
    * Reads only the fields that reports need, which is faster than `read`. Returns null if the row is a cancelled request and not a sale.
    */
-  readFacts(row: number): SaleFacts | null {
-    return readSaleFacts(this.rows.read(row));
+  readReportFields(row: number): SaleReportFields | null {
+    return readSaleReportFields(this.rows.read(row));
   }
 
   /** Returns the kiosk that made the sale in this row, or null if all of the sale's tickets have been printed, refunded or cancelled. */
@@ -300,12 +300,12 @@ export class Sales {
   }
 
   /** Rewrites a ticket's claims byte. It keeps the ticket's flags, adds `flag`, and sets the number of claims. */
-  private mark(sale: Sale, ticketIndex: number, flag: number, claims = sale.claims[ticketIndex]!): void {
+  private updateClaimsByte(sale: Sale, ticketIndex: number, flag: number, claims = sale.claims[ticketIndex]!): void {
     const bits = (sale.confirmed[ticketIndex] ? CONFIRMED : 0) | (sale.returned[ticketIndex] ? RETURNED : 0) | flag;
     this.rows.setByte(sale.row, sale.claimsOffset + ticketIndex, bits | claims);
   }
 
-  private write(sale: NewSale, status: Status): void {
+  private write(sale: NewSale, status: RowStatus): void {
     const ticketCount = countTickets(sale);
     const writer = new RowWriter();
     const index = sale.index | (sale.offlineId === undefined ? 0 : OFFLINE_FLAG) | (sale.own ? OWNED_FLAG : 0);
@@ -441,7 +441,7 @@ export function computeTotal({ items }: Items): number {
 }
 
 /** Returns the original result of the buy, marked as `voided` if the sale has been refunded since. */
-export function toBuyResult(sale: NewSale & { readonly status?: Status }): CommandResult {
+export function toBuyResult(sale: NewSale & { readonly status?: RowStatus }): CommandResult {
   return {
     ok: true,
     op: 'buy',

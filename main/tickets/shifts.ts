@@ -11,8 +11,8 @@ import { RowReader, type Rows, RowWriter } from './rows';
 import { computeTotal, countTickets, type NewSale } from './sales';
 
 const ZERO_SUMS: Sums = { sales: 0, tickets: 0, cents: 0 };
-const NO_SUMS: SumsByKind = { cash: ZERO_SUMS, card: ZERO_SUMS, free: ZERO_SUMS };
-const NO_TOTALS: ShiftTotals = { sold: NO_SUMS, back: NO_SUMS, cashIn: 0, cashOut: 0, rounding: 0 };
+const ZERO_SUMS_BY_KIND: SumsByKind = { cash: ZERO_SUMS, card: ZERO_SUMS, free: ZERO_SUMS };
+const ZERO_TOTALS: ShiftTotals = { sold: ZERO_SUMS_BY_KIND, back: ZERO_SUMS_BY_KIND, cashIn: 0, cashOut: 0, rounding: 0 };
 
 /** A sale, or a refund of some of its tickets. */
 export interface Transaction {
@@ -133,10 +133,10 @@ export class Shifts {
 
   /** Applies a `shift` command, which opens or closes a shift, or moves cash into or out of its drawer. */
   apply(slot: Slot, { action, kiosk, clerk, at }: ShiftCommand): CommandResult {
-    if (action.kind === 'open') return this.begin(slot, kiosk, clerk, at, action.float);
+    if (action.kind === 'open') return this.openShift(slot, kiosk, clerk, at, action.float);
     const shift = this.open.get(action.shift);
     if (shift === undefined) return this.refuseNotOpen('shift', action.shift);
-    if (action.kind === 'close') return this.close(slot, shift, clerk, at, action.counted);
+    if (action.kind === 'close') return this.closeShift(slot, shift, clerk, at, action.counted);
     if (action.kind === 'out' && !this.hasCash(action.shift, action.cents)) return refuse('shift', 'not_allowed', 'drawer_short');
     const side = action.kind === 'in' ? 'cashIn' : 'cashOut';
     const updated = { ...shift, totals: { ...shift.totals, [side]: shift.totals[side] + action.cents } };
@@ -144,7 +144,7 @@ export class Shifts {
     return { ok: true, op: 'shift', shift: shift.shift, expected: toShiftView(updated).expected, slot };
   }
 
-  private begin(slot: Slot, kiosk: KioskId, clerk: string, at: number, float: number): CommandResult {
+  private openShift(slot: Slot, kiosk: KioskId, clerk: string, at: number, float: number): CommandResult {
     const existing = this.findOpen(kiosk, clerk);
     if (existing !== null) return refuse('shift', 'not_allowed', 'shift_elsewhere', clerk, existing.shift, kiosk);
     this.lastShift += 1;
@@ -152,7 +152,7 @@ export class Shifts {
     return { ok: true, op: 'shift', shift: this.lastShift, expected: float, slot };
   }
 
-  private close(slot: Slot, shift: OpenShift, clerk: string, at: number, counted: number): CommandResult {
+  private closeShift(slot: Slot, shift: OpenShift, clerk: string, at: number, counted: number): CommandResult {
     const { expected, ...view } = toShiftView(shift);
     const [z, difference] = [this.closed.count + 1, counted - expected];
     const stored: StoredShift = { ...view, expected, closed: { z, at, slot, clerk, counted, difference } };
@@ -171,7 +171,7 @@ export class Shifts {
 
 /** Adds a sale to the adjustments of a shift's closing report. Adjustments do not list cash rounding separately. */
 function addAdjustment(sums: Map<number, SumsByKind>, shift: number, sale: Transaction): void {
-  sums.set(shift, addToSums(sums.get(shift) ?? NO_SUMS, { ...sale, takings: { ...sale.takings, rounding: 0 } }, 1));
+  sums.set(shift, addToSums(sums.get(shift) ?? ZERO_SUMS_BY_KIND, { ...sale, takings: { ...sale.takings, rounding: 0 } }, 1));
 }
 
 function addToSums(sums: SumsByKind, { kind, tickets, takings }: Transaction, sign: 1 | -1): SumsByKind {
@@ -192,7 +192,7 @@ export function createOpenShift(
   { kiosk, clerk, at }: Pick<Command, 'kiosk' | 'clerk' | 'at'>,
   float: number,
 ): OpenShift {
-  return { shift, kiosk, clerk, openedAt: at, openedSlot: slot, float, totals: NO_TOTALS };
+  return { shift, kiosk, clerk, openedAt: at, openedSlot: slot, float, totals: ZERO_TOTALS };
 }
 
 export function toShiftView(shift: OpenShift): ShiftView {

@@ -380,7 +380,7 @@ export class Tickets implements State {
         this.version = Math.max(this.version, value.version);
         return [];
       case 'configuration':
-        return [this.configure(slot, value, membership !== null)];
+        return [this.applyConfiguration(slot, value, membership !== null)];
       case 'batch':
         return value.commands.map((command, position) => this.applyOnce(slot, position + 1, command));
     }
@@ -401,7 +401,7 @@ export class Tickets implements State {
    * time for a new kiosk to catch up.
    * @param changed false if the entry has no effect, because it was chosen while another change was pending
    */
-  private configure(slot: Slot, { command }: ConfigurationEntry, changed: boolean): CommandResult {
+  private applyConfiguration(slot: Slot, { command }: ConfigurationEntry, changed: boolean): CommandResult {
     const storedResult = this.findEarlierResult(command);
     if (storedResult !== null) return { ...storedResult, duplicate: true };
     if (changed) this.reserves.onMembershipChanged(command.change.kiosk);

@@ -5,7 +5,7 @@ import { app } from './electron';
 let kioskThread: Worker | undefined;
 let isExiting = false;
 
-export function stopThreadBeforeExit(worker: Worker): void {
+export function registerKioskThread(worker: Worker): void {
   kioskThread = worker;
 }
 

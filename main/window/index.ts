@@ -5,7 +5,7 @@ import { homeFolder } from '../site/folders';
 import { isInstalled } from '../site/remedies';
 import { findToolArguments } from './commandLine';
 import { app } from './electron';
-import { exitApp, exitWithError, stopThreadBeforeExit } from './exit';
+import { exitApp, exitWithError, registerKioskThread } from './exit';
 import { registerScheme, resolveBuildPath } from './protocol';
 import { disableChromiumNetwork } from './security';
 import { openWindow } from './window';
@@ -39,15 +39,15 @@ async function runKiosk(argv: readonly string[]): Promise<void> {
 
   // Share the environment variables with the worker, so that it sees the change if `openWindow` sets TMPDIR later.
   const worker = new Worker(resolveBuildPath('main', 'worker.js'), { env: SHARE_ENV, workerData: { isInstalled: isInstalled() } });
-  stopThreadBeforeExit(worker);
+  registerKioskThread(worker);
 
   // Usually the window can open now, before any more code is loaded.
   const spec = peekWindowSpec(argv, isInstalled());
   const earlyWindow = spec === null ? undefined : await openWindow(spec);
   if (earlyWindow === null) return;
 
-  const { findKiosk, openWindowFor, startKioskInWorker } = await import('./kiosk');
-  const kiosk = await findKiosk(argv);
+  const { resolveKiosk, openWindowFor, startKioskInWorker } = await import('./kiosk');
+  const kiosk = await resolveKiosk(argv);
   if (kiosk === null) return;
   const window = earlyWindow ?? (await openWindowFor(kiosk));
   if (window === null) return;

@@ -31,7 +31,7 @@ import type { KioskThread, MainThread } from './worker';
  * time limit. Arguments and results are copied; an error keeps its message but not its class.
  */
 
-export interface KioskSetup {
+export interface KioskLaunchOptions {
   readonly args: KioskArguments;
   /** This machine's installation, or null if the command line names the kiosk. */
   readonly installation: Installation | null;
@@ -41,7 +41,7 @@ export interface KioskSetup {
  * Determines which kiosk to run: the one named on the command line, or else the one installed on this machine. If there is neither, it ends
  * the process and returns null.
  */
-export async function findKiosk(argv: readonly string[]): Promise<KioskSetup | null> {
+export async function resolveKiosk(argv: readonly string[]): Promise<KioskLaunchOptions | null> {
   const parsed = parseKioskArguments(argv);
   const fail = (message: string) => {
     exitWithError(message);
@@ -50,7 +50,7 @@ export async function findKiosk(argv: readonly string[]): Promise<KioskSetup | n
   if (!parsed.ok) return fail(parsed.message);
   const args = parsed.value;
   if ('kiosk' in args) return { args, installation: null };
-  if (isInstalled()) return (await import('./setup/machineSetup')).findInstalledKiosk(argv, args);
+  if (isInstalled()) return (await import('./setup/machineSetup')).resolveInstalledKiosk(argv, args);
   const joined = await findJoinedKiosk(args);
   if (joined === null) return fail(withUsage("give the kiosk's number"));
   return joined.ok ? { args: joined.value, installation: null } : fail(joined.message);
@@ -59,7 +59,7 @@ export async function findKiosk(argv: readonly string[]): Promise<KioskSetup | n
 /**
  * Opens a kiosk's window. This is the slow path, used when `peekWindowSpec` returned null. On failure it ends the process and returns null.
  */
-export async function openWindowFor({ args, installation }: KioskSetup): Promise<KioskWindow | null> {
+export async function openWindowFor({ args, installation }: KioskLaunchOptions): Promise<KioskWindow | null> {
   const { loadWindowSpec } = await import('./setup/machineSetup');
   const spec = await loadWindowSpec(args, installation);
   if (spec.ok) return openWindow(spec.value);
@@ -73,7 +73,11 @@ export async function openWindowFor({ args, installation }: KioskSetup): Promise
  * If an installed kiosk fails to start, the window shows the error and the start is retried, because the machine may be unattended. A disk
  * error is retried in the same way for any kiosk. Any other failure ends the process.
  */
-export async function startKioskInWorker(worker: Worker, { args, installation }: KioskSetup, kioskWindow: KioskWindow): Promise<void> {
+export async function startKioskInWorker(
+  worker: Worker,
+  { args, installation }: KioskLaunchOptions,
+  kioskWindow: KioskWindow,
+): Promise<void> {
   const { window, ipc } = kioskWindow;
   const mode = chooseWindowMode(installation);
   let { rejoin } = args;
@@ -86,7 +90,7 @@ export async function startKioskInWorker(worker: Worker, { args, installation }:
     void kiosk.stop();
   };
   const functions: MainThread = {
-    ...createDesktop(kioskWindow),
+    ...createDesktopFunctions(kioskWindow),
     log,
     async leaveSite(options) {
       if (installation === null) throw appError('not_installed');
@@ -166,7 +170,7 @@ export function watchSuspendAndResume(onSleep: () => void): void {
 }
 
 /** Returns the functions that the kiosk's thread calls to print and to open files. */
-function createDesktop({ window }: KioskWindow) {
+function createDesktopFunctions({ window }: KioskWindow) {
   const printPage = new HiddenPage(true);
   const spooler: Spooler = new SystemSpooler(new HiddenPage(), new HiddenPage());
   return {

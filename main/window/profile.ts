@@ -16,7 +16,7 @@ const TMPDIR_BYTES_MAX = 61;
  * Locking also fails if the profile or the temporary folder is not writable. In that case this returns true, so that the window can open
  * and report the disk problem. Running without the lock is safe, because the data folder has a lock of its own.
  */
-export function claimProfile(folder: string): boolean {
+export function lockProfile(folder: string): boolean {
   if (process.platform === 'linux' && Buffer.byteLength(os.tmpdir()) > TMPDIR_BYTES_MAX) {
     log(`using /tmp, because the path of the temporary folder is too long for a socket: ${os.tmpdir()}`);
     process.env.TMPDIR = '/tmp';

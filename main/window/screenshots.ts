@@ -6,7 +6,7 @@ import { withTimeout } from '../timeout';
 
 /** The first screenshot is taken as soon as the kiosk is ready to sell, or after this time at the latest. */
 const FIRST_CAPTURE_DEADLINE_MS = 10_000;
-const INTERVAL_MS = 2_000;
+const CAPTURE_INTERVAL_MS = 2_000;
 const DRAW_DELAY_MS = 400;
 const CAPTURE_TIMEOUT_MS = 10_000;
 
@@ -33,7 +33,7 @@ export function setupScreenshots(window: BrowserWindow, isSelling: () => Promise
   const fallbackTimer = setTimeout(() => schedule(0), FIRST_CAPTURE_DEADLINE_MS);
   const onChange = async () => {
     if (isFirst && !(await isSelling())) return;
-    schedule(isFirst ? DRAW_DELAY_MS : INTERVAL_MS);
+    schedule(isFirst ? DRAW_DELAY_MS : CAPTURE_INTERVAL_MS);
     if (isFirst) clearTimeout(fallbackTimer);
     isFirst = false;
   };

@@ -25,7 +25,7 @@ export const PAGE_PREFERENCES: WebPreferences = {
  *
  * The content security policy does not cover WebRTC, DNS prefetching or preconnecting. But Chromium passes the host of every connection
  * through its resolver, even a numeric address, so a resolver that always fails stops them all. The exception is WebRTC over UDP, which
- * `lockContents` turns off.
+ * `restrictWebContents` turns off.
  */
 export function disableChromiumNetwork(): void {
   app.commandLine.appendSwitch('host-resolver-rules', 'MAP * ^NOTFOUND');
@@ -38,10 +38,10 @@ export function setupLockdown(session: Session): void {
   session.setPermissionRequestHandler((_contents, _permission, callback) => callback(false));
   session.setPermissionCheckHandler(() => false);
   session.setDevicePermissionHandler(() => false);
-  app.on('web-contents-created', (_event, contents) => lockContents(contents));
+  app.on('web-contents-created', (_event, contents) => restrictWebContents(contents));
 }
 
-function lockContents(contents: WebContents): void {
+function restrictWebContents(contents: WebContents): void {
   contents.setWebRTCIPHandlingPolicy('disable_non_proxied_udp');
   contents.setWindowOpenHandler(() => ({ action: 'deny' }));
   contents.on('will-navigate', (event) => event.preventDefault());

@@ -9,7 +9,7 @@ import { enterKioskMode } from './kioskMode';
 import { computeTileZoomFactor, computeZoomFactor } from './layout';
 import { PAGE_URL } from './pages';
 import { keepPageLoaded } from './pageWatchdog';
-import { claimProfile } from './profile';
+import { lockProfile } from './profile';
 import { resolveBuildPath, setupSession } from './protocol';
 import { PAGE_PREFERENCES } from './security';
 import { handOverToSystemd, isSupervised, listRestartArguments } from './setup/supervisor';
@@ -17,8 +17,8 @@ import { keepTiled } from './tiles';
 import type { WindowSpec } from './windowSpec';
 
 const DEFAULT_SIZE = { width: 1280, height: 800 };
-const SMALLEST_SIZE = { minWidth: 400, minHeight: 480 };
-const SMALLEST_TILE = { minWidth: 360, minHeight: 280 };
+const MIN_WINDOW_SIZE = { minWidth: 400, minHeight: 480 };
+const MIN_TILE_SIZE = { minWidth: 360, minHeight: 280 };
 
 /** A kiosk's window. It opens before the kiosk runs, and stays open if the kiosk can't start. */
 export interface KioskWindow {
@@ -48,7 +48,7 @@ export function relaunch(): void {
  */
 export async function openWindow({ folder, title, kioskMode }: WindowSpec): Promise<KioskWindow | null> {
   // Each kiosk has its own profile and lock.
-  if (!claimProfile(path.join(folder, 'window'))) {
+  if (!lockProfile(path.join(folder, 'window'))) {
     exitWithError(`${title} is already open with the data folder ${folder}`);
     return null;
   }
@@ -89,7 +89,7 @@ function createKioskWindow({ folder, title, kioskMode }: WindowSpec, mayClose: (
   const options = {
     width: readNumberSwitch('window-width') ?? Math.min(DEFAULT_SIZE.width, screen.width),
     height: readNumberSwitch('window-height') ?? Math.min(DEFAULT_SIZE.height, screen.height),
-    ...(tile === undefined ? SMALLEST_SIZE : SMALLEST_TILE),
+    ...(tile === undefined ? MIN_WINDOW_SIZE : MIN_TILE_SIZE),
     title,
   };
   const window = createAppWindow(options, tile === undefined ? computeZoomFactor : computeTileZoomFactor);

@@ -133,7 +133,7 @@ async function start(options: StartOptions): ReturnType<KioskThread['start']> {
     return startResult;
   }
   runningKiosk = startResult.kiosk;
-  serve(runningKiosk, options, savedData, routes);
+  setupServices(runningKiosk, options, savedData, routes);
   return { ok: true, value: runningKiosk.readyInfo };
 }
 
@@ -154,7 +154,7 @@ async function loadSavedData(folder: string, installation: Installation | null):
   return { settings, savedQueue };
 }
 
-function serve(
+function setupServices(
   kiosk: RunningKiosk,
   { installation, mode, systemLanguage }: StartOptions,
   { settings, savedQueue }: SavedData,

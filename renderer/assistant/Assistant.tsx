@@ -8,8 +8,8 @@ import { ErrorLine } from '../ui/errors';
 import { SegmentedControl } from '../ui/fields';
 import { CreateSite } from './CreateSite';
 import { JoinSite } from './JoinSite';
+import { RecoverySheetStep } from './RecoverySheetStep';
 import { RestoreSite } from './RestoreSite';
-import { SheetStep } from './SheetStep';
 
 const FLOWS = [
   { name: 'create', Flow: CreateSite, Icon: Store },
@@ -25,7 +25,7 @@ export function Assistant() {
   const texts = messages.assistant;
   if (state === undefined) return <ErrorLine error={error} />;
   const { template, oldSite, finished } = state;
-  if (finished !== null) return <SheetStep {...finished} />;
+  if (finished !== null) return <RecoverySheetStep {...finished} />;
   if (flow !== null) return <flow.Flow template={template} onBack={() => setFlow(null)} onDone={() => void refetch()} />;
   return (
     <main className="assistant flex-column">

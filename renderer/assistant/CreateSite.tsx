@@ -48,7 +48,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
     setEvents(accepted);
     goToNext();
   };
-  const checkEvent = () => {
+  const submitEventForm = () => {
     const { price, ...fields } = event;
     const categories = [{ id: 'standard', key: 0, name: texts.category, price, quota: '' }];
     const result = toEventAction({ ...toEventForm(null, locality), ...fields, categories }, null, [], locality);
@@ -117,7 +117,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
           {...navigation}
           title={texts.eventTitle}
           error={eventError && inputError(() => describeFormError(eventError, currency))}
-          onNext={checkEvent}
+          onNext={submitEventForm}
         >
           <div className="form-row">
             <TextField
@@ -158,7 +158,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
         <MachineStep
           {...navigation}
           machine={machine}
-          next={texts.create}
+          nextLabel={texts.create}
           busy={create.isPending || create.isSuccess}
           error={create.error}
           onNext={submit}

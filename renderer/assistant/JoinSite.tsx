@@ -32,7 +32,7 @@ export function JoinSite({ template, onBack }: FlowProps) {
     <Step
       {...navigation}
       title={texts.joinTitle}
-      next={texts.join}
+      nextLabel={texts.join}
       canContinue={code.trim() !== ''}
       busy={join.isPending || join.isSuccess}
       error={join.error}

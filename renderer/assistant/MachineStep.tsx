@@ -15,7 +15,7 @@ import { StatusLine } from '../ui/layout';
 import { Step, type StepProps } from './Step';
 
 const POLL_MS = 2_000;
-const SETTINGS = ['printsAtOnce', 'kioskMode', 'startAtLogin'] as const;
+const CHECKBOX_SETTINGS = ['printsAtOnce', 'kioskMode', 'startAtLogin'] as const;
 
 interface MachineSetup {
   readonly choices: MachineChoices;
@@ -32,7 +32,7 @@ interface MachineSetup {
  */
 export function useMachineSetup(template: SiteTemplate | null, site: { readonly timeZone: string } | null = template): MachineSetup {
   const language = useLanguage();
-  const { data: printers = [], refetch } = useQuery({ ...routeQuery('setupPrinters'), refetchInterval: POLL_MS });
+  const { data: printers = [], refetch } = useQuery({ ...routeQuery('listPrintersForSetup'), refetchInterval: POLL_MS });
   const [changes, setChanges] = useState<Partial<MachineChoices>>({});
   const { kioskMode = true, printsAtOnce = true, startAtLogin = true } = template?.counter ?? {};
   const printer = printers.find(({ isDefault }) => isDefault)?.name ?? null;
@@ -52,7 +52,7 @@ export function useMachineSetup(template: SiteTemplate | null, site: { readonly 
 export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title' | 'children'> & { machine: MachineSetup }) {
   const { choices, printers, sheet, refresh, update } = machine;
   /** The receipt printer being edited, null for a new one, or undefined while the dialog is closed. */
-  const [edited, setEdited] = useState<ReceiptPrinterSettings | null>();
+  const [editedPrinter, setEditedPrinter] = useState<ReceiptPrinterSettings | null>();
   const selected = printers.find(({ name }) => name === choices.printer);
   const testPrint = useCall('testPrint');
   const texts = messages.assistant;
@@ -71,7 +71,7 @@ export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title'
               {label}
             </ToggleButton>
           ))}
-          <Button icon={Plus} onClick={() => setEdited(null)}>
+          <Button icon={Plus} onClick={() => setEditedPrinter(null)}>
             {messages.receiptPrinter.add}
           </Button>
         </fieldset>
@@ -83,7 +83,7 @@ export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title'
                 {messages.print.printerStates[selected.state]} · {messages.print.papers[selected.receipt.paper]}
               </span>
             </StatusLine>
-            <Button onClick={() => setEdited(selected.receipt)}>{messages.common.edit}</Button>
+            <Button onClick={() => setEditedPrinter(selected.receipt)}>{messages.common.edit}</Button>
           </div>
         )}
         {choices.printer !== null && selected?.receipt === undefined && (
@@ -102,16 +102,16 @@ export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title'
             <p role="status">{testPrint.isSuccess ? texts.tested : ''}</p>
           </>
         )}
-        {SETTINGS.map((name) => (
+        {CHECKBOX_SETTINGS.map((name) => (
           <Checkbox key={name} label={texts[name]} checked={choices[name]} onChecked={(checked) => update({ [name]: checked })} />
         ))}
       </Step>
-      {edited !== undefined && (
+      {editedPrinter !== undefined && (
         <ReceiptPrinterDialog
-          printer={edited}
+          printer={editedPrinter}
           onTested={selectPrinter}
           onClose={() => {
-            setEdited(undefined);
+            setEditedPrinter(undefined);
             refresh();
           }}
         />

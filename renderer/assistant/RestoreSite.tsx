@@ -35,13 +35,13 @@ export function RestoreSite({ template, onBack, onDone }: FlowProps) {
     goToNext();
   };
   if (summary === null || step === 'backup') return <BackupStep {...navigation} onOpened={onOpened} />;
-  if (step === 'check') return <CheckStep {...navigation} summary={summary} onNext={goToNext} />;
-  if (step === 'numbers') return <NumbersStep {...navigation} summary={summary} initial={soldUpTo} onNumbers={onNumbers} />;
+  if (step === 'check') return <VerifyBackupStep {...navigation} summary={summary} onNext={goToNext} />;
+  if (step === 'numbers') return <SoldNumbersStep {...navigation} summary={summary} initial={soldUpTo} onNumbers={onNumbers} />;
   return (
     <MachineStep
       {...navigation}
       machine={machine}
-      next={texts.restore}
+      nextLabel={texts.restore}
       busy={restore.isPending || restore.isSuccess}
       error={restore.error}
       onNext={() => restore.mutate({ soldUpTo, choices: machine.choices }, { onSuccess: onDone })}
@@ -111,7 +111,7 @@ function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summa
  * Shows which site and kiosk a backup comes from, and asks the user to confirm that it is genuine. The program can't verify this by itself.
  * The user must compare the fingerprint with the one on the recovery sheet, and check that none of the listed kiosks was stolen.
  */
-function CheckStep({ summary, ...navigation }: Navigation & { summary: BackupSummary; onNext: () => void }) {
+function VerifyBackupStep({ summary, ...navigation }: Navigation & { summary: BackupSummary; onNext: () => void }) {
   const { site, place, at, timeZone, sales, fingerprint, chain } = summary;
   const [isConfirmed, setConfirmed] = useState(false);
   const texts = messages.assistant;
@@ -139,7 +139,7 @@ function CheckStep({ summary, ...navigation }: Navigation & { summary: BackupSum
   );
 }
 
-interface NumbersStepProps extends Navigation {
+interface SoldNumbersStepProps extends Navigation {
   readonly summary: BackupSummary;
   readonly initial: SoldUpTo;
   readonly onNumbers: (numbers: SoldUpTo) => void;
@@ -149,7 +149,7 @@ interface NumbersStepProps extends Navigation {
  * Asks for the last ticket number sold for each event, so that tickets sold after the backup are not sold again. To leave a field empty,
  * the user must confirm that nothing more was sold.
  */
-function NumbersStep({ summary: { events }, initial, onNumbers, ...navigation }: NumbersStepProps) {
+function SoldNumbersStep({ summary: { events }, initial, onNumbers, ...navigation }: SoldNumbersStepProps) {
   const [typed, setTyped] = useState(new Map(initial.map(([id, number]) => [id, String(number)])));
   const [isRestUnsold, setRestUnsold] = useState(false);
   const texts = messages.assistant;

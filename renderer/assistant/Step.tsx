@@ -23,7 +23,7 @@ export interface StepProps {
   /** Called by the Next button. If it is omitted, the step has no such button. */
   readonly onNext?: () => void;
   /** The label of the Next button. The default is "Next". */
-  readonly next?: string;
+  readonly nextLabel?: string;
   readonly canContinue?: boolean;
   readonly busy?: boolean;
   readonly error?: DisplayError | Error | null;
@@ -46,7 +46,7 @@ export function useSteps<S extends string>(flowTitle: string, steps: readonly S[
 /**
  * One step of the setup assistant. Only the step's content scrolls, so that the error and the buttons stay above the on-screen keyboard.
  */
-export function Step({ title, progress, onBack, onNext, next, canContinue = true, busy = false, error = null, children }: StepProps) {
+export function Step({ title, progress, onBack, onNext, nextLabel, canContinue = true, busy = false, error = null, children }: StepProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   // Focus the heading, so that screen readers announce the new step and Tab moves to its first field.
   useEffect(() => {
@@ -81,7 +81,7 @@ export function Step({ title, progress, onBack, onNext, next, canContinue = true
               disabled={busy || !canContinue}
               onClick={(tap) => isRepeatedTap(tap) && tap.preventDefault()}
             >
-              {busy ? messages.common.wait : (next ?? messages.common.next)}
+              {busy ? messages.common.wait : (nextLabel ?? messages.common.next)}
             </Button>
           )}
         </div>

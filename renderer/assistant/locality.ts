@@ -25,8 +25,8 @@ export function makeSiteId(name: string): string {
 
 /** Guesses a machine's currency. The time zone takes precedence over the language, which is often left at American English. */
 export function guessCurrency(timeZone: string, language: string): string {
-  const ofZone = CURRENCIES.find((code) => listCountryZones(code.slice(0, 2)).includes(timeZone));
-  if (ofZone !== undefined || timeZone.startsWith('Europe/')) return ofZone ?? 'EUR';
+  const zoneCurrency = CURRENCIES.find((code) => listCountryZones(code.slice(0, 2)).includes(timeZone));
+  if (zoneCurrency !== undefined || timeZone.startsWith('Europe/')) return zoneCurrency ?? 'EUR';
   const { region = 'US' } = new Intl.Locale(language).maximize();
   return CURRENCIES.find((code) => code.startsWith(region)) ?? 'EUR';
 }

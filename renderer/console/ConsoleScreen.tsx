@@ -9,13 +9,13 @@ import { PageHeader } from '../ui/layout';
 import { complete, type Vocabulary } from './completion';
 import { EMPTY_LINE, editLine, recallLine } from './consoleHistory';
 import { Output } from './Output';
-import type { ConsoleLog } from './useConsole';
+import type { ConsoleState } from './useConsole';
 
 /** The read-only commands that have a shortcut button. */
 const SHORTCUTS = ['status', 'shifts', 'help'];
 
 /** A console that accepts the commands of the command-line client and prints the same output. */
-export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log: ConsoleLog; view: KioskView }) {
+export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log: ConsoleState; view: KioskView }) {
   const [line, setLine] = useState(EMPTY_LINE);
   const [choices, setChoices] = useState<readonly string[]>([]);
   const output = useRef<HTMLDivElement>(null);
@@ -113,7 +113,7 @@ function buildVocabulary({ events, kiosks, session }: KioskView): Vocabulary {
   const kioskIds = kiosks.map(({ id }) => String(id));
   return {
     commands: COMMAND_NAMES,
-    after: {
+    argumentWords: {
       buy: ticketTypes,
       show: eventIds,
       change: ['add', 'remove', 'readmit', 'leader', 'address', ...kioskIds],

@@ -4,7 +4,7 @@ import { complete, type Vocabulary } from './completion';
 
 const vocabulary: Vocabulary = {
   commands: ['buy', 'cancel', 'change', 'show', 'status', 'stop'],
-  after: { change: ['add', 'address', 'remove'], buy: ['match', 'match/adult', 'final'] },
+  argumentWords: { change: ['add', 'address', 'remove'], buy: ['match', 'match/adult', 'final'] },
   options: { buy: ['--id', '--timeout'], event: COMMAND_OPTIONS.event! },
 };
 
@@ -36,7 +36,10 @@ describe('completion in the console', () => {
   });
 
   it('offers categories only after the slash', () => {
-    const seasonVocabulary: Vocabulary = { ...vocabulary, after: { buy: ['cup', 'cup/adult', 'cup/child', 'gala', 'gala/all', 'open'] } };
+    const seasonVocabulary: Vocabulary = {
+      ...vocabulary,
+      argumentWords: { buy: ['cup', 'cup/adult', 'cup/child', 'gala', 'gala/all', 'open'] },
+    };
     expect(complete('buy ', seasonVocabulary)?.choices).toEqual(['cup', 'gala', 'open']);
     expect(complete('buy c', seasonVocabulary)).toEqual({ line: 'buy cup', choices: [] });
     expect(complete('buy cup', seasonVocabulary)).toEqual({ line: 'buy cup/', choices: ['cup/adult', 'cup/child'] });

@@ -8,17 +8,17 @@ export interface Completion {
 export interface Vocabulary {
   readonly commands: readonly string[];
   /** For each command, the words that can follow it. */
-  readonly after: Readonly<Record<string, readonly string[]>>;
+  readonly argumentWords: Readonly<Record<string, readonly string[]>>;
   readonly options: Readonly<Record<string, readonly string[]>>;
 }
 
 /** Completes the last word of a console line, as a shell does. Returns null if nothing matches. */
-export function complete(line: string, { commands, after, options }: Vocabulary): Completion | null {
+export function complete(line: string, { commands, argumentWords, options }: Vocabulary): Completion | null {
   const start = line.lastIndexOf(' ') + 1;
   const word = line.slice(start);
   const linePrefix = line.slice(0, start);
   const [command] = linePrefix.trim().split(/\s+/);
-  const words = command === undefined || command === '' ? commands : ((word.startsWith('-') ? options : after)[command] ?? []);
+  const words = command === undefined || command === '' ? commands : ((word.startsWith('-') ? options : argumentWords)[command] ?? []);
   const matches = [...new Set(words)].filter((candidate) => candidate.startsWith(word) && candidate !== word);
   // Offer `event/category` only once the slash is typed. Otherwise the categories would crowd out the events.
   const topLevelMatches = matches.filter((candidate) => !candidate.includes('/', word.length));

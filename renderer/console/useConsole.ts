@@ -15,7 +15,7 @@ export interface ConsoleEntry {
   readonly ok: boolean;
 }
 
-export type ConsoleLog = ReturnType<typeof useConsole>;
+export type ConsoleState = ReturnType<typeof useConsole>;
 
 /** Holds the console's commands and their output. The entries survive a change of screen. Several commands may run at once. */
 export function useConsole(visible: boolean) {

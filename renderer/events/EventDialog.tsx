@@ -22,12 +22,12 @@ interface EventDialogProps {
   readonly event: EventState | null;
   readonly view: KioskView;
   /** Called when the manager asks to cancel the event. */
-  readonly onCancel: (event: EventState) => void;
+  readonly onCancelEvent: (event: EventState) => void;
   readonly onClose: () => void;
 }
 
 /** Edits an event. All changes are saved as one log entry. */
-export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps) {
+export function EventDialog({ event, view, onCancelEvent, onClose }: EventDialogProps) {
   const { timeZone, currency } = view.site;
   /** The fields that the manager has edited. All other fields keep showing the latest values from the log. */
   const [edits, setEdits] = useState<Partial<EventForm>>(() => (event === null ? createNewEventForm(view.events, view.site) : {}));
@@ -121,7 +121,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
           </div>
           <p className="hint">{form.allDay ? texts.allDayHint : texts.timesHint(formatTimeZone(timeZone))}</p>
           {event !== null && event.cancelled !== true && (
-            <Button icon={CalendarX} className="event-cancel" onClick={() => onCancel(event)}>
+            <Button icon={CalendarX} className="event-cancel" onClick={() => onCancelEvent(event)}>
               {texts.cancelEvent}
             </Button>
           )}

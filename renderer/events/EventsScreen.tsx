@@ -96,7 +96,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
         <EventDialog
           event={editedEvent === 'new' ? null : latestVersion(editedEvent)}
           view={view}
-          onCancel={(event) => {
+          onCancelEvent={(event) => {
             setEditedEvent(null);
             setPrompt({ kind: 'cancel', event });
           }}

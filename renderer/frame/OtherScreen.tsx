@@ -2,7 +2,7 @@ import { type ComponentProps, lazy } from 'react';
 import type { PrintQueueView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import { ClerksScreen } from '../clerks/ClerksScreen';
-import type { ConsoleLog } from '../console/useConsole';
+import type { ConsoleState } from '../console/useConsole';
 import { EventsScreen } from '../events/EventsScreen';
 import { GateScreen } from '../gate/GateScreen';
 import { HoldsScreen } from '../holds/HoldsScreen';
@@ -32,7 +32,7 @@ interface OtherScreenProps {
   readonly open: OpenSales;
   readonly change: ChangeController;
   readonly activity: readonly KioskActivity[];
-  readonly consoleLog: ConsoleLog;
+  readonly consoleLog: ConsoleState;
   readonly onFlow: (flow: Flow) => void;
   readonly onPrint: (sale: string) => void;
   readonly onSell: ComponentProps<typeof HoldsScreen>['onSell'];

@@ -42,7 +42,7 @@ describe.each(['online', 'offline'] as const)('an %s gate, given the numbers of 
       reason: 'already_used',
       message: expect.stringContaining('(manual)'),
     });
-    for (const report of office.ledger.nextReports(9)) expect(office.execute(report)).toMatchObject({ ok: true, manual: true });
+    for (const report of office.ledger.listReportableCommands(9)) expect(office.execute(report)).toMatchObject({ ok: true, manual: true });
     expect(office.admit('4.1', 12)).toMatchObject({ reason: 'already_used', first: { manual: true } });
     office.admit('4.1', 11);
     expect(office.tickets.sale('4.1')!.items.map(({ manual }) => manual)).toEqual([undefined, [12]]);
@@ -105,7 +105,7 @@ it('admits a ticket that the gate itself has sold offline, and reports the sale 
   expect(await enter({ number: 1 })).toMatchObject({ ok: true, sale, check: 'Child', manual: true });
   expect(await list({ sale })).toMatchObject([{ refusal: 'already_used' }]);
   office.settle();
-  expect(office.execute(office.ledger.nextReports(1)[0]!)).toMatchObject({ ok: true, manual: true });
+  expect(office.execute(office.ledger.listReportableCommands(1)[0]!)).toMatchObject({ ok: true, manual: true });
 });
 
 it('lets no request choose the flag, and does not let the flag replace the secret', () => {

@@ -49,9 +49,7 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
   const steps = [
     () => unreportedCommands(['shift']),
     () =>
-      ledger
-        .unreportedSales()
-        .map((sale) => ({ op, ...submitter.buildBaseFields({ clerk }, approver), sale: ledger.toStandaloneSale(sale) })),
+      ledger.unreportedSales().map((sale) => ({ op, ...submitter.buildBaseFields({ clerk }, approver), sale: ledger.toUnownedSale(sale) })),
     () => unreportedCommands(['print', 'confirm', 'admit']),
   ];
   const reports: OfflineSalesReport[] = [];

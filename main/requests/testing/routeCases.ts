@@ -88,7 +88,7 @@ const choices = { kioskMode: true, printsAtOnce: true, startAtLogin: true, langu
 export const ASSISTANT_CASES: { readonly [N in keyof AssistantRoutes]: RouteCase<RouteArgument<AssistantRoutes[N]>> } = {
   setupState: { validArgument: undefined },
   ...RECEIPT_PRINTER_CASES,
-  setupPrinters: { validArgument: undefined },
+  listPrintersForSetup: { validArgument: undefined },
   testPrint: { validArgument: { ...choices, sheet: 'a4' } },
   createSite: {
     validArgument: {
@@ -108,8 +108,8 @@ export const ASSISTANT_CASES: { readonly [N in keyof AssistantRoutes]: RouteCase
   browseBackups: { validArgument: undefined },
   inspectBackup: { validArgument: { file: '/none', code: null } },
   restoreSite: { validArgument: { soldUpTo: [['match', 3]], choices } },
-  printFirstSheet: { validArgument: undefined },
-  saveFirstSheet: { validArgument: undefined },
+  printInitialRecoverySheet: { validArgument: undefined },
+  saveInitialRecoverySheet: { validArgument: undefined },
   startSelling: { validArgument: undefined },
 };
 

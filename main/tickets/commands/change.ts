@@ -21,7 +21,7 @@ export const change: CommandHandler<ChangeCommand> = {
       case 'unknown_kiosk':
         return refuse('change', 'unknown_kiosk', 'no_member', kiosk);
       case 'lent':
-        reserves.recallFrom(kiosk, now);
+        reserves.banFromBorrowing(kiosk, now);
         return refuseAsLent(
           'change',
           reserves.open.filter((reserve) => reserve.kiosk === kiosk),

@@ -66,7 +66,7 @@ function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity
     refuse('event', 'not_allowed', code, minCapacity, pool.spec.name);
   if (state.commandsVersion < OFFLINE_VERSION) {
     // Before version 3 of the commands, the capacity was also the highest ticket number.
-    const minCapacity = Math.max(pool.highestSold, pool.spec.capacity - pool.available);
+    const minCapacity = Math.max(pool.highestTaken, pool.spec.capacity - pool.available);
     return capacity < minCapacity ? refuseBelow(minCapacity, pool.lent > 0 ? 'below_lent' : 'below_sold') : null;
   }
   const remaining = checkAvailability(state, command, demand)?.remaining;
@@ -101,7 +101,7 @@ function applyChange(pool: Pool, action: EventChange, now: number): CommandResul
   const allDay = starts === undefined ? {} : { allDay: starts === null ? null : (action.allDay ?? null) };
   if (times.length > 0) pool.setTimes({ ...Object.fromEntries(times), ...allDay }, now);
   if (action.reentry !== undefined) pool.configure({ reentry: action.reentry });
-  if (action.keep !== undefined) pool.setKeep(action.keep);
+  if (action.keep !== undefined) pool.setReserveLimit(action.keep);
   if (capacity !== undefined) pool.resize(capacity);
   if ((categories ?? action.prices ?? action.quotas ?? idChecks) !== undefined) pool.setCategories([...categoriesById.values()]);
   return null;

@@ -2,11 +2,11 @@ import type { ConfirmCommand } from '../../../shared/commands/confirm';
 import type { PrintCommand } from '../../../shared/commands/print';
 import type { CommandResult } from '../../../shared/commands/results';
 import { refuse, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
-import { findTicketIndex, listReplacements, type PrintTable } from '../sales';
+import { findTicketIndex, listReplacements, type PrintClaimTable } from '../sales';
 import type { CommandHandler, State } from './handler';
 
 /** The part of the state that printing uses. The ledger supplies its own implementation for printing offline. */
-export type PrintState = Pick<State, 'findOwner'> & { readonly sales: PrintTable };
+export type PrintState = Pick<State, 'findOwner'> & { readonly sales: PrintClaimTable };
 
 /**
  * Claims tickets or a receipt for printing. Every claim is counted, whether or not printing succeeds, and only the first claim gives an

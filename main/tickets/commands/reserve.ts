@@ -23,7 +23,7 @@ export const lend: CommandHandler<LendCommand> = {
     const { reserves, now } = state;
     const { kiosk, incarnation } = command;
     const shares = reserves.computeGrant(command, now);
-    if (shares.size === 0 || !state.isMember(incarnation) || state.roster.isStolen(kiosk) || !reserves.isNext(command))
+    if (shares.size === 0 || !state.isMember(incarnation) || state.roster.isStolen(kiosk) || !reserves.isLendUpToDate(command))
       return { ok: true, op: 'lend', reserve: null, lent: [], slot };
     const reserve = reserves.lend({ id: `${slot}.${index}`, kiosk, incarnation, since: now }, shares);
     return { ok: true, op: 'lend', reserve: reserve.id, lent: listReserveNumbers(reserve), slot };
@@ -109,7 +109,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
   const reserve = reserves.get(deriveReserveId(offlineSale.sale));
   const admissionKeys = offlineSale.items.flatMap(({ event, tickets }) =>
     tickets.map((number) =>
-      (reserves.findHolder(event, number) ?? reserve) === reserve ? deriveUnreportedKey(state, event, number) : null,
+      (reserves.findByTicket(event, number) ?? reserve) === reserve ? deriveUnreportedKey(state, event, number) : null,
     ),
   );
   const recordedId = sales.deriveRecordedId(offlineSale);

@@ -10,7 +10,7 @@ const TIMEOUT_MS = 5_000;
  * so that the result does not depend on the display's scale factor. It applies a brightness threshold, because dithering would blur the
  * edges of the QR code. The canvas is reused, and is cleared while the image loads.
  */
-const RASTERIZE = `async (svg, width, height) => {
+const RASTERIZE_SCRIPT = `async (svg, width, height) => {
   const image = new Image();
   image.src = 'data:image/svg+xml,' + encodeURIComponent(svg);
   const context = (globalThis.context ??= new OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true }));
@@ -27,7 +27,7 @@ const RASTERIZE = `async (svg, width, height) => {
   return btoa(text);
 }`;
 
-interface Evaluation {
+interface EvaluateResponse {
   readonly result: { readonly value?: string; readonly description?: string };
 }
 
@@ -41,11 +41,11 @@ export function createBitmapRenderer(page: HiddenPage): DocumentRenderer {
     for (const svg of svgs) {
       const args = JSON.stringify([svg, widthMm * DOTS_PER_MM, Math.round(heightMm * DOTS_PER_MM)]);
       // Cache the function in the page, so that V8 does not have to optimise it again for each ticket.
-      const expression = `(globalThis.rasterize ??= ${RASTERIZE})(...${args})`;
+      const expression = `(globalThis.rasterize ??= ${RASTERIZE_SCRIPT})(...${args})`;
       const draw = async (contents: WebContents) => {
         // The page's own scripts are disabled, but DevTools can still evaluate an expression in it.
         const devTools = await attachDevTools(contents);
-        const { result }: Evaluation = await devTools.sendCommand('Runtime.evaluate', { expression, awaitPromise: true });
+        const { result }: EvaluateResponse = await devTools.sendCommand('Runtime.evaluate', { expression, awaitPromise: true });
         if (result.value === undefined) throw new Error(result.description);
         return Buffer.from(result.value, 'base64');
       };

@@ -20,7 +20,7 @@ import { Keyring } from '../../site/keyring';
 import type { Result } from '../../site/load';
 import { buildRecoverySheet } from '../../site/recoverySheet';
 import { findExpectedSite, loadPackagedTemplate } from '../../site/template';
-import { draftNewSite, findOwnAddress } from './newSite';
+import { findOwnAddress, generateSiteFiles } from './newSite';
 
 export interface AssistantDeps {
   readonly drivers: Drivers;
@@ -87,7 +87,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
         finished: finished && { sheet: finished.sheet, choices: finished.choices },
       }),
     ),
-    setupPrinters: route('anyone', noArgument, async () => [
+    listPrintersForSetup: route('anyone', noArgument, async () => [
       ...(await drivers.receipt.spooler.printers()),
       ...((await drivers.system.spooler.printers()) ?? []),
     ]),
@@ -97,7 +97,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
     }),
 
     createSite: route('anyone', z.strictObject({ site: newSiteSchema, choices }), async ({ site, choices }) => {
-      finished = await setUp(choices, () => draftNewSite(site));
+      finished = await setUp(choices, () => generateSiteFiles(site));
     }),
     /** Joins a site and starts the kiosk. The recovery sheet is not shown, because the user may not be a manager. */
     joinSite: route(
@@ -143,13 +143,13 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       },
     ),
 
-    printFirstSheet: route('anyone', noArgument, async () => {
+    printInitialRecoverySheet: route('anyone', noArgument, async () => {
       const { sheet, sheetSize, choices } = requireFinished();
       const { printer, paper, language } = choices;
       if (printer !== null) await printPage(drivers, printer, layOutRecoverySheet(sheet, language), { paper, sheet: sheetSize, language });
     }),
     /** Saves the recovery sheet as a PDF, and returns its path. */
-    saveFirstSheet: route('anyone', noArgument, async () => {
+    saveInitialRecoverySheet: route('anyone', noArgument, async () => {
       const { sheet, sheetSize, installation, choices } = requireFinished();
       const { language } = choices;
       const slip = layOutRecoverySheet(sheet, language);

@@ -22,10 +22,10 @@ function createFailureRoutes(relaunch: () => void) {
       const installation = await readInstallation();
       return { ...DEFAULT_SETTINGS, language: installation.ok ? (installation.value?.language ?? null) : null };
     }),
-    maySetUpAgain: route('anyone', z.void(), isBeyondRepair),
+    maySetUpAgain: route('anyone', z.void(), isInstallationDamaged),
     /** Leaves the site without erasing the data, and restarts the program, which then shows the setup assistant. */
     setUpAgain: route('anyone', z.void(), async () => {
-      if (!(await isBeyondRepair())) return;
+      if (!(await isInstallationDamaged())) return;
       await leaveSite({ erase: false });
       setImmediate(relaunch);
     }),
@@ -43,7 +43,7 @@ export function createFailureRouter(reason: LocalizedMessage, relaunch: () => vo
 }
 
 /** Reports whether the files of this installation are missing or damaged. Any other fault, even a read error, may be temporary. */
-async function isBeyondRepair(): Promise<boolean> {
+async function isInstallationDamaged(): Promise<boolean> {
   const installation = await readInstallation();
   if (!installation.ok) return !installation.isUnreadable;
   if (installation.value === null) return false;

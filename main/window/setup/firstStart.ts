@@ -12,7 +12,7 @@ import { HiddenPage } from '../print/hiddenPage';
 import { createPdfRenderer } from '../print/pdf';
 import { createSystemDriver } from '../print/printing';
 import { SystemSpooler } from '../print/systemSpooler';
-import { claimProfile } from '../profile';
+import { lockProfile } from '../profile';
 import { setupSession } from '../protocol';
 import { createAppWindow } from '../window';
 import { createAssistantRoutes } from './assistantRoutes';
@@ -21,7 +21,7 @@ const WINDOW_SIZE = { width: 1024, height: 720 };
 
 /** Shows the setup assistant in its own window. Resolves with null if the user closes the window before finishing. */
 export async function runAssistant(log: (line: string) => void): Promise<Installation | null> {
-  if (!claimProfile(path.join(homeFolder(), 'assistant'))) return null;
+  if (!lockProfile(path.join(homeFolder(), 'assistant'))) return null;
   await app.whenReady();
   setupSession();
   // Don't quit between closing this window and opening the kiosk's.

@@ -16,7 +16,7 @@ import { setStartAtLogin } from './startAtLogin';
 /**
  * Returns the kiosk that is installed on this machine, running the setup first if needed. On failure it ends the process and returns null.
  */
-export async function findInstalledKiosk(
+export async function resolveInstalledKiosk(
   argv: readonly string[],
   { base: baseArguments, join }: ArgumentsWithoutId,
 ): Promise<{ readonly args: KioskArguments; readonly installation: Installation } | null> {

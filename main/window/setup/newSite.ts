@@ -19,7 +19,7 @@ export async function findOwnAddress(): Promise<Pick<KioskSpec, 'host' | 'port'>
 }
 
 /** Generates the keys and the site file for a new site with one kiosk and one manager. It writes nothing to disk. */
-export async function draftNewSite({ manager, ...fields }: NewSite): Promise<KioskFiles> {
+export async function generateSiteFiles({ manager, ...fields }: NewSite): Promise<KioskFiles> {
   const keys = { ...generateKeys(), backupCode: generateBackupCode() };
   const site = siteSchema.parse({
     ...fields,

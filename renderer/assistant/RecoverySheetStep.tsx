@@ -11,14 +11,14 @@ import { Step } from './Step';
  * The user may skip printing the sheet, because it is only needed for backups, and the Backups dialog shows it again before the first
  * backup.
  */
-export function SheetStep({ sheet, choices }: NonNullable<AssistantState['finished']>) {
-  const [print, save, start] = [useCall('printFirstSheet'), useCall('saveFirstSheet'), useCall('startSelling')];
+export function RecoverySheetStep({ sheet, choices }: NonNullable<AssistantState['finished']>) {
+  const [print, save, start] = [useCall('printInitialRecoverySheet'), useCall('saveInitialRecoverySheet'), useCall('startSelling')];
   const texts = messages.recoverySheet;
   return (
     <Step
       title={texts.title}
       progress={messages.assistant.siteReady}
-      next={print.isSuccess || save.isSuccess ? messages.assistant.finish : messages.common.later}
+      nextLabel={print.isSuccess || save.isSuccess ? messages.assistant.finish : messages.common.later}
       busy={start.isPending || start.isSuccess}
       error={start.error ?? print.error ?? save.error}
       onNext={() => start.mutate()}
