@@ -28,7 +28,7 @@ export type Ballot = z.infer<typeof ballotSchema>;
 /** Lower than every ballot that a kiosk can send. */
 export const ZERO_BALLOT: Ballot = { round: 0, priority: 0, kiosk: 0, incarnation: '' };
 
-/** Negative if a is lower than b, positive if it is higher, 0 if they are equal. */
+/** Returns a negative number if `a` is lower than `b`, a positive number if it is higher, and 0 if the ballots are equal. */
 export function compareBallots(a: Ballot, b: Ballot): number {
   if (a.round !== b.round) return a.round - b.round;
   if (a.priority !== b.priority) return a.priority - b.priority;

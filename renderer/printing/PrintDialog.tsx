@@ -49,7 +49,7 @@ interface PrintDialogProps {
 
 /** Previews a sale's tickets, lets the clerk choose tickets and a printer, and shows the progress. */
 export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
-  /** Tickets that the clerk has selected or deselected. By default, the tickets that have not been printed yet are selected. */
+  /** The clerk's changes to the default selection, by ticket key. True selects a ticket, and false deselects it. */
   const [overrides, setOverrides] = useState<ReadonlyMap<string, boolean>>(new Map());
   /** The printer and paper selected in this dialog. If there is no selection, or its printer is gone, the kiosk's default is used. */
   const [choice, setChoice] = useState<PrintChoice | null>(null);
@@ -57,7 +57,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const paperOptions = usePaperOptions();
   const printerView = queue.printers.find(({ name }) => name === printer);
   const [jobIds, setJobIds] = useState<readonly string[]>([]);
-  /** The previews as they were when Print was tapped. Fresh ones would already show the next copy number. */
+  /** The preview images as they were when Print was tapped. Refetched previews would already show the next copy number. */
   const [frozenSvgs, setFrozenSvgs] = useState<ReadonlyMap<string, string>>(new Map());
   const [printError, setPrintError] = useState<DisplayError | null>(null);
   const mainButton = useRef<HTMLButtonElement>(null);
@@ -85,7 +85,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   }, [tickets === null, stage]);
 
   const saleJobs = queue.jobs.filter((job) => job.sale === sale);
-  // Ignore jobs that finished earlier, because their tickets may have been replaced since.
+  // Ignore finished jobs that this dialog did not start, because their tickets may have been replaced since they were printed.
   const recentJobs = saleJobs.filter((job) => isInProgress(job) || jobIds.includes(job.id));
   const selection = selectTickets(tickets ?? [], recentJobs, overrides);
   const submitJobs = async (content: { readonly receipt: true } | { readonly tickets: { event: string; number: number }[] }) => {
@@ -209,15 +209,15 @@ function toPrinterOption(printer: PrinterView) {
 }
 
 /**
- * Returns the selected tickets. By default these are the ones that are neither printed nor on their way, or all tickets if there are none
- * of those. `overrides` has the clerk's own choices.
+ * Returns the tickets that are selected for printing. By default, unprinted tickets are selected unless they are already queued. If that
+ * would select nothing, all tickets are selected. The clerk's choices in `overrides` take precedence.
  */
 function selectTickets(
   tickets: readonly TicketDocument[],
   jobs: readonly PrintJob[],
   overrides: ReadonlyMap<string, boolean>,
 ): readonly TicketDocument[] {
-  // The log hears of a printed ticket a little later than the queue does.
+  // Check the print jobs as well as `onPaper`, because the log records a printed ticket slightly later than the queue does.
   const keys = new Set(jobs.flatMap((job) => (needsClerk(job) ? [] : job.tickets.map(ticketKey))));
   const isUnprinted = (ticket: TicketDocument) => !ticket.onPaper && !keys.has(ticketKey(ticket));
   const hasUnprintedTickets = tickets.some(isUnprinted);
@@ -244,8 +244,8 @@ interface PreviewsProps {
   /** Whether the jobs are held up by the printer, for example because it has no paper. */
   readonly isStalled: boolean;
   /**
-   * Whether to label the tickets that were printed earlier. This is false while a job is waiting for a majority, because the label would
-   * suggest that the job is done.
+   * Whether to label the tickets that were printed earlier. It is false while a job is waiting for a majority of the kiosks, because the
+   * label would suggest that the job is done.
    */
   readonly marksPrinted: boolean;
   readonly findJobs: (ticket: TicketDocument) => readonly PrintJob[];
@@ -308,7 +308,7 @@ interface JobLineProps {
   readonly selectedPrinter: PrinterView | undefined;
   readonly error: DisplayError | null;
   readonly onError: (error: unknown) => void;
-  /** Shown while there is nothing to report. */
+  /** The content to show when there is no job, error or printer problem to report. */
   readonly children: ReactNode;
 }
 

@@ -16,7 +16,7 @@ import { SegmentedControl } from '../ui/fields';
 /** Lists the printers with their states. A clerk selects and tests them, and a manager adds and edits receipt printers. */
 export function Printers({ queue: { printers, choice }, session }: { queue: PrintQueueView; session: SessionView }) {
   const choose = useCall('printChoice');
-  /** The printer whose dialog is open. Null stands for a new one. */
+  /** The printer being edited. It is null while a new printer is being added, and undefined while the dialog is closed. */
   const [edited, setEdited] = useState<ReceiptPrinterSettings | null>();
   const mayEdit = hasAccess(session, ['kiosks']);
   return (
@@ -72,7 +72,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
   const Icon = name === null ? FileText : Printer;
   const StateIcon = state === 'ready' ? CircleCheck : isUsable ? CircleHelp : TriangleAlert;
   const proof = receipt?.proof === null ? texts.untested : confirmsPages(printer) ? texts.confirms : texts.neverConfirms;
-  // A printer that has stopped in the middle of a page is silent, so the kiosk does not notice if its cable is then pulled.
+  // A printer that has stopped in mid-page sends no status updates, so the kiosk would not notice if it were then unplugged.
   const isSilent = receipt !== undefined && (state === 'out_of_paper' || state === 'cover_open');
   return (
     <li className="printer card stack" data-testid="printer" data-state={state} data-selected={isSelected} data-usable={isUsable}>

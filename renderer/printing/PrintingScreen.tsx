@@ -16,7 +16,7 @@ interface PrintingScreenProps {
   readonly onPrint: (sale: string) => void;
 }
 
-/** Shows the jobs that need attention, the printers, the jobs in progress, and the unprinted tickets of this kiosk and of others. */
+/** Shows this kiosk's printers and print jobs, and lists the sales with unprinted tickets, including sales from other kiosks. */
 export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: PrintingScreenProps) {
   const blockedJobs = queue.jobs.filter(needsClerk);
   /** The unprinted sales, except those that are already listed with a print job that needs attention. */

@@ -9,11 +9,11 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { PageHeader, ScrollRegion } from '../ui/layout';
 
-/** How often the displayed ages of the backups are updated. Everything else is updated whenever the view changes. */
+/** How often the age of each backup is refreshed on screen. Everything else is refreshed whenever the view changes. */
 const AGE_INTERVAL_MS = 5_000;
 const ICONS = { good: CircleCheck, warning: TriangleAlert, bad: OctagonAlert } as const;
 
-/** "Ready for tonight?": one verdict for the site, and the checks of every kiosk. */
+/** The "Ready for tonight?" screen. It shows an overall verdict for the site, followed by the results of each kiosk's checks. */
 export function ReadyScreen({ view, onBack, onPrinters }: { view: KioskView; onBack: () => void; onPrinters: () => void }) {
   const texts = messages.ready;
   const { state, faultCount, site, kiosks } = assessReadiness(view, useNow(AGE_INTERVAL_MS), messages);

@@ -13,11 +13,11 @@ const HEIGHT_PX = 240;
 const PAPER_WIDTH_PX = 640;
 const SECONDS_PER_HOUR = 3_600;
 const HOURS_PER_DAY = 24;
-/** The allowed distances between axis labels, so that they fall on whole hours or days. */
+/** The allowed intervals between labels on the time axis, in hours, for hourly and for daily bars. */
 const TICK_STEPS_HOURS = { hour: [1, 2, 3, 6, 12, 24], day: [24, 48, 168, 336, 720] } as const;
 /** The height of the time axis, with room for two lines: the hour and the date. */
 const AXIS_HEIGHT_PX = 42;
-/** Space before the first bar and after the last one, as a fraction of the hour or day that one bar covers. */
+/** The margin at each end of the time axis, as a fraction of the period (an hour or a day) that one bar covers. */
 const MARGIN_RATIO = 0.5;
 /** The line height of the labels above a bar. */
 const LINE_HEIGHT_PX = 18;
@@ -43,14 +43,14 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
     plot.current = chart;
     const observer = new ResizeObserver(() => chart.setSize({ width: element.clientWidth, height: HEIGHT_PX }));
     observer.observe(element);
-    // A canvas keeps its colours, so redraw it whenever the page's colours change: with the system's mode, or with the page's theme.
+    // A canvas does not follow CSS changes, so redraw the chart when the system's colour scheme or the app's theme changes.
     const darkScheme = matchMedia('(prefers-color-scheme: dark)');
     // Make the chart rebuild its cached drawing paths too, or the bars would keep their original colour.
     const redraw = () => chart.redraw(true, true);
     darkScheme.addEventListener('change', redraw);
     const themeObserver = new MutationObserver(redraw);
     themeObserver.observe(document.documentElement, { attributeFilter: ['data-theme'] });
-    // Always print with the light colours: those for the dark theme would be white on white.
+    // Always print in the light theme, because the dark theme's light text would be invisible on white paper.
     const { dataset } = document.documentElement;
     const beforePrint = () => {
       dataset.theme = 'light';
@@ -74,7 +74,7 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
     };
   }, [bars.unit, timeZone, currency, language]);
   // When sales come in, update only the data, which is much cheaper than recreating the chart.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new chart needs the data too
+  // biome-ignore lint/correctness/useExhaustiveDependencies: these changes recreate the chart, which then needs its data again
   useEffect(() => {
     plot.current?.setData([bars.from, bars.tickets, bars.cents]);
   }, [bars, currency, language]);
@@ -150,7 +150,7 @@ function createChartOptions(
   };
 }
 
-/** Writes the tickets and the revenue above each bar, unless the bars are too close together for that. */
+/** Draws the ticket count and the revenue above each bar. It draws nothing if the labels would overlap. */
 function drawBarLabels(chart: uPlot, currency: string, style: CSSStyleDeclaration): void {
   const { ctx, bbox } = chart;
   const [times, tickets, cents] = chart.data as [number[], number[], number[]];
@@ -165,7 +165,7 @@ function drawBarLabels(chart: uPlot, currency: string, style: CSSStyleDeclaratio
       ctx.fillText(text, chart.valToPos(times[index]!, 'x', true), top - (2 + linesUp * LINE_HEIGHT_PX) * uPlot.pxRatio);
     }
   };
-  // Restore the canvas afterwards, because the chart remembers the styles that it has set.
+  // Save and restore the canvas state, because uPlot caches the styles it has set and assumes that they are unchanged.
   ctx.save();
   ctx.textAlign = 'center';
   ctx.textBaseline = 'bottom';

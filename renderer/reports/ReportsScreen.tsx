@@ -16,7 +16,7 @@ import { HoursChart } from './HoursChart';
 
 const CLOCK_INTERVAL_MS = 30_000;
 
-/** Sales figures from the committed log, as charts and tables. */
+/** Shows the sales figures from the committed log as a chart and tables. */
 export function ReportsScreen({ view }: { view: KioskView }) {
   const texts = messages.reports;
   const { currency, timeZone } = view.site;
@@ -126,7 +126,7 @@ function hasTickets({ tickets, refundedTickets }: Figures): boolean {
   return tickets > 0 || refundedTickets > 0;
 }
 
-/** Adds up the categories that have the same name, across all events. */
+/** Returns one row per category name, with that category's figures summed across all events. */
 function sumCategories(events: readonly EventFigures[]): Row[] {
   const categories = events.flatMap((event) => event.categories).filter(hasTickets);
   return [...new Set(categories.map(({ name }) => name))].map((name) => {

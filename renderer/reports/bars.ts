@@ -23,7 +23,7 @@ interface Bar {
 
 type HourFigures = Figures & { readonly from: number };
 
-/** Prepares hours for the chart: subtracts refunds, and adds a 0 for each hour or day without sales in between. */
+/** Converts hourly figures to chart data. Refunds are subtracted, and hours or days without sales are filled in with empty bars. */
 export function toBars(hours: readonly HourFigures[], timeZone: string): Bars {
   const spanHours = hours.length === 0 ? 0 : (hours.at(-1)!.from - hours[0]!.from) / MS_PER_HOUR;
   const unit = spanHours > HOURLY_BARS_MAX ? 'day' : 'hour';

@@ -13,7 +13,9 @@ import { Dialog, DialogActions } from '../ui/Dialog';
 import { formatMoney } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 
-/** Shows the totals of the refunds that are due for cancelled events, with a button that lists them. It is hidden if none are due. */
+/**
+ * Shows how much is still to be refunded for cancelled events, with a button that opens the list. Renders nothing if no refunds are due.
+ */
 export function Refunds({ view }: { view: KioskView }) {
   const [listOpen, setListOpen] = useState(false);
   const refunds = useRefunds(view);

@@ -10,7 +10,9 @@ import { messages } from '../messages';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 
-/** Issues new codes for lost tickets, and prints them. Scans are ignored here, because a ticket that can be scanned is not lost. */
+/**
+ * Lets the clerk replace lost tickets with new ones that have new codes. It ignores the scanner, because a lost ticket can't be scanned.
+ */
 export function ReplaceDialog({ sale, view, onClose }: { sale: SaleView; view: KioskView; onClose: () => void }) {
   const tickets = listValidTickets(sale);
   const [selection, setSelection] = useState<TicketSelection>(tickets.length === 1 ? 'all' : []);

@@ -145,7 +145,7 @@ interface ItemRowProps extends Pick<SaleDetailsProps, 'sale' | 'scans'> {
   readonly currency: string;
 }
 
-/** Shows the tickets of one category, with a label for those that are scanned, used, refunded or replaced. */
+/** Shows a sale's tickets in one category, and labels any that have been scanned, used, refunded or replaced. */
 function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   const { event, tickets, states } = item;
   const isReplaced = (number: number) => findReplacements(sale, { event, number }).length > 0;
@@ -155,7 +155,7 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   const claims = Math.max(...item.printed);
   const isUnfinished = claims > 0 && item.confirmed.some((isIssued, index) => !isIssued && item.states[index] !== 'void');
   const printText = tickets.some(isReplaced) ? '' : ` · ${isUnfinished ? messages.sales.unfinished : messages.sales.printed(claims)}`;
-  // A refunded number may belong to another sale by now, so it appears only in its label.
+  // Leave refunded tickets out of the main list, because their numbers may have been resold. They get a separate label below.
   const kept = tickets.filter((_, index) => states[index] !== 'void');
   const labels = [
     ['scanned', 'chip-scanned', tickets.filter(isScanned)],
@@ -183,7 +183,7 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   );
 }
 
-/** A row below the tickets, for a total, a refund or a replacement. `children` is a note with the reason, time and clerk. */
+/** A summary row for a total, a refund or a replacement. `children` is an optional note, such as the reason, time and clerk. */
 function SumRow({ label, amount, children }: { label: string; amount?: string; children?: ReactNode }) {
   return (
     <li className={children ? undefined : 'bold'}>

@@ -61,12 +61,12 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const field = useRef<HTMLInputElement>(null);
   useScannerField(field);
   const filter = useMemo(() => toSearchFilter(filters, view.site.timeZone), [filters, view.site.timeZone]);
-  /** True if any of the extra filters is set, in which case they stay expanded. */
+  /** True if one of the collapsible filters is set. Those filters then stay visible. */
   const hasExtraFilters = [filters.clerk, filters.kiosk, filters.payment, filters.status].some((value) => value !== ALL);
   const search = useSearch(filter);
   const results = search.isSettled ? search.sales : null;
   const listedSale = findSaleToShow(selection, results, filters.text);
-  // The selected sale has its own query, so that it stays up to date after it has left the list.
+  // Fetch the selected sale separately, so that it stays up to date even if it drops out of the search results.
   const selectedSale = useSaleView(listedSale?.sale ?? null) ?? listedSale;
   const update = (patch: Partial<Filters>) => setFilters((old) => ({ ...old, ...patch }));
   const renderPicker = (name: Exclude<keyof Filters, 'text' | 'time'>, options: readonly Option[]) => (
@@ -83,7 +83,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const onlyMatch = findSingleMatch(results, filters.text);
   useEffect(() => {
     if (onlyMatch === null) return;
-    // Once a code has found its sale, the search field shows the sale's number instead.
+    // When a scanned ticket code matches a sale, replace the code in the search field with the sale's id.
     setSelection({ sale: onlyMatch, text: scanned === null ? filters.text : scanned.sale });
     setScans((old) => [...old.filter(({ sale }) => sale === onlyMatch.sale), ...(scanned === null ? [] : [scanned])]);
     if (scanned !== null) setFilters((old) => ({ ...old, text: scanned.sale }));
@@ -95,7 +95,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const showList = () => {
     setSelection(null);
     setScans([]);
-    // Clear a search with a single match, or that sale would be selected again at once.
+    // If the search has only one match, clear the search text. Otherwise that sale would immediately be selected again.
     if (onlyMatch !== null) update({ text: '' });
   };
   const clerkOptions = view.session.clerks.map(({ id, name }) => ({ value: id, label: name }));
@@ -220,7 +220,7 @@ interface SaleRowProps {
 
 function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
   const { items, status } = sale;
-  // A refunded number may belong to another sale by now, so it is left out, or struck through if the whole sale is refunded.
+  // Omit the numbers of refunded tickets, because they may have been resold. A fully refunded sale shows all its numbers, struck through.
   const numbers = items.flatMap(({ tickets, states }) => tickets.filter((_, index) => status !== 'live' || states[index] !== 'void'));
   const refundedCount = items.flatMap(({ states }) => states).filter((state) => state === 'void').length;
   return (

@@ -8,22 +8,25 @@ import { useEffect } from '../ui/effects';
 
 const DEBOUNCE_MS = 120;
 const PAGE_SIZE = 60;
-/** An open list grows by at most this many new sales. After that, its oldest rows are dropped. */
+/** The maximum number of rows that new sales can add to a pinned list. Beyond that, the oldest rows are dropped. */
 const EXTRA_ROWS_MAX = 300;
 
 export type SearchFilter = Omit<SearchQuery, 'before' | 'until' | 'limit'>;
 
-/**
- * The fixed oldest end of a result list, which keeps new sales from pushing old rows out. `until` is the page cursor at which the list
- * ends, `rowCount` is the number of rows that were expected when the end was fixed, and `queryKey` identifies the search.
- */
+/** Pins the bottom of a result list, so that new sales arriving at the top don't push the oldest rows out. */
 interface ListEnd {
+  /** Identifies the search that the list belongs to. */
   readonly queryKey: string;
+  /** The pagination cursor at which the list ends. */
   readonly until: number;
+  /** The expected number of rows at the time the list was pinned. */
   readonly rowCount: number;
 }
 
-/** Searches for sales, newest first. After `loadMore` or `keepRows`, new sales are added at the top without pushing older rows out. */
+/**
+ * Searches for sales, newest first. Calling `loadMore` or `keepRows` pins the bottom of the list, so that new sales are added at the top
+ * without pushing older rows out.
+ */
 export function useSearch(filter: SearchFilter) {
   const [text, setText] = useState(filter.text);
   useEffect(() => {
@@ -46,9 +49,9 @@ export function useSearch(filter: SearchFilter) {
   return {
     /** The matching sales, or null before the first response. While a new search is loading, these are the previous results. */
     sales: data?.sales ?? null,
-    /** True once the results are those of the current filter. */
+    /** True once `sales` holds the results for the current filter. */
     isSettled: currentResult !== null,
-    /** The ticket whose code is the search text, or null. */
+    /** If the search text is a ticket code, this is the matching ticket. Otherwise it is null. */
     scanned: currentResult?.scanned ?? null,
     hasMore: data?.next != null,
     error: error ?? olderPage.error,
@@ -59,7 +62,7 @@ export function useSearch(filter: SearchFilter) {
   };
 }
 
-/** Fetches the first page, or all pages up to the end of the list. */
+/** Fetches the first page of results. If `end` is given, it also fetches the following pages up to `end`. */
 async function fetchSales(filter: SearchFilter, end: ListEnd | null): Promise<SearchPage> {
   const query = { ...filter, until: end?.until, limit: PAGE_SIZE };
   const firstPage = await call('search', query);
@@ -74,17 +77,18 @@ async function fetchSales(filter: SearchFilter, end: ListEnd | null): Promise<Se
 
 export interface SaleSelection {
   readonly sale: SaleView;
+  /** The search text at the time the sale was selected. */
   readonly text: string;
 }
 
-/** Returns the only result of a text search, which is selected automatically, or null. `results` is null while searching. */
+/** Returns the matching sale if a text search has exactly one result, and null otherwise. `results` is null while the search is running. */
 export function findSingleMatch(results: readonly SaleView[] | null, text: string): SaleView | null {
   return results?.length === 1 && text !== '' ? results[0]! : null;
 }
 
 /**
- * Returns the sale whose details are shown. After a new scan, the previous ticket's sale is never shown. A sale that no longer matches the
- * filters, for example because it was just voided, stays visible until the search text changes.
+ * Returns the sale to show in the details pane, or null. If the selected sale drops out of the results, for example because it was just
+ * refunded, it stays visible until the search text changes. A new scan changes the text, so it never shows an unrelated earlier sale.
  */
 export function findSaleToShow(selection: SaleSelection | null, results: readonly SaleView[] | null, text: string): SaleView | null {
   // Prefer the sale from the latest results, which reflects recent prints and refunds.

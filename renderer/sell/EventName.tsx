@@ -1,4 +1,6 @@
-/** Shows an event's name without the school that many names begin with, so that there is room for what tells them apart. */
+/**
+ * Shows an event's name with the `school` prefix hidden. Many names share that prefix, and hiding it leaves room for the part that differs.
+ */
 export function EventName({ name, school }: { readonly name: string; readonly school: string }) {
   if (school === '' || !name.startsWith(school)) return name;
   return (

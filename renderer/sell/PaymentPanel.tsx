@@ -22,7 +22,9 @@ interface PaymentPanelProps {
   readonly onTender: (tender: Tender) => void;
 }
 
-/** Lets the clerk enter the payment method and the cash given. Card payments are only recorded, as the terminal is not connected. */
+/**
+ * Lets the clerk choose the payment method and enter the cash received. Cards are charged on a separate terminal, and only recorded here.
+ */
 export function PaymentPanel({ tender, total, currency, onTender }: PaymentPanelProps) {
   const [keypadOpen, setKeypadOpen] = useState(false);
   const due = roundToCoins(total, currency);
@@ -111,7 +113,10 @@ export function PaymentPanel({ tender, total, currency, onTender }: PaymentPanel
   );
 }
 
-/** A button's label, sized so that `longest` would fit. Labels in a row can thus share one size. A long label may wrap at a space. */
+/**
+ * A button label whose font is sized to fit the text `longest`. Pass the same `longest` to all labels in a row to give them the same font
+ * size. Long labels may wrap at a space.
+ */
 function FittedLabel({ text, longest = text }: { readonly text: string; readonly longest?: string }) {
   const lines = longest.length <= BANKNOTE_LAYOUTS[0].maxLabelLength ? [longest] : longest.split(' ');
   const letters = Math.max(...lines.map((line) => line.length));
@@ -130,7 +135,7 @@ interface CashDialogProps {
   readonly onClose: () => void;
 }
 
-/** Asks for an amount of cash: what the customer has given or, for a payment by card, the part that is paid in cash. */
+/** Asks for a cash amount. For a cash payment, this is the amount received. For a card payment, it is the part paid in cash. */
 function CashDialog({ kind, total, currency, onCents, onClose }: CashDialogProps) {
   const [typedCents, setCents] = useState<number | null>(0);
   const cents = typedCents ?? 0;

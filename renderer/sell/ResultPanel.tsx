@@ -149,7 +149,8 @@ function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSal
   const { sale, view, school, printing: progress, queuedCount, onPrint, onUndo } = props;
   const { currency } = view.site;
   const { progresses, printerStates } = messages.print;
-  // The job continues when the printer is ready again, so printing it once more would only make copies.
+  // `progress` is a printer state if the printer has a fault. The job resumes once the fault is fixed, so hide the Print button, which
+  // would only produce duplicates.
   const isStalled = progress in printerStates;
   const { change, kind } = sold.payment;
   const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);
@@ -200,7 +201,7 @@ function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSal
   );
 }
 
-/** Lists the items of a sale that are for one event, below the event's name. */
+/** Shows an event's name, followed by the tickets that were sold for it. */
 function SoldItems({ items, events, school }: { items: readonly SoldItem[]; events: KioskView['events']; school: string }) {
   return (
     <div className="result-items">

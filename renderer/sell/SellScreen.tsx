@@ -25,7 +25,7 @@ import { cashPart, EXACT_CASH, type Tender, toPayment, toTender } from './tender
 import type { OrderEditor } from './useOrder';
 import { canBeginSale } from './useSale';
 
-/** The longest word and the longest price, in characters, that fit in a narrow category button. */
+/** The maximum lengths, in characters, of a word and of a price in a narrow category button. */
 const WORD_LENGTH_MAX = 8;
 const PRICE_LENGTH_MAX = 7;
 
@@ -49,7 +49,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
   const disabledReason = sale.hasUnseenRefusal
     ? 'unseen'
     : findDisabledReason({ ...order, view, events, event, sale: sale.state, session: view.session, currency });
-  /** The id of the sale whose refund dialog is open, or null. The dialog opens if undoing the sale needs a reason or a manager. */
+  /** The id of the sale shown in the refund dialog, or null. The dialog opens when an undo requires a reason or a manager's approval. */
   const [refundSaleId, setRefundSaleId] = useState<string | null>(null);
   const saleToRefund = useSaleView(refundSaleId);
   const [cardOrder, setCardOrder] = useState<OrderDraft | null>(null);
@@ -95,7 +95,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
 
   const screen = useRef<HTMLDivElement>(null);
   // Scroll the selection into view, because the arrow keys or a change of the window's size can leave it off screen.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new observer reports at once, so it also scrolls to a new selection
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new observer fires at once, which scrolls a new selection into view
   useEffect(() => {
     const observer = new ResizeObserver(() => {
       for (const element of screen.current?.querySelectorAll('.event[aria-pressed="true"], .categories [aria-pressed="true"]') ?? [])

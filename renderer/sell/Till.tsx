@@ -22,7 +22,7 @@ interface TillProps {
   readonly events: readonly EventState[];
   readonly school: string;
   readonly disabledReason: DisabledReason | null;
-  /** The main button. It can refer to the line below it with `aria-describedby="sell-why"`. */
+  /** The main button. Give it `aria-describedby="sell-why"` to associate it with the hint that the till shows over it. */
   readonly children: ReactNode;
 }
 

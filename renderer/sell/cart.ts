@@ -10,7 +10,9 @@ export function lineQuantity(cart: Cart, event: string, category: string): numbe
   return cart.find(matchesLine(event, category))?.n ?? 0;
 }
 
-/** Sets the quantity of a category; 0 removes its line. An existing line keeps its quoted price. */
+/**
+ * Returns a copy of the cart with a line's quantity set to `n`. If `n` is 0, the line is removed. An existing line keeps its quoted price.
+ */
 export function withLine(cart: Cart, { event, category, price }: Omit<CartLine, 'n'>, n: number): Cart {
   const isTarget = matchesLine(event, category);
   if (n === 0) return cart.filter((line) => !isTarget(line));
@@ -28,7 +30,7 @@ export function countsByEvent(cart: Cart): ReadonlyMap<string, number> {
   return counts;
 }
 
-/** Returns a line's category as it is now, or undefined if it is no longer on sale. */
+/** Looks up a cart line's category in `events`. Returns undefined if the event or the category is not there. */
 export function findCategory({ event, category }: CartLine, events: readonly EventState[]) {
   return events.find(({ id }) => id === event)?.categories.find(({ id }) => id === category);
 }
@@ -57,7 +59,7 @@ export function limitCart(cart: Cart, event: string, limit: number): Cart {
   });
 }
 
-/** Returns an event that has fewer tickets left than the cart needs, as far as this kiosk knows, or null. */
+/** Returns the first event for which the cart has more tickets than remain, according to `events`. Returns null if there is no shortage. */
 export function findShortage(cart: Cart, events: readonly EventState[]): EventState | null {
   for (const [id, n] of countsByEvent(cart)) {
     const event = events.find((other) => other.id === id);

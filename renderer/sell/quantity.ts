@@ -2,7 +2,9 @@ import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
 
 export const QUICK_QUANTITIES = [1, 2, 3, 4, 5, 6, 8, 10] as const;
 
-/** The most digits that can be typed. This allows some numbers above the ticket limit, so that the screen can explain the limit. */
+/**
+ * The maximum number of digits in a quantity. The clerk can still type a number above the ticket limit, and is then told about the limit.
+ */
 const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
 
 /** The number of tickets that the clerk is entering. A value of 0 means that nothing has been entered yet. */
@@ -18,7 +20,7 @@ export function quickQuantity(value: number): Quantity {
   return { value, typing: false };
 }
 
-/** Appends a digit. Extra digits are ignored. */
+/** Appends a digit to the quantity, or starts a new quantity if none is being typed. Digits beyond `DIGITS_MAX` are ignored. */
 export function typeDigit({ value, typing }: Quantity, digit: number): Quantity {
   if (!typing) return { value: digit, typing: true };
   const next = value * 10 + digit;

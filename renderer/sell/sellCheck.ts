@@ -23,10 +23,13 @@ export type DisabledReason =
   /** The clerk has not yet seen that the last sale was refused. */
   | 'unseen'
   | Exclude<SellingStatus, 'selling' | 'offline'>
-  /** The kiosk is offline, and the cart can't be sold from its reserve of tickets. */
+  /** The kiosk is offline, and its reserve of tickets for the event is used up. */
   | 'none_here'
+  /** The kiosk is offline, and has no reserve for the event. */
   | 'no_reserve'
+  /** The kiosk is offline, and has no tickets for one of the events in the cart. */
   | 'line_not_here'
+  /** The kiosk is offline, and its reserve has fewer tickets than the cart needs. */
   | 'few_here'
   | 'hold_offline'
   | 'quota_offline'
@@ -60,8 +63,8 @@ export interface SellContext {
 }
 
 /**
- * Returns why the cart can't be sold, or null if it can. A cart with more tickets than are left is blocked only while the kiosk is offline.
- * Online, this kiosk's count may be stale, so the sale is sent and the log decides.
+ * Returns the reason why the cart can't be sold, or null if it can be. A cart that exceeds the remaining stock is blocked only while the
+ * kiosk is offline. When it is online, its stock count may be stale, so the sale is submitted and is checked when the log applies it.
  */
 export function findDisabledReason(context: SellContext): DisabledReason | null {
   const { view, events, event, cart, hold, holdEnded, sale, session, tender, currency } = context;
@@ -96,7 +99,7 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
   return isUnderpaid(tender, roundToCoins(totalPrice(cart), currency)) ? 'short_cash' : null;
 }
 
-/** Returns a warning if an event's last tickets are in the reserves of unreachable kiosks, or null if plenty of others are left. */
+/** Returns a warning if unreachable kiosks hold some of the event's tickets in reserve and few others are left. Otherwise returns null. */
 export function findTileWarning(view: KioskView, event: EventState): string | null {
   return canBeSold(event) && getStockLevel(withoutUnreachable(view, event)) !== 'plenty' ? describeUnreachable(view, event) : null;
 }

@@ -19,7 +19,9 @@ export function isUnderpaid(tender: Tender, dueCents: number): boolean {
   return tender.kind === 'cash' && tender.given !== null && tender.given < dueCents;
 }
 
-/** Returns the cash part of a split payment in cents. It is 0 if there is none, or if the total no longer exceeds it. */
+/**
+ * Returns the cash part of a split payment, in cents. Returns 0 if the payment is not split, or if the cash would cover the whole total.
+ */
 export function cashPart(tender: Tender, total: number): number {
   return tender.kind === 'card' && tender.cash < total ? tender.cash : 0;
 }
@@ -39,15 +41,15 @@ export function toTender(payment: Payment): Tender {
 }
 
 /**
- * Small notes, such as a dollar bill, are not suggested. A note is small if it is below both this fraction of the largest note and this
- * many units of the currency.
+ * Small banknotes, such as a dollar bill, are not suggested. A note counts as small if it is worth less than `SMALL_NOTE_RATIO` times the
+ * largest note, and also less than `SMALL_NOTE_UNITS` whole units of the currency.
  */
 const SMALL_NOTE_RATIO = 1 / 40;
 const SMALL_NOTE_UNITS = 5;
 
 /**
- * Returns the amounts that a customer is likely to hand over: the next multiples of each banknote. For 24.00: 25, 30, 40 and 50. If the
- * currency's notes are not known, round amounts of the total's order of magnitude stand in for them.
+ * Returns up to `limit` amounts that a customer is likely to hand over, by rounding the total up to a multiple of each banknote. For
+ * example, 24.00 gives 25, 30, 40 and 50. If the currency's banknotes are unknown, it uses round values of a similar size to the total.
  */
 export function suggestCashAmounts(total: number, currency: string, limit: number): readonly number[] {
   if (total <= 0) return [];

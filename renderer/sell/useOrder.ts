@@ -12,12 +12,12 @@ import type { Quantity } from './quantity';
 import { EXACT_CASH } from './tender';
 
 const MS_PER_MINUTE = 60_000;
-/** After each sale, the next upcoming event is selected again if it starts within this time. */
+/** After a sale, the selection returns to the next upcoming event, provided that event starts within this time. */
 const PRESELECT_WINDOW_MS = 24 * 60 * MS_PER_MINUTE;
 
 export type OrderEditor = ReturnType<typeof useOrder>;
 
-/** Holds the cart. It survives a change of screen, and also a reload, because the main process keeps a copy. */
+/** Manages the cart, the selected event and the payment method. The main process keeps a copy of the cart, so it survives a page reload. */
 export function useOrder(allEvents: readonly EventState[]) {
   const now = useNow(MS_PER_MINUTE);
   const events = listEventsOnSale(allEvents, now);
@@ -39,8 +39,8 @@ export function useOrder(allEvents: readonly EventState[]) {
   const holds = allEvents.flatMap((owner) => (owner.holds ?? []).map((hold) => ({ event: owner.id, hold })));
   const activeHold = holds.find(({ hold }) => hold.id === holdId) ?? null;
   /**
-   * Sets the cart. If no line in it is for the hold's event, the hold is deselected, so that the next customer does not get the held
-   * tickets.
+   * Sets the cart and the hold that it draws on. The hold is deselected if the cart has no tickets for the hold's event, so that the next
+   * customer does not get the held tickets.
    */
   const updateCart = (next: Cart, hold: string | undefined) => {
     const holdEvent = holds.find((entry) => entry.hold.id === hold)?.event;
@@ -60,7 +60,7 @@ export function useOrder(allEvents: readonly EventState[]) {
     cart,
     tender,
     setTender,
-    /** Selects the line that the quantity keys change. Without a category, it selects the event's first one. */
+    /** Selects the event and category that the quantity keys apply to. The category defaults to the event's first one. */
     select,
     setQuantity: (change: (old: Quantity) => Quantity) => {
       if (event === null || category === null) return;
@@ -70,7 +70,7 @@ export function useOrder(allEvents: readonly EventState[]) {
     },
     /** The hold that the tickets in the cart come from, or null. */
     hold: activeHold?.hold ?? null,
-    /** True if the cart was filled from a hold that has since been sold, been released or expired. */
+    /** True if the cart was filled from a hold that no longer exists, because it was sold, was released or has expired. */
     holdEnded: holdId !== null && activeHold === null,
     /** Adds all tickets of a hold to the cart. If the cart was filled from another hold, it is emptied first. */
     takeHold: ({ id, categories }: EventState, hold: Hold) => {

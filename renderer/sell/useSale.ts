@@ -32,13 +32,16 @@ export type SaleState =
   | { readonly kind: 'cancelling'; readonly pending: PendingSale }
   /** The log confirms that the sale did not go through and never will. */
   | { readonly kind: 'cancelled'; readonly pending: PendingSale }
-  /** `fresh` means that the sale has just been made, so its tickets should be printed. It is false after a reload. */
+  /**
+   * The sale succeeded. `fresh` is true if it was just made, so that its tickets should be printed, and false if it was restored by a
+   * reload.
+   */
   | { readonly kind: 'sold'; readonly sold: CompletedSale; readonly fresh: boolean; readonly printed: boolean }
-  /** The last sale, after it was refunded. */
+  /** The last sale has been refunded. */
   | { readonly kind: 'undone'; readonly sold: CompletedSale }
   | { readonly kind: 'refused'; readonly refusal: Refusal; readonly pending: PendingSale };
 
-/** Returns the sale that is still waiting for its response, or null. It is saved, so that it can be resumed after a reload. */
+/** Returns the sale that is waiting for a response, or null if there is none. */
 export function toPendingSale(state: SaleState): PendingSale | null {
   return state.kind === 'selling' || state.kind === 'checking' || state.kind === 'cancelling' ? state.pending : null;
 }
@@ -51,8 +54,8 @@ export function stateAfterResponse(pending: PendingSale, response: Response): Sa
 }
 
 /**
- * Returns a smaller cart to offer after a `not_enough` refusal, or null. The refusal gives the remaining tickets of only one event, so an
- * order for several events is reduced using this kiosk's own counts.
+ * After a `not_enough` refusal, returns the cart reduced to the tickets that are still available. Returns null if there is nothing to
+ * offer. The refusal reports the stock of only one event, so an order for several events is reduced using the stock in `events`.
  */
 export function reducedOffer(state: SaleState, events: readonly Pick<EventState, 'id' | 'remaining'>[]): Cart | null {
   if (state.kind !== 'refused' || state.refusal.reason !== 'not_enough') return null;
@@ -66,7 +69,7 @@ export function reducedOffer(state: SaleState, events: readonly Pick<EventState,
   return cart.length === 0 || cart === pending.order.items ? null : cart;
 }
 
-/** Converts a sale for the result panel, omitting its refunded tickets. */
+/** Converts a `SaleView` to the form that the result panel shows. Refunded tickets are omitted. */
 export function toCompletedSale(view: SaleView): CompletedSale {
   const { sale, slot, payment, unreported } = view;
   const items = listValidItems(view);
@@ -83,7 +86,10 @@ export function toCompletedSale(view: SaleView): CompletedSale {
   };
 }
 
-/** Returns the state after the log has changed: the last sale may have been reported, printed or refunded, in part or in full. */
+/**
+ * Returns `state` updated with the latest version of the sale. Since the sale was made, it may have been printed, refunded in part or in
+ * full or, if it was made offline, added to the log.
+ */
 export function stateAfterSaleUpdate(state: SaleState, sale: SaleView): SaleState {
   if (state.kind !== 'sold' || state.sold.sale !== sale.sale) return state;
   if (sale.status !== 'live') return { kind: 'undone', sold: state.sold };
@@ -96,7 +102,7 @@ export function stateAfterSaleUpdate(state: SaleState, sale: SaleView): SaleStat
   return printed === state.printed && isUnchanged ? state : { ...state, printed, sold: isUnchanged ? state.sold : sold };
 }
 
-/** Whether a new sale can begin. That is the case unless the previous sale is still waiting for its response. */
+/** Reports whether a new sale can begin, which requires that no sale is waiting for a response. */
 export function canBeginSale(state: SaleState): boolean {
   return toPendingSale(state) === null;
 }
@@ -108,8 +114,8 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   const [buy, cancel, refund] = [useAction(), useAction(), useAction()];
   const [{ pending: resumedSale, last: lastSaleId }] = useState(savedTill);
   /**
-   * The state of the current sale. After a reload or a screen lock, it starts as the pending sale if there is one. Otherwise it starts as
-   * null, and the last completed sale is loaded to fill it.
+   * The state of the current sale. After a reload or a screen lock, the pending sale is restored if there is one. Otherwise the state is
+   * null until the last completed sale has been loaded.
    */
   const [storedState, setState] = useState<SaleState | null>(resumedSale && { kind: 'selling', pending: resumedSale });
 
@@ -138,10 +144,10 @@ export function useSale(view: KioskView, isOrdering: boolean) {
     if (resumedSale !== null) void sell(resumedSale);
   }, []);
 
-  // An offline kiosk gets no response to a cancellation. So once the cancellation is saved, move the sale to the Messages dialog and let
-  // the next sale begin.
+  // A cancellation can't be confirmed while the kiosk is offline. Stop waiting for it, so that the next sale can begin. The outcome will
+  // appear in the Messages dialog.
   const abandonedSale = isOffline(view) && state.kind === 'cancelling' ? state.pending : null;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: once for each sale
+  // biome-ignore lint/correctness/useExhaustiveDependencies: run only once for each abandoned sale
   useEffect(() => {
     if (abandonedSale === null) return;
     const { kind } = abandonedSale.order.payment;
@@ -156,7 +162,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   }, [sound]);
 
   const [unseenRefusal, setUnseenRefusal] = useState<SaleState | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only the cart at the time of the response counts
+  // biome-ignore lint/correctness/useExhaustiveDependencies: check `isOrdering` only when the response arrives
   useEffect(() => {
     if (storedState?.kind === 'refused' && isOrdering) setUnseenRefusal(storedState);
   }, [storedState]);
@@ -175,10 +181,10 @@ export function useSale(view: KioskView, isOrdering: boolean) {
     /** The dialog that shows "Checking" while an undo is delayed. */
     dialog: refund.dialog,
     begin(order: Order) {
-      // A second tap before the screen has changed must not sell again.
+      // Ignore the call if a sale is already pending, so that a double tap does not sell twice.
       if (savedTill().pending === null) void sell({ id: newRequestId(), order });
     },
-    /** Cancels the sale in progress. The log decides whether it was sold. */
+    /** Asks to cancel the sale in progress. The sale still goes through if it reaches the log before the cancellation does. */
     async cancelSale() {
       if (state.kind !== 'checking') return;
       const response = await cancel.run({ op: 'cancel', target: state.pending.id });

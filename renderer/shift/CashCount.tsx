@@ -7,14 +7,14 @@ import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { formatExampleAmount, formatMoney, formatNarrowMoney } from '../ui/format';
 
-/** What has been typed for each note and coin, by its face value in cents. */
+/** The text typed into each field of the cash count, keyed by the face value of the note or coin in cents. */
 export type Counts = Readonly<Record<number, string>>;
 
-/** The key in `Counts` of the field that takes an amount instead of a number of pieces. */
+/** The key in `Counts` for the "other" field, which takes an amount of money rather than a number of notes or coins. */
 const OTHER = 0;
 const PIECES_PATTERN = /^\d{0,4}$/;
 
-/** Returns the counted total in cents. Returns null if nothing has been typed, or if the other amount is invalid. */
+/** Returns the counted total in cents. Returns null if nothing has been typed, or if the "other" field holds an invalid amount. */
 export function sumCounts(counts: Counts, currency: string): number | null {
   const other = parseTypedAmount(counts[OTHER] ?? '', currency);
   if (other === null || Object.values(counts).every((typed) => typed === '')) return null;
@@ -27,7 +27,7 @@ interface CashCountProps {
   readonly onCounts: (counts: Counts) => void;
 }
 
-/** A field for each note and coin, and one for any other amount. The keypad types into the active field. */
+/** A form for counting cash. It has a field for each note and coin, a field for any other amount, and a keypad. */
 export function CashCount({ currency, counts, onCounts }: CashCountProps) {
   const texts = messages.shift.count;
   const { notes = [], coins = [] } = findDenominations(currency) ?? {};

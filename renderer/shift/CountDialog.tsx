@@ -22,9 +22,9 @@ interface CountDialogProps {
 }
 
 /**
- * Lets the clerk count the drawer by notes and coins, and then closes the shift. The expected amount is hidden, and the clerk is asked to
- * count again if the counted amount differs. A clerk who may not see the expected amount always gets the same confirmation, so that it
- * reveals nothing.
+ * Lets the clerk count the cash in the drawer, and then closes the shift. The expected amount is not shown. If the count differs from it,
+ * the clerk is asked to recount or confirm. Clerks who may not see the expected amount are asked to confirm every count, so that the prompt
+ * does not reveal whether the count matches.
  */
 export function CountDialog({ shift, view, onClose }: CountDialogProps) {
   const { currency } = view.site;

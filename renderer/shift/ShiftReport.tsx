@@ -164,7 +164,7 @@ function CashMovements({ shift, view: { site, session } }: ShiftReportProps) {
   );
 }
 
-/** Warns that an open shift's report lacks offline sales. */
+/** Shows a warning if an open shift's report may be missing offline sales that are not in the log yet. */
 function UnreportedWarning({ shift, view }: ShiftReportProps) {
   const queries = useQueries({ queries: (view.reserve?.unreported ?? []).map((id) => routeQuery('sale', id)) });
   // Show no amount until all sales are loaded, because a partial sum would be wrong.

@@ -19,7 +19,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
   const { session } = view;
   const [drawerStep, setDrawerStep] = useState<DrawerOperation | null>(null);
   const [isCounting, setCounting] = useState(false);
-  /** The shift that was chosen from the list or has just been closed here. If it is null, the clerk's open shift is shown. */
+  /** The number of the shift that was selected in the list, or was just closed on this screen. If null, the clerk's open shift is shown. */
   const [selectedShiftNumber, setSelectedShiftNumber] = useState<number | null>(null);
   // When the clerk's next shift is opened, on this screen or elsewhere, switch to the new shift.
   const [latestShiftNumber, setLatestShiftNumber] = useState(session.shift?.shift);
@@ -27,7 +27,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
     setLatestShiftNumber(session.shift.shift);
     setSelectedShiftNumber(null);
   }
-  // A shift that was opened offline may get its number while it is selected.
+  // A shift opened offline has the number 0 until it reaches the log. Keep it selected when it gets its real number.
   if (selectedShiftNumber === 0 && session.shift?.shift) setSelectedShiftNumber(session.shift.shift);
   const shownNumber = selectedShiftNumber ?? session.shift?.shift ?? null;
   const { data: report = null, error: reportError } = useQuery({

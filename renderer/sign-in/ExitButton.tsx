@@ -20,7 +20,7 @@ export function ExitButton({ view: { session }, className }: { view: KioskView; 
   if (windowMode() !== 'counter') return null;
   const texts = messages.exit;
   const close = () => setStep(null);
-  // A site without clerks has no PINs, so it only asks for confirmation.
+  // A site without clerks has no PINs, so show a plain confirmation dialog instead.
   const question =
     session.state === 'set_up' ? (
       <Dialog title={texts.title} onClose={close}>
@@ -41,7 +41,7 @@ export function ExitButton({ view: { session }, className }: { view: KioskView; 
   );
 }
 
-/** Says that the kiosk is stopping, or why it is not. */
+/** Tells the user that the kiosk is shutting down, or shows why the request failed. */
 function OutcomeDialog({ response, onClose }: { response: Response; onClose: () => void }) {
   const error = response.ok ? null : refusalError(response);
   return (

@@ -17,7 +17,7 @@ const MS_PER_SECOND = 1_000;
 
 type Failure = Extract<SignInResult, { ok: false }>;
 
-/** Asks for a clerk and a PIN. A locked screen asks for the PIN of the clerk who locked it. */
+/** Lets a clerk pick their name and enter their PIN. If the screen is locked, the clerk who locked it is preselected. */
 export function SignInScreen({ view }: { view: KioskView }) {
   const { session, kiosk } = view;
   const activeClerks = session.clerks.filter((clerk) => clerk.active).toSorted((a, b) => a.name.localeCompare(b.name));

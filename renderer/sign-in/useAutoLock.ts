@@ -6,7 +6,7 @@ const MS_PER_MINUTE = 60_000;
 const POLL_MS = 1_000;
 const INPUT_EVENTS = ['pointerdown', 'keydown', 'wheel'] as const;
 
-/** Locks the screen after this many minutes without input, including time in which the machine was asleep. 0 disables the lock. */
+/** Locks the screen after `minutes` minutes without input, counting any time that the machine was asleep. A value of 0 disables locking. */
 export function useAutoLock(minutes: number, signedIn: boolean): void {
   useEffect(() => {
     if (!signedIn || minutes === 0) return undefined;
@@ -41,8 +41,8 @@ interface Moment {
 }
 
 /**
- * Returns the idle time by whichever clock has advanced more. Neither is enough alone: the monotonic clock stops during sleep, and the wall
- * clock can be set back.
+ * Returns the time elapsed between two moments, using whichever clock has advanced more. Neither clock is reliable alone: the monotonic
+ * clock stops during sleep, and the wall clock can be set back.
  */
 export function idleMs(since: Moment, now: Moment): number {
   return Math.max(now.wall - since.wall, now.monotonic - since.monotonic);

@@ -3,11 +3,11 @@ import type { ComponentProps } from 'react';
 
 interface ButtonProps extends ComponentProps<'button'> {
   readonly kind?: 'primary' | 'danger' | 'quiet' | undefined;
-  /** Shown before the label. Like every Lucide icon without a label of its own, it is hidden from screen readers. */
+  /** An icon to show before the label. It is decorative, so screen readers skip it. */
   readonly icon?: LucideIcon | undefined;
 }
 
-/** The standard button. Unlike a plain `<button>`, it submits a form only if its `type` says so. */
+/** The standard button. Unlike a plain `<button>`, it does not submit a form unless it has `type="submit"`. */
 export function Button({ kind, icon: Icon, className, children, ...props }: ButtonProps) {
   return (
     <button type="button" className={['button', kind && `button-${kind}`, className].filter(Boolean).join(' ')} {...props}>

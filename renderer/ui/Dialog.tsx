@@ -9,13 +9,13 @@ const DialogContext = createContext({ formId: '', onClose: () => {} });
 interface DialogProps {
   readonly title: string;
   readonly className?: string;
-  /** Set this when nothing is left to decide: a tap outside the dialog then closes it and also presses the button under the finger. */
+  /** Set this when the dialog needs no more input. A tap outside the dialog then closes it, and also clicks any button at that position. */
   readonly finished?: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
-/** A modal dialog. The browser keeps the focus inside, Escape closes it, and the focus returns to where it was. */
+/** A modal dialog. It traps the focus while it is open, closes on Escape, and restores the previous focus when it closes. */
 export function Dialog({ title, className = '', finished = false, onClose, children }: DialogProps) {
   const ref = useRef<HTMLDialogElement>(null);
   const headingId = useId();

@@ -2,8 +2,8 @@
 import { type DependencyList, useEffect as reactEffect, useLayoutEffect as reactLayoutEffect } from 'react';
 
 /**
- * An effect hook whose callback may return only a clean-up function or nothing. React would call any other value as a clean-up and crash.
- * For example, `() => element.scrollIntoView()` returns a Promise since Chromium 150.
+ * An effect hook whose callback must return either a clean-up function or nothing. React would try to call any other return value, and
+ * crash. This is easy to do by accident: `() => element.scrollIntoView()` returns a Promise as of Chromium 150.
  */
 type UseEffect = (effect: () => undefined | (() => void), dependencies?: DependencyList) => void;
 

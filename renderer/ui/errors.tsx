@@ -4,15 +4,15 @@ import { describeError, type LocalizedMessage } from '../../shared/i18n/messages
 import { messages } from '../messages';
 import { capitalize } from './format';
 
-/** An error as a screen shows it. */
+/** An error in a form that can be displayed to the clerk. */
 export interface DisplayError {
-  /** A short code that is the same in every language, to quote to support. Null for an input error, which the clerk can correct. */
+  /** A language-independent code that the clerk can quote to support. It is null for input errors, which the clerk can correct alone. */
   readonly code: string | null;
   /** Returns the reason and the remedy in the current language. */
   readonly format: () => string;
 }
 
-/** The errors that only report a typing mistake. Support has no use for their codes. */
+/** The codes of errors that are caused by a typo. These codes are not displayed, because the user has no need to contact support. */
 const TYPING_MISTAKES: readonly string[] = ['join_code_wrong', 'join_code_malformed', 'backup_code_wrong'];
 
 export function messageError(message: LocalizedMessage): DisplayError {

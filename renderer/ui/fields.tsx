@@ -11,7 +11,7 @@ interface TextFieldProps extends ComponentProps<'input'> {
   readonly onValue: (value: string) => void;
 }
 
-/** A text input with its label. `className` is for the whole field; all other props go to the input. */
+/** A labelled text input. `className` is applied to the wrapping `<label>`, and the remaining props are passed to the `<input>`. */
 export function TextField({ label, className = '', onValue, ...props }: TextFieldProps) {
   return (
     <label className={`field ${className}`}>

@@ -18,17 +18,20 @@ export function formatNarrowMoney(cents: number, currency: string, short = false
   return formatMoney(cents, currency, short).replaceAll('\u00a0', ' ');
 }
 
-/** Like `formatMoney`, but returns the symbol, the digits and the separators one by one. */
+/** Like `formatMoney`, but returns the currency symbol, the digits and the separators as separate parts. */
 export function formatMoneyParts(cents: number, currency: string): Intl.NumberFormatPart[] {
   return numberFormat(currencyFormatOptions(currency)).formatToParts(cents / centsPerUnit(currency));
 }
 
-/** Formats an amount in cents as it is typed in this language and currency: 1250 is "12.50" or "12,50" in dollars, and "1250" in yen. */
+/**
+ * Formats an amount in cents the way a clerk would type it. For example, 1250 in dollars is "12.50" in English and "12,50" in German. In
+ * yen, it is "1250".
+ */
 export function formatTypedAmount(cents: number, currency: string): string {
   return formatPlainAmount(cents, currency).replace('.', decimalSeparator());
 }
 
-/** Returns an example of how to type an amount, for a hint. */
+/** Returns a sample amount, such as "12.50", for hints that show how to type one. */
 export function formatExampleAmount(currency: string): string {
   return formatTypedAmount(1_250, currency);
 }
@@ -48,7 +51,7 @@ export function formatNumber(value: number): string {
 
 const MS_PER_HOUR = 3_600_000;
 
-/** Formats the hour that starts at `from`, with its day. Adds the time zone if the hour occurs twice because the clocks went back. */
+/** Formats the date and hour of `from`. Adds the time zone if that hour occurs twice because daylight saving time ends. */
 export function formatHour(from: number, timeZone: string): string {
   const options = { timeZone, weekday: 'short', day: 'numeric', month: 'short', hour: 'numeric' } as const;
   const formatter = dateFormat(options);
@@ -62,7 +65,7 @@ export function formatDate(at: number, timeZone: string): string {
   return dateFormat({ timeZone, dateStyle: 'long' }).format(at);
 }
 
-/** The start of an event in the site's time zone, in the parts that its tile shows. */
+/** An event's start in the site's time zone, split into the parts shown on the event's tile. */
 export interface EventDate {
   /** The abbreviated month, or "Today" if the event is today. */
   readonly month: string;
@@ -93,7 +96,7 @@ export function formatFullDate(isoTime: string, timeZone: string, allDay?: true)
   return dateFormat({ timeZone, dateStyle: 'full', timeStyle: 'short' }).format(new Date(isoTime));
 }
 
-/** Formats the start of an event briefly, for a list. */
+/** Formats an event's start date and time in the short form used in lists. */
 export function formatStart({ starts, allDay }: EventTimes, timeZone: string): string {
   if (starts === undefined) return messages.sell.noDate;
   const day = { timeZone, weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;
@@ -116,13 +119,13 @@ export function formatTime(at: Date, timeZone: string): string {
   return dateFormat({ timeZone, hour: 'numeric', minute: '2-digit' }).format(at);
 }
 
-/** Formats a time of day, with its date unless that is the date of `now`. Both are in ms since 1970. */
+/** Formats `at` as a time of day, and adds the date if it is not on the same day as `now`. Both are in ms since 1970. */
 export function formatDeadline(at: number, timeZone: string, now: number): string {
   const date = formatDate(at, timeZone) === formatDate(now, timeZone) ? {} : ({ day: 'numeric', month: 'short' } as const);
   return dateFormat({ timeZone, ...date, hour: 'numeric', minute: '2-digit' }).format(at);
 }
 
-/** Formats a time with day and month, or the span from it to `to`. Both are in ms since 1970. */
+/** Formats the range from `from` to `to` with dates and times, or only `from` if `to` is null. Both are in ms since 1970. */
 export function formatSpan(from: number, to: number | null, timeZone: string): string {
   const format = dateFormat({ timeZone, day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' });
   return to === null ? format.format(from) : format.formatRange(from, to);
@@ -132,7 +135,7 @@ export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** Formats a time to the second, with day and month. `at` is in ms since 1970. */
+/** Formats the day, month and time of `at`, including seconds. `at` is in ms since 1970. */
 export function formatTimestamp(at: number, timeZone: string): string {
   return dateFormat({ timeZone, day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit', second: '2-digit' }).format(at);
 }

@@ -1,4 +1,4 @@
-/** Letters that Unicode does not split into a plain letter and an accent. */
+/** ASCII replacements for letters that Unicode normalization does not decompose into a base letter and an accent. */
 const PLAIN_LETTERS: Readonly<Record<string, string>> = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ı: 'i' };
 
 function simplify(text: string): string {

@@ -2,7 +2,12 @@ import type { Permission } from '../constants';
 import type { ClerkView } from '../domain/clerks';
 import type { SessionView } from './session';
 
-/** Who may use a route or a screen: anyone, even at a locked screen; any signed-in clerk; or a clerk with one of these permissions. */
+/**
+ * Who may use a route or a screen.
+ * - `anyone`: no sign-in is needed, and the screen may be locked.
+ * - `clerk`: any signed-in clerk.
+ * - A list of permissions: a signed-in clerk who has at least one of them.
+ */
 export type Access = 'anyone' | 'clerk' | readonly [Permission, ...Permission[]];
 
 export const SALES_ACCESS: Access = ['sell', 'void', 'reprint', 'reports'];

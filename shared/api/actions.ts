@@ -4,14 +4,14 @@ import type { ProgressResponse, Response } from './responses';
 /** An action counts as delayed if the clerk has not seen its outcome within this time. */
 export const DELAY_THRESHOLD_MS = 2_000;
 
-/** A state-changing request that a clerk has made in the window, and whose outcome that clerk has not seen yet. */
+/** A clerk's state-changing request whose outcome the clerk has not seen yet. */
 export interface ActionView {
   readonly command: CommandView;
   /** The final response; null while the outcome is unknown. */
   readonly response: Response | null;
   /** True if a request to cancel the action has been saved. The action can still take effect until the cancellation is in the log. */
   readonly cancelling: boolean;
-  /** The current step of a membership change. */
+  /** For a membership change, the progress so far. Otherwise null. */
   readonly progress: ProgressResponse | null;
 }
 

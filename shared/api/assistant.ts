@@ -12,7 +12,7 @@ const counterSchema = z.strictObject({
   startAtLogin: z.boolean(),
 });
 
-/** The settings of this machine that are chosen on the first screen. */
+/** The per-machine settings that the user chooses in the setup assistant. */
 export const machineChoicesSchema = counterSchema.extend({
   language: settingsSchema.shape.language.unwrap(),
   /** The name of the printer, or null for "PDF to a folder". */
@@ -30,8 +30,8 @@ export const newSiteSchema = z.strictObject({
 export type NewSite = z.infer<typeof newSiteSchema>;
 
 /**
- * The values that a site-specific installer fills in on the first screen. Parsing drops all other fields, such as a site file's uid and
- * keys.
+ * The defaults that a site-specific installer provides for the setup assistant. Unknown fields are dropped, so a site file can be parsed as
+ * a template without copying its uid and keys.
  */
 export const siteTemplateSchema = z.object({
   site: siteIdSchema,
@@ -45,7 +45,7 @@ export type SiteTemplate = z.infer<typeof siteTemplateSchema>;
 export interface AssistantState {
   /** The defaults from a site-specific installer, or null if this is the general package. */
   readonly template: SiteTemplate | null;
-  /** The site that release 0.1.0 had set up on this machine, or null if there is none. */
+  /** The name of the site that version 0.1.0 set up on this machine, or null if there is none. */
   readonly oldSite: string | null;
   /** Set once the site is created or restored, so that the page shows the recovery sheet again after a reload. */
   readonly finished: { readonly sheet: RecoverySheet; readonly choices: MachineChoices } | null;

@@ -1,11 +1,12 @@
 import type { KioskId } from '../ballot';
 
 /**
- * Something that a site can be restored from: a backup file on a drive, or an old data folder on this machine. It has not been opened yet.
+ * A source from which a site could be restored: a backup file on a drive, or an old data folder on this machine. Its contents have not been
+ * verified yet.
  */
 export interface FoundBackup {
   readonly path: string;
-  /** The name of the backup file or, for a data folder, the names of the site's folder and of the data folder. */
+  /** The name to display. For a backup file, it is the file name. For a data folder, it includes the name of the enclosing site folder. */
   readonly name: string;
   /** The name of the drive, or null for a data folder. */
   readonly drive: string | null;
@@ -16,8 +17,8 @@ export interface FoundBackup {
 }
 
 /**
- * A kiosk in a backup's chain of enrolments. The chain leads from the kiosk that signed the backup to the kiosk that created or restored
- * the site.
+ * One link in a backup's chain of trust. The chain starts with the kiosk that signed the backup, and each kiosk was enrolled by the next.
+ * It ends with the kiosk that created or restored the site.
  */
 export interface ChainKiosk {
   readonly kiosk: KioskId;
@@ -32,7 +33,7 @@ export interface BackupSummary {
   readonly place: string;
   readonly uid: string;
   readonly timeZone: string;
-  /** When the backup was written or, for a data folder, the time of its last log entry, in ms since 1970. */
+  /** When the backup was written, in ms since 1970. For a data folder, this is the time of its last log entry. */
   readonly at: number;
   /**
    * The site's fingerprint, which the user compares with the recovery sheet. It is null for a data folder, which is not signed, and for
@@ -46,15 +47,15 @@ export interface BackupSummary {
   readonly events: readonly EventTotals[];
 }
 
-/** The ticket counts of an event at the end of a history. */
+/** An event's ticket counts after the whole log has been applied. */
 export interface EventTotals {
   readonly id: string;
   readonly name: string;
   readonly capacity: number;
   readonly sold: number;
-  /** The tickets that are not sold, including those on hold for somebody. */
+  /** The number of unsold tickets, including those on hold for a customer. */
   readonly remaining: number;
-  /** True if the event is sold from the highest number down, so that its most recent ticket is the one with the lowest number. */
+  /** True if ticket numbers are assigned in descending order, so that the most recently sold ticket has the lowest number. */
   readonly downward: boolean;
 }
 
@@ -65,8 +66,8 @@ export interface Drive {
 }
 
 /**
- * The age at which a site's last good backup causes a warning. Backups are daily, and the extra hours allow for a USB stick that is
- * unplugged for a while.
+ * A warning is shown when the site's last successful backup is older than this. Backups are daily, and the extra 12 hours allow for a USB
+ * stick that is unplugged for a while.
  */
 export const BACKUP_OLD_MS = 36 * 60 * 60 * 1_000;
 
@@ -76,6 +77,6 @@ export interface RecoverySheet {
   readonly site: string;
   readonly fingerprint: string;
   readonly backupCode: string;
-  /** The day on which the sheet was made, as YYYY-MM-DD at the site. */
+  /** The date on which the sheet was created, as YYYY-MM-DD in the site's time zone. */
   readonly date: string;
 }

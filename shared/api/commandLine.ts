@@ -33,7 +33,7 @@ export const COMMAND_OPTIONS: Readonly<Record<string, readonly string[]>> = Obje
 );
 
 /**
- * Parses a line of the command language, and returns null if it is empty.
+ * Parses one command as typed into the client or the console. Returns null if the line is blank.
  * @param currency the site's currency, in which amounts are given, or null if it is not known yet
  * @throws CurrencyRequiredError if the line has an amount and `currency` is null
  */
@@ -43,7 +43,7 @@ export function parseLine(line: string, currency: string | null): ParsedLine | n
   try {
     const command = PARSEABLE_COMMANDS.find((definition) => definition.op === op);
     if (command?.parse === undefined) throw new ParseError(unknownCommandText(op));
-    // The round trip through JSON drops the fields that are undefined, so that an option that was not given is absent.
+    // Round-trip the request through JSON to remove undefined fields, so that omitted options leave no key behind.
     return { ok: true, request: JSON.parse(JSON.stringify(command.parse(words, currency))) as Request };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;

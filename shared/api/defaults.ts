@@ -1,4 +1,4 @@
-// This file imports only types, so that the page can load it without the schemas.
+// This file imports only types, so that the renderer can use these defaults without loading the Zod schemas.
 
 import type { Settings } from './settings';
 import type { Till } from './till';

@@ -20,7 +20,7 @@ export type RouteTable = Readonly<Record<string, Route>>;
 export type RouteArgument<R extends Route> = Parameters<R['handle']>[0];
 export type RouteResult<R extends Route> = Awaited<ReturnType<R['handle']>>;
 
-/** The reply to a call. Errors are returned as values, because a thrown error would lose its class in crossing IPC. */
+/** The reply to a call. Errors are returned as values, because a thrown error loses its class when it is sent over IPC. */
 export type IpcReply = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly error: LocalizedMessage };
 
 /** An update pushed to the page: either a route's whole result, or a JSON Patch (RFC 6902) to apply to the previous result. */
@@ -29,13 +29,15 @@ export type Update = { readonly result: object } | { readonly patch: readonly ob
 /** The page's only interface to the main process. It is exposed as `window.kiosk`. */
 export interface Bridge {
   call(route: string, argument?: unknown): Promise<IpcReply>;
-  /** Calls the listener whenever the result of a pushed route has changed. */
+  /** Registers a listener for the updates that the main process pushes when a route's result changes. */
   onUpdate(listener: (route: string, update: Update) => void): void;
 }
 
 /**
- * How the window runs. A `counter` window is full screen, blocks shortcuts and needs a PIN to quit. A `demo` window is opened by `npm
- * start`, and can start other kiosks.
+ * The mode in which the window runs.
+ * - `plain`: an ordinary desktop window.
+ * - `counter`: kiosk mode. The window is full screen, blocks shortcuts and needs a PIN to quit.
+ * - `demo`: a window opened by `npm start`. It can start other kiosks.
  */
 export type WindowMode = 'plain' | 'counter' | 'demo';
 
@@ -48,13 +50,13 @@ export interface TicketDocument {
   readonly svg: string;
   /** The copy number that the next print would have: 0 is the original, and n is marked "COPY n". */
   readonly copy: number;
-  /** True if the log has no claim for this ticket, but this kiosk would still print a copy, because it does not own the sale. */
+  /** True if the ticket has never been claimed for printing, but only another kiosk may print its original. This kiosk prints a copy. */
   readonly lacksOriginal: boolean;
   /** True if the ticket is known to have been printed. */
   readonly onPaper: boolean;
 }
 
-/** Sales that a clerk still has to deal with at this kiosk. The version increases with each change. */
+/** The sales that still have tickets to be printed. The version increases with each change. */
 export interface OpenSalesView {
   readonly version: number;
   /** Committed sales of this kiosk that were not completely printed. */

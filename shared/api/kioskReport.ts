@@ -10,22 +10,29 @@ export const kioskReportSchema = z.object({
   hasHistory: z.boolean(),
   /** How far the kiosk's clock is ahead of the site's time, in ms, rounded to whole minutes. */
   clockOffMs: z.int(),
-  /** The free space on the kiosk's data disk in MB, `silent` if that disk hangs or fails, or null before the first measurement. */
+  /** The free space on the kiosk's data disk, in MB. It is `silent` if the disk hangs or fails, and null before the first measurement. */
   disk: z.union([z.number().min(0), z.literal('silent')]).nullable(),
-  /** The kiosk's printer, or null if the kiosk runs without a window. `exactState` is used only between kiosks; see `KioskReports`. */
+  /**
+   * The kiosk's printer, or null if the kiosk runs without a window. A state that older versions don't know is sent as `stopped`, with the
+   * real state in `exactState`.
+   */
   printer: z
     .object({ label: z.string().max(200).nullable(), state: z.enum(PRINTER_STATES), exactState: z.enum(PRINTER_STATES).optional() })
     .nullable(),
-  /** Whether the kiosk should have a reserve now for an event that is on sale. */
+  /** True if the kiosk should currently hold a reserve of tickets for at least one event. */
   expectsReserve: z.boolean(),
   /** How many of the kiosk's offline sales and scans are not in the log yet. */
   unreported: z.int().min(0),
-  /**
-   * The state of the kiosk's backups, or null if it makes none. `lastGoodAt` is the time of the last good backup, in ms since 1970 by the
-   * kiosk's clock. `hasFailed` is true if the latest attempt failed, and `isOnOwnDisk` if they go to the disk with the kiosk's data.
-   */
+  /** The state of the kiosk's backups, or null if it makes none. */
   backup: z
-    .object({ lastGoodAt: z.int().min(0).max(8.64e15).nullable(), hasFailed: z.boolean(), isOnOwnDisk: z.boolean().optional() })
+    .object({
+      /** When the last successful backup was made, in ms since 1970 by the kiosk's clock, or null if there is none. */
+      lastGoodAt: z.int().min(0).max(8.64e15).nullable(),
+      /** True if the latest attempt failed. */
+      hasFailed: z.boolean(),
+      /** True if the backups are written to the same disk as the kiosk's data. */
+      isOnOwnDisk: z.boolean().optional(),
+    })
     .nullable(),
 });
 export type KioskReport = z.infer<typeof kioskReportSchema>;

@@ -11,8 +11,8 @@ type PublicFields<O extends Op, Part extends 'command' | 'result'> = Readonly<
 >;
 
 /**
- * A command without its secrets, as a discriminated union over `op`. If the command was executed offline and reported later, `offline` is
- * the id of the original request.
+ * A command with its secret fields removed. This is a discriminated union over `op`. If the command was executed offline and added to the
+ * log later, `offline` is the id of the original request.
  */
 export type CommandView<O extends Op = Op> = {
   [K in O]: Readonly<Pick<Command, 'requestId' | 'kiosk' | 'clerk' | 'approver' | 'at'> & { op: K; offline?: string | undefined }> &
@@ -29,7 +29,7 @@ interface RefusalView {
   readonly duplicate?: true;
 }
 
-/** An applied command and its result, as sent to `show` and to the page. This is a discriminated union over `op`. */
+/** An applied command and its result, as shown by the `show` command and on screen. This is a discriminated union over `op`. */
 export type LoggedCommand<O extends Op = Op> = { [K in O]: CommandView<K> & { readonly result: ResultView<K> | RefusalView } }[O];
 
 /** A committed entry, as `show` returns it. */
@@ -41,7 +41,10 @@ export interface LogEntryView {
   readonly members?: readonly KioskId[];
   readonly events?: readonly { readonly id: string; readonly capacity: number }[];
   readonly generation?: number;
-  /** For a recovery: for each event, the tickets up to number `upTo`, in selling order, are withheld from sale. */
+  /**
+   * For a recovery entry: the tickets that are withheld because they may already have been sold. For each event, these are the numbers up
+   * to `upTo`, in the order in which the event sells them.
+   */
   readonly heldBack?: readonly { readonly event: string; readonly upTo: number }[];
   /** For a version entry: the command version that later entries may use. */
   readonly version?: number;

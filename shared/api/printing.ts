@@ -3,21 +3,21 @@ import type { LocalizedMessage } from '../i18n/messages';
 import type { ReceiptPrinterSettings } from './receiptPrinter';
 
 /**
- * The state of a print job.
- * - queued: it is waiting in this kiosk.
- * - rendering: it is being claimed in the log, or its page is being rendered.
+ * The states of a print job.
+ * - queued: the job is waiting in this kiosk's queue.
+ * - rendering: its tickets are being claimed for printing in the log, or its page is being rendered.
  * - submitted: it has been handed to the spooler, or is about to be.
- * - done: the kiosk has finished with it. It is known to be on paper only if `isProven` is set.
- * - unknown: the spooler has no record of it or the printer's confirmation was lost, so only a clerk can tell whether it was printed.
+ * - done: the kiosk has finished with it. It is known to have been printed only if `isProven` is set.
+ * - unknown: only a clerk can tell whether it was printed, because the spooler has no record of it or the printer's confirmation was lost.
  */
 export const PRINT_STATES = ['queued', 'rendering', 'submitted', 'printing', 'done', 'failed', 'unknown'] as const;
 export type PrintState = (typeof PRINT_STATES)[number];
 
 /** Why a job has failed, is waiting, or has an unknown outcome. */
 export const PRINT_REASONS = [
-  /** The job's print claim was refused when it was applied from the log. The job's `detail` says why. */
+  /** The claim to print the job's tickets or receipt was refused. The job's `detail` says why. */
   'refused',
-  /** The job's print claim can't be committed until a majority of the kiosks is reachable. */
+  /** The job is waiting for a majority of the kiosks, because it must be claimed in the log before it is printed. */
   'no_majority',
   'not_rendered',
   /** The PDF file could not be written. */
@@ -33,7 +33,7 @@ export const PRINT_REASONS = [
   'aborted',
   /** The kiosk stopped before the page was sent. */
   'restarted',
-  /** The spooler has no record of a job with this name. */
+  /** The job was submitted, but the spooler has no record of it. */
   'vanished',
   /** This system's spooler does not report what becomes of a job. */
   'not_told',
@@ -41,8 +41,11 @@ export const PRINT_REASONS = [
 export type PrintReason = (typeof PRINT_REASONS)[number];
 
 /**
- * The states of a printer. `untold` means that it reports no state, `faulty` that it has an error such as a jammed cutter, `no_access` that
- * this user may not open its device, and `none` that it does not exist.
+ * The states of a printer. The less obvious ones are:
+ * - untold: the printer does not report its state.
+ * - faulty: it has an error, such as a jammed cutter.
+ * - no_access: the operating system denies access to its device.
+ * - none: the printer does not exist.
  */
 export const PRINTER_STATES = [
   'ready',
@@ -73,7 +76,7 @@ export interface PrinterView {
   readonly receipt?: ReceiptPrinterSettings;
 }
 
-/** A kiosk's printer, as the other kiosks see it. */
+/** The printer that a kiosk has selected, as reported to the other kiosks. */
 export interface ChosenPrinter {
   /** The printer's name as shown on that kiosk's own screen, or null for "PDF to a folder". */
   readonly label: string | null;
@@ -96,11 +99,14 @@ export interface PrintJob {
   readonly kind: 'tickets' | 'receipt' | 'report';
   /** The sale's id, or `NO_SALE` for a report. */
   readonly sale: string;
-  /** Set for an X or Z report. `z` is null for an X report. The figures are not in the job, because not every clerk may see them. */
+  /**
+   * Set for a shift report. `z` is the number of a final (Z) report, or null for an interim (X) report. The report's figures are not stored
+   * in the job, because not every clerk may see them.
+   */
   readonly report?: { readonly shift: number; readonly z: number | null } | undefined;
   /** The clerk on whose behalf the tickets are claimed for printing. */
   readonly clerk: string;
-  /** The tickets of one sheet or PDF file, or a single ticket on a roll. It is empty for a receipt or a report. */
+  /** The tickets to print. A job covers one sheet, one PDF file, or a single ticket on roll paper. Empty for a receipt or a report. */
   readonly tickets: readonly PrintedTicket[];
   /** The copy number of a receipt: 0 is the original, and n is marked "COPY n". */
   readonly copy: number | null;
@@ -108,14 +114,14 @@ export interface PrintJob {
   readonly printer: string | null;
   readonly paper: Paper;
   readonly state: PrintState;
-  /** Set if the printer or a clerk has confirmed that the job is on paper. Without it, a job that is done has only been sent or saved. */
+  /** Set if the printer or a clerk has confirmed that the job was printed. Otherwise, `done` means only that it was sent or saved. */
   readonly isProven?: true | undefined;
   readonly reason: PrintReason | null;
   /** Details on `reason`: a translatable message from the kiosk, raw text from the spooler or the operating system, or null. */
   readonly detail: LocalizedMessage | string | null;
   /** The path of the PDF file, if the job was printed to a folder. */
   readonly file: string | null;
-  /** The job's timestamp, in ms since 1970 by this kiosk's clock. */
+  /** When the job was queued, in ms since 1970 by this kiosk's clock. */
   readonly at: number;
 }
 
@@ -131,10 +137,14 @@ export const JOBS_LISTED_MAX = 50;
 /** The print queue and the printers. The version increases with each change. */
 export interface PrintQueueView {
   readonly version: number;
-  /** The jobs of the sales that a screen can list and of the most recently queued sales, oldest first. Finished jobs are included. */
+  /**
+   * The jobs to display, oldest first, including finished ones. A long queue is truncated (see `JOBS_LISTED_MAX`), but the most recently
+   * queued sales are always included. If one job of a sale is included, all of them are.
+   */
   readonly jobs: readonly PrintJob[];
-  /** How many jobs need a clerk's decision, and how many are in progress. Both counts include jobs that are not in `jobs`. */
+  /** The number of jobs that need a clerk's decision, including any that are omitted from `jobs`. */
   readonly needsClerkCount: number;
+  /** The number of jobs in progress, including any that are omitted from `jobs`. */
   readonly inProgressCount: number;
   /** The number of sales with a job that is blocked until a majority of the kiosks is reachable. */
   readonly blockedSaleCount: number;
@@ -143,24 +153,27 @@ export interface PrintQueueView {
   readonly choice: PrintChoice;
 }
 
-/** Returns what other kiosks are told about this kiosk's printer. */
+/** Returns the label and state of this kiosk's selected printer, for reporting to the other kiosks. */
 export function toChosenPrinter({ printers, choice }: PrintQueueView): ChosenPrinter {
   const printer = printers.find(({ name }) => name === choice.printer);
   return { label: choice.printer === null ? null : (printer?.label ?? choice.printer), state: printer?.state ?? 'none' };
 }
 
 /**
- * What a clerk can decide about a job: print it again (`copy`), confirm that it was `printed`, or `drop` it and cancel it at the spooler.
+ * The decisions that a clerk can make about a job.
+ * - copy: print it again.
+ * - printed: confirm that it was printed.
+ * - drop: discard it, and cancel it at the spooler.
  */
 export const PRINT_DECISIONS = ['copy', 'printed', 'drop'] as const;
 export type PrintDecision = (typeof PRINT_DECISIONS)[number];
 
-/** Reports whether a job may still be printed without a clerk's help. */
+/** Reports whether a job is still on its way to being printed: it is not done, and is not waiting for a clerk's decision. */
 export function isInProgress({ state }: Pick<PrintJob, 'state'>): boolean {
   return state === 'queued' || state === 'rendering' || state === 'submitted' || state === 'printing';
 }
 
-/** Reports whether a job's receipt or any of its tickets has been claimed in the log. */
+/** Reports whether the log has recorded a print claim for the job's receipt or for any of its tickets. */
 export function isClaimed(job: PrintJob): boolean {
   return [job, ...job.tickets].some(({ copy }) => copy !== null);
 }

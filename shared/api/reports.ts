@@ -17,28 +17,28 @@ export const searchQuerySchema = z.strictObject({
   payment: z.enum(PAYMENT_KINDS).optional(),
   status: z.enum(['live', 'cancelled', 'void']).optional(),
   shift: z.int().min(1).optional(),
-  /** The `next` value of the previous page, to continue from there. */
+  /** The cursor at which to start. To get the following page, pass the `next` value of the previous one. */
   before: z.int().min(0).optional(),
-  /** The `next` value of an earlier search. The results then end at the same row as the results of that search. */
+  /** The cursor at which to stop. Pass the `next` value of an earlier search to make the results end where that search ended. */
   until: z.int().min(0).optional(),
   limit: z.int().min(1).max(SEARCH_SALES_MAX),
 });
 export type SearchQuery = z.infer<typeof searchQuerySchema>;
 
-/** The ticket that a code belongs to. */
+/** The ticket identified by a scanned code. */
 export interface ScannedTicket {
   readonly sale: string;
   readonly event: string;
   readonly number: number;
-  /** How often the ticket had been replaced when this code was made. If it has been replaced more often by now, the code is old. */
+  /** The number of times the ticket had been replaced when this code was issued: 0 for the original. Only the latest code is valid. */
   readonly generation: number;
 }
 
 export interface SearchPage {
   readonly sales: readonly SaleView[];
-  /** Set if the text is the code of a ticket in `sales`. */
+  /** If the search text is a ticket code, this is the matching ticket. Its sale is in `sales`. */
   readonly scanned?: ScannedTicket;
-  /** Where the next page begins; null if there is none. */
+  /** The cursor for the next page, or null if this is the last page. */
   readonly next: number | null;
 }
 
@@ -85,7 +85,8 @@ export interface MembershipChange {
   readonly slot: Slot;
   readonly kind: 'founding' | 'configuration' | 'recovery';
   /**
-   * The change, such as `add 4`. It is null for the bootstrap entry and for a recovery, and also if this kiosk lacks that part of the log.
+   * The requested change, such as `add 4`. It is null for the bootstrap entry and for a recovery. It is also null if the request is in a
+   * part of the log that this kiosk does not have.
    */
   readonly change: string | null;
   readonly members: readonly KioskId[];

@@ -10,7 +10,7 @@ export type Operation = Request['op'];
 /** A request that changes the state of the site. Its id is optional, but its response always has one. */
 export type MutatingRequest = Extract<Request, { id?: unknown }>;
 
-/** A request from the page. One that changes state must have an id, so that it takes effect only once even if it is resent. */
+/** A request from the renderer. If it changes state, it must have an id, so that it takes effect only once even if it is resent. */
 export type PageRequest = Exclude<Request, MutatingRequest> | (MutatingRequest & { readonly id: string });
 
 export function isMutating(request: Request): request is MutatingRequest {

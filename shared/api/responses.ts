@@ -8,7 +8,10 @@ import type { Admission, Stamp } from '../domain/sales';
 import type { LocalizedMessage } from '../i18n/messages';
 import type { LogEntryView } from './log';
 
-/** Why a kiosk or the client responded without a result from the log. After `timeout`, the outcome is unknown. */
+/**
+ * The reasons for refusals that come from the kiosk or the client itself, rather than from applying the log. After a `timeout`, the request
+ * may still take effect.
+ */
 export type LocalReason =
   | 'bad_request'
   | 'faulty'
@@ -31,7 +34,7 @@ export interface ProgressResponse {
   readonly percent: number;
 }
 
-/** Receives the progress of a membership change, each time that it advances. */
+/** A callback that is called whenever a membership change makes progress. */
 export type ProgressListener = (progress: ProgressResponse) => void;
 
 export interface Refusal {
@@ -42,7 +45,9 @@ export interface Refusal {
   readonly requestId?: RequestId;
   readonly reason: Reason;
   readonly message: string;
-  /** The message as a code and values, so that a window can translate it. It is absent if only command-line clients see the refusal. */
+  /**
+   * The translatable form of `message`: a code and its parameters. It is absent from refusals that only the command-line client can get.
+   */
   readonly said?: LocalizedMessage;
   /** For `not_permitted`: the permission that a manager needs in order to approve the request. */
   readonly needs?: Permission;

@@ -24,8 +24,13 @@ export interface KioskSummary {
   readonly name: string;
   readonly address: string;
   /**
-   * The kiosk's membership status. `joining` means that the kiosk was added, but the change is not in force yet. `lost` is a member that
-   * has lost its data. `none` is a kiosk that is neither connected nor a member.
+   * The kiosk's membership status.
+   * - member: it votes.
+   * - joining: it has been added, but the change has not taken effect yet.
+   * - learner: it is connected and receives the log, but does not vote.
+   * - removed: it has been removed from the members.
+   * - lost: it is a member, but has lost its data.
+   * - none: it is neither connected nor a member.
    */
   readonly standing: 'member' | 'joining' | 'learner' | 'removed' | 'lost' | 'none';
   readonly leader: boolean;
@@ -36,25 +41,30 @@ export interface KioskSummary {
   readonly commitIndex: Slot | null;
   /** How many slots the kiosk is behind the most up-to-date one, or null if it is not connected. */
   readonly lag: number | null;
-  /** The time since the kiosk was last heard from, coarsely rounded, or null if it has been silent since the local kiosk started. */
+  /** The approximate time since the last message from the kiosk, in ms. It is null if none has arrived since the local kiosk started. */
   readonly heardMs: number | null;
   /** The peers that the kiosk reports being connected to, or null if the kiosk is not responding. */
   readonly reaches: readonly KioskId[] | null;
   /** The kiosk's latest status report, which is kept after it disconnects. It is null if none has arrived since the local kiosk started. */
   readonly report: KioskReport | null;
-  /**
-   * How the kiosk was enrolled, or null if it created or restored the site. `by` is the kiosk that enrolled it. `clerk` and `at` (in ms
-   * since 1970) are null if the enrolment is not in the log.
-   */
-  readonly enrolment: { readonly by: KioskId; readonly clerk: string | null; readonly at: number | null } | null;
+  /** How the kiosk was enrolled, or null if it is the kiosk that created or restored the site. */
+  readonly enrolment: {
+    /** The kiosk that enrolled it. */
+    readonly by: KioskId;
+    /** The clerk who enrolled it, or null if the enrolment is not in the log. */
+    readonly clerk: string | null;
+    /** When it was enrolled, in ms since 1970, or null if the enrolment is not in the log. */
+    readonly at: number | null;
+  } | null;
   /**
    * The kiosks that this one has enrolled, directly or indirectly. The list omits the local kiosk and kiosks that are already locked out.
    */
   readonly enrolled: readonly KioskId[];
-  /** True if the kiosk is enrolled and will add itself to the members as soon as it is connected. */
+  /** True if the kiosk has been enrolled, and will ask to become a member as soon as it is connected. */
   readonly joining: boolean;
   /**
-   * Where the kiosk is marked as stolen: in the log (`logged`), or so far only at the local kiosk (`here`). It is null if it is not marked.
+   * Whether the kiosk is marked as stolen. It is `logged` if the mark is in the replicated log, `here` if only the local kiosk has it so
+   * far, and null if there is no mark.
    */
   readonly stolen: 'logged' | 'here' | null;
 }
@@ -87,7 +97,10 @@ export interface KioskView {
   readonly memberCount: number;
   readonly events: readonly EventState[];
   readonly kiosks: readonly KioskSummary[];
-  /** The kiosks from before a restore. They never link with this site, so nothing here can stop them from selling. */
+  /**
+   * The kiosks that the site had before it was restored from a backup. They never connect to the restored site, so it can't stop them from
+   * selling.
+   */
   readonly lostKiosks: readonly KioskId[];
   /** Who is signed in at this kiosk's window. */
   readonly session: SessionView;
@@ -102,7 +115,7 @@ export interface KioskView {
   /** True if this kiosk has lost its data. It may still sell, but has no vote until it is readmitted. */
   readonly lostData: boolean;
   readonly generation: number;
-  /** Why this kiosk has failed; null if it has not. */
+  /** A description of the fault that has stopped this kiosk, or null if there is none. */
   readonly problem: string | null;
   /** Problems that the operator should correct, but that don't stop sales. */
   readonly warnings: readonly LocalizedMessage[];
@@ -132,7 +145,9 @@ export interface SaleView {
   /** The time of the sale according to the log, in ms since 1970. */
   readonly at: number;
   readonly status: SaleStatus;
-  /** Set for an offline sale that is only in this kiosk's ledger so far. `slot` is then the slot in which the reserve was lent. */
+  /**
+   * Set for an offline sale that has not reached the log yet. In that case, `slot` is the slot in which this kiosk was lent its reserve.
+   */
   readonly unreported?: true;
   readonly total: number;
   readonly payment: PaymentDetails;
@@ -140,7 +155,7 @@ export interface SaleView {
   readonly shift: number | null;
   /** How many times the receipt has been claimed for printing. */
   readonly receipts: number;
-  /** The refunds and cancellations of its tickets, oldest first. */
+  /** The refunds and cancellations of the sale's tickets, oldest first. */
   readonly reversals: readonly {
     readonly at: number;
     readonly slot: Slot;
@@ -152,7 +167,7 @@ export interface SaleView {
     readonly total: number;
     readonly items: readonly SoldItem[];
   }[];
-  /** The replacements of its tickets, oldest first. It is absent if there are none. */
+  /** The replacements issued for the sale's lost tickets, oldest first. The field is absent if there are none. */
   readonly replacements?: readonly ReplacementView[];
   readonly items: readonly {
     readonly event: string;
@@ -163,7 +178,7 @@ export interface SaleView {
     readonly allDay?: true;
     readonly category: string;
     readonly categoryName: string;
-    /** Set if the gate checks the ID of guests with this category. */
+    /** Set if holders of tickets in this category must show an ID at the gate. */
     readonly checkId?: true;
     /** The price of one ticket, in cents. */
     readonly price: number;
@@ -173,17 +188,20 @@ export interface SaleView {
     /** Whether each ticket is known to have been printed. */
     readonly confirmed: readonly boolean[];
     readonly states: readonly TicketState[];
-    /** The numbers of the tickets whose last admission was manual. It is absent if there are none. */
+    /** The numbers of the tickets that were last admitted manually, without their code. The field is absent if there are none. */
     readonly manual?: readonly number[];
   }[];
 }
 
-/** A ticket that a gate has found by its number. */
+/** A ticket that was looked up by its number at the gate. */
 export interface GateTicket {
   readonly sale: string;
   readonly event: string;
   readonly number: number;
-  /** Set if the ticket was replaced: 0 for the original paper, 1 for its first replacement, and so on. Each is listed separately. */
+  /**
+   * Set if the ticket has been replaced, in which case each version is a separate result. 0 is the original, 1 is the first replacement,
+   * and so on.
+   */
   readonly replacement?: number;
   /** The name of the category. */
   readonly category: string;
@@ -201,16 +219,19 @@ export interface LogPageView {
   readonly applied: Slot;
 }
 
-/** Who makes a request: the operator, who may do anything, or the clerk at the window, optionally with a manager's approval. */
+/**
+ * The sender of a request. The operator may do anything. A clerk is limited by their permissions, unless a manager approves the request.
+ */
 export type Actor = { readonly kind: 'operator' } | { readonly kind: 'clerk'; readonly approval: Approval | null };
 
-/** What the command-line client's socket needs from a running kiosk. `Requests` implements it. */
+/** The interface through which the command-line client's requests reach a running kiosk. `Requests` implements it. */
 export interface KioskService {
   /** The currency of all amounts. */
   readonly currency: string;
   /**
-   * Executes a request if the actor is allowed to make it. It never throws, and returns refusals as responses. `exit` and `stop` respond
-   * before they take effect. A clerk's state-changing request never times out: it resolves only when its outcome is final.
+   * Executes a request if the actor is allowed to make it. It never throws: refusals are returned as responses. For `exit` and `stop`, the
+   * response is returned before the request takes effect. A clerk's state-changing request never times out, and resolves only when its
+   * outcome is final.
    */
   handle(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response>;
 }

@@ -6,9 +6,11 @@ import type { LocalizedMessage } from '../i18n/messages';
 /** Who is signed in at a kiosk's window, and what the sign-in screen needs. */
 export interface SessionView {
   /**
-   * - set_up: the site has no clerks yet. Everybody is the operator, and can create the first manager.
+   * The sign-in state.
+   * - set_up: the site has no clerks yet. Anyone at the window has the operator's rights, and can create the first manager.
    * - signed_out: nobody is signed in.
-   * - locked: the clerk has stepped away. The cart stays, and a PIN unlocks the screen.
+   * - locked: the clerk has stepped away. The cart is kept, and a PIN unlocks the screen.
+   * - signed_in: a clerk is signed in, and the screen is unlocked.
    */
   readonly state: 'set_up' | 'signed_out' | 'locked' | 'signed_in';
   /** The clerk who is signed in. It stays set while the screen is locked. */
@@ -29,13 +31,13 @@ export type SignInResult =
       readonly ok: false;
       readonly reason: 'wrong_pin' | 'unknown_clerk' | 'wait' | 'faulty';
       readonly message: string;
-      /** The message as a code and values, so that a window can translate it. */
+      /** The translatable form of `message`: a code and its parameters. */
       readonly said: LocalizedMessage;
       /** Set after too many wrong PINs: how many milliseconds must pass before another attempt is accepted. */
       readonly waitMs?: number;
     };
 
-/** A manager's PIN, which approves a request that the clerk has no permission for. */
+/** A manager's id and PIN, entered to approve a request that the clerk lacks permission for. */
 export interface Approval {
   readonly clerk: string;
   readonly pin: string;

@@ -24,7 +24,7 @@ const orderSchema = z.strictObject({
   payment: paymentSchema,
   /** The total that the customer was quoted, in cents. */
   expects: centsSchema,
-  /** The hold that the tickets come from. */
+  /** The id of the hold (a reservation for a customer) that the tickets are taken from, if any. */
   hold: saleIdSchema.optional(),
 });
 export type Order = Readonly<z.infer<typeof orderSchema>>;
@@ -40,12 +40,12 @@ const tenderSchema = z.discriminatedUnion('kind', [
 
 export const tillSchema = z.strictObject({
   cart: z.array(cartLineSchema).max(MAX_ITEMS_PER_BUY),
-  /** The hold that the tickets in the cart come from. */
+  /** The id of the hold (a reservation for a customer) that the cart was filled from, or null. */
   hold: saleIdSchema.nullable(),
   /** How the customer is going to pay. */
   tender: tenderSchema,
   pending: pendingSaleSchema.nullable(),
-  /** The last sale, which stays on the screen until the next one begins. */
+  /** The id of the last sale, which stays on the screen until the next sale begins. */
   last: saleIdSchema.nullable(),
 });
 /** A window's cart and sale in progress. The main process stores them, so that they survive a page reload or a screen lock. */

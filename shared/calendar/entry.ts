@@ -1,14 +1,14 @@
-// This file must not import ical.js, because the page and the kiosk load it at start-up.
+// This file must not import ical.js, or the renderer and the kiosk would both load that library at start-up.
 
 /** The maximum size of a calendar file. */
 export const CALENDAR_MEGABYTES_MAX = 5;
 export const CALENDAR_BYTES_MAX = CALENDAR_MEGABYTES_MAX * 1024 * 1024;
-/** How long reading a calendar may take. ical.js loops forever on some recurrence rules, so it must be interruptible. */
+/** The time limit for parsing a calendar. It is needed because ical.js loops forever on some recurrence rules. */
 export const CALENDAR_TIMEOUT_MS = 10_000;
 
 /** One game or performance in a calendar. */
 export interface CalendarEntry {
-  /** Identifies the entry in later versions of the calendar. It is unique within the file. */
+  /** An id that stays the same when the calendar is updated. It is unique within the file. */
   readonly uid: string;
   readonly name: string;
   /** The location, or an empty string if the calendar gives none. */
@@ -39,7 +39,7 @@ export interface CalendarFile {
   readonly at: number;
 }
 
-/** Returns the prefix of the `uid` that is generated for an entry with this name if it has no UID of its own. */
+/** Entries without a UID are given one that is generated from their name and date. Returns the part that comes from the name. */
 export function formatGeneratedUidPrefix(name: string): string {
   return `~${name}/`;
 }

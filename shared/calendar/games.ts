@@ -6,11 +6,11 @@ export type Venue = 'home' | 'away' | 'elsewhere';
 /** Where and against whom a game is played. */
 export interface Matchup {
   readonly venue: Venue;
-  /** The other team or, if the entry is not a game, its whole name. */
+  /** The opposing team. If the entry is not a game, this is the entry's full name. */
   readonly opponent: string;
 }
 
-/** The length of the longest event name that is sure to fit on the smallest tile of the Sell screen. */
+/** Event names up to this length always fit on the smallest tile of the Sell screen. */
 const SHORT_NAME_LENGTH_MAX = 32;
 
 /** Splits a text into lower-case words, and removes accents and apostrophes. */
@@ -25,7 +25,10 @@ export function matchesWords(text: string, query: string): boolean {
   return toWords(query).every((wanted) => words.some((word) => word.startsWith(wanted)));
 }
 
-/** Splits "A vs B" or "A at B" into its teams, without ranks and remarks such as " - Senior Night". Returns null for any other name. */
+/**
+ * Splits "A vs B" or "A at B" into the two team names, dropping rankings such as "#5" and remarks such as " - Senior Night". Returns null
+ * if the name has neither form.
+ */
 function splitTeams(name: string): { readonly first: string; readonly second: string; readonly isAt: boolean } | null {
   const plain = name.replace(/\(.*?\)|(#|No\. ?)\d+/g, ' ');
   const match = /(?:^|\s)(?:(?:vs?\.?|versus|gegen)\s|(at\s|@))/i.exec(plain);
@@ -35,9 +38,12 @@ function splitTeams(name: string): { readonly first: string; readonly second: st
 }
 
 /**
- * Guesses where and against whom each game is played. "A at B" is an away game, unless B is the site's own team or place. "A vs B" is
- * also used for neutral ground, so it counts as a home game only if its location is the site's place. If no entry has that location, the
- * most frequent town counts as home. Some feeds, such as those of PrestoSports, name the visitor first even in "A vs B".
+ * Guesses the venue and the opponent of each game.
+ * - "A at B" is an away game, unless B is the site's own team or `sitePlace`.
+ * - "A vs B" is also used for games on neutral ground, so it counts as a home game only if its location matches `sitePlace`. If no entry's
+ *   location matches, the town that occurs most often is assumed to be home.
+ *
+ * The site's own team may be named first or second, because some feeds, such as PrestoSports, list the visitor first even in "A vs B".
  */
 export function guessMatchups(entries: readonly CalendarEntry[], sitePlace: string): Matchup[] {
   const teams = entries.map(({ name }) => splitTeams(name));
@@ -66,9 +72,11 @@ export function guessMatchups(entries: readonly CalendarEntry[], sitePlace: stri
 }
 
 /**
- * Returns the school name that long game names start with, such as "UC Santa Barbara " in "UC Santa Barbara Men's Soccer vs Cal Poly". That
- * is the most common text before the sport. The sport is taken to start at "Men's" or "Women's", or else to be the last word of the first
- * team. Returns '' if no two names share a prefix.
+ * Returns the school name that most long event names start with, or '' if no two names share one. For example, the prefix of "UC Santa
+ * Barbara Men's Soccer vs Cal Poly" is "UC Santa Barbara ".
+ *
+ * The school is the text before the sport. The sport is assumed to start at "Men's" or "Women's". If neither word appears, the sport is
+ * assumed to be the last word before "vs" or "at".
  */
 export function findSchoolPrefix(names: readonly string[]): string {
   const longNames = [...new Set(names)].filter((name) => name.length > SHORT_NAME_LENGTH_MAX);
