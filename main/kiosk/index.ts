@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type { ChosenPrinter } from '../../shared/api/printing';
+import type { PrinterSummary } from '../../shared/api/printing';
 import type { KioskId } from '../../shared/ballot';
 import type { InvitationView } from '../../shared/commands/invite';
 import type { TicketCode } from '../../shared/domain/codes';
@@ -213,7 +213,7 @@ class Kiosk implements DriverListener {
   }
 
   /** Records the printer that is selected in the window, along with its state, and tells the other kiosks. */
-  setPrinter(printer: ChosenPrinter): void {
+  setPrinter(printer: PrinterSummary): void {
     this.status.setPrinter(printer);
   }
 

@@ -1,5 +1,5 @@
 import { isPrinterUsable } from '../../shared/api/printing';
-import { isReceiptPrinter, type Proof } from '../../shared/api/receiptPrinter';
+import { type AckKind, isReceiptPrinter } from '../../shared/api/receiptPrinter';
 import type { Language } from '../../shared/i18n/languages';
 import { appError } from '../../shared/i18n/messages';
 import type { ReceiptSpooler } from './escpos/spooler';
@@ -43,6 +43,6 @@ export async function printPage(drivers: Drivers, printer: string, page: Slip, f
  * Prints the test page on a receipt printer, and returns how the printer acknowledged it.
  * @throws AppError if the printer is not ready, or stops before the page is fully printed
  */
-export function testReceiptPrinter({ receipt }: Drivers, printer: string, language: Language): Promise<Proof> {
+export function testReceiptPrinter({ receipt }: Drivers, printer: string, language: Language): Promise<AckKind> {
   return receipt.spooler.test(printer, (roll) => renderOnRoll([layOutTestPage(language)], roll, receipt.render));
 }

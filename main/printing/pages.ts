@@ -1,4 +1,4 @@
-import type { TicketDocument } from '../../shared/api/ipc';
+import type { TicketPreview } from '../../shared/api/ipc';
 import type { PrintJob } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
 import {
@@ -48,7 +48,7 @@ const PADDING_MM = 4;
  * Returns previews of a sale's unrefunded tickets. Each looks as it would if it were printed now, either as an original or as a copy.
  * @param hasOtherOwner true if only another kiosk may print the originals. This kiosk can then print only copies
  */
-export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwner = false): readonly TicketDocument[] {
+export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwner = false): readonly TicketPreview[] {
   return sale.items.flatMap((item) =>
     item.tickets.flatMap((number, ticketIndex) => {
       if (sale.status === 'live' && item.states[ticketIndex] === 'void') return [];
@@ -62,7 +62,7 @@ export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwn
         code,
         copy,
         lacksOriginal,
-        onPaper: item.confirmed[ticketIndex] ?? false,
+        isPrinted: item.confirmed[ticketIndex] ?? false,
         svg: drawSlip(layOutTicket({ sale, item, number, code, copy }, deps)),
       };
     }),

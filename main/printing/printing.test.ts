@@ -67,7 +67,7 @@ describe('a ticket', () => {
   const [first, second, third] = renderTicketPreviews(SALE, DEPS).map((document) => ({ ...document, words: extractText(document.svg) }));
 
   it('is drawn once per number, with its own code, and tells whether it would be a copy and whether it was printed', () => {
-    expect([first, second, third].map((ticket) => [ticket!.number, ticket!.code, ticket!.copy, ticket!.onPaper])).toEqual([
+    expect([first, second, third].map((ticket) => [ticket!.number, ticket!.code, ticket!.copy, ticket!.isPrinted])).toEqual([
       [4, 'QK2ucla47.1', 0, false],
       [5, 'QK2ucla57.1', 2, true],
       [6, 'QK2ucla67.1', 0, false],

@@ -2,8 +2,8 @@ import path from 'node:path';
 import { z } from 'zod';
 import { isClaimed, NO_SALE, PRINT_REASONS, PRINT_STATES, type PrintChoice, type PrintJob } from '../../shared/api/printing';
 import {
+  ACK_KINDS,
   PRINTER_LABEL_MAX,
-  PROOFS,
   parsePrinterAddress,
   RECEIPT_PRINTER_PREFIX,
   type ReceiptPrinterSettings,
@@ -53,7 +53,13 @@ export const receiptPrinterFormSchema = z.strictObject({
   hasDrawer: z.boolean(),
 });
 const receiptPrintersSchema = z
-  .array(receiptPrinterFormSchema.extend({ name: receiptPrinterNameSchema, proof: z.enum(PROOFS).nullable(), reportsStatus: z.boolean() }))
+  .array(
+    receiptPrinterFormSchema.extend({
+      name: receiptPrinterNameSchema,
+      proof: z.enum(ACK_KINDS).nullable(),
+      reportsStatus: z.boolean(),
+    }),
+  )
   .readonly();
 
 /** The print queue as loaded from disk. The jobs are sorted oldest first. */

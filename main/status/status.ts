@@ -1,4 +1,4 @@
-import type { ChosenPrinter } from '../../shared/api/printing';
+import type { PrinterSummary } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { type KioskSpec, type Locality, pickLocality } from '../../shared/domain/site';
@@ -47,7 +47,7 @@ export class Status {
   private mode: 'online' | 'offline' | 'waiting' = 'waiting';
   /** Until this time the screen shows "starting" instead of a lost connection. It is set to 0 as soon as the kiosk can sell. */
   private startingUntil = Number.POSITIVE_INFINITY;
-  private printer: ChosenPrinter | null = null;
+  private printer: PrinterSummary | null = null;
   private readonly disk = new DiskSpace(() => readFreeSpace(this.deps.engine.config.dataFolder));
 
   constructor(
@@ -75,7 +75,7 @@ export class Status {
     this.mode = mode;
   }
 
-  setPrinter(printer: ChosenPrinter): void {
+  setPrinter(printer: PrinterSummary): void {
     if (printer.label === this.printer?.label && printer.state === this.printer.state) return;
     this.printer = printer;
     this.announce();

@@ -3,7 +3,7 @@ import { parentPort } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import type { IpcReply, Update, WindowMode } from '../../shared/api/ipc';
-import { toChosenPrinter } from '../../shared/api/printing';
+import { toPrinterSummary } from '../../shared/api/printing';
 import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { CATALOGUES } from '../../shared/i18n';
@@ -187,7 +187,7 @@ function setupServices(
     const clerk = kiosk.service.view().session.clerk?.id ?? OPERATOR;
     return queue.add({ ...order, clerk, ...queue.choice });
   });
-  queue.subscribe((view) => kiosk.setPrinter(toChosenPrinter(view)));
+  queue.subscribe((view) => kiosk.setPrinter(toPrinterSummary(view)));
   publishQueue(queue);
   const unsubscribe = queue.subscribe(({ choice }) => {
     if (!isReceiptPrinter(choice.printer)) return;

@@ -16,7 +16,7 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { refusalError } from '../ui/errors';
 import { SearchBox } from '../ui/fields';
-import { formatEventDate, formatMoney, formatMonth, formatNumber, formatStart } from '../ui/format';
+import { formatEventDate, formatEventStart, formatMoney, formatMonth, formatNumber } from '../ui/format';
 import { EmptyState, PageHeader } from '../ui/layout';
 import { EventDialog } from './EventDialog';
 import { ImportDialog } from './ImportDialog';
@@ -191,7 +191,7 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
           <span className={`chip ${status.className}`}>{status.text}</span>
         </p>
         <p className="hint">
-          {[formatStart(event, site.timeZone), ...(event.keep ? [messages.reserve.kept(event.keep)] : [])].join(' · ')}
+          {[formatEventStart(event, site.timeZone), ...(event.keep ? [messages.reserve.kept(event.keep)] : [])].join(' · ')}
         </p>
         <p className="hint">{prices.join(' · ')}</p>
       </div>

@@ -1,6 +1,6 @@
 import { canImport, type Game, isListedElsewhere } from '../../shared/calendar/plan';
 import { messages } from '../messages';
-import { formatStart } from '../ui/format';
+import { formatEventStart } from '../ui/format';
 
 interface GameRowProps {
   readonly game: Game;
@@ -24,7 +24,7 @@ export function GameRow({ game, timeZone, checked, onChecked }: GameRowProps) {
         <input type="checkbox" checked={checked} disabled={!canImport(game)} onChange={({ target }) => onChecked(target.checked)} />
         <span className="row-text">
           <strong>{entry.name}</strong>
-          <span>{[formatStart(entry, timeZone), entry.place].filter(Boolean).join(' · ')}</span>
+          <span>{[formatEventStart(entry, timeZone), entry.place].filter(Boolean).join(' · ')}</span>
           {existingName !== undefined && existingName !== entry.name && <span>{texts.listedAs(existingName)}</span>}
           {warning !== null && <em className="game-warning">{warning}</em>}
           {isElsewhere && <em className="game-warning">{texts.notHomeGame}</em>}
@@ -39,7 +39,7 @@ const CHIP_TONES = { new: 'member', typed: 'member', moved: 'low', cancelled: 'r
 
 function describeWarning(game: Game, timeZone: string): string | null {
   const texts = messages.calendar;
-  if (game.status === 'new') return game.similar ? texts.similar(game.similar.name, formatStart(game.similar, timeZone)) : null;
-  if (game.status === 'moved') return texts.movedFrom(formatStart(game.event, timeZone), game.event.sold);
+  if (game.status === 'new') return game.similar ? texts.similar(game.similar.name, formatEventStart(game.similar, timeZone)) : null;
+  if (game.status === 'moved') return texts.movedFrom(formatEventStart(game.event, timeZone), game.event.sold);
   return game.status === 'cancelled' && game.event !== undefined && !game.event.cancelled ? texts.notCancelled(game.event.sold) : null;
 }

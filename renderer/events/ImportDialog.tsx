@@ -2,7 +2,7 @@ import { CircleCheck } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { Calendar } from '../../shared/calendar/entry';
-import { countTexts } from '../../shared/calendar/games';
+import { countOccurrences } from '../../shared/calendar/games';
 import {
   canImport,
   checkRoom,
@@ -23,7 +23,7 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError, messageError } from '../ui/errors';
 import { SelectField, TextField } from '../ui/fields';
-import { capitalize, formatStart } from '../ui/format';
+import { capitalize, formatEventStart } from '../ui/format';
 import { ScrollRegion, StatusLine } from '../ui/layout';
 import { CalendarChooser } from './CalendarChooser';
 import { GameRow } from './GameRow';
@@ -143,7 +143,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
     );
   }
 
-  const placeCounts = countTexts(upcoming.map(({ entry }) => entry.place).filter(Boolean));
+  const placeCounts = countOccurrences(upcoming.map(({ entry }) => entry.place).filter(Boolean));
   const newGames = listed.filter(({ status }) => status === 'new');
   const areAllSelected = newGames.every(isChosen);
   const notes = [
@@ -218,7 +218,7 @@ function GameList({ games, timeZone }: { games: readonly Game[]; timeZone: strin
       <ul className="import-result">
         {games.map(({ entry, status }) => (
           <li key={entry.uid}>
-            <span className="hint numeric">{formatStart(entry, timeZone)}</span>
+            <span className="hint numeric">{formatEventStart(entry, timeZone)}</span>
             <span className="fill">{entry.name}</span>
             <span className="hint">{messages.calendar.statuses[status]}</span>
           </li>

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
-import { BACKUP_OLD_MS } from '../../shared/api/backups';
+import { BACKUP_STALE_MS } from '../../shared/api/backups';
 import { isInProgress, isPrinterUsable, type PrintQueueView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
@@ -102,7 +102,7 @@ export function listBackupNotices(view: KioskView, now: number, onFlow: (flow: F
   const warn = (title: string, text: string): readonly Notice[] => [
     { id: 'backup', kind: 'note', title, text, action: { label: getFlowButtonLabel(flow), run: () => onFlow(flow) } },
   ];
-  if (ageMs !== null && ageMs >= BACKUP_OLD_MS) return warn(outdated(formatDate(now - ageMs, site.timeZone)), seeWhy);
+  if (ageMs !== null && ageMs >= BACKUP_STALE_MS) return warn(outdated(formatDate(now - ageMs, site.timeZone)), seeWhy);
   if (view.backup.error !== null) return warn(failed, seeWhy);
   if (ageMs !== null) return [];
   if (view.memberCount > 1) return warn(none, noneText);

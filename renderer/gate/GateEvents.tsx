@@ -4,7 +4,7 @@ import type { EventState } from '../../shared/domain/events';
 import { isOnDay } from '../../shared/domain/eventTimes';
 import { useNow } from '../api/clock';
 import { messages } from '../messages';
-import { formatNumber, formatStart } from '../ui/format';
+import { formatEventStart, formatNumber } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 
 const DAY_CHECK_INTERVAL_MS = 60_000;
@@ -42,7 +42,7 @@ export function EventLine({ event, timeZone }: { readonly event: EventState; rea
   return (
     <span className="event-line">
       <strong>{event.name}</strong>
-      {event.starts !== undefined && <span>{formatStart(event, timeZone)}</span>}
+      {event.starts !== undefined && <span>{formatEventStart(event, timeZone)}</span>}
     </span>
   );
 }

@@ -6,7 +6,7 @@ import { siteTime } from '../api/clock';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { ErrorText, refusalError } from '../ui/errors';
-import { formatDeadline } from '../ui/format';
+import { formatShortDateTime } from '../ui/format';
 import { EventLine } from './GateEvents';
 
 type Tone = 'good' | 'bad' | 'warn' | 'wait';
@@ -151,5 +151,5 @@ function RefusalDetails({ response, view, hasEvents }: { readonly response: Refu
   const describe: typeof messages.gate.checkedInText =
     messages.gate[response.first ? 'checkedInText' : response.undone ? 'refundedText' : 'replacedText'];
   const clerkName = findName(view.session.clerks, stamp.clerk);
-  return <p>{describe(formatDeadline(stamp.at, timeZone, siteTime()), stamp.kiosk, clerkName, response.first?.manual)}</p>;
+  return <p>{describe(formatShortDateTime(stamp.at, timeZone, siteTime()), stamp.kiosk, clerkName, response.first?.manual)}</p>;
 }

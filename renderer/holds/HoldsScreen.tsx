@@ -16,7 +16,7 @@ import { Button, IconButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { type DisplayError, ErrorLine, inputError } from '../ui/errors';
 import { SearchBox, SelectField, TextField } from '../ui/fields';
-import { formatDeadline, formatStart } from '../ui/format';
+import { formatEventStart, formatShortDateTime } from '../ui/format';
 import { EmptyState } from '../ui/layout';
 import { matchesSearch } from '../ui/search';
 
@@ -99,7 +99,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
             <section key={event.id} className="stack">
               <h3 className="holds-event flex-row">
                 <span className="fill">
-                  {event.name} {event.starts !== undefined && <span className="quiet">{formatStart(event, view.site.timeZone)}</span>}
+                  {event.name} {event.starts !== undefined && <span className="quiet">{formatEventStart(event, view.site.timeZone)}</span>}
                 </span>
                 <span className="quiet">{search.trim() === '' ? texts.total(countHeld(event)) : texts.matches(eventRows.length)}</span>
               </h3>
@@ -162,7 +162,7 @@ function HoldRow({ hold, isReleased, timeZone, now, error, onRelease, onUndo, on
             texts.released
           ) : (
             <span className={until - now < EXPIRES_SOON_MS ? 'open-warning' : undefined}>
-              {texts.until(formatDeadline(until, timeZone, now))}
+              {texts.until(formatShortDateTime(until, timeZone, now))}
             </span>
           )}
         </span>

@@ -1,5 +1,5 @@
 import { Crown, Link2, Link2Off, Plus, Printer, ScrollText } from 'lucide-react';
-import { type ChosenPrinter, isPrinterUsable } from '../../shared/api/printing';
+import { isPrinterUsable, type PrinterSummary } from '../../shared/api/printing';
 import type { KioskSummary } from '../../shared/api/service';
 import { isMember, isOnline } from '../../shared/readiness/members';
 import { notify } from '../api/call';
@@ -155,6 +155,6 @@ function PrinterStatus({ kiosk: { report, linked } }: { kiosk: KioskSummary }) {
 }
 
 /** Returns a printer's label and state. A printer without a label represents the PDF folder, which has no state. */
-function describePrinter({ label, state }: ChosenPrinter): string {
+function describePrinter({ label, state }: PrinterSummary): string {
   return label === null ? messages.print.folder : `${label}: ${messages.print.printerStates[state]}`;
 }

@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Check, CircleAlert, CircleCheckBig, Eye, Hourglass, Pointer, Printer as PrinterIcon, Receipt, Send } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useContext, useMemo, useRef, useState } from 'react';
-import type { TicketDocument } from '../../shared/api/ipc';
+import type { TicketPreview } from '../../shared/api/ipc';
 import {
   isInProgress,
   isPrinterUsable,
@@ -126,20 +126,20 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
       <p className="dialog-sub numeric">
         {tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refundedCount)}
       </p>
-      <CopyWarning tickets={selection} sale={saleView ?? null} quiet={isDismissible || stage === 'unconfirmed' || needsConfirmation} />
+      <CopyWarning tickets={selection} sale={saleView ?? null} isHidden={isDismissible || stage === 'unconfirmed' || needsConfirmation} />
       <Previews
         tickets={tickets}
         frozenSvgs={frozenSvgs}
         selection={selection}
         failed={error !== null}
         isStalled={isStalled}
-        marksPrinted={!isWaitingForMajority}
+        showsPrintedLabels={!isWaitingForMajority}
         findJobs={(ticket) =>
-          (ticket.onPaper ? saleJobs : recentJobs).filter((job) => job.tickets.map(ticketKey).includes(ticketKey(ticket)))
+          (ticket.isPrinted ? saleJobs : recentJobs).filter((job) => job.tickets.map(ticketKey).includes(ticketKey(ticket)))
         }
         onToggle={(ticket, selected) => setOverrides(new Map([...overrides, [ticketKey(ticket), selected]]))}
       />
-      <JobLine jobs={jobs} stage={stage} queue={queue} selectedPrinter={printerView} error={error} onError={showError}>
+      <JobStatusLine jobs={jobs} stage={stage} queue={queue} selectedPrinter={printerView} error={error} onError={showError}>
         <p className="job print-hint">
           <Pointer aria-hidden="true" />
           {tickets !== null && (
@@ -149,7 +149,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
             </span>
           )}
         </p>
-      </JobLine>
+      </JobStatusLine>
       <div className="print-actions">
         <SelectField
           label={messages.print.printer}
@@ -213,22 +213,22 @@ function toPrinterOption(printer: PrinterView) {
  * would select nothing, all tickets are selected. The clerk's choices in `overrides` take precedence.
  */
 function selectTickets(
-  tickets: readonly TicketDocument[],
+  tickets: readonly TicketPreview[],
   jobs: readonly PrintJob[],
   overrides: ReadonlyMap<string, boolean>,
-): readonly TicketDocument[] {
-  // Check the print jobs as well as `onPaper`, because the log records a printed ticket slightly later than the queue does.
+): readonly TicketPreview[] {
+  // Check the print jobs as well as `isPrinted`, because the log records a printed ticket slightly later than the queue does.
   const keys = new Set(jobs.flatMap((job) => (needsClerk(job) ? [] : job.tickets.map(ticketKey))));
-  const isUnprinted = (ticket: TicketDocument) => !ticket.onPaper && !keys.has(ticketKey(ticket));
+  const isUnprinted = (ticket: TicketPreview) => !ticket.isPrinted && !keys.has(ticketKey(ticket));
   const hasUnprintedTickets = tickets.some(isUnprinted);
   return tickets.filter((ticket) => overrides.get(ticketKey(ticket)) ?? (!hasUnprintedTickets || isUnprinted(ticket)));
 }
 
-function CopyWarning({ tickets, sale, quiet }: { tickets: readonly TicketDocument[]; sale: SaleView | null; quiet: boolean }) {
+function CopyWarning({ tickets, sale, isHidden }: { tickets: readonly TicketPreview[]; sale: SaleView | null; isHidden: boolean }) {
   const kiosk = useContext(KioskIdContext);
   const seller = sale?.kiosk;
   const copies = tickets.filter((ticket) => ticket.copy > 0 && !isReplacementPrint(sale ?? {}, ticket));
-  if (quiet || copies.length === 0) return null;
+  if (isHidden || copies.length === 0) return null;
   if (seller !== undefined && copies.some(({ lacksOriginal }) => lacksOriginal))
     return <p className="dialog-warning">{seller === kiosk ? messages.print.originalsLost : messages.print.copiesOnly(seller)}</p>;
   const copyNumber = copies[0]!.copy;
@@ -237,9 +237,9 @@ function CopyWarning({ tickets, sale, quiet }: { tickets: readonly TicketDocumen
 }
 
 interface PreviewsProps {
-  readonly tickets: readonly TicketDocument[] | null;
+  readonly tickets: readonly TicketPreview[] | null;
   readonly frozenSvgs: ReadonlyMap<string, string>;
-  readonly selection: readonly TicketDocument[];
+  readonly selection: readonly TicketPreview[];
   readonly failed: boolean;
   /** Whether the jobs are held up by the printer, for example because it has no paper. */
   readonly isStalled: boolean;
@@ -247,16 +247,16 @@ interface PreviewsProps {
    * Whether to label the tickets that were printed earlier. It is false while a job is waiting for a majority of the kiosks, because the
    * label would suggest that the job is done.
    */
-  readonly marksPrinted: boolean;
-  readonly findJobs: (ticket: TicketDocument) => readonly PrintJob[];
-  readonly onToggle: (ticket: TicketDocument, selected: boolean) => void;
+  readonly showsPrintedLabels: boolean;
+  readonly findJobs: (ticket: TicketPreview) => readonly PrintJob[];
+  readonly onToggle: (ticket: TicketPreview, selected: boolean) => void;
 }
 
 function scrollIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
 }
 
-function Previews({ tickets, frozenSvgs, selection, failed, isStalled, marksPrinted, findJobs, onToggle }: PreviewsProps) {
+function Previews({ tickets, frozenSvgs, selection, failed, isStalled, showsPrintedLabels, findJobs, onToggle }: PreviewsProps) {
   // Memoize the image URLs, because a sale can have a hundred previews.
   const images = useMemo(
     () =>
@@ -290,8 +290,8 @@ function Previews({ tickets, frozenSvgs, selection, failed, isStalled, marksPrin
               {waitingTickets.includes(ticket) ? (
                 <span className="preview-waiting">{messages.print.waiting}</span>
               ) : (
-                marksPrinted &&
-                (ticket.onPaper || outcome !== 'issued') && <span className="preview-mark">{messages.print.progresses[outcome]}</span>
+                showsPrintedLabels &&
+                (ticket.isPrinted || outcome !== 'issued') && <span className="preview-mark">{messages.print.progresses[outcome]}</span>
               )}
             </button>
           );
@@ -312,7 +312,7 @@ interface JobLineProps {
   readonly children: ReactNode;
 }
 
-function JobLine({ jobs, stage, queue, selectedPrinter, error, onError, children }: JobLineProps) {
+function JobStatusLine({ jobs, stage, queue, selectedPrinter, error, onError, children }: JobLineProps) {
   const blockedJob = stage === 'unconfirmed' || stage === 'in_progress' ? undefined : jobs.find(needsClerk);
   const problem = error ?? (blockedJob === undefined ? null : findJobError(blockedJob, queue.printers));
   if (problem !== null) {

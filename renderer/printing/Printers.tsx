@@ -71,7 +71,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
   const isUsable = isPrinterUsable(state);
   const Icon = name === null ? FileText : Printer;
   const StateIcon = state === 'ready' ? CircleCheck : isUsable ? CircleHelp : TriangleAlert;
-  const proof = receipt?.proof === null ? texts.untested : confirmsPages(printer) ? texts.confirms : texts.neverConfirms;
+  const confirmationText = receipt?.proof === null ? texts.untested : confirmsPages(printer) ? texts.confirms : texts.neverConfirms;
   // A printer that has stopped in mid-page sends no status updates, so the kiosk would not notice if it were then unplugged.
   const isSilent = receipt !== undefined && (state === 'out_of_paper' || state === 'cover_open');
   return (
@@ -105,7 +105,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
             {receipt.hasDrawer && ` · ${texts.drawer}`}
           </span>
         )}
-        <span>{name === null ? messages.print.folderHint : isSilent ? texts.checkCable : proof}</span>
+        <span>{name === null ? messages.print.folderHint : isSilent ? texts.checkCable : confirmationText}</span>
       </p>
       {receipt === undefined ? (
         isSelected && (

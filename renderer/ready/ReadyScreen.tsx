@@ -10,13 +10,13 @@ import { Button } from '../ui/Button';
 import { PageHeader, ScrollRegion } from '../ui/layout';
 
 /** How often the age of each backup is refreshed on screen. Everything else is refreshed whenever the view changes. */
-const AGE_INTERVAL_MS = 5_000;
+const BACKUP_AGE_REFRESH_MS = 5_000;
 const ICONS = { good: CircleCheck, warning: TriangleAlert, bad: OctagonAlert } as const;
 
 /** The "Ready for tonight?" screen. It shows an overall verdict for the site, followed by the results of each kiosk's checks. */
 export function ReadyScreen({ view, onBack, onPrinters }: { view: KioskView; onBack: () => void; onPrinters: () => void }) {
   const texts = messages.ready;
-  const { state, faultCount, site, kiosks } = assessReadiness(view, useNow(AGE_INTERVAL_MS), messages);
+  const { state, faultCount, site, kiosks } = assessReadiness(view, useNow(BACKUP_AGE_REFRESH_MS), messages);
   const Icon = ICONS[state];
   return (
     <ScrollRegion className="page" aria-label={texts.title}>

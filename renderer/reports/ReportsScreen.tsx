@@ -65,10 +65,10 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.notInReport(unreportedCount)}</p>}
           <p className="note">{texts.scope}</p>
           <ul className="tiles">
-            <Tile label={texts.netRevenue} value={formatMoney(report.totals.cents - report.totals.refundedCents, currency)} />
-            <Tile label={texts.tickets} value={formatNumber(report.totals.tickets - report.totals.refundedTickets)} />
-            <Tile label={texts.sales} value={formatNumber(report.totals.sales - report.totals.refundedSales)} />
-            <Tile label={texts.refunded} value={formatMoney(report.totals.refundedCents, currency)} />
+            <StatTile label={texts.netRevenue} value={formatMoney(report.totals.cents - report.totals.refundedCents, currency)} />
+            <StatTile label={texts.tickets} value={formatNumber(report.totals.tickets - report.totals.refundedTickets)} />
+            <StatTile label={texts.sales} value={formatNumber(report.totals.sales - report.totals.refundedSales)} />
+            <StatTile label={texts.refunded} value={formatMoney(report.totals.refundedCents, currency)} />
           </ul>
           {report.totals.tickets === 0 && report.totals.refundedTickets === 0 ? (
             <EmptyState title={texts.none} hint={period.kind === 'all' && event === ALL ? texts.noneYet : texts.noneHint} />
@@ -107,7 +107,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
   );
 }
 
-function Tile({ label, value }: { label: string; value: string }) {
+function StatTile({ label, value }: { label: string; value: string }) {
   return (
     <li className="card tile flex-column">
       <span className="label">{label}</span>
@@ -116,7 +116,7 @@ function Tile({ label, value }: { label: string; value: string }) {
   );
 }
 
-interface Row extends Pick<Figures, 'tickets' | 'cents' | 'refundedTickets' | 'refundedCents'> {
+interface BreakdownRow extends Pick<Figures, 'tickets' | 'cents' | 'refundedTickets' | 'refundedCents'> {
   readonly name: string;
   /** The number of tickets remaining. Set only in an event's row. */
   readonly remaining?: number;
@@ -127,7 +127,7 @@ function hasTickets({ tickets, refundedTickets }: Figures): boolean {
 }
 
 /** Returns one row per category name, with that category's figures summed across all events. */
-function sumCategories(events: readonly EventFigures[]): Row[] {
+function sumCategories(events: readonly EventFigures[]): BreakdownRow[] {
   const categories = events.flatMap((event) => event.categories).filter(hasTickets);
   return [...new Set(categories.map(({ name }) => name))].map((name) => {
     const sum = (field: keyof Figures) => categories.reduce((total, row) => total + (row.name === name ? row[field] : 0), 0);
@@ -144,7 +144,7 @@ function sumCategories(events: readonly EventFigures[]): Row[] {
 interface BreakdownTableProps {
   readonly title: string;
   readonly currency: string;
-  readonly rows: readonly Row[];
+  readonly rows: readonly BreakdownRow[];
   /** If true, the table has a column for the remaining tickets. */
   readonly showsRemaining?: boolean;
 }

@@ -14,7 +14,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
-import { formatDeadline, formatMoney } from '../ui/format';
+import { formatMoney, formatShortDateTime } from '../ui/format';
 import { ReplaceDialog } from './ReplaceDialog';
 
 interface SaleDetailsProps {
@@ -33,7 +33,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const { payment, reversals, replacements = [] } = sale;
   const money = (cents: number) => formatMoney(cents, currency);
   const formatStamp = ({ at, clerk, kiosk }: Stamp) =>
-    [formatDeadline(at, timeZone, siteTime()), clerkName(clerk), messages.common.kiosk(kiosk)].join(' · ');
+    [formatShortDateTime(at, timeZone, siteTime()), clerkName(clerk), messages.common.kiosk(kiosk)].join(' · ');
   return (
     <article className="details-card flex-column" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
       <header className="details-head flex-row">
@@ -64,9 +64,9 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
         </div>
         <div className="stack">
           <ul className="details-sums">
-            <SumRow label={messages.common.total} amount={money(sale.total)} />
+            <SummaryRow label={messages.common.total} amount={money(sale.total)} />
             {reversals.map((reversal) => (
-              <SumRow
+              <SummaryRow
                 key={reversal.slot}
                 label={`${messages.reports.refunded}: ${formatNumbers(reversal.items.flatMap(({ tickets }) => tickets))}`}
                 amount={`${reversal.total > 0 ? '−' : ''}${money(reversal.total)}`}
@@ -74,17 +74,17 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
                 {[reversal.reason, formatStamp(reversal), reversal.approver && messages.shift.approvedBy(clerkName(reversal.approver))]
                   .filter(Boolean)
                   .join(' · ')}
-              </SumRow>
+              </SummaryRow>
             ))}
             {reversals.length > 0 && (
-              <SumRow label={messages.sales.net} amount={money(reversals.reduce((rest, { total }) => rest - total, sale.total))} />
+              <SummaryRow label={messages.sales.net} amount={money(reversals.reduce((rest, { total }) => rest - total, sale.total))} />
             )}
             {[...new Map(replacements.map((replacement) => [replacement.slot, replacement])).values()].map((replacement) => {
               const numbers = replacements.filter(({ slot }) => slot === replacement.slot).map(({ number }) => number);
               return (
-                <SumRow key={replacement.slot} label={`${messages.replacing.replaced}: ${formatNumbers(numbers)}`}>
+                <SummaryRow key={replacement.slot} label={`${messages.replacing.replaced}: ${formatNumbers(numbers)}`}>
                   {formatStamp(replacement)}
-                </SumRow>
+                </SummaryRow>
               );
             })}
           </ul>
@@ -112,11 +112,11 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
           <SaleAction
             kind="primary"
             label={messages.common.print}
-            use={messages.sales.actionHints.print}
+            hint={messages.sales.actionHints.print}
             onClick={() => onPrint(sale.sale)}
           />
-          <SaleAction label={messages.replacing.replace} use={messages.sales.actionHints.replace} onClick={() => setDialog('replace')} />
-          <SaleAction label={messages.common.refund} use={messages.sales.actionHints.refund} onClick={() => setDialog('refund')} />
+          <SaleAction label={messages.replacing.replace} hint={messages.sales.actionHints.replace} onClick={() => setDialog('replace')} />
+          <SaleAction label={messages.common.refund} hint={messages.sales.actionHints.refund} onClick={() => setDialog('refund')} />
         </section>
       )}
       {dialog === 'correct' && <CorrectPaymentDialog {...dialogProps} />}
@@ -131,11 +131,11 @@ function formatNumbers(numbers: readonly number[]): string {
 }
 
 /** A button with a second line that says what it is for. */
-function SaleAction({ label, use, ...props }: ComponentProps<typeof Button> & { label: string; use: string }) {
+function SaleAction({ label, hint, ...props }: ComponentProps<typeof Button> & { label: string; hint: string }) {
   return (
-    <Button aria-label={label} aria-description={use} {...props}>
+    <Button aria-label={label} aria-description={hint} {...props}>
       {label}
-      <small aria-hidden="true">{use}</small>
+      <small aria-hidden="true">{hint}</small>
     </Button>
   );
 }
@@ -184,7 +184,7 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
 }
 
 /** A summary row for a total, a refund or a replacement. `children` is an optional note, such as the reason, time and clerk. */
-function SumRow({ label, amount, children }: { label: string; amount?: string; children?: ReactNode }) {
+function SummaryRow({ label, amount, children }: { label: string; amount?: string; children?: ReactNode }) {
   return (
     <li className={children ? undefined : 'bold'}>
       <span>{label}</span>

@@ -26,7 +26,7 @@ import { Button, IconButton } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { type Option, SearchBox, toOptions } from '../ui/fields';
-import { formatDeadline, formatMoney } from '../ui/format';
+import { formatMoney, formatShortDateTime } from '../ui/format';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 import { Refunds } from './Refunds';
 import { SaleDetails } from './SaleDetails';
@@ -154,7 +154,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
       <Refunds view={view} />
       <ErrorLine error={search.error} />
       <div className="sales-columns">
-        <ScrollRegion className="sales-list scroll" aria-label={messages.nav.sales} data-testid="sales" onScroll={search.keepRows}>
+        <ScrollRegion className="sales-list scroll" aria-label={messages.nav.sales} data-testid="sales" onScroll={search.pinRows}>
           {search.sales === null && search.error === null && <p className="empty">{messages.common.wait}</p>}
           {search.sales?.length === 0 && <EmptyState title={messages.sales.none} hint={messages.sales.noneHint} />}
           <ul className="stack">
@@ -227,7 +227,7 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
     <li>
       <button type="button" className={`row-button sale-row row-${status}`} aria-pressed={selected} onClick={onChoose}>
         <span className="sale-line strip semibold">
-          <span className="sale-key">{formatDeadline(sale.at, view.site.timeZone, siteTime())}</span>
+          <span className="sale-key">{formatShortDateTime(sale.at, view.site.timeZone, siteTime())}</span>
           <span className="sale-what fill clamp">{formatSoldCategories(items)}</span>
           <strong className="sale-what bold numeric">{formatMoney(sale.total, view.site.currency)}</strong>
         </span>

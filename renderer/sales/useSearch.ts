@@ -14,7 +14,7 @@ const EXTRA_ROWS_MAX = 300;
 export type SearchFilter = Omit<SearchQuery, 'before' | 'until' | 'limit'>;
 
 /** Pins the bottom of a result list, so that new sales arriving at the top don't push the oldest rows out. */
-interface ListEnd {
+interface PinnedEnd {
   /** Identifies the search that the list belongs to. */
   readonly queryKey: string;
   /** The pagination cursor at which the list ends. */
@@ -24,7 +24,7 @@ interface ListEnd {
 }
 
 /**
- * Searches for sales, newest first. Calling `loadMore` or `keepRows` pins the bottom of the list, so that new sales are added at the top
+ * Searches for sales, newest first. Calling `loadMore` or `pinRows` pins the bottom of the list, so that new sales are added at the top
  * without pushing older rows out.
  */
 export function useSearch(filter: SearchFilter) {
@@ -35,7 +35,7 @@ export function useSearch(filter: SearchFilter) {
   }, [filter.text]);
   const query = { ...filter, text };
   const key = hashKey([query]);
-  const [savedEnd, setSavedEnd] = useState<ListEnd | null>(null);
+  const [savedEnd, setSavedEnd] = useState<PinnedEnd | null>(null);
   const end = savedEnd?.queryKey === key ? savedEnd : null;
   const { data, error } = useQuery({
     queryKey: ['search', key, end],
@@ -58,12 +58,12 @@ export function useSearch(filter: SearchFilter) {
     loadMore: () =>
       currentResult?.next != null &&
       olderPage.mutate({ ...query, before: currentResult.next, limit: PAGE_SIZE }, { onSuccess: ({ next }) => pinEnd(next) }),
-    keepRows: () => end === null && currentResult !== null && pinEnd(currentResult.next),
+    pinRows: () => end === null && currentResult !== null && pinEnd(currentResult.next),
   };
 }
 
 /** Fetches the first page of results. If `end` is given, it also fetches the following pages up to `end`. */
-async function fetchSales(filter: SearchFilter, end: ListEnd | null): Promise<SearchPage> {
+async function fetchSales(filter: SearchFilter, end: PinnedEnd | null): Promise<SearchPage> {
   const query = { ...filter, until: end?.until, limit: PAGE_SIZE };
   const firstPage = await call('search', query);
   let { sales, next } = firstPage;

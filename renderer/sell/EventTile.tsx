@@ -26,7 +26,7 @@ export function EventTile({ event, view, school, selected, onSelect }: EventTile
   const phase = eventPhase(event, siteTime());
   return (
     <button type="button" className={`event event-${stock}`} aria-pressed={selected} disabled={!canBeSold(event)} onClick={onSelect}>
-      <Stub event={event} timeZone={view.site.timeZone} />
+      <DateStub event={event} timeZone={view.site.timeZone} />
       <span className="event-body flex-column">
         <span className="event-name clamp">
           <EventName name={event.name} school={school} />
@@ -47,7 +47,7 @@ export function EventTile({ event, view, school, selected, onSelect }: EventTile
   );
 }
 
-function Stub({ event: { starts, allDay }, timeZone }: { event: EventState; timeZone: string }) {
+function DateStub({ event: { starts, allDay }, timeZone }: { event: EventState; timeZone: string }) {
   if (starts === undefined) {
     return (
       <span className="event-stub flex-column">

@@ -20,7 +20,7 @@ import { formatMoney } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { type Cart, countTickets } from './cart';
 import { EventName } from './EventName';
-import { type CompletedSale, reducedOffer, type SaleController } from './useSale';
+import { type CompletedSale, reduceToAvailable, type SaleController } from './useSale';
 
 export interface ResultPanelProps {
   readonly sale: SaleController;
@@ -48,12 +48,12 @@ export function ResultPanel(props: ResultPanelProps) {
       data-testid="result"
       data-state={kind}
     >
-      <Content {...props} />
+      <ResultContent {...props} />
     </section>
   );
 }
 
-function Content(props: ResultPanelProps) {
+function ResultContent(props: ResultPanelProps) {
   const { sale, view } = props;
   const { state } = sale;
   const { currency } = view.site;
@@ -74,7 +74,7 @@ function Content(props: ResultPanelProps) {
         );
       return (
         <>
-          <PitchMark />
+          <PitchIllustration />
           <h2>{messages.result.none}</h2>
           <p>{messages.result.noneHint}</p>
         </>
@@ -120,7 +120,7 @@ function Content(props: ResultPanelProps) {
     }
     case 'refused': {
       const { items, payment, hold } = state.pending.order;
-      const offer = reducedOffer(state, addHoldToStock(view.events, hold));
+      const offer = reduceToAvailable(state, addHoldToStock(view.events, hold));
       return (
         <>
           <ResultHeading icon={CircleX} title={messages.result.refused} />
@@ -235,7 +235,7 @@ function ResultHeading({ icon: Icon, title }: { icon: typeof Hourglass; title: s
 }
 
 /** A decorative drawing of a football pitch, shown while there is no sale to display. */
-function PitchMark() {
+function PitchIllustration() {
   return (
     <svg className="pitch-mark" viewBox="0 0 240 120" aria-hidden="true">
       <rect x="3" y="3" width="234" height="114" rx="4" />

@@ -57,7 +57,7 @@ export function stateAfterResponse(pending: PendingSale, response: Response): Sa
  * After a `not_enough` refusal, returns the cart reduced to the tickets that are still available. Returns null if there is nothing to
  * offer. The refusal reports the stock of only one event, so an order for several events is reduced using the stock in `events`.
  */
-export function reducedOffer(state: SaleState, events: readonly Pick<EventState, 'id' | 'remaining'>[]): Cart | null {
+export function reduceToAvailable(state: SaleState, events: readonly Pick<EventState, 'id' | 'remaining'>[]): Cart | null {
   if (state.kind !== 'refused' || state.refusal.reason !== 'not_enough') return null;
   const { refusal, pending } = state;
   const counts = countsByEvent(pending.order.items);

@@ -8,30 +8,30 @@ import { useEffect } from '../ui/effects';
 import { formatExampleAmount, formatMoney, formatNarrowMoney } from '../ui/format';
 
 /** The text typed into each field of the cash count, keyed by the face value of the note or coin in cents. */
-export type Counts = Readonly<Record<number, string>>;
+export type CashCounts = Readonly<Record<number, string>>;
 
-/** The key in `Counts` for the "other" field, which takes an amount of money rather than a number of notes or coins. */
-const OTHER = 0;
+/** The key in `CashCounts` for the "other" field, which takes an amount of money rather than a number of notes or coins. */
+const OTHER_AMOUNT = 0;
 const PIECES_PATTERN = /^\d{0,4}$/;
 
 /** Returns the counted total in cents. Returns null if nothing has been typed, or if the "other" field holds an invalid amount. */
-export function sumCounts(counts: Counts, currency: string): number | null {
-  const other = parseTypedAmount(counts[OTHER] ?? '', currency);
+export function sumCounts(counts: CashCounts, currency: string): number | null {
+  const other = parseTypedAmount(counts[OTHER_AMOUNT] ?? '', currency);
   if (other === null || Object.values(counts).every((typed) => typed === '')) return null;
   return Object.entries(counts).reduce((sum, [faceValue, typed]) => sum + (Number(faceValue) * Number(typed) || 0), other);
 }
 
 interface CashCountProps {
   readonly currency: string;
-  readonly counts: Counts;
-  readonly onCounts: (counts: Counts) => void;
+  readonly counts: CashCounts;
+  readonly onCounts: (counts: CashCounts) => void;
 }
 
 /** A form for counting cash. It has a field for each note and coin, a field for any other amount, and a keypad. */
 export function CashCount({ currency, counts, onCounts }: CashCountProps) {
   const texts = messages.shift.count;
   const { notes = [], coins = [] } = findDenominations(currency) ?? {};
-  const faceValues = [...notes, ...coins, OTHER];
+  const faceValues = [...notes, ...coins, OTHER_AMOUNT];
   const [active, setActive] = useState(faceValues[0]!);
   const root = useRef<HTMLDivElement>(null);
   const moveFocus = (step: number) =>
@@ -40,7 +40,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
     root.current?.querySelector<HTMLElement>('[role=spinbutton]')?.focus();
   }, []);
   const setTyped = (faceValue: number, typed: string) => {
-    if (faceValue === OTHER || PIECES_PATTERN.test(typed)) onCounts({ ...counts, [faceValue]: typed });
+    if (faceValue === OTHER_AMOUNT || PIECES_PATTERN.test(typed)) onCounts({ ...counts, [faceValue]: typed });
   };
   const press = (key: string) => setTyped(active, applyAmountKey(counts[active] ?? '', key)!);
   const onKey = (event: KeyboardEvent<HTMLElement>) => {
@@ -58,7 +58,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
       typed={counts[faceValue] ?? ''}
       value={value}
       valueText={valueText}
-      className={`count-cell flex-row numeric ${faceValue === OTHER ? 'count-other' : ''} ${faceValue === active ? 'count-chosen' : ''}`}
+      className={`count-cell flex-row numeric ${faceValue === OTHER_AMOUNT ? 'count-other' : ''} ${faceValue === active ? 'count-chosen' : ''}`}
       onTyped={(typed) => setTyped(faceValue, typed)}
       onKey={onKey}
       onFocus={() => setActive(faceValue)}
@@ -82,7 +82,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
   };
   const sumPieces = (group: readonly number[]) => group.reduce((sum, faceValue) => sum + faceValue * countPieces(faceValue), 0);
   const otherLabel = notes.length > 0 ? texts.other : messages.shift.steps.in.amount;
-  const otherTyped = counts[OTHER] ?? '';
+  const otherTyped = counts[OTHER_AMOUNT] ?? '';
   const otherCents = parseTypedAmount(otherTyped, currency);
   return (
     <div className="count" ref={root}>
@@ -97,7 +97,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
             </div>
           ))}
         {renderField(
-          OTHER,
+          OTHER_AMOUNT,
           otherLabel,
           otherCents ?? 0,
           otherCents === null ? otherTyped : formatMoney(otherCents, currency),
@@ -117,7 +117,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
           <span className="label">{messages.shift.counted}</span>{' '}
           <strong>{otherCents === null ? '–' : formatMoney(sumCounts(counts, currency) ?? 0, currency)}</strong>
           <span className="note">
-            {active === OTHER
+            {active === OTHER_AMOUNT
               ? texts.typeAmount(formatExampleAmount(currency))
               : `${countPieces(active)} × ${formatMoney(active, currency, true)} = ${formatMoney(active * countPieces(active), currency)}`}
           </span>
@@ -125,7 +125,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
         <Keypad
           onDigit={(digit) => press(String(digit))}
           onErase={() => press('Backspace')}
-          corner={active === OTHER ? createAmountKey(currency, press) : { label: messages.common.next, onPress: () => moveFocus(1) }}
+          corner={active === OTHER_AMOUNT ? createAmountKey(currency, press) : { label: messages.common.next, onPress: () => moveFocus(1) }}
         />
       </div>
     </div>

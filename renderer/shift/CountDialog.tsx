@@ -13,7 +13,7 @@ import { Dialog } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { formatMoney } from '../ui/format';
-import { CashCount, type Counts, sumCounts } from './CashCount';
+import { CashCount, type CashCounts, sumCounts } from './CashCount';
 
 interface CountDialogProps {
   readonly shift: ShiftView | BlindShiftReport;
@@ -28,7 +28,7 @@ interface CountDialogProps {
  */
 export function CountDialog({ shift, view, onClose }: CountDialogProps) {
   const { currency } = view.site;
-  const [counts, setCounts] = useState<Counts>({});
+  const [counts, setCounts] = useState<CashCounts>({});
   const [isConfirming, setConfirming] = useState(false);
   const totalCents = sumCounts(counts, currency);
   const { run, busy, error, dialog } = useAction(onClose);

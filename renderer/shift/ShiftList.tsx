@@ -5,14 +5,14 @@ import { CsvButton } from '../features/ExportButton';
 import { Picker } from '../features/filters';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
-import { formatMoney, formatSpan } from '../ui/format';
+import { formatMoney, formatTimeRange } from '../ui/format';
 
 interface ShiftProps {
   readonly shift: ShiftHeader & Partial<Pick<ShiftView, 'closed'>>;
   readonly view: KioskView;
 }
 
-function formatOwner({ shift, view: { session } }: ShiftProps): string {
+function formatClerkName({ shift, view: { session } }: ShiftProps): string {
   const name = findName(session.clerks, shift.clerk);
   return shift.clerk === session.clerk?.id ? messages.shift.you(name) : name;
 }
@@ -22,11 +22,11 @@ function formatKiosk({ shift, view }: ShiftProps): string {
 }
 
 function formatHours({ shift: { openedAt, closed }, view }: ShiftProps): string {
-  const span = formatSpan(openedAt, closed?.at ?? null, view.site.timeZone);
+  const span = formatTimeRange(openedAt, closed?.at ?? null, view.site.timeZone);
   return closed ? span : messages.shift.since(span);
 }
 
-function formatLabel({ shift, closed }: ShiftView): string {
+function formatShiftNumber({ shift, closed }: ShiftView): string {
   return closed === null ? messages.shift.numbered(shift) : messages.shift.z(closed.z);
 }
 
@@ -35,7 +35,7 @@ function StateChip({ shift: { closed } }: Pick<ShiftProps, 'shift'>) {
 }
 
 /** Shows the clerk, state, kiosk and hours of a shift. */
-export function ShiftOwner(props: ShiftProps) {
+export function ShiftSummary(props: ShiftProps) {
   return (
     <div className="shift-owner">
       <h3>{findName(props.view.session.clerks, props.shift.clerk)}</h3>
@@ -60,7 +60,7 @@ export function ShiftPicker({ shifts, shown, view, onSelect }: ShiftListProps) {
   if (!shifts?.length) return null;
   const options = shifts.map((shift) => ({
     value: String(shift.shift),
-    label: `${formatOwner({ shift, view })} · ${formatLabel(shift)} · ${formatHours({ shift, view })}`,
+    label: `${formatClerkName({ shift, view })} · ${formatShiftNumber(shift)} · ${formatHours({ shift, view })}`,
   }));
   const isListed = shifts.some(({ shift }) => shift === shown);
   return (
@@ -90,15 +90,15 @@ export function ShiftList({ shifts, shown, view, onSelect }: ShiftListProps) {
               onClick={() => onSelect(shift.shift)}
             >
               <span className="row-text">
-                <strong>{formatOwner({ shift, view })}</strong>
+                <strong>{formatClerkName({ shift, view })}</strong>
                 <span>
-                  {formatLabel(shift)} · {formatKiosk({ shift, view })}
+                  {formatShiftNumber(shift)} · {formatKiosk({ shift, view })}
                 </span>
                 <span>{formatHours({ shift, view })}</span>
               </span>
               <span className="row-amount flex-column numeric">
                 <StateChip shift={shift} />
-                {shift.closed !== null && <Difference closed={shift.closed} currency={view.site.currency} />}
+                {shift.closed !== null && <CashDifference closed={shift.closed} currency={view.site.currency} />}
               </span>
             </button>
           </li>
@@ -112,7 +112,7 @@ export function ShiftList({ shifts, shown, view, onSelect }: ShiftListProps) {
   );
 }
 
-function Difference({ closed, currency }: { readonly closed: NonNullable<ShiftView['closed']>; readonly currency: string }) {
+function CashDifference({ closed, currency }: { readonly closed: NonNullable<ShiftView['closed']>; readonly currency: string }) {
   const cents = closed.difference - sumCashSinceClosing(closed);
   const amount = formatMoney(Math.abs(cents), currency);
   return (

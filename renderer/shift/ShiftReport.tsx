@@ -19,7 +19,7 @@ import { toast } from '../features/Toast';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { toDisplayError } from '../ui/errors';
-import { formatDeadline, formatMoney, formatNumber } from '../ui/format';
+import { formatMoney, formatNumber, formatShortDateTime } from '../ui/format';
 
 interface ShiftReportProps {
   readonly shift: Report | BlindShiftReport;
@@ -73,14 +73,14 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
           </p>
         </>
       ) : (
-        <Figures shift={shift} currency={currency} />
+        <ShiftFigures shift={shift} currency={currency} />
       )}
       {(shift.movements.length > 0 || !shift.hasAllMovements) && <CashMovements shift={shift} view={view} />}
     </section>
   );
 }
 
-function Figures({ shift, currency }: { shift: ShiftView; currency: string }) {
+function ShiftFigures({ shift, currency }: { shift: ShiftView; currency: string }) {
   const formatCash = (cents: number) => formatMoney(cents, currency);
   const { sold, back } = shift.totals;
   const total = (sums: typeof sold, field: 'tickets' | 'cents') => SHIFT_PAYMENT_KINDS.reduce((sum, kind) => sum + sums[kind][field], 0);
@@ -151,7 +151,7 @@ function CashMovements({ shift, view: { site, session } }: ShiftReportProps) {
             <span className="row-text">
               <strong>{reason}</strong>
               <span>
-                {messages.shift[kind]} · {formatDeadline(at, site.timeZone, shift.openedAt)} · {findName(session.clerks, clerk)}
+                {messages.shift[kind]} · {formatShortDateTime(at, site.timeZone, shift.openedAt)} · {findName(session.clerks, clerk)}
                 {approver !== null && `, ${messages.shift.approvedBy(findName(session.clerks, approver))}`}
               </span>
             </span>

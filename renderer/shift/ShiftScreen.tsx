@@ -10,7 +10,7 @@ import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 import { EmptyState } from '../ui/layout';
 import { CountDialog } from './CountDialog';
-import { ShiftList, ShiftOwner, ShiftPicker } from './ShiftList';
+import { ShiftList, ShiftPicker, ShiftSummary } from './ShiftList';
 import { ShiftReport } from './ShiftReport';
 
 const SHIFTS_MAX = 50;
@@ -57,7 +57,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
         <div className="card shift-shown stack-wide scroll printable">
           {/* The buttons are next to the clerk's name, so that it is clear whose drawer they affect. */}
           <div className="shift-head">
-            {shown === null ? <h3>{messages.shift.title}</h3> : <ShiftOwner shift={shown} view={view} />}
+            {shown === null ? <h3>{messages.shift.title}</h3> : <ShiftSummary shift={shown} view={view} />}
             <div className="cluster not-printed">
               {session.shift !== null && !isOwnShift && (
                 <Button icon={ArrowLeft} onClick={() => setSelectedShiftNumber(null)}>

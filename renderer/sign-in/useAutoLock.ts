@@ -30,20 +30,20 @@ export function useAutoLock(minutes: number, signedIn: boolean): void {
   }, [minutes, signedIn]);
 }
 
-function now(): Moment {
+function now(): ClockReading {
   return { wall: Date.now(), monotonic: performance.now() };
 }
 
 /** A point in time on both the wall clock and the monotonic clock, in ms. */
-interface Moment {
+interface ClockReading {
   readonly wall: number;
   readonly monotonic: number;
 }
 
 /**
- * Returns the time elapsed between two moments, using whichever clock has advanced more. Neither clock is reliable alone: the monotonic
+ * Returns the time elapsed between two readings, using whichever clock has advanced more. Neither clock is reliable alone: the monotonic
  * clock stops during sleep, and the wall clock can be set back.
  */
-export function idleMs(since: Moment, now: Moment): number {
+export function idleMs(since: ClockReading, now: ClockReading): number {
   return Math.max(now.wall - since.wall, now.monotonic - since.monotonic);
 }

@@ -13,10 +13,10 @@ export interface DisplayError {
 }
 
 /** The codes of errors that are caused by a typo. These codes are not displayed, because the user has no need to contact support. */
-const TYPING_MISTAKES: readonly string[] = ['join_code_wrong', 'join_code_malformed', 'backup_code_wrong'];
+const TYPO_ERROR_CODES: readonly string[] = ['join_code_wrong', 'join_code_malformed', 'backup_code_wrong'];
 
 export function messageError(message: LocalizedMessage): DisplayError {
-  return { code: TYPING_MISTAKES.includes(message.code) ? null : message.code, format: () => messages.formatMessage(message) };
+  return { code: TYPO_ERROR_CODES.includes(message.code) ? null : message.code, format: () => messages.formatMessage(message) };
 }
 
 export function toDisplayError(error: unknown): DisplayError {

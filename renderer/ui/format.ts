@@ -97,7 +97,7 @@ export function formatFullDate(isoTime: string, timeZone: string, allDay?: true)
 }
 
 /** Formats an event's start date and time in the short form used in lists. */
-export function formatStart({ starts, allDay }: EventTimes, timeZone: string): string {
+export function formatEventStart({ starts, allDay }: EventTimes, timeZone: string): string {
   if (starts === undefined) return messages.sell.noDate;
   const day = { timeZone, weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;
   const text = dateFormat(allDay ? day : { ...day, hour: 'numeric', minute: '2-digit' }).format(new Date(starts));
@@ -120,13 +120,13 @@ export function formatTime(at: Date, timeZone: string): string {
 }
 
 /** Formats `at` as a time of day, and adds the date if it is not on the same day as `now`. Both are in ms since 1970. */
-export function formatDeadline(at: number, timeZone: string, now: number): string {
+export function formatShortDateTime(at: number, timeZone: string, now: number): string {
   const date = formatDate(at, timeZone) === formatDate(now, timeZone) ? {} : ({ day: 'numeric', month: 'short' } as const);
   return dateFormat({ timeZone, ...date, hour: 'numeric', minute: '2-digit' }).format(at);
 }
 
 /** Formats the range from `from` to `to` with dates and times, or only `from` if `to` is null. Both are in ms since 1970. */
-export function formatSpan(from: number, to: number | null, timeZone: string): string {
+export function formatTimeRange(from: number, to: number | null, timeZone: string): string {
   const format = dateFormat({ timeZone, day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' });
   return to === null ? format.format(from) : format.formatRange(from, to);
 }

@@ -1,7 +1,7 @@
 /** ASCII replacements for letters that Unicode normalization does not decompose into a base letter and an accent. */
 const PLAIN_LETTERS: Readonly<Record<string, string>> = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ı: 'i' };
 
-function simplify(text: string): string {
+function normalizeForSearch(text: string): string {
   return [...text.normalize('NFKD').toLowerCase()]
     .map((letter) => PLAIN_LETTERS[letter] ?? letter)
     .join('')
@@ -10,8 +10,8 @@ function simplify(text: string): string {
 
 /** Whether `text` contains every word of `search`, in any order. Case, accents and punctuation are ignored, and "ue" also finds "ü". */
 export function matchesSearch(text: string, search: string): boolean {
-  const spellings = simplify(`${text} ${text.normalize('NFD').replaceAll('\u0308', 'e')}`);
-  return simplify(search)
+  const spellings = normalizeForSearch(`${text} ${text.normalize('NFD').replaceAll('\u0308', 'e')}`);
+  return normalizeForSearch(search)
     .split(/\s+/)
     .every((word) => spellings.includes(word));
 }

@@ -5,7 +5,7 @@ import { eventSchema, localitySchema, siteIdSchema } from '../domain/site';
 import type { RecoverySheet } from './backups';
 import { settingsSchema } from './settings';
 
-const counterSchema = z.strictObject({
+const counterSettingsSchema = z.strictObject({
   /** If true, the window is full screen, the system's shortcuts are blocked, and quitting requires a manager's PIN. */
   kioskMode: z.boolean(),
   printsAtOnce: z.boolean(),
@@ -13,7 +13,7 @@ const counterSchema = z.strictObject({
 });
 
 /** The per-machine settings that the user chooses in the setup assistant. */
-export const machineChoicesSchema = counterSchema.extend({
+export const machineChoicesSchema = counterSettingsSchema.extend({
   language: settingsSchema.shape.language.unwrap(),
   /** The name of the printer, or null for "PDF to a folder". */
   printer: z.string().min(1).max(200).nullable(),
@@ -38,7 +38,7 @@ export const siteTemplateSchema = z.object({
   ...localitySchema.shape,
   place: localitySchema.shape.place.default(''),
   events: z.array(eventSchema).max(200).default([]),
-  counter: counterSchema.partial().default({}),
+  counter: counterSettingsSchema.partial().default({}),
 });
 export type SiteTemplate = z.infer<typeof siteTemplateSchema>;
 

@@ -20,7 +20,7 @@ export interface FoundBackup {
  * One link in a backup's chain of trust. The chain starts with the kiosk that signed the backup, and each kiosk was enrolled by the next.
  * It ends with the kiosk that created or restored the site.
  */
-export interface ChainKiosk {
+export interface TrustChainLink {
   readonly kiosk: KioskId;
   readonly name: string;
   readonly isStolen: boolean;
@@ -41,7 +41,7 @@ export interface BackupSummary {
    */
   readonly fingerprint: string | null;
   /** The kiosk that signed the backup, then the one that enrolled it, and so on. It is empty if `fingerprint` is null. */
-  readonly chain: readonly ChainKiosk[];
+  readonly chain: readonly TrustChainLink[];
   readonly sales: number;
   /** The events that have tickets left. */
   readonly events: readonly EventTotals[];
@@ -69,7 +69,7 @@ export interface Drive {
  * A warning is shown when the site's last successful backup is older than this. Backups are daily, and the extra 12 hours allow for a USB
  * stick that is unplugged for a while.
  */
-export const BACKUP_OLD_MS = 36 * 60 * 60 * 1_000;
+export const BACKUP_STALE_MS = 36 * 60 * 60 * 1_000;
 
 /** The details needed to restore a site from a backup. The sheet is secret, and is kept on paper, away from the kiosks and the backups. */
 export interface RecoverySheet {

@@ -15,11 +15,13 @@ export type ParsedLine =
     };
 
 const PARSEABLE_COMMANDS: readonly Definition[] = COMMANDS.filter((definition) => 'parse' in definition);
-const HELP_COLUMN = 33;
+const DESCRIPTION_COLUMN = 33;
 
 export const HELP_TEXT = PARSEABLE_COMMANDS.flatMap(({ help = [] }) => help)
   .flatMap(({ usage, description }) =>
-    usage.length < HELP_COLUMN ? [`${usage.padEnd(HELP_COLUMN)}${description}`] : [usage, `${' '.repeat(HELP_COLUMN)}${description}`],
+    usage.length < DESCRIPTION_COLUMN
+      ? [`${usage.padEnd(DESCRIPTION_COLUMN)}${description}`]
+      : [usage, `${' '.repeat(DESCRIPTION_COLUMN)}${description}`],
   )
   .join('\n');
 
@@ -42,7 +44,7 @@ export function parseLine(line: string, currency: string | null): ParsedLine | n
   if (op === undefined) return null;
   try {
     const command = PARSEABLE_COMMANDS.find((definition) => definition.op === op);
-    if (command?.parse === undefined) throw new ParseError(unknownCommandText(op));
+    if (command?.parse === undefined) throw new ParseError(describeUnknownCommand(op));
     // Round-trip the request through JSON to remove undefined fields, so that omitted options leave no key behind.
     return { ok: true, request: JSON.parse(JSON.stringify(command.parse(words, currency))) as Request };
   } catch (error) {
@@ -61,7 +63,7 @@ function findRequestId(words: readonly string[]): string | undefined {
   return parsedId.success ? parsedId.data : undefined;
 }
 
-function unknownCommandText(op: string): string {
+function describeUnknownCommand(op: string): string {
   const suggestion = findClosestName(op, COMMAND_NAMES);
   return `there is no command ${quote(op)}; ${suggestion === null ? 'try help' : `did you mean ${suggestion}?`}`;
 }

@@ -41,7 +41,7 @@ export interface Bridge {
  */
 export type WindowMode = 'plain' | 'counter' | 'demo';
 
-export interface TicketDocument {
+export interface TicketPreview {
   readonly event: string;
   readonly number: number;
   /** The text of the QR code. */
@@ -53,7 +53,7 @@ export interface TicketDocument {
   /** True if the ticket has never been claimed for printing, but only another kiosk may print its original. This kiosk prints a copy. */
   readonly lacksOriginal: boolean;
   /** True if the ticket is known to have been printed. */
-  readonly onPaper: boolean;
+  readonly isPrinted: boolean;
 }
 
 /** The sales that still have tickets to be printed. The version increases with each change. */

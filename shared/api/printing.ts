@@ -77,13 +77,13 @@ export interface PrinterView {
 }
 
 /** The printer that a kiosk has selected, as reported to the other kiosks. */
-export interface ChosenPrinter {
+export interface PrinterSummary {
   /** The printer's name as shown on that kiosk's own screen, or null for "PDF to a folder". */
   readonly label: string | null;
   readonly state: PrinterState;
 }
 
-export interface PrintedTicket {
+export interface PrintJobTicket {
   readonly event: string;
   readonly number: number;
   /** The copy number: 0 is the original, and n is marked "COPY n". It is null until the ticket has been claimed for printing. */
@@ -107,7 +107,7 @@ export interface PrintJob {
   /** The clerk on whose behalf the tickets are claimed for printing. */
   readonly clerk: string;
   /** The tickets to print. A job covers one sheet, one PDF file, or a single ticket on roll paper. Empty for a receipt or a report. */
-  readonly tickets: readonly PrintedTicket[];
+  readonly tickets: readonly PrintJobTicket[];
   /** The copy number of a receipt: 0 is the original, and n is marked "COPY n". */
   readonly copy: number | null;
   /** The name of the printer, or null for "PDF to a folder". */
@@ -154,7 +154,7 @@ export interface PrintQueueView {
 }
 
 /** Returns the label and state of this kiosk's selected printer, for reporting to the other kiosks. */
-export function toChosenPrinter({ printers, choice }: PrintQueueView): ChosenPrinter {
+export function toPrinterSummary({ printers, choice }: PrintQueueView): PrinterSummary {
   const printer = printers.find(({ name }) => name === choice.printer);
   return { label: choice.printer === null ? null : (printer?.label ?? choice.printer), state: printer?.state ?? 'none' };
 }

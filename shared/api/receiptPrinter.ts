@@ -12,13 +12,13 @@ export const RECEIPT_PRINTER_PREFIX = 'escpos#';
 export const PRINTER_LABEL_MAX = 40;
 
 /**
- * The ways in which a receipt printer can confirm that it has printed a page.
+ * The ways in which a receipt printer can acknowledge that it has printed a page.
  * - id: it echoes the page's id (ESC/POS command `GS ( H`).
  * - status: it answers a status request that is queued behind the page (`GS r`).
- * - none: it does not confirm pages.
+ * - none: it does not acknowledge pages.
  */
-export const PROOFS = ['id', 'status', 'none'] as const;
-export type Proof = (typeof PROOFS)[number];
+export const ACK_KINDS = ['id', 'status', 'none'] as const;
+export type AckKind = (typeof ACK_KINDS)[number];
 
 /** The settings that a manager enters when adding or editing a receipt printer. */
 export interface ReceiptPrinterForm {
@@ -32,8 +32,8 @@ export interface ReceiptPrinterForm {
 export interface ReceiptPrinterSettings extends ReceiptPrinterForm {
   /** The printer's id. It begins with `RECEIPT_PRINTER_PREFIX`. */
   readonly name: string;
-  /** How the printer confirmed the test page, or null if the printer has not been tested at this address. */
-  readonly proof: Proof | null;
+  /** How the printer acknowledged the test page, or null if the printer has not been tested at this address. */
+  readonly proof: AckKind | null;
   /** Whether the printer answers status requests. If so, a missing answer means that the printer is unreachable. */
   readonly reportsStatus: boolean;
 }

@@ -81,12 +81,12 @@ export function guessMatchups(entries: readonly CalendarEntry[], sitePlace: stri
 export function findSchoolPrefix(names: readonly string[]): string {
   const longNames = [...new Set(names)].filter((name) => name.length > SHORT_NAME_LENGTH_MAX);
   const schools = longNames.flatMap((name) => splitTeams(name)?.first.replace(/\b(wo)?men['’]?s .*|\S+$/i, '') || []);
-  const [school, count] = countTexts(schools)[0] ?? ['', 0];
+  const [school, count] = countOccurrences(schools)[0] ?? ['', 0];
   return count > 1 ? school : '';
 }
 
 /** Counts how often each text occurs, and lists the most frequent one first. */
-export function countTexts(texts: readonly string[]): [text: string, count: number][] {
+export function countOccurrences(texts: readonly string[]): [text: string, count: number][] {
   const counts = new Map<string, number>();
   for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);
   return [...counts].sort((a, b) => b[1] - a[1]);
@@ -94,6 +94,6 @@ export function countTexts(texts: readonly string[]): [text: string, count: numb
 
 /** Returns the most frequent text, or null if there is a tie. */
 function findMostFrequent(texts: readonly string[]): string | null {
-  const [first, second] = countTexts(texts);
+  const [first, second] = countOccurrences(texts);
   return first === undefined || first[1] === second?.[1] ? null : first[0];
 }

@@ -1,9 +1,9 @@
 // The checks that the "Ready for tonight?" screen and the `doctor` command share. They measure nothing themselves, and only evaluate the
 // facts that they are given.
 
-import { BACKUP_OLD_MS } from '../api/backups';
+import { BACKUP_STALE_MS } from '../api/backups';
 import type { KioskReport } from '../api/kioskReport';
-import { type ChosenPrinter, isPrinterUsable } from '../api/printing';
+import { isPrinterUsable, type PrinterSummary } from '../api/printing';
 import type { KioskSummary, KioskView } from '../api/service';
 import type { Finding } from '../domain/findings';
 import { formatAge } from '../i18n/age';
@@ -62,7 +62,7 @@ export function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }
 }
 
 /** Checks a kiosk's printer. `printer` is null if the kiosk has no window. */
-export function checkPrinter(printer: ChosenPrinter | null, { ready, print }: Texts): Finding {
+export function checkPrinter(printer: PrinterSummary | null, { ready, print }: Texts): Finding {
   if (printer === null) return notApplicable(ready.printer.noWindow);
   const { label, state } = printer;
   if (label === null) return warning(ready.printer.folder, ready.printer.folderRemedy);
@@ -85,9 +85,9 @@ export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { b
   if (newest === null && unheard.length > 0) return warning(backup.unknown(listIds(unheard)), backup.unknownRemedy);
   if (newest === null) return warning(backup.noneInSite, backup.siteRemedy);
   const what = backup.newest(formatMs(newest.ageMs), newest.kiosk);
-  if (newest.ageMs >= BACKUP_OLD_MS) return warning(what, backup.remedy);
+  if (newest.ageMs >= BACKUP_STALE_MS) return warning(what, backup.remedy);
   const withOtherDisk = kiosks.filter(({ report }) => !report?.backup?.isOnOwnDisk);
-  const isSafe = (findNewestBackup(withOtherDisk, now)?.ageMs ?? BACKUP_OLD_MS) < BACKUP_OLD_MS;
+  const isSafe = (findNewestBackup(withOtherDisk, now)?.ageMs ?? BACKUP_STALE_MS) < BACKUP_STALE_MS;
   return isSafe ? good(what) : warning(what, backup.ownDiskRemedy);
 }
 
@@ -147,7 +147,7 @@ function checkBackup(report: KioskReport, { now }: KioskFacts, { ready: { backup
   const ageMs = findBackupAge(report, now);
   const what = ageMs === null ? backup.never : backup.age(formatMs(ageMs));
   if (report.backup.hasFailed) return warning(backup.failed(what), backup.remedy);
-  if (ageMs === null || ageMs >= BACKUP_OLD_MS) return warning(what, backup.remedy);
+  if (ageMs === null || ageMs >= BACKUP_STALE_MS) return warning(what, backup.remedy);
   return report.backup.isOnOwnDisk ? warning(what, backup.ownDiskRemedy) : good(what);
 }
 

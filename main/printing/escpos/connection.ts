@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { isPrinterUsable, type PrinterState } from '../../../shared/api/printing';
-import type { Proof, ReceiptPrinterSettings } from '../../../shared/api/receiptPrinter';
+import type { AckKind, ReceiptPrinterSettings } from '../../../shared/api/receiptPrinter';
 import { DOTS_PER_MM, ROLL_WIDTHS_MM } from '../../../shared/domain/paper';
 import * as escpos from './protocol';
 
@@ -50,7 +50,7 @@ export interface Page {
   /** Set for the test page, which requests both kinds of acknowledgement (GS ( H and GS r) to detect which one the printer supports. */
   readonly isTest?: true;
   /** Called once, when the outcome is known. `ack` is the most reliable kind of acknowledgement that the printer sent for this page. */
-  readonly onEnd: (outcome: PageOutcome, ack: Proof) => void;
+  readonly onEnd: (outcome: PageOutcome, ack: AckKind) => void;
 }
 
 /** What the driver knows about a printer. It is kept across reconnections. */
@@ -72,9 +72,9 @@ interface PageInFlight {
   readonly page: Page;
   readonly id: string;
   /** The kind of acknowledgement that completes the page. */
-  readonly expectedAck: Proof;
+  readonly expectedAck: AckKind;
   /** The most reliable kind of acknowledgement that has arrived so far. */
-  ack: Proof;
+  ack: AckKind;
   isWritten: boolean;
   /** How many more ticks the page may take. Ticks during which the printer can't print do not count. */
   ticksLeft: number;

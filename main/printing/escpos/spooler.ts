@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 import { isDeepStrictEqual } from 'node:util';
 import { isPrinterUsable, type PrinterState, type PrinterView, type PrintJob } from '../../../shared/api/printing';
 import {
-  type Proof,
+  type AckKind,
   parsePrinterAddress,
   RECEIPT_PRINTER_PREFIX,
   type ReceiptPrinterForm,
@@ -147,7 +147,7 @@ export class ReceiptSpooler implements Spooler {
    * Prints a test page, detects how the printer acknowledges pages, and saves the result in the printer's settings.
    * @throws AppError if the printer is not ready, or stops before the page is fully printed
    */
-  async test(name: string, render: (paper: Roll) => Promise<Printout>): Promise<Proof> {
+  async test(name: string, render: (paper: Roll) => Promise<Printout>): Promise<AckKind> {
     const printer = this.requirePrinter(name);
     const printout = await render(printer.settings.paper);
     const signal = AbortSignal.timeout(FIRST_RESPONSE_TIMEOUT_MS);
@@ -157,7 +157,7 @@ export class ReceiptSpooler implements Spooler {
     if (!isPrinterUsable(printer.lastState)) throw notReady();
     let page!: Page;
     let onChange!: () => void;
-    const result = new Promise<Proof>((resolve, reject) => {
+    const result = new Promise<AckKind>((resolve, reject) => {
       page = { ...toPage(printout, (outcome, proof) => (outcome === 'lost' ? reject(notReady()) : resolve(proof))), isTest: true };
       onChange = () => (this.byName.get(name) === printer && isPrinterUsable(printer.lastState)) || reject(notReady());
     });
