@@ -42,7 +42,7 @@ export class Mesh {
     onRefused: (message) => this.refusals.add(message),
     onRefusedBy: (kiosk, value) => this.onRefusedBy(kiosk, value),
   };
-  /** When each link was first found to be no longer allowed. It is closed `REMOVED_GRACE_MS` later. */
+  /** When `closeDisallowedLinks` first saw that a link is no longer allowed. The link is closed `REMOVED_GRACE_MS` later. */
   private readonly disallowedSince = new WeakMap<LinkSocket, number>();
   private closed = false;
   private closePromise: Promise<void> | undefined;
@@ -71,7 +71,7 @@ export class Mesh {
     return this.listener.port;
   }
 
-  /** An error message if links are missing because the port is in use or a host name can't be resolved, and otherwise null. */
+  /** Explains why links are missing, if the port is in use or a peer's host name can't be resolved. Otherwise it is null. */
   get linkError(): LocalizedMessage | null {
     if (this.listener.linkError !== null) return this.listener.linkError;
     for (const [kiosk, dialers] of this.dialers) {
@@ -94,7 +94,7 @@ export class Mesh {
     return true;
   }
 
-  /** Sets the kiosks to dial, each at one or more addresses. Existing links stay. */
+  /** Sets the kiosks to dial, each at one or more addresses. Existing links stay open. */
   setPeers(peers: readonly PeerAddress[]): void {
     if (this.closed) return;
     for (const kiosk of new Set([...this.dialers.keys(), ...peers.map((peer) => peer.kiosk)])) {
@@ -116,9 +116,9 @@ export class Mesh {
   }
 
   /**
-   * Redials a peer while its link is silent, because TCP's backoff would revive the old connection only seconds after the network is back.
-   * The old link stays until a new one replaces it. Only the kiosk with the lower id redials, so that the two don't dial each other at
-   * once.
+   * Redials each peer that has stopped responding. After a network outage, a new connection is faster than waiting for the old one, which
+   * TCP's retransmission backoff can stall for seconds. The old link stays open until a new one replaces it. Only the kiosk with the lower
+   * id redials, so that the two don't dial each other at once.
    */
   checkSilence(isSilent: (kiosk: KioskId) => boolean): void {
     for (const [kiosk, link] of this.links) {
@@ -187,7 +187,7 @@ export class Mesh {
     return link === undefined || !link.socket.connected || link.hello.incarnation !== incarnation;
   }
 
-  /** Makes a connection the link with a kiosk. It replaces any old link, which may be dead without this side having noticed. */
+  /** Installs a connection as the link to a kiosk. Any existing link is replaced, because it may have died without this side noticing. */
   private link(socket: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void {
     const oldLink = this.links.get(hello.kiosk);
     if (this.closed || oldLink?.socket === socket) return;
@@ -231,7 +231,7 @@ export class Mesh {
       const detail = issue === undefined ? '' : `: ${sanitizeForLog(describeIssue(issue))}`;
       this.refusals.add(`ignored a malformed "${type}" message of kiosk ${kiosk}${detail}`, `malformed ${type} ${kiosk}`);
     } else {
-      // A newer version may send other messages.
+      // The peer may run a newer version that has additional message types.
       this.refusals.add(
         `ignored a message "${type}" of kiosk ${kiosk}, which this version does not know; kiosk ${kiosk} has version ${sanitizeForLog(link.hello.version)}, this one ${this.options.hello.version}`,
       );

@@ -23,10 +23,10 @@ export interface PeerAddress extends Address {
  */
 export type PairingHandler = (socket: TLSSocket, peer: PeerKey, onAuthenticated: () => void) => void;
 
-/** The reason for refusing a link. It is sent to the refused kiosk. */
+/** The reason for refusing a link, as it is sent to the refused kiosk. The field names are part of the wire format. */
 export interface LinkRefusal {
   readonly message: string;
-  /** The slot from which the refused kiosk is no longer a member. */
+  /** If the refused kiosk has been removed from the site, the slot at which its membership ended. */
   readonly removedFrom?: Slot;
   /** True if the refused kiosk has been reported as stolen. */
   readonly isStolen?: boolean;
@@ -38,17 +38,17 @@ export interface LinkRefusal {
 
 /** Options and callbacks of a mesh. No callback is called after `close`, and none may throw. */
 export interface MeshOptions {
-  /** The constant part of this kiosk's hello. */
+  /** The fields of this kiosk's handshake message (`Hello`) that never change. */
   readonly hello: Omit<Hello, keyof LogStatus | 'remembers'>;
-  /** Returns the part of the hello that depends on the time and on the peer. */
+  /** Returns the remaining fields of the handshake message, which change over time or depend on the peer. */
   buildDynamicHello(to: KioskId): LogStatus & Pick<Hello, 'remembers'>;
   /** Returns the reason to refuse a link with this peer, or null to accept it. */
   findLinkRefusal(hello: Hello): LinkRefusal | null;
-  /** Reports whether a kiosk whose key is only `vouched` (see `Trust`) may link now. */
+  /** Reports whether a kiosk may link now although its key is not yet in the site file or the log (see `vouched` in `Trust`). */
   acceptsVouched(kiosk: KioskId): boolean;
   /** Called when `acceptsVouched` has refused a kiosk, so that the operator can see that kiosk and add it. */
   onUnlisted(hello: Hello): void;
-  /** Called whenever a lost kiosk (one from before a restore) completes a TLS handshake with this kiosk. */
+  /** Called whenever a kiosk that was marked as lost when the site was restored completes a TLS handshake with this kiosk. */
   onLostKey(kiosk: KioskId): void;
   readonly onPairing: PairingHandler;
   /** Called when a peer reports that this kiosk was removed from the site at `slot`. */
@@ -59,18 +59,18 @@ export interface MeshOptions {
   onDuplicateId(): void;
   /** Called when a peer refuses a link because it has a different log. That peer may no longer be a member. */
   onOtherLog(kiosk: KioskId, status: LogStatus): void;
-  /** Port 0 picks a free port. Without a host, the mesh listens on all interfaces. */
+  /** The address to listen on. Port 0 picks a free port. Without a host, the mesh listens on all interfaces. */
   readonly listen: { readonly host: string | undefined; readonly port: number };
   readonly keys: LinkKeys;
   readonly keyring: Keyring;
-  /** The other kiosks, each with one or more addresses. Kiosks that are not listed may dial us. */
+  /** The kiosks to dial, each at one or more addresses. A kiosk that is not listed can still connect to this one. */
   readonly peers: readonly PeerAddress[];
   /** Called when a link comes up. `address` is the peer's IP address. */
   onConnected(peer: Hello, address: string): void;
   onDisconnected(kiosk: KioskId): void;
   /** Called for each incoming message. Messages from one peer arrive in order, each at most once. */
   onMessage(from: { readonly kiosk: KioskId; readonly incarnation: string }, message: Message): void;
-  /** Called when either side refuses a link or a message. Identical messages are reported at most once a minute. */
+  /** Called with a log line when either side refuses a link or a message. Identical lines are reported at most once a minute. */
   onRefused(message: string): void;
 }
 

@@ -17,7 +17,7 @@ export class RefusalLog {
   }
 }
 
-/** Makes a peer's text safe for a log line: short, and without control characters. */
+/** Makes text from a peer safe to log, by replacing control characters and truncating it. */
 export function sanitizeForLog(text: string): string {
   return text
     .replace(/\p{C}+/gu, ' ')

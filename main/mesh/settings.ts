@@ -6,16 +6,19 @@ export const PING_INTERVAL_MS = 2_000;
 export const PING_TIMEOUT_MS = 6_000;
 /** The time limit for a TLS handshake, and for an incoming connection to authenticate. */
 export const CONNECT_TIMEOUT_MS = 10_000;
-/** The time limit for a connection to become a link. It doubles with each failure, so that four round trips fit even on a slow network. */
+/**
+ * The time limit for an outgoing connection to become a link, which takes four round trips. The limit doubles with each failure, so that
+ * dialling eventually succeeds even on a slow network.
+ */
 export const DIAL_TIMEOUT_MS = 2_000;
 export const DIAL_TIMEOUT_MAX_MS = 16_000;
 /** The kiosk with the higher id waits this long before it dials, so that two kiosks rarely dial each other at once. */
 export const HIGHER_ID_DELAY_MS = 1_000;
-/** While a kiosk is dialled, its name is looked up this often. */
+/** While a kiosk is being dialled, its host name is resolved again at this interval. */
 export const LOOKUP_INTERVAL_MS = 1_000;
 /**
- * While a kiosk is being dialled, its port is probed every `PROBE_INTERVAL_MS`, and each probe times out after `PROBE_TIMEOUT_MS`. With
- * TCP's own retries it would take seconds to notice that the network is back.
+ * While a kiosk is being dialled, its port is probed every `PROBE_INTERVAL_MS`, and each probe times out after `PROBE_TIMEOUT_MS`. The
+ * probes detect quickly that the network is back, whereas TCP's own retries would take seconds.
  */
 export const PROBE_INTERVAL_MS = 150;
 export const PROBE_TIMEOUT_MS = 4_000;
@@ -23,6 +26,7 @@ export const LISTEN_RETRY_MS = 1_000;
 export const RECONNECT_MIN_MS = 200;
 export const RECONNECT_MAX_MS = 2_000;
 export const RECONNECT_JITTER = 0.5;
+/** The delay before redialling after either side has refused the link. */
 export const REFUSED_RETRY_MS = 2_000;
 /**
  * A peer that hangs up right after the TLS handshake is logged only after doing so this many times in a row. A single hang-up may be a
@@ -36,18 +40,20 @@ export const CLOSE_GRACE_MS = 500;
  * characters, and a character may take three bytes.
  */
 export const MESSAGE_BYTES_MAX = 1_000_000;
-/** A refusal is logged at most once per interval, and at most `REFUSALS_MAX` different ones are logged in it. */
+/** Within this interval, each distinct refusal is logged only once, and at most `REFUSALS_MAX` refusals are logged in total. */
 export const REFUSAL_LOG_INTERVAL_MS = 60_000;
 export const REFUSALS_MAX = 100;
+/** Text from a peer is truncated to this length before it is logged. */
 export const QUOTE_CHARS_MAX = 200;
 export const HELLO_EVENT = 'hello';
-/** Sent by a dialer with the lower id to select this connection as the link. */
+/** If the dialling kiosk has the lower id, it sends this event to select the connection as the link. */
 export const CHOSEN_EVENT = 'chosen';
 export const MESSAGE_EVENT = 'm';
 /** Tells a kiosk why it is refused, before the connection is closed. */
 export const LINK_REFUSED_EVENT = 'turned-away';
-/** The limits on unauthenticated connections: from all unknown addresses together, and from any one address. */
+/** The maximum number of unauthenticated connections from all unknown addresses together. */
 export const UNAUTHENTICATED_MAX = 64;
+/** The maximum number of unauthenticated connections from a single address. */
 export const UNAUTHENTICATED_PER_ADDRESS = 24;
 /** An incoming connection that sends nothing for this long after it opens is closed. */
 export const FIRST_BYTE_TIMEOUT_MS = 3_000;

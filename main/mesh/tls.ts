@@ -30,8 +30,9 @@ export interface TlsConnection {
 }
 
 /**
- * Returns the TLS settings of both ends. They accept any certificate, so the caller must check the peer's key before it sends or reads a
- * byte. Sessions are never resumed, because the peer does not prove its key in a resumed handshake.
+ * Returns the TLS options for both clients and servers. These options accept any certificate, so the caller must check the peer's key
+ * before it sends or reads any data. Session resumption is disabled, because a resumed handshake does not prove that the peer holds its
+ * key.
  */
 export function tlsOptions({ link, certificate }: LinkKeys) {
   return {
@@ -46,9 +47,9 @@ export function tlsOptions({ link, certificate }: LinkKeys) {
 }
 
 /**
- * Opens a TLS connection, and resolves when the handshake is done. Nothing has been sent over it, and the peer is not trusted yet.
- * Later errors only close the socket.
- * @throws the system's or the TLS library's error, or an AbortError
+ * Opens a TLS connection, and resolves when the handshake is done. At that point no data has been sent, and the peer is not yet trusted.
+ * Any later error closes the socket and is not thrown.
+ * @throws a system or TLS error, or an AbortError
  */
 export async function connectTls({ host, port, keys, protocol, signal }: TlsTarget): Promise<TlsConnection> {
   signal.throwIfAborted();

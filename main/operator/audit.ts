@@ -6,6 +6,7 @@ import { formatEntry, HistoryVerifier, type InvalidEntry, type LogFacts, type To
 import type { HistorySource } from './source';
 import { checkSignature, type SignatureCheck, type Signer, type TrustAnchor } from './trustAnchor';
 
+/** The result of auditing one history. `audit --json` prints it as is, so its field names and values must not change. */
 export interface AuditResult {
   readonly source: string;
   readonly totals: Totals;
@@ -13,12 +14,13 @@ export interface AuditResult {
   readonly offline: number;
   /** Messages for the operator about offline sales. They do not fail the audit. */
   readonly notes: readonly string[];
+  /** The first entry that is invalid or differs from another history, or null if there is none. */
   readonly finding: InvalidEntry | null;
   /** Errors other than `finding`. Any of them fails the audit. */
   readonly problems: readonly string[];
   /**
-   * The name of the longest history and how many slots it is ahead, or null if this history is not behind. A running kiosk may lag a
-   * little.
+   * Set if another of the audited histories is longer: `source` names the longest one, and `slots` is how far ahead it is. This is not an
+   * error, because a running kiosk may lag a little.
    */
   readonly behind: { readonly source: string; readonly slots: number } | null;
   /** The result of the signature check, or `none` for a data folder, which is unsigned. */
@@ -35,7 +37,7 @@ export function audit(sources: readonly HistorySource[], anchor: TrustAnchor): P
   return compare(sources.map((source) => new HistoryReader(source, anchor)));
 }
 
-/** Verifies one history, and also returns the facts about the site that it contains. */
+/** Verifies one history. Besides the result, it returns what the history records about the site, such as its members and keys. */
 export async function auditOne(source: HistorySource, anchor: TrustAnchor): Promise<{ result: AuditResult; facts: LogFacts | null }> {
   const reader = new HistoryReader(source, anchor);
   const [result] = await compare([reader]);
@@ -56,7 +58,7 @@ async function compare(readers: readonly HistoryReader[]): Promise<readonly Audi
 
 /** Reads and verifies one history, one slot per `step`. */
 class HistoryReader {
-  /** The entry of the current slot. It is undefined once this history has ended, and after the slot at which it has diverged. */
+  /** The entry that the last `step` has read. It is undefined if this history has ended, or has diverged at an earlier slot. */
   current: { readonly hash: unknown } | undefined;
   reading = true;
   readonly verifier = new HistoryVerifier();
@@ -117,7 +119,7 @@ class HistoryReader {
     }
   }
 
-  /** Records that this history differs from another valid one. Reading continues, to get its totals and signature. */
+  /** Records that this history differs from `other` at `slot`. The rest is still read, to compute the totals and check the signature. */
   markDivergence(other: HistoryReader, slot: number): void {
     const [entry, otherEntry] = [this, other].map(({ current, verifier }) => formatEntry(current, verifier.currency));
     const what = `it differs here from ${other.name}, which has: ${otherEntry}. One of the two was rewritten, with new hashes: compare them with a third one, or with a signed backup`;
@@ -156,6 +158,7 @@ class HistoryReader {
   }
 }
 
+/** The text that the report appends for each result of the signature check. The keys are the values that `audit --json` prints. */
 const SIGNATURE_LABELS: Readonly<Record<AuditResult['signature'], string>> = {
   checked: '; signed by the site',
   checked_old: '; signed by the site with a key of version 0.1.0, which all kiosks shared: valid unless one of them was stolen',

@@ -13,13 +13,11 @@ import { type BackupRecord, backupRecordFile, readBackupRecord } from './backupR
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
-/** The delay between the start of a kiosk and its first backup, which lets it catch up with the others. */
+/** How long a kiosk waits after starting before it makes a backup. This gives it time to catch up with the others. */
 export const START_DELAY_MS = MINUTE_MS / 2;
 /** The time limit for writing and verifying a backup. */
 const BACKUP_LIMIT_MS = 30 * MINUTE_MS;
-/**
- * The time limit for the test write before each backup. Without that write, a drive that hangs would be noticed only at the limit above.
- */
+/** The time limit for the test write before each backup. The test detects a hung drive without waiting for `BACKUP_LIMIT_MS`. */
 const PROBE_LIMIT_MS = MINUTE_MS;
 /** The time limit for the jobs that a manager is waiting for. */
 const INTERACTIVE_LIMIT_MS = 20_000;
@@ -29,7 +27,9 @@ const INTERACTIVE_LIMIT_MS = 20_000;
  */
 const RETRY_MS = 15 * MINUTE_MS;
 const RETRY_MS_BY_CODE: Partial<Record<MessageCode, number>> = { backup_target_missing: MINUTE_MS, backup_target_silent: 60 * MINUTE_MS };
-/** The maximum number of backups in the record. Older entries are dropped, because they refer to USB sticks that are long gone. */
+/**
+ * The maximum number of backups in the `BackupRecord`. Older entries are dropped, as they probably refer to USB sticks no longer in use.
+ */
 const RECORDED_MAX = 2_000;
 
 type JobValue<Name extends keyof BackupJobs> = Extract<Awaited<ReturnType<BackupJobs[Name]>>, { ok: true }>['value'];
@@ -51,9 +51,9 @@ export interface AutomaticBackupsDeps {
   readonly dataFolder: string;
   /** Returns how many shifts the site has closed, or null while this kiosk has no log. */
   readonly countClosedShifts: () => number | null;
-  /** Reports whether this kiosk sells as part of a majority, and so receives the sales of the others. */
+  /** Reports whether this kiosk is connected to a majority, which means that it receives the other kiosks' sales. */
   readonly isOnline: () => boolean;
-  /** Writes the newest entries to the data folder, where the job reads them. */
+  /** Flushes the newest log entries to the data folder, so that the backup job can read them. */
   readonly flush: () => Promise<void>;
   readonly runJob: JobRunner;
   readonly onChange: () => void;
@@ -61,8 +61,8 @@ export interface AutomaticBackupsDeps {
 }
 
 /**
- * Decides when a kiosk makes a backup: after each closed shift, daily, and once it is back online if it made the last one while cut off.
- * All access to the backup drive happens in child processes (see `BACKUP_JOBS`).
+ * Schedules a kiosk's backups. A backup is made daily and after each closed shift. If the kiosk was offline during a backup, another one is
+ * made when it is back online. All access to the backup drive happens in child processes (see `BACKUP_JOBS`).
  */
 export class AutomaticBackups {
   private readonly file: string;
@@ -87,7 +87,8 @@ export class AutomaticBackups {
   tick(): void {
     const closedShifts = this.deps.countClosedShifts();
     if (closedShifts === null || performance.now() < this.notBefore) return;
-    // A backup that is dated a day or more in the future also counts as old, because the clock was set back and its real age is unknown.
+    // Use the absolute difference: if the last backup is dated in the future, the clock has been set back and the backup's real age is
+    // unknown.
     const isOld = Math.abs(Date.now() - (this.state.lastGoodAt ?? 0)) >= DAY_MS;
     const lacksSales = this.record.closedShifts === null ? this.deps.isOnline() : closedShifts !== this.record.closedShifts;
     if (isOld || lacksSales || this.error !== null) void this.backUp();
@@ -171,9 +172,7 @@ export class AutomaticBackups {
   }
 }
 
-/**
- * Returns a `JobRunner` that starts a child process for each job. The argument is the command line that runs this program's subcommands.
- */
+/** Returns a `JobRunner` that starts a child process for each job. The argument is the command line that starts this program's CLI. */
 export function createJobRunner([program, ...args]: readonly string[] = ownToolCommand()): JobRunner {
   return async (name, argument, limitMs, signal) => {
     const output = await runCommand(program!, [...args, 'backup', '--job', JSON.stringify([name, argument])], limitMs, signal).catch(
@@ -189,12 +188,12 @@ export function createJobRunner([program, ...args]: readonly string[] = ownToolC
   };
 }
 
-/** Returns the command line that runs this program's subcommands. A packaged Electron can't run as plain Node, so it gets `--tool`. */
+/** Returns the command line that starts this program's CLI. A packaged Electron app can't run as plain Node, so it is passed `--tool`. */
 function ownToolCommand(): readonly string[] {
   const [, script = ''] = process.argv;
   if (process.versions.electron === undefined) return [process.execPath, script];
-  // In a source checkout, Electron needs the app's root folder, which is found from the script, out/main/worker.js. A checkout may be
-  // unable to set up Chromium's sandbox, so turn it off. That is safe, because the tool opens no page.
+  // In a source checkout, Electron must be given the app's root folder, which is derived from the script's path (out/main/worker.js).
+  // Chromium's sandbox may not work in a checkout, so turn it off. That is safe, because the CLI opens no page.
   const checkout = /^electron/i.test(path.basename(process.execPath)) ? [path.resolve(script, '../../..'), '--no-sandbox'] : [];
   return [process.execPath, ...checkout, '--ozone-platform=headless', '--disable-gpu', '--log-level=3', '--tool'];
 }

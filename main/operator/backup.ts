@@ -23,7 +23,7 @@ export interface WrittenBackup {
 
 /**
  * Writes a kiosk's history and offline sales to a file. The kiosk may be running. An existing file is only replaced if it is a backup.
- * @param code encrypts the backup; null for no encryption
+ * @param code the backup code to encrypt with, or null for no encryption
  */
 export async function writeBackup(
   { siteFile, site, spec: { id: kiosk }, data }: KioskLocation,
@@ -67,7 +67,7 @@ export async function writeBackup(
   }
 }
 
-/** Returns a message for the user about a file system error on the drive or folder to which a backup is written. */
+/** Converts a file system error on the backup drive or folder into a message for the user. */
 export function describeTargetError(error: unknown): LocalizedMessage {
   const { code = 'EIO' } = error as NodeJS.ErrnoException;
   if (code === 'ENOSPC' || code === 'EDQUOT') return localized('backup_target_full');

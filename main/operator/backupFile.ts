@@ -19,15 +19,17 @@ import { DecryptionError, decryptFile, encrypt, isEncryptedFile } from './encryp
 import { HistoryVerifier } from './historyVerifier';
 
 /**
- * A backup: the history of a site in one file, as gzipped lines of JSON, encrypted or not. The first line names the site and has its
- * public keys. Then comes one entry per line, as in the archive, and one line for each offline sale that these entries lack.
- * The last line has the totals and the kiosk's signature.
+ * The version of the backup format. A backup is a gzipped file of JSON lines, optionally encrypted. It contains, in this order:
+ * - a header, which names the site and lists its public keys;
+ * - one line per log entry, as in the archive;
+ * - one line per offline sale that is not in those entries;
+ * - a trailer with the last slot, the hashes and the kiosk's signature.
  */
 const FORMAT = 3;
 export const BACKUP_EXTENSION = '.backup';
-/** The folder that holds the automatic backups in the target that a manager has chosen. */
+/** The subfolder that holds the automatic backups, inside the drive or folder that a manager has chosen. */
 export const BACKUPS_FOLDER = 'quorum-kiosk-backups';
-/** The kiosk's key also signs tickets. This prefix keeps a backup signature from being valid for a ticket, and vice versa. */
+/** A prefix of the signed message, for domain separation. The same key signs tickets, and a signature must never be valid for both. */
 const SIGNATURE_CONTEXT = 'quorum-kiosk export 1';
 
 const headerSchema = z.object({
@@ -61,9 +63,9 @@ const trailerSchema = z.strictObject({
 });
 export type BackupTrailer = z.infer<typeof trailerSchema>;
 
-/** The outcome of reading a history to its end. */
+/** The result of reading all entries of a history. */
 export type HistoryEnd =
-  /** The history was read completely. `offline` has the kiosk's offline sales, some of which may also be in the entries. */
+  /** The history is complete. `offline` lists the kiosk's offline sales, some of which may also be in the log entries. */
   | { readonly kind: 'whole'; readonly trailer: BackupTrailer | null; readonly offline: readonly ReserveSale[] }
   /** Entries or offline sales are missing. */
   | { readonly kind: 'broken'; readonly what: string };
@@ -77,10 +79,10 @@ function buildSignedMessage(uid: string, { slots, hash, digest }: Omit<BackupTra
 
 /**
  * Writes a backup atomically, and verifies each entry as it is written.
- * @param code encrypts the backup; null for no encryption
+ * @param code the backup code to encrypt with, or null for no encryption
  * @param offline the kiosk's offline sales; only those that are not yet in the entries are written
  * @returns the last slot, its hash, and the number of offline sales written
- * @throws HistoryError, or the system's error if the file can't be written
+ * @throws HistoryError, or a system error if the file can't be written
  */
 export async function writeBackupFile(
   file: string,
@@ -113,7 +115,7 @@ export async function writeBackupFile(
   }
   await ignoreFileInGit(file);
   const gzip = createGzip();
-  // The pipeline's rejection can be ignored, because its error also reaches the reader of `gzip`.
+  // The rejection can be ignored, because the same error is thrown when `gzip` is read below.
   void pipeline(Readable.from(generateLines()), gzip).catch(() => undefined);
   await writeDurably(file, code === null ? gzip : encrypt(gzip, code)).finally(() => gzip.destroy());
   const { slots, hash } = verifier.totals;
@@ -134,7 +136,7 @@ export interface BackupReader {
   readonly entries: AsyncGenerator<unknown, HistoryEnd>;
 }
 
-/** Returns the result for a backup that can't be opened. `message` is for the command line, and `said` is for the window. */
+/** Builds the error result for a backup that can't be opened. The command line prints `message`, and the window shows `said`. */
 export function refuseToOpen(message: string, said: LocalizedMessage = localized('backup_unreadable')): Result<never> {
   return { ok: false, message, said };
 }
@@ -188,7 +190,7 @@ export async function openBackupFile(file: string, code: string | null): Promise
   return { ok: true, value: { header: header.data, entries: readEntries() } };
 }
 
-/** Reports whether a backup's last line is signed with the private key that belongs to the public key `key`. */
+/** Verifies the signature in a backup's trailer against the public key `key`. */
 export function isBackupSignedBy(uid: string, { signature, ...unsignedTrailer }: BackupTrailer, key: string): boolean {
   return signature !== null && isSignedBy(key, buildSignedMessage(uid, unsignedTrailer), Buffer.from(signature, 'base64'));
 }

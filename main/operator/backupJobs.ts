@@ -17,8 +17,8 @@ import { loadTrustAnchor } from './trustAnchor';
 const FILE_TIME_PATTERN = /\d{4}-\d\d-\d\dT[\d-]{12}Z/;
 
 /**
- * The steps of the automatic backups that access a drive. A kiosk runs these jobs in a child process: a drive that hangs would block the
- * I/O threads that the journal needs, and verifying a long history takes minutes.
+ * The operations on the backup drive. A kiosk runs them in a child process, because a hung drive would block the I/O threads that the
+ * journal needs, and because verifying a long history takes minutes.
  */
 export const BACKUP_JOBS = {
   drives: async (_: null) => ({ ok: true, value: await listDrives() }) as const,
@@ -29,9 +29,11 @@ export const BACKUP_JOBS = {
 export type BackupJobs = typeof BACKUP_JOBS;
 
 /**
- * Creates the backups folder in `target`, and checks that it is writable. No other code creates that folder. So when a USB stick is
- * unplugged, the folder is missing and backups fail, instead of being written to the empty mount point on the main disk.
- * `isOnOwnDisk` is true if the target is on the same file system as the data folder, `data`.
+ * Creates the backups folder in `target`, and checks that it is writable. In the result, `isOnOwnDisk` is true if the target is on the same
+ * file system as the kiosk's data folder.
+ *
+ * Only this function creates the backups folder. If a USB stick is unplugged later, backups therefore fail instead of being written to the
+ * empty mount point on the main disk.
  */
 async function prepareTarget({ target, data }: Pick<BackupParams, 'target' | 'data'>): Promise<Result<{ readonly isOnOwnDisk: boolean }>> {
   if (!path.isAbsolute(target) || (await isEmptyMountPoint(target))) return toFailure(localized('backup_folder_unknown', target));
@@ -46,13 +48,13 @@ async function prepareTarget({ target, data }: Pick<BackupParams, 'target' | 'da
   }
 }
 
-/** Checks that the backups folder in `target` responds to a write. A full drive passes, because the backup makes room on it. */
+/** Checks that the backups folder in `target` is writable. A full drive passes, because `backUp` deletes old backups to make room. */
 async function probeTarget({ target }: Pick<BackupParams, 'target'>): Promise<Result<null>> {
   const problem = await writeProbe(path.join(target, BACKUPS_FOLDER)).then(() => null, describeTargetError);
   return problem === null || problem.code === 'backup_target_full' ? { ok: true, value: null } : toFailure(problem);
 }
 
-/** Creates and deletes an empty file in a folder. @throws the system's error */
+/** Creates and deletes an empty file in a folder. @throws a system error if that fails */
 async function writeProbe(folder: string): Promise<void> {
   const probe = path.join(folder, `probe-${process.pid}`);
   await writeDurably(probe, '');
@@ -93,12 +95,12 @@ async function backUp(params: BackupParams): Promise<Result<BackupOutcome>> {
   const remove = (backup: VerifiedBackup) => rm(backup.file, { force: true }).then(() => removed.push(backup.file));
   try {
     const names = await readdir(folder);
-    // Delete the leftovers of interrupted attempts. Compare the whole name, because the site `arena-north` may share this folder with
-    // `arena`.
+    // Delete the temporary files of interrupted attempts. Match the whole name and not just its prefix, because sites with similar ids,
+    // such as `arena` and `arena-north`, may share this folder.
     const isLeftover = (name: string) => name.replace(FILE_TIME_PATTERN, '') === prefix + suffix + TEMP_SUFFIX;
     for (const name of names.filter(isLeftover)) await rm(path.join(folder, name));
-    // Consider only the recorded backups that are in this folder. Otherwise one on another USB stick could be taken for the newest, and the
-    // last backup on this stick could be deleted.
+    // Ignore recorded backups that are not in this folder. Otherwise a backup on another USB stick could count as the newest, and the only
+    // backup on this stick could be deleted.
     const files = new Set(names.map((name) => path.join(folder, name)));
     const earlier = readBackupRecord(backupRecordFile(params.site, kiosk)).good.filter((backup) => files.has(backup.file));
     let problem = await writeAndVerify(location.value, file);

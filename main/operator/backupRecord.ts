@@ -7,9 +7,8 @@ import { keysFolder } from '../site/keyFiles';
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
 /**
- * The retention policy: keep every backup of the last `KEEP_ALL_DAYS`, the last one of each of the last `KEEP_DAILY_DAYS`, and the last one
- * of each week before that. Only days with a backup are counted, so neither a long break nor a clock that jumps ahead makes the recent
- * backups look old.
+ * The retention policy. It keeps all backups for `KEEP_ALL_DAYS` days, then one per day until they are `KEEP_DAILY_DAYS` days old, and then
+ * one per week. Days without a backup are not counted, so recent backups survive a long break or a clock that jumps ahead.
  */
 const KEEP_ALL_DAYS = 3;
 const KEEP_DAILY_DAYS = 14;
@@ -27,8 +26,8 @@ const recordSchema = z.object({
    */
   good: z.array(verifiedBackupSchema),
   /**
-   * The number of closed shifts in the last good backup. It is null if the target has no backup yet, or if the last one was made while the
-   * kiosk was cut off, and so may lack the sales of the others.
+   * The number of closed shifts in the last verified backup. It is null if the target has no backup yet. It is also null if the kiosk was
+   * offline during the last backup, which may therefore lack the other kiosks' sales.
    */
   closedShifts: z.int().nullable(),
 });
@@ -40,7 +39,7 @@ export function backupRecordFile(siteFile: string, kiosk: KioskId): string {
   return path.join(keysFolder(path.dirname(siteFile), kiosk), 'backups.json');
 }
 
-/** Reads a record. If it is missing or damaged, the kiosk has no target, and the window asks for one. */
+/** Reads a `BackupRecord`. If the file is missing or damaged, it returns a record without a target, and the window then asks for one. */
 export function readBackupRecord(file: string): BackupRecord {
   try {
     return recordSchema.parse(tryParseJson(readFileSync(file, 'utf8')));
@@ -49,9 +48,7 @@ export function readBackupRecord(file: string): BackupRecord {
   }
 }
 
-/**
- * Returns the backups that are no longer worth keeping. `backups` must be in the order in which they were made. The last is always kept.
- */
+/** Returns the backups that the retention policy no longer keeps. `backups` must be in order of creation. The newest is always kept. */
 export function selectObsolete(backups: readonly VerifiedBackup[]): readonly VerifiedBackup[] {
   const findDay = ({ at }: VerifiedBackup) => Math.floor(at / DAY_MS);
   const latestDays = [...new Set(backups.map(findDay).reverse())];

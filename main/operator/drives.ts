@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Drive } from '../../shared/api/backups';
 import { withTimeout } from '../timeout';
 
-/** The time limit for one operation on a drive. A network drive without its server never responds. */
+/** The time limit for one operation on a drive. A network drive can hang forever if its server is down. */
 const DRIVE_TIMEOUT_MS = 3_000;
 
 /** Returns the folders in which the system mounts drives. */
@@ -16,8 +16,8 @@ export function mediaFolders(): readonly string[] {
 }
 
 /**
- * Returns the paths at which a drive may be mounted: `folders` and their entries or, on Windows, the drive letters. Most of these paths
- * have no drive mounted.
+ * Returns the candidate mount points: each of `folders`, their direct children, and on Windows the drive letters. Most of these paths have
+ * no drive mounted.
  */
 export async function listMountPoints(folders: readonly string[]): Promise<readonly string[]> {
   const children = await Promise.all(folders.map(async (folder) => (await listFolder(folder)).map((name) => path.join(folder, name))));
@@ -32,12 +32,12 @@ export async function listDrives(folders: readonly string[] = mediaFolders()): P
   return mountPoints.filter((_, index) => areMounted[index]).map((folder) => ({ path: folder, name: formatDriveName(folder) }));
 }
 
-/** Reports whether a folder looks like the place where an unplugged drive was mounted. */
+/** Reports whether a folder looks like the empty mount point that an unplugged drive has left behind. */
 export async function isEmptyMountPoint(folder: string, folders: readonly string[] = mediaFolders()): Promise<boolean> {
   return folders.includes(path.dirname(path.resolve(folder))) && !(await isMounted(folder)) && (await listFolder(folder)).length === 0;
 }
 
-/** Returns the name under which a drive is shown: the last part of its mount point, or all of it for a root such as `E:\`. */
+/** Returns a drive's display name: the base name of its mount point, or the whole path for a root such as `E:\`. */
 export function formatDriveName(mountPoint: string): string {
   return path.basename(mountPoint) || mountPoint;
 }
@@ -49,7 +49,7 @@ async function isMounted(folder: string): Promise<boolean> {
   return stats[0].isDirectory() && (parent === folder || stats[0].dev !== stats[1].dev);
 }
 
-/** Returns the names in a folder, or none if it can't be read in time. */
+/** Returns the names in a folder, or an empty list if reading it fails or times out. */
 export async function listFolder(folder: string): Promise<readonly string[]> {
   return (await tryOnDrive(readdir(folder))) ?? [];
 }

@@ -14,14 +14,19 @@ const CIPHER = 'aes-256-gcm';
 const SALT_BYTES = 16;
 const NONCE_BYTES = 12;
 const TAG_BYTES = 16;
-/** The log2 of scrypt's cost: 32 MiB and a few tenths of a second per attempt. A file may ask for a higher cost, up to SCRYPT_COST_MAX. */
+/**
+ * The base-2 logarithm of scrypt's cost parameter N. At this cost, deriving a key takes 32 MiB and a few tenths of a second. A file's
+ * header may specify a higher cost, up to `SCRYPT_COST_MAX`.
+ */
 const SCRYPT_COST = 15;
 const SCRYPT_COST_MAX = 18;
 
 /**
- * The format of a file that is encrypted with a secret code. The first line holds the encryption parameters. The data follows in pieces,
- * and each piece's nonce encodes its position and whether it is the last. So changing, moving or removing a piece, or truncating the file,
- * is detected, and each piece is verified before it is used. Files of any length are read and written as a stream.
+ * The first line of an encrypted file, which holds the encryption parameters.
+ *
+ * The data follows in pieces that are encrypted separately, so a file of any length can be streamed, and each piece is authenticated before
+ * it is used. A piece's nonce encodes its index and whether it is the last piece. Decryption therefore fails if a piece is changed, moved
+ * or removed, or if the file is truncated.
  */
 const headerSchema = z.strictObject({
   sealed: z.literal('quorum-kiosk'),
@@ -37,7 +42,9 @@ export const PIECE_BYTES = 64 * 1024;
 
 export class DecryptionError extends Error {}
 
-/** Splits a stream into pieces of `size` bytes, each with its nonce. The last piece may be shorter, and is empty if the stream is. */
+/**
+ * Splits a stream into pieces of `size` bytes, each with its nonce. The last piece may be shorter. An empty stream yields one empty piece.
+ */
 async function* splitIntoPieces(chunks: AsyncIterable<Buffer>, size: number): AsyncGenerator<{ piece: Buffer; nonce: Buffer }> {
   let buffered = Buffer.alloc(0);
   let index = 0;
@@ -59,7 +66,10 @@ function deriveNonce(index: number, isLast: boolean): Buffer {
   return nonce;
 }
 
-/** Yields the bytes of an encrypted file that contains `chunks`. Each file has its own key, so no nonce is used twice with the same key. */
+/**
+ * Encrypts a stream, and yields the contents of the encrypted file. Each file gets its own key from a random salt, so a nonce is never
+ * reused with the same key.
+ */
 export async function* encrypt(chunks: AsyncIterable<Buffer>, code: string): AsyncGenerator<Buffer> {
   const header: Header = { sealed: 'quorum-kiosk', format: 1, cost: SCRYPT_COST, salt: randomBytes(SALT_BYTES).toString('hex') };
   const headerLine = Buffer.from(`${JSON.stringify(header)}\n`);
@@ -71,7 +81,10 @@ export async function* encrypt(chunks: AsyncIterable<Buffer>, code: string): Asy
   }
 }
 
-/** Decrypts a file piece by piece. @throws DecryptionError if the code is wrong or the file was modified, or the system's error */
+/**
+ * Decrypts a file piece by piece.
+ * @throws DecryptionError if the code is wrong or the file was modified, or a system error if the file can't be read
+ */
 export async function* decryptFile(file: string, code: string): AsyncGenerator<Buffer> {
   const start = await readStart(file);
   const headerLine = start.subarray(0, start.indexOf('\n') + 1);
@@ -79,7 +92,7 @@ export async function* decryptFile(file: string, code: string): AsyncGenerator<B
   const header = headerSchema.safeParse(tryParseJson(String(headerLine))).data;
   if (header === undefined) throw new DecryptionError(`${file} is encrypted in a way that this version does not know: update this program`);
   const key = await deriveKey(code, header.salt, header.cost);
-  // Once the first piece has been decrypted, the code is known to be right.
+  // If the first piece fails to decrypt, the code is probably wrong. If a later piece fails, the file is damaged.
   let failure = `the code does not open ${file}: use the code file that it was made with. If that is the right one, the file was changed`;
   const ciphertext = createReadStream(file, { start: headerLine.length });
   for await (const { piece, nonce } of splitIntoPieces(ciphertext, PIECE_BYTES + TAG_BYTES)) {
@@ -96,17 +109,17 @@ export async function* decryptFile(file: string, code: string): AsyncGenerator<B
   }
 }
 
-/** Reports whether a file starts like an encrypted one. @throws the system's error if it can't be read */
+/** Reports whether a file begins with the header of an encrypted file. @throws a system error if it can't be read */
 export async function isEncryptedFile(file: string): Promise<boolean> {
   return String(await readStart(file)).startsWith(MAGIC_PREFIX);
 }
 
-/** Reads the first `HEADER_BYTES_MAX` of a file, or all of it if it is shorter. */
+/** Reads the first `HEADER_BYTES_MAX` bytes of a file, or the whole file if it is shorter. */
 function readStart(file: string): Promise<Buffer> {
   return buffer(createReadStream(file, { start: 0, end: HEADER_BYTES_MAX - 1 }));
 }
 
-/** Reads the code from the first line of a file. With `forEncryption`, it rejects a code that is too short to be safe. */
+/** Reads a backup code from the first line of a file. If `forEncryption` is true, a code that is too short to be safe is rejected. */
 export async function readCodeFile(file: string, forEncryption: boolean): Promise<Result<string>> {
   let text: string;
   try {
@@ -122,7 +135,7 @@ export async function readCodeFile(file: string, forEncryption: boolean): Promis
   return { ok: true, value: code };
 }
 
-/** Writes a new code to a new file that only its owner can read. Returns an error message, or null on success. */
+/** Generates a backup code and writes it to a new file that only its owner can read. Returns an error message, or null on success. */
 export async function writeCodeFile(file: string): Promise<string | null> {
   try {
     if (!(await exists(file))) await ignoreFileInGit(file);

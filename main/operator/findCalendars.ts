@@ -10,7 +10,7 @@ const FILES_MAX = 50;
 /** Finds the `.ics` files in the top folder of each plugged-in drive and in Downloads, newest first. Symlinks are skipped. */
 export async function findCalendars(media = mediaFolders(), downloads = path.join(os.homedir(), 'Downloads')): Promise<CalendarFile[]> {
   const findIn = async (folder: string) => {
-    // Skip the hidden `._` files, in which macOS stores file attributes on a USB stick.
+    // Skip hidden files, such as the `._` files in which macOS stores file attributes on a USB stick.
     const names = (await listFolder(folder)).filter((name) => /^[^.].*\.(ics|ical)$/i.test(name));
     const stats = await Promise.all(names.map((name) => tryOnDrive(lstat(path.join(folder, name)))));
     return names.flatMap((name, index) =>

@@ -40,14 +40,14 @@ export interface Totals {
   readonly currency: string;
 }
 
-/** The facts about a site that can be read from its log. */
+/** What a site's log records about the site itself. A restore uses this to rebuild the site file and the keyring. */
 export interface LogFacts {
   readonly bootstrap: Bootstrap;
-  /** The members of every membership in the log, in log order. A kiosk may appear several times. */
+  /** The members of all configurations in the log, in log order. A kiosk may appear several times. */
   readonly members: readonly Member[];
   readonly enrolments: readonly Enrolment[];
   readonly stolen: readonly KioskId[];
-  /** The log's clock after its last entry, in ms since 1970. */
+  /** The time of the log's last batch, in ms since 1970. */
   readonly at: number;
 }
 
@@ -70,7 +70,9 @@ export class HistoryVerifier {
     return this.nextSlot - 1;
   }
 
-  /** Checks the next entry, and returns what is wrong with it, or null. After a finding, the verifier must not be given more entries. */
+  /**
+   * Checks the next entry. Returns null if it is valid, and otherwise what is wrong with it. Don't call it again after an invalid entry.
+   */
   verify(input: unknown): InvalidEntry | null {
     const parsed = appliedEntrySchema.safeParse(input);
     if (!parsed.success) return this.createFinding(input, 'this is not an entry of a log');
@@ -106,7 +108,7 @@ export class HistoryVerifier {
   }
 
   /**
-   * Adds offline sales to the totals as `restore` would enter them. Call it after the last entry.
+   * Adds offline sales to the totals by importing them in the same way as `restore`. Call it after the last entry.
    * @returns how many sales were added, and notes on conflicts with the log, such as a ticket number that was sold twice
    */
   addOffline(sales: readonly ReserveSale[]): { readonly added: number; readonly notes: readonly Note[] } {
@@ -128,7 +130,7 @@ export class HistoryVerifier {
     return this.tickets.locality?.currency ?? NO_CURRENCY;
   }
 
-  /** The facts about the site, or null until the first entry has been verified. */
+  /** What the verified entries record about the site, or null until the first entry has been verified. */
   get facts(): LogFacts | null {
     const { bootstrap, tickets } = this;
     if (bootstrap === null) return null;

@@ -30,7 +30,7 @@ import {
  * of trust. All earlier kiosks are marked as lost: their tickets stay valid, but they can never link again.
  */
 
-/** The site id to use if neither the backup, a site file, nor the name of the parent folder provides one. */
+/** The site id to use if none can be taken from the backup, the old site file or the name of the parent folder. */
 const FALLBACK_SITE = 'restored';
 
 /** A backup or data folder whose history has passed the audit. */
@@ -46,10 +46,10 @@ export interface InspectedBackup {
 }
 
 /**
- * Verifies a backup or a data folder, and returns what a person needs to decide whether to restore it. Without an `anchor`, that person
- * must compare the fingerprint with the one on the recovery sheet.
+ * Verifies a backup or a data folder, and returns a summary from which the user decides whether to restore it. Without an `anchor` the
+ * signer can't be authenticated, so the user must compare the summary's fingerprint with the one on the printed recovery sheet.
  * @param code the backup code, or null if the backup is not encrypted
- * @param oldSiteFolder the folder in which to look for the site's old site file and keys, including the ticket keys of version 0.1.0
+ * @param oldSiteFolder the folder in which to look for the old site file and keys, including the ticket keys of version 0.1.0
  */
 export async function inspectBackup(
   backup: string,
@@ -74,11 +74,11 @@ export async function inspectBackup(
     header !== null && header.keyring === undefined ? new Keyring(uid, []) : keyring,
     kiosk,
   );
-  // If the ticket keys of version 0.1.0 are gone, the list is empty. Tickets of that version are then checked against the sale's secret in
-  // the log, instead of by their signature.
+  // `oldTicketKeys` is an empty list if the keys that verify tickets of version 0.1.0 can't be found. Such tickets are then checked against
+  // the sale's secret in the log, instead of by their signature.
   const foundKeys = oldSite === null ? [] : await readOldTicketKeys(oldSiteFolder);
   const oldTicketKeys = header?.oldTicketKeys ?? oldSite?.oldTicketKeys ?? (fingerprint === null ? [...foundKeys] : undefined);
-  // A data folder is not signed, so anybody could have written the keys in it.
+  // Show the fingerprint and the signer only for a signed backup. A data folder is not signed, so the keys in it could be forged.
   const isSigned = header !== null && fingerprint !== null;
   const oldTicketsBefore = header?.oldTicketsBefore ?? oldSite?.oldTicketsBefore;
   const summary: BackupSummary = {
@@ -100,19 +100,20 @@ export async function inspectBackup(
 }
 
 export interface NewSiteOptions {
-  /** The new kiosk. `id` defaults to the next number that the site has never used, and `name` to a name made from that number. */
+  /** The new kiosk. `id` defaults to the next number that the site has never used. `name` defaults to "Kiosk N". */
   readonly self: Pick<KioskSpec, 'host' | 'port'> & Partial<Pick<KioskSpec, 'id' | 'name'>>;
-  /** For each event id, the last ticket number that anybody has seen since the backup. Events without later sales are omitted. */
+  /** Maps each event id to the last ticket number known to have been sold after the backup. Events without such sales are omitted. */
   readonly soldUpTo: ReadonlyMap<string, number>;
-  /** The folder with the user's sites, in which the data folder is made. */
+  /** The folder that holds the user's sites. The data folder is created in it. */
   readonly home?: string | undefined;
   /** The data folder to use instead of the default one in `home`. It must be empty. */
   readonly data?: string;
 }
 
 /**
- * Writes the data folder of a new root kiosk, and returns its site file and keys, which the caller must save next. Until they are saved,
- * nothing refers to the data folder, so the restore can simply be repeated after a crash or an error. Old data are never changed.
+ * Restores a site as a single new kiosk with new keys. It writes the kiosk's data folder, and returns the site file and keys for the caller
+ * to save. Until they are saved, nothing refers to the data folder, so the restore can simply be repeated after a crash or an error.
+ * Existing data is never changed.
  */
 export async function restoreAsNewSite(
   { summary, path: backup, code, audit, facts, keyring, oldTicketKeys, oldTicketsBefore = Infinity }: InspectedBackup,

@@ -8,9 +8,9 @@ import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { Ledger, Tickets } from '../tickets';
 
 /**
- * Reads all of a site's offline sales from a data folder, reported or not, with their latest print status. The intact parts of
- * quarantined ledgers are included. This function changes nothing, so the kiosk may be running.
- * @returns a message if the current ledger is damaged, or if any ledger can't be read
+ * Reads all offline sales in a data folder, with their latest print status, whether or not they have been reported to the log. The intact
+ * parts of quarantined ledgers are included. This function only reads, so the kiosk may be running.
+ * @returns the sales, or an error if the current ledger is damaged or any ledger can't be read
  */
 export async function readOfflineSales(data: string, uid: string): Promise<Result<readonly ReserveSale[]>> {
   const emptyLog = new Tickets();

@@ -23,7 +23,7 @@ export interface RestoreOptions {
   readonly backup: string;
   readonly code: string | null;
   readonly anchor: TrustAnchor;
-  /** For each event id, the last ticket number that anybody has seen since the backup. */
+  /** Maps each event id to the last ticket number known to have been sold after the backup. */
   readonly soldUpTo: ReadonlyMap<string, number>;
   /** Whether the operator knows that nothing was sold after the backup. */
   readonly nothingSince: boolean;
@@ -34,8 +34,8 @@ export interface RestoreResult extends Pick<AuditResult, 'offline' | 'notes'> {
   /** The slot of the recovery entry that starts this generation. */
   readonly slot: number;
   /**
-   * For each event, the ticket numbers that are withheld from sale because lost kiosks may have sold them: those up to `upTo`, and
-   * `inReserves` more to cover the most that offline reserves could have held.
+   * The ticket numbers of each event that are withheld from sale, because lost kiosks may have sold them. All numbers up to `upTo` are
+   * withheld. So are the next `inReserves` numbers, which is the most that the kiosks' offline reserves could have held.
    */
   readonly heldBack: readonly { readonly event: string; readonly upTo: number; readonly inReserves: number }[];
 }
@@ -73,13 +73,16 @@ export async function restore(
   }
 }
 
-/** Returns an error message unless the folder is missing or empty, in which case it returns null. `IGNORED_FILES` don't count. */
+/** Returns null if the folder is missing or contains only `IGNORED_FILES`, and otherwise an error message. */
 export async function checkEmpty(data: string): Promise<string | null> {
   if ((await readdir(data).catch(() => [])).every((name) => IGNORED_FILES.includes(name))) return null;
   return `${data} already has data: move that folder away (it may still be needed), or give another one with --data DIR`;
 }
 
-/** Returns an error message unless the operator has accounted for every event that has tickets left. */
+/**
+ * Checks that `soldUpTo` names only known events, and that it covers every event with tickets left unless `nothingSince` is true. Returns
+ * an error message, or null if the check passes.
+ */
 export function checkSoldUpTo({ totals }: AuditResult, soldUpTo: ReadonlyMap<string, number>, nothingSince: boolean): string | null {
   const unknownEvent = [...soldUpTo.keys()].find((event) => !totals.events.some(({ id }) => id === event));
   if (unknownEvent !== undefined)
@@ -101,7 +104,8 @@ interface WriteDataFolderOptions {
 }
 
 /**
- * Writes a data folder: the history, its state, and a recovery entry that makes this kiosk, as a new incarnation, the only member.
+ * Writes a data folder with the restored history and a snapshot of its state. It also appends a recovery entry, which makes a new
+ * incarnation of this kiosk the only member.
  * @throws StorageError
  */
 export async function writeDataFolder({ data, source, audit, self, soldUpTo }: WriteDataFolderOptions): Promise<RestoreResult> {
@@ -150,11 +154,12 @@ export async function writeDataFolder({ data, source, audit, self, soldUpTo }: W
       batch.push({ slot: tickets.applied, ballot, value: entryValue, results, hash: tickets.hash });
     };
     apply(value);
-    // Append the offline sales after the recovery entry, because the old generation may have used the next slots for something else.
+    // Import the offline sales after the recovery entry. Placed before it, they could conflict with entries that the old generation
+    // committed after the backup was made.
     for (const imports of planImports(tickets, end.offline)) apply(imports);
     await store.archive.append(batch);
     await store.saveSnapshot(tickets.snapshot());
-    // Start the journal after the snapshot with a promise, so that this kiosk's next ballot is higher than all earlier ones.
+    // Begin the new journal with a promise, so that this kiosk's next ballot is higher than all ballots in the restored history.
     await store.checkpoint([{ t: 'promise', ballot }]);
     return { generation, slot, heldBack: heldBackWithReserves, offline: audit.offline, notes: audit.notes };
   } finally {

@@ -12,7 +12,7 @@ import { readOfflineSales } from './offlineSales';
 /** A marker file that exists in a data folder while a restore is writing it. The history in such a folder may be incomplete. */
 export const UNFINISHED_FILE = 'journal.restoring';
 
-/** A history to verify: a kiosk's data folder or a backup. The kiosk may be running. */
+/** A history to verify, read from either a backup or a kiosk's data folder. The folder may belong to a running kiosk. */
 export interface HistorySource {
   readonly name: string;
   /** The uid of the site that this history claims to belong to. */
@@ -49,7 +49,7 @@ export async function openSource(name: string, code: string | null = null): Prom
   }
 }
 
-/** Like `openSource`, but without a code it tries `siteCode`, which opens the site's automatic backups. */
+/** Like `openSource`, but if `code` is null, it tries `siteCode`, the code with which the site's automatic backups are encrypted. */
 export async function openSourceOfSite(name: string, code: string | null, siteCode: string | null): Promise<Result<HistorySource>> {
   const source = await openSource(name, code ?? siteCode);
   return source.ok || code !== null ? source : openSource(name);
@@ -62,8 +62,8 @@ export async function readOwner(data: string): Promise<{ readonly uid: string; r
 }
 
 /**
- * Returns the folder in which to look for the site file of a backup or a data folder. That is its parent folder or, for data that a rejoin
- * has quarantined, the parent of the kiosk's data folder.
+ * Returns the folder in which to look for the site file that belongs to a backup or a data folder. This is normally the parent of `source`.
+ * Quarantined data lies inside a kiosk's data folder, so for such data it is the parent of that data folder.
  */
 export function findSiteFolder(source: string): string {
   const parent = path.dirname(source);

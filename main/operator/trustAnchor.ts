@@ -8,8 +8,9 @@ import { buildKeyring, EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site
 import { encodeSigningKey, formatFingerprint } from '../site/keys';
 import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backupFile';
 
-/** The files in which version 0.1.0 kept the public keys for tickets: those that were valid, and those that the site had dropped. */
+/** The file in which version 0.1.0 kept the current public keys for verifying tickets. */
 const OLD_KEYS_FILE = 'tickets.pub';
+/** The file in which version 0.1.0 kept the public keys that the site had stopped using. */
 const DROPPED_KEYS_FILE = 'tickets.old.pub';
 const PUBLIC_KEY_PATTERN = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY-----/g;
 
@@ -20,11 +21,11 @@ const PUBLIC_KEY_PATTERN = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY--
 export interface TrustAnchor {
   readonly uid: string | null;
   readonly keyring: SavedKeyring;
-  /** The fingerprint on the recovery sheet. */
+  /** The site's fingerprint as printed on its recovery sheet, or null if the operator has not entered it. */
   readonly fingerprint: string | null;
-  /** The public keys that signed the backups of version 0.1.0. */
+  /** The public keys that verify backups written by version 0.1.0. */
   readonly oldKeys: readonly string[];
-  /** The code of the site's automatic backups, or null if no kiosk's key file could be read. */
+  /** The code that decrypts the site's automatic backups, or null if no kiosk's key file could be read. */
   readonly backupCode: string | null;
 }
 
@@ -45,7 +46,7 @@ export async function loadTrustAnchor(siteFolder: string, site: SiteFile): Promi
   };
 }
 
-/** Reads the public keys that verify tickets from a site folder of version 0.1.0. Returns an empty list if their file can't be read. */
+/** Reads the public ticket keys that version 0.1.0 kept in the site folder. Returns an empty list if their file can't be read. */
 export function readOldTicketKeys(siteFolder: string): Promise<readonly string[]> {
   return readPublicKeys(path.join(siteFolder, OLD_KEYS_FILE));
 }
@@ -67,7 +68,7 @@ export interface Signer {
   readonly fingerprint: string | null;
 }
 
-/** Follows the enrolments from a kiosk towards the root. */
+/** Follows the chain of enrolments from a kiosk to the kiosk that enrolled it, and so on up to the site's root key. */
 export function traceSigner(keyring: Keyring, kiosk: KioskId): Signer {
   const enrolments = keyring.chain(kiosk);
   const root = enrolments.at(-1);
@@ -80,9 +81,14 @@ export function traceSigner(keyring: Keyring, kiosk: KioskId): Signer {
 }
 
 export interface SignatureCheck {
-  /** `checked_old`: signed with a key of version 0.1.0. `not_checked`: there is nothing to check against, or the check has failed. */
+  /**
+   * The outcome, as printed by `audit --json`:
+   * - `checked`: the signature is valid, and the signer belongs to the site.
+   * - `checked_old`: the signature is valid, but was made with the key that all kiosks shared in version 0.1.0.
+   * - `not_checked`: verification has failed, or there is no trusted key to verify against.
+   */
   readonly signature: 'checked' | 'checked_old' | 'not_checked';
-  /** Who signed the backup. It is null for a backup of version 0.1.0, and if the signature was not made by the kiosk in the header. */
+  /** Who signed the backup. It is null if the signature is missing or invalid, or if version 0.1.0 wrote the backup. */
   readonly signer: Signer | null;
   /** Why the backup must not be trusted, or null. */
   readonly problem: string | null;
@@ -113,8 +119,9 @@ export function checkSignature(header: BackupHeader, trailer: BackupTrailer, anc
   const signer = traceSigner(keyring, header.kiosk);
   const pins = anchor.keyring.enrolments.map(({ kiosk }) => kiosk);
   const pinIndex = signer.chain.findIndex((kiosk) => pins.includes(kiosk));
-  // A thief can sign with a stolen key, and can enrol more kiosks with it. So reject the backup if the signer's chain has a stolen kiosk at
-  // or before its first pinned kiosk. The rest of the chain does not matter: a pinned kiosk was enrolled before the theft was reported.
+  // A thief can sign with a stolen key, and can use it to enrol more kiosks. So follow the chain from the signer to the first kiosk that
+  // the anchor knows (a pinned kiosk), and reject the backup if any kiosk on the way is stolen, including both ends. A stolen kiosk further
+  // up does not matter, because the pinned kiosk was enrolled before the theft was reported.
   const thief = (pinIndex < 0 ? [header.kiosk] : signer.chain.slice(0, pinIndex + 1)).find((kiosk) => stolen.includes(kiosk));
   if (thief !== undefined)
     return fail(`kiosk ${thief} was STOLEN, so the thief may have made this backup: use one of another kiosk`, signer);

@@ -15,7 +15,7 @@ import type { Welcome } from './protocol';
 /** Creates the inviter of a running kiosk, and hands it the pairing connections that arrive at the kiosk's port. */
 export function createInviter({ files, engine, links, log }: HandlerDeps): Inviter {
   const inviter = new Inviter({ site: files.site.site, commandsVersion: () => engine.tickets.commandsVersion, log });
-  // An error must not end the process, or a stranger could stop the kiosk.
+  // Catch all errors. An uncaught one would end the process, so anyone on the network could crash the kiosk.
   links.onPairing = (socket, peer, onProven) =>
     void inviter.serve(socket, peer, onProven).catch((error: Error) => {
       log(`pairing has failed: ${error.message}`);
@@ -24,7 +24,7 @@ export function createInviter({ files, engine, links, log }: HandlerDeps): Invit
   return inviter;
 }
 
-/** Opens or cancels an invitation. It refuses to open one if no machine could join at the moment. */
+/** Opens or cancels an invitation. Opening is refused if this kiosk has no majority or is not a member, or if the site is full. */
 export async function handleInvite(
   request: InviteRequest,
   approver: string | undefined,
@@ -47,15 +47,16 @@ export async function handleInvite(
   return { ok: true, op: 'invite', ...inviter.open(listAddresses(deps), enrol) };
 }
 
-/** Returns the addresses at which this kiosk listens, as host:port. The host in the site file is used only if there is no other. */
+/** Returns the addresses at which this kiosk listens, as host:port. If the machine has none, it falls back to the host in the site file. */
 export function listAddresses({ self, files, links }: Pick<HandlerDeps, 'self' | 'files' | 'links'>): readonly string[] {
   const hosts = chooseListenHost(files.site, self) === undefined ? listLocalIpAddresses() : [];
   return (hosts.length > 0 ? hosts : [self.host]).map((host) => formatAddress({ host, port: links.port }));
 }
 
 /**
- * Returns the name that a joiner has asked for, with a number appended if a member already has that name. A duplicate name is
- * reserved for replacing a kiosk: the window treats the newer kiosk as the successor of the older one, and offers to retire the older one.
+ * Returns the name that a joiner has asked for, with a number appended if a member already has that name. Names must not collide by
+ * accident, because the window takes a duplicate name to mean that the newer kiosk replaces the older one, and offers to retire the older
+ * one.
  */
 function chooseName(wanted: string | null, members: readonly { readonly name: string }[]): string | null {
   if (wanted === null) return null;
@@ -78,8 +79,8 @@ async function enrolJoiner(
   if (deps.feed.view.role === 'removed') return 'used';
   // Check for a majority first, because a failed enrolment invalidates the code.
   if (!(await driver.confirm())) return 'no_majority';
-  // A joiner on this same machine gets this kiosk's host. Its port must differ from those of the machine's other kiosks, which look free to
-  // the joiner if those kiosks are not running.
+  // If the joiner runs on this machine, give it this kiosk's host, and a port that no other kiosk here is configured to use. The joiner
+  // can't check that itself, because the port of a stopped kiosk looks free.
   const host = isLoopback(address) ? self.host : address;
   const neighbours = host === self.host ? links.addresses.all().filter((other) => other.host === host) : [];
   const port = ports.find((candidate) => !neighbours.some((other) => other.port === candidate)) ?? ports[0]!;
@@ -103,7 +104,7 @@ function buildWelcome(joiner: PeerAddress & Pick<KioskSpec, 'name'>, { self, fil
     const { kiosk: _, ...keys } = keyring.get(id)!;
     return { id, name, host, port, priority: site.kiosks.find((spec) => spec.id === id)?.priority ?? 0, keys };
   });
-  // A site file allows each address once. A new kiosk may have the address of one that it replaces, so keep the later entry.
+  // Addresses in a site file must be unique. A new kiosk may reuse the address of the kiosk that it replaces, so keep the later entry.
   const kiosks = [...new Map(specs.map((spec) => [`${spec.host} ${spec.port}`, spec])).values()].sort((a, b) => a.id - b.id);
   return { kiosk, site: { ...site, kiosks, members: [self.id] }, keyring: keyring.export(), backupCode: files.keys.backupCode };
 }

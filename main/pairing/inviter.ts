@@ -39,7 +39,10 @@ export interface InviterDeps {
 interface Invitation {
   readonly code: Uint8Array;
   readonly enrol: EnrolHandler;
-  /** When the invitation expires, by the monotonic clock. That clock can't be set back, but it stops while the machine sleeps. */
+  /**
+   * When the invitation expires, by the monotonic clock. `view` checks the wall clock too, because the monotonic clock stops while the
+   * machine sleeps, whereas the wall clock can be set back.
+   */
   readonly deadline: number;
   view: InvitationView;
   isEnrolling: boolean;
@@ -83,7 +86,8 @@ export class Inviter {
   async serve(socket: TLSSocket, { link }: PeerKey, onProven: () => void): Promise<void> {
     const { invitation } = this;
     const address = peerAddress(socket);
-    // Also refuse an address that the replicated log can't store as a host, such as a link-local one with an interface suffix.
+    // Besides requiring an open invitation, check that the peer's address can be stored as a host in the replicated log. A link-local
+    // address with an interface suffix, such as `fe80::1%eth0`, can't.
     if (invitation === null || !this.isOpen(invitation) || !hostSchema.safeParse(address).success) return void socket.destroy();
     const channel = new Channel(socket);
     const request = await this.authenticate(channel, invitation, address, onProven);
@@ -119,7 +123,7 @@ export class Inviter {
     return channel.read(joinRequestSchema);
   }
 
-  /** Enrols a joiner that has the code. The code stays valid only if it is certain that nobody was enrolled. */
+  /** Enrols an authenticated joiner. If that fails, the code can be used again only if it is certain that the enrolment had no effect. */
   private async admit(invitation: Invitation, request: JoinRequest, link: string, address: string): ReturnType<EnrolHandler> {
     if (!this.isOpen(invitation) || invitation.isEnrolling) return 'used';
     if (request.site !== null && request.site !== this.deps.site) return 'other_site';

@@ -40,19 +40,20 @@ export interface JoinOptions {
   readonly address: string | null;
   /** The new kiosk's name. If it is null or blank, the name is "Kiosk N". A name that the inviter has chosen overrides it. */
   readonly name: string | null;
-  /** The id of the site that this app was packaged for, or null if it may join any site. */
+  /** The id of the only site that this installer may join, or null if it may join any site. */
   readonly expectedSite: string | null;
 }
 
-/** A kiosk that has proved that it has the code. */
+/** A connection to a kiosk that has proved that it knows the pairing code. */
 interface ProvenInviter {
   readonly address: Address;
   readonly channel: Channel;
 }
 
 /**
- * Generates new keys, and asks the kiosk that shows the code to enrol them. It writes nothing: the caller saves the result with
- * `writeKioskFiles`. The new kiosk becomes a member once it runs. Failures are returned, with a message for the user.
+ * Generates new keys, and asks the kiosk that displays the pairing code to enrol them. Nothing is written to disk: the caller saves the
+ * result with `writeKioskFiles`. The new kiosk becomes a member after it has started. A failure is returned as a result with a message for
+ * the user.
  */
 export async function joinSite(options: JoinOptions): Promise<Result<KioskFiles>> {
   try {
@@ -139,7 +140,10 @@ async function authenticate(address: Address, code: Uint8Array, keys: LinkKeys):
   throw 'proof' in response ? appError('join_impostor', addressText) : appError('join_code_wrong');
 }
 
-/** Opens a pairing connection, or returns null if no kiosk answers. The joiner knows no key of the site yet, so it accepts any. */
+/**
+ * Opens a pairing connection, or returns null if no kiosk answers. Any certificate is accepted, because the joiner does not know the site's
+ * keys yet.
+ */
 async function dial(address: Address, keys: LinkKeys): Promise<Channel | null> {
   for (let attempt = 0; attempt < DIAL_ATTEMPTS; attempt++) {
     const handshake = new AbortController();
@@ -177,16 +181,17 @@ function explainRefusal({ refusal, site, version }: JoinRefusal, expectedSite: s
 }
 
 /**
- * Builds the new kiosk's files from the welcome message, after checking that it pins `keys`. In the site file, the inviter's address is
- * replaced with `reachedAt`, which is known to work.
+ * Builds the new kiosk's files from the welcome message, after checking that its site file lists this kiosk with the right keys. The
+ * inviter's address in the site file is replaced with `reachedAt`, which is known to work.
  * @throws AppError
  */
 function buildFiles({ kiosk, site, keyring, backupCode }: Welcome, keys: PrivateKeys, reachedAt: Address): KioskFiles {
   const enrolment = findPin(site, kiosk, keys);
   if (enrolment === undefined) throw appError('join_interrupted');
   const kiosks = site.kiosks.map((spec) => (spec.id === enrolment.by ? { ...spec, ...reachedAt } : spec));
-  // Keep the original site file in two cases: if `reachedAt` is a loopback address, because `chooseListenHost` could then hide this kiosk
-  // from other machines, and if another kiosk has that address, which the schema rejects.
+  // Don't replace the inviter's address in two cases:
+  // - `reachedAt` is a loopback address. `chooseListenHost` could then make this kiosk listen on loopback only.
+  // - Another kiosk already has that address, so the schema rejects the result.
   const corrected = isLoopback(reachedAt.host) ? undefined : siteSchema.safeParse({ ...site, kiosks }).data;
   return { site: corrected ?? site, kiosk, keys: { ...keys, backupCode }, keyring };
 }

@@ -15,7 +15,7 @@ import { withTimeout } from '../timeout';
 
 /** The length of a pairing code: 80 bits. A shorter code would not be safe, because whoever receives a proof can test guesses offline. */
 const CODE_BYTES = 10;
-/** The label and length of the value that is unique to one TLS connection (RFC 9266). */
+/** The label and length of the TLS exporter value (RFC 9266), which is unique to a connection and binds each proof to that connection. */
 const EXPORTER_LABEL = 'EXPORTER-Channel-Binding';
 const EXPORTER_BYTES = 32;
 /** The size limit of every message except the welcome. */
@@ -32,13 +32,13 @@ export const proofSchema = z.strictObject({ proof: z.string().regex(/^[\w-]{43}$
 export const wrongCodeSchema = z.strictObject({ refusal: z.literal('wrong_code') });
 
 /**
- * Step 3: the joiner asks to be enrolled. Its link key is not included, because its TLS certificate has it. Unknown fields are ignored, so
- * that a newer joiner gets a clear refusal.
+ * Step 3: the joiner asks to be enrolled. Its link key is not included, because it is in the joiner's TLS certificate. Unknown fields are
+ * ignored, so that a joiner with a newer version gets a version refusal instead of a closed connection.
  */
 export const joinRequestSchema = z.object({
   name: joinerNameSchema.nullable(),
   signing: publicKeySchema,
-  /** Ports that are free at the joiner. The inviter picks the first that no kiosk on the same machine has. */
+  /** Ports that are free on the joiner's machine. The inviter picks the first one that is not assigned to another kiosk on that machine. */
   ports: z.array(portSchema).min(1).max(PORTS_OFFERED),
   protocol: z.int(),
   /** The newest command version that the joiner supports. */
@@ -63,8 +63,8 @@ export type JoinRefusal = z.infer<typeof refusalSchema>;
 export const welcomeSchema = z.object({
   kiosk: kioskIdSchema,
   /**
-   * The joiner's site file, with all kiosks at their current addresses. Its `members` has only the inviter, so that the joiner never
-   * bootstraps the site.
+   * The joiner's site file, with all kiosks at their current addresses. Its `members` lists only the inviter. The joiner is thus not an
+   * initial member, and never tries to bootstrap the site.
    */
   site: siteSchema,
   keyring: savedKeyringSchema,
@@ -90,7 +90,7 @@ export function parseCode(text: string): Uint8Array | null {
 
 type Role = 'joiner' | 'inviter';
 
-/** One end of a pairing connection, which carries one JSON message per line. It reads only while a message is awaited. */
+/** One end of a pairing connection, which carries one JSON message per line. The socket is read only during a call to `read`. */
 export class Channel {
   private readonly chunks: AsyncIterator<Buffer>;
   private readonly exporter: Buffer;
@@ -107,14 +107,14 @@ export class Channel {
     this.chunks = socket[Symbol.asyncIterator]();
   }
 
-  /** Returns the proof that `role` knows the code. It is valid on this connection only, so a relay can't pass it on. */
+  /** Returns an HMAC that proves that `role` knows the code. It is bound to this TLS connection, so a man in the middle can't reuse it. */
   prove(role: Role, code: Uint8Array): string {
     return createHmac('sha256', code).update(role).update(this.exporter).digest('base64url');
   }
 
   /**
    * Reports, in constant time, whether `proof` shows that `role` knows the code.
-   * @throws RangeError if `proof` has another length than `proofSchema` requires
+   * @throws RangeError if `proof` does not have the length that `proofSchema` requires
    */
   verify(role: Role, code: Uint8Array, proof: string): boolean {
     return timingSafeEqual(Buffer.from(proof), Buffer.from(this.prove(role, code)));
@@ -124,7 +124,7 @@ export class Channel {
     this.socket.write(`${JSON.stringify(message)}\n`);
   }
 
-  /** Returns the next message. If it is late, too long or invalid, or the peer has hung up, it closes the connection and returns null. */
+  /** Returns the next message. On a timeout, an oversized or invalid message, or a hang-up, it closes the connection and returns null. */
   async read<T>(schema: z.ZodType<T>, timeoutMs = STEP_TIMEOUT_MS, bytesMax = MESSAGE_BYTES_MAX): Promise<T | null> {
     const line = await withTimeout(this.readLine(bytesMax), timeoutMs, 'pairing').catch(() => '');
     const parsed = schema.safeParse(tryParseJson(line));

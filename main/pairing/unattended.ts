@@ -22,14 +22,14 @@ const UNATTENDED_FILE =
     : '/etc/quorum-kiosk/unattended.json';
 
 /**
- * How many times a join from unattended.json is attempted while it fails with one of `TRANSIENT_ERRORS`. A machine that has just booted may
- * not have its network yet.
+ * The maximum number of attempts to join from unattended.json. Only `TRANSIENT_ERRORS` are retried. They are likely right after boot, when
+ * the network may not be up yet.
  */
 const BOOT_ATTEMPTS = 5;
 const BOOT_RETRY_MS = 2_000;
 const TRANSIENT_ERRORS: readonly MessageCode[] = ['join_unreachable', 'join_nobody_found', 'join_no_majority'];
 
-/** The format of unattended.json. A relative `codeFile` is resolved against that file's folder. */
+/** The format of unattended.json. A relative `codeFile` path is resolved against the folder that contains unattended.json. */
 const unattendedSchema = z.strictObject({
   codeFile: z.string().min(1),
   /** The inviter's address. Without it, the site is found by mDNS. */
@@ -46,7 +46,7 @@ export interface JoinArguments extends Pick<JoinOptions, 'address' | 'name'> {
   readonly codeFile: string;
 }
 
-/** Makes the installed app a kiosk of the inviter's site. It fails if this machine is already a kiosk. */
+/** Joins a site from the installed app, and installs the new kiosk's files. It fails if this machine is already a kiosk. */
 export async function joinInstalled(
   args: JoinArguments,
   choices: InstallationChoices,
@@ -59,7 +59,7 @@ export async function joinInstalled(
   return joinAndSave(args, expectedSite, home, async (files) => ({ ok: true, value: await install(files, choices, { home }) }));
 }
 
-/** Sets up a new machine from unattended.json. The value is null if there is no such file. */
+/** Sets up a new machine from unattended.json. If that file does not exist, it succeeds with a null value. */
 export async function joinFromUnattendedFile(
   expectedSite: string | null,
   file: string = UNATTENDED_FILE,
@@ -98,7 +98,7 @@ export async function joinCheckout(args: JoinArguments, home: string = homeFolde
       return toFailure(`${sitePath} belongs to another site of the same name; ${otherHome}, and join with a new code`);
     const self = kiosks.filter(({ id }) => id === files.kiosk);
     const site = shared?.ok ? { ...shared.value, kiosks: [...shared.value.kiosks, ...self] } : files.site;
-    // The other kiosks read this file too, so it must stay valid.
+    // Other kiosks on this machine may share the site file, so validate the new contents before writing them.
     const checked = parseSiteText(sitePath, JSON.stringify(site));
     if (!checked.ok) return toFailure(`this kiosk can't be added to ${sitePath}; ${otherHome}, and join with a new code`);
     await writeKioskFiles(path.dirname(sitePath), { ...files, site });

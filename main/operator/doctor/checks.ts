@@ -96,7 +96,7 @@ export async function checkDiskSpace(data: string): Promise<Check> {
   return { name: 'disk space', ...checkDisk(await readFreeSpace(await findExistingFolder(data)), texts) };
 }
 
-/** Measures the latency of small synced writes, like those that store a Paxos vote, on the disk of the data folder. */
+/** Measures the latency of small synced writes on the data folder's disk. A Paxos vote is stored with such a write. */
 export async function checkDiskSpeed(data: string): Promise<Check> {
   const folder = await findExistingFolder(data);
   const probeFile = path.join(folder, `.doctor-${process.pid}`);

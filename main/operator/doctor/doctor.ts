@@ -33,7 +33,7 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
     const peerChecks = await Promise.all(peers.map((peer) => checkPeer(site.value, peer, keys.value)));
     for (const [index, { id }] of peers.entries()) {
       const [linkCheck, ...otherChecks] = peerChecks[index]!;
-      // A peer that can't be reached from here is fine if it is linked anyway: only one of the two kiosks has to reach the other.
+      // A failed connection attempt is harmless if the peer is linked anyway, because a link needs only one of the two kiosks to dial.
       const isLinked = linkCheck!.state !== 'good' && linkedKiosks.includes(id);
       checks.push(isLinked ? goodCheck(linkCheck!.name, 'linked, though it cannot be called from here') : linkCheck!, ...otherChecks);
     }

@@ -3,7 +3,7 @@ import type { SiteFile } from '../../../shared/domain/site';
 import { runCommand } from '../../childProcess';
 import { goodCheck, warningCheck } from './checks';
 
-/** At most this many characters are checked, because each check starts a process. That is enough to detect a missing writing system. */
+/** The maximum number of characters to check. Each check starts a process, and this many are enough to detect an unsupported script. */
 const LETTERS_MAX = 64;
 /** Characters below this code point (Latin, Greek and Cyrillic) are not checked, because every font has them. */
 const COMMON_SCRIPTS_END = 0x530;
@@ -46,7 +46,7 @@ export async function checkFonts(
   ];
 }
 
-/** Returns the letters in the site file's names that a font may lack. */
+/** Returns the distinct letters in the names of the place, kiosks, events and categories, except those that every font has. */
 function collectLetters({ place, kiosks, events }: SiteFile): readonly string[] {
   const names = [
     place,

@@ -80,8 +80,8 @@ export async function checkPort(site: SiteFile, self: KioskSpec, keys: Keys | nu
 }
 
 /**
- * Checks that the kiosk's host in the site file resolves to this machine. Only its peers use that host, because the kiosk itself listens on
- * all addresses.
+ * Checks that the kiosk's host in the site file resolves to this machine. The other kiosks need that host to connect. This kiosk does not
+ * use it, because it listens on all interfaces.
  */
 export async function checkAddress(site: SiteFile, self: KioskSpec): Promise<Check> {
   const name = 'address';
@@ -117,7 +117,7 @@ async function resolveHost(host: string): Promise<readonly string[]> {
   return (await withTimeout(lookup(host, { all: true }), PEER_TIMEOUT_MS, host).catch(() => [])).map(({ address }) => address);
 }
 
-/** Connects to another kiosk. Returns the check of the connection and, if the kiosk has responded, the check of its clock. */
+/** Checks that another kiosk is reachable. If it responds, a second check compares its clock with the local one. */
 export async function checkPeer(site: SiteFile, peer: KioskSpec, keys: Keys): Promise<readonly Check[]> {
   const name = `kiosk ${peer.id}`;
   const address = `${peer.host}:${peer.port}`;
@@ -166,7 +166,10 @@ type ProbeResult =
   | { readonly kind: 'stranger'; readonly why: string }
   | { readonly kind: 'error'; readonly code: string };
 
-/** Connects to a kiosk as the mesh does, and asks for its time, in ms since 1970. Nothing is sent unless the peer has that kiosk's key. */
+/**
+ * Connects to a kiosk in the same way as the mesh, and reads its clock from the HTTP Date header, in ms since 1970. The request is sent
+ * only if the peer presents the expected kiosk's key.
+ */
 async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Promise<ProbeResult> {
   const controller = new AbortController();
   const { signal } = controller;
@@ -189,7 +192,7 @@ async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Pr
   }
 }
 
-/** Returns a check for each printer of the system, or a single one if there are no printers or they can't be listed. */
+/** Returns one check per system printer. If there are no printers or they can't be listed, it returns a single check that says so. */
 export async function checkPrinters(spooler: Pick<Spooler, 'printers'> = new CupsSpooler()): Promise<readonly Check[]> {
   if (process.platform === 'win32') return [goodCheck('printer', "on Windows, printers are shown only in the kiosk's window")];
   const pdfAdvice = 'or go on with the PDF folder';
