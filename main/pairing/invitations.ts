@@ -47,7 +47,10 @@ export async function handleInvite(
   return { ok: true, op: 'invite', ...inviter.open(listAddresses(deps), enrol) };
 }
 
-/** Returns the addresses at which this kiosk listens, as host:port. If the machine has none, it falls back to the host in the site file. */
+/**
+ * Returns the addresses at which this kiosk listens, as host:port. If it listens only on loopback or has no network address, the host in
+ * the site file is returned.
+ */
 export function listAddresses({ self, files, links }: Pick<HandlerDeps, 'self' | 'files' | 'links'>): readonly string[] {
   const hosts = chooseListenHost(files.site, self) === undefined ? listLocalIpAddresses() : [];
   return (hosts.length > 0 ? hosts : [self.host]).map((host) => formatAddress({ host, port: links.port }));

@@ -55,8 +55,8 @@ export class Acceptor {
       slots.push(slot);
       const stored = core.log.get(slot);
       if (slot <= core.log.commitIndex) {
-        // Do not vote if this node has already learned the slot in a higher ballot, because this Accept's value may differ from the chosen
-        // one. The check of the promise above does not catch this case, since learning an entry from a peer does not raise the promise.
+        // Do not vote if the slot was committed in a higher ballot than this Accept's, because the Accept may carry a different value.
+        // `mayVote` above does not catch this case, since learning an entry from a peer does not raise the promised ballot.
         if (stored !== undefined && compareBallots(message.ballot, stored.ballot) < 0) {
           slots.pop();
           continue;

@@ -10,7 +10,7 @@ import type { App, Bootstrap, Identity, Member } from './values';
 type Conflict<A extends App = App> =
   /** The peer is configured with another cluster id. */
   | { readonly kind: 'other-cluster'; readonly kiosk: KioskId }
-  /** The peer has signed an entry that names an earlier incarnation of this node. */
+  /** The peer has signed a bootstrap entry that lists an earlier incarnation of this node. */
   | { readonly kind: 'old-incarnation'; readonly kiosk: KioskId }
   /** The peer has signed a bootstrap entry whose members or application data differ from this node's. */
   | { readonly kind: 'other-entry'; readonly kiosk: KioskId; readonly ours: A['bootstrap']; readonly theirs: A['bootstrap'] };
@@ -28,8 +28,8 @@ export type BootstrapStatus<A extends App = App> =
 /**
  * Chooses slot 1. Paxos cannot do that, because there is no configuration yet whose majority could vote.
  *
- * Instead, every initial member builds the same bootstrap entry, which lists the incarnations of all of them, and signs it by writing
- * it to its journal. The entry is chosen once all have signed it. A majority would not do: after a node has lost its disk, two
+ * Instead, every initial member builds the same bootstrap entry, which lists each member's incarnation. A member signs the entry by writing
+ * it to its journal, and the entry is chosen once all members have signed. A majority would not be enough: if a node lost its disk, two
  * majorities could each start a cluster. An incarnation signs only once, so it never belongs to two clusters.
  */
 export class Bootstrapper {
@@ -62,7 +62,10 @@ export class Bootstrapper {
     return { kind: 'signing', awaited };
   }
 
-  /** Signs the entry once it can be built, resends the signature, and commits slot 1 once all have signed. It runs after every step. */
+  /**
+   * Drives the bootstrap, and runs after every step. It signs the bootstrap entry once all initial members are connected, resends the
+   * signature periodically, and commits slot 1 once all members have signed.
+   */
   advance(): void {
     const { core } = this;
     if (core.isBootstrapped || !this.isInitialMember) return;

@@ -8,8 +8,8 @@ import { type Millis, PROPOSE_LAG_SLOTS } from './timing';
 import type { Identity } from './values';
 
 /**
- * Fetches the chosen entries that this node has missed, or has accepted in another ballot. They come in pages of committed entries, which
- * every node can supply. A node that keeps up with the leader does not need this; see `Replica.onCommit`.
+ * Fetches committed entries that this node has missed, or for which it holds a value from another ballot. They arrive in pages, and any
+ * node can supply them. A node that keeps up with the leader commits through `Replica.onCommit` instead.
  */
 export class CatchUp {
   /** The page request in flight. There is at most one. */
@@ -62,7 +62,7 @@ export class CatchUp {
     const previousCommitIndex = core.log.commitIndex;
     for (const { slot, ballot, value } of message.entries) {
       if (slot !== core.log.commitIndex + 1) continue;
-      // This is the log of another cluster. The transport should never have connected the two nodes.
+      // Ignore a log that belongs to another cluster. The transport should never have connected the two nodes.
       if (value.kind === 'founding' && value.uid !== core.config.uid) return;
       const stored = core.log.get(slot);
       if (stored === undefined || !isSameBallot(stored.ballot, ballot)) {
@@ -96,7 +96,10 @@ export class CatchUp {
     return slotsBehind > PROPOSE_LAG_SLOTS ? slotsBehind : 0;
   }
 
-  /** The progress of catching up, in parts of a snapshot or in slots. It is null unless this node is far behind. */
+  /**
+   * The progress of catching up, counted in snapshot parts during a download and otherwise in slots. It is null unless this node is far
+   * behind.
+   */
   get progress(): Progress | null {
     const { lag } = this;
     const { commitIndex } = this.core.log;

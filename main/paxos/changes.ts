@@ -10,12 +10,12 @@ import { type ChangeCommand, type ConfigurationEntry, MEMBERS_MAX, type Member, 
 const ADDITIONS_GRACE_MS = 2 * FORWARD_RETRY_MS;
 
 /**
- * What the leader proposes for a membership change. It is either a new configuration or, if the members stay the same, commands that only
- * record an `outcome` and go into an ordinary batch.
+ * What the leader proposes for a membership change. If the members change, it is a new configuration. Otherwise it is a list of commands
+ * with their `outcome` filled in, which go into an ordinary batch.
  */
 type Plan = ConfigurationEntry | readonly ChangeCommand[];
 
-/** What planning needs to know about the other commands at the leader. */
+/** Lets `planChange` look at the other commands that the leader has queued or proposed. */
 export interface ChangeQueue {
   /** Returns the queued commands that would add this node. */
   pendingAdditions(kiosk: KioskId): readonly ChangeCommand[];
@@ -101,8 +101,9 @@ function planWithdrawal(core: Core, leadership: Leadership, queue: ChangeQueue, 
 }
 
 /**
- * Returns the node as a member if it is reachable and has nearly caught up, and otherwise null. A dead or slow new member would count
- * towards the majority and could stall the cluster (Ongaro, "Consensus: Bridging Theory and Practice", section 4.2.1).
+ * Returns a `Member` for the node if it is reachable and has nearly caught up, and otherwise null. Adding a dead or slow node could raise
+ * the size of a majority without adding a vote, and so stall the cluster (Ongaro, "Consensus: Bridging Theory and Practice", section
+ * 4.2.1).
  */
 function findReadyNode(core: Core, election: Election, kioskId: KioskId): Member | null {
   const neighbour = election.neighbour(kioskId);

@@ -15,7 +15,7 @@ export class ChunkSizer {
   }
 
   /**
-   * Records that a response arrived `ms` after its request.
+   * Adjusts the chunk size after a response has arrived `ms` after its request.
    * @param usualMs how long a small response may take on this link
    */
   onArrival(ms: Millis, usualMs: Millis): void {

@@ -12,8 +12,9 @@ interface PeerClock {
 /**
  * The time on which the cluster agrees: the median of the members' wall clocks. The leader stamps batches with it.
  *
- * With an even number of clocks, the earlier of the two middle ones is used. Being late is the safer error, because the log's time never
- * goes back. Peers' clocks are kept relative to the local monotonic clock, so the result stays correct when the local wall clock jumps.
+ * With an even number of clocks, the earlier of the two middle ones is used. A time that is too early is the safer error: the log's time
+ * never goes back, so a timestamp in the future could not be corrected. Peers' clocks are stored as offsets from the local monotonic clock,
+ * so the result stays correct when the local wall clock jumps.
  */
 export class ClusterTime {
   /** For each other connected member, its wall clock minus this node's monotonic clock. */

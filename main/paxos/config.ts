@@ -13,7 +13,7 @@ export interface ReplicaConfig<A extends App = App> {
    * late response to an earlier run could confirm a stale read.
    */
   readonly firstRound: number;
-  /** Returns a random number in [0, 1). It spreads out the retries of failed elections. */
+  /** Returns a random number in [0, 1). It is used to randomize the backoff after a failed election. */
   readonly random: () => number;
 
   /** The id of the cluster. A node never learns a log with another id. The default is the empty string. */
@@ -28,16 +28,16 @@ export interface ReplicaConfig<A extends App = App> {
    * whole snapshot. The default is 512.
    */
   readonly keptSlots?: number;
-  /** The approximate limit on the entries in one message. A single larger entry is still sent. The default is 256 KiB. */
+  /** The approximate maximum size of the entries in one message. A single larger entry is still sent. The default is 256 KiB. */
   readonly pageBytes?: number;
   /** How many batches may await a majority at once. A low limit makes batches larger under load. The default and maximum is ALPHA. */
   readonly batchesInFlight?: number;
 
   /** The newest version of commands that this node can apply. The default is 1. */
   readonly supports?: number;
-  /** The version at which a new cluster starts, provided that all initial members support it. The default is 1. */
+  /** The command version at which a new cluster starts, provided that all initial members support it. The default is 1. */
   readonly bootstrapVersion?: number;
-  /** Returns the version in the last `version` or bootstrap entry that the application has applied. The default is 1. */
+  /** Returns the log's current command version, as set by the last applied `version` or bootstrap entry. The default is 1. */
   readonly logVersion?: () => number;
 
   /** Adds the application's data to the bootstrap entry. The result must be equal at all initial members. */
@@ -55,8 +55,8 @@ export interface ReplicaConfig<A extends App = App> {
    */
   readonly isAutomatic?: (command: A['command']) => boolean;
   /**
-   * Returns the id of the request that a command cancels, or null, which is the default. A cancelling command is journaled as soon as
-   * it is proposed, and is sent again after a restart.
+   * Returns the id of the request that a command cancels, or null (the default) if it cancels nothing. A command that cancels another is
+   * journaled as soon as it is proposed, and is resent after a restart.
    */
   readonly cancels?: (command: A['command']) => RequestId | null;
   /**
@@ -64,14 +64,17 @@ export interface ReplicaConfig<A extends App = App> {
    * node still knows that the command may have taken effect. The default is false.
    */
   readonly journalsFirst?: (command: A['command']) => boolean;
-  /** Lets the application refuse the removal of a member. Returns the command's `outcome`, or null to allow it (the default). */
+  /**
+   * Lets the application veto the removal of a member. Returns the reason, which becomes the command's `outcome`, or null (the default) to
+   * allow the removal.
+   */
   readonly vetoRemoval?: (removal: ConfigurationEntry<A>['command']) => string | null;
   /**
-   * Reports whether a node is permanently barred from connecting. Such a node can't pass on its archived entries, so its removal does not
-   * wait until the remaining members have the whole history. The default is false.
+   * Reports whether a node is permanently barred from connecting. A removal normally waits until the remaining members have fetched the
+   * whole history. Nothing can be fetched from a barred node, so it is removed without waiting. The default is false.
    */
   readonly isLockedOut?: (kiosk: KioskId) => boolean;
-  /** Like `vetoRemoval`, but for a `readmit`, or an `add` of a non-member. It is called repeatedly while the command is queued. */
+  /** Like `vetoRemoval`, but for adding a new member or readmitting one. It is called repeatedly while the command is queued. */
   readonly vetoAddition?: (addition: ConfigurationEntry<A>['command']) => string | null;
   /**
    * Reports whether only the node that submitted a command has to learn at once that it is committed. The others then learn it with
@@ -79,8 +82,8 @@ export interface ReplicaConfig<A extends App = App> {
    */
   readonly notifiesOriginOnly?: (command: A['command']) => boolean;
   /**
-   * Reports whether a forced recovery should discard a command that this node proposed as leader but never saw chosen. No client was
-   * told that it succeeded, and a surviving majority may have decided otherwise. The default is false.
+   * Reports whether a forced recovery should discard this command if this node proposed it as leader but never saw it chosen. No client has
+   * been told that such a command succeeded, and a surviving majority may have chosen another value for its slot. The default is false.
    */
   readonly discardsOnRecovery?: (command: A['command']) => boolean;
 }

@@ -53,8 +53,8 @@ export function governsFrom({ slot, kind }: Pick<MembershipEntry, 'slot' | 'kind
 /**
  * Returns the membership that a committed value sets, or null if it sets none.
  *
- * A configuration entry has no effect while an earlier one is pending. A single leader never proposes two such entries. However, two
- * leaders may each have proposed one, and the next leader then has to propose both again.
+ * A configuration entry is ignored if the previous configuration is not yet in force. A single leader never proposes such an entry. It can
+ * still appear in the log if two leaders each proposed a configuration, because their successor has to propose both again.
  * @param previous the newest configuration below `slot`
  */
 export function toMembershipEntry(
@@ -79,11 +79,12 @@ export function toMembershipEntry(
 }
 
 /**
- * Identifies a log. The generation alone is not enough: a forced recovery forks the log, and two nodes that are recovered separately get
- * the same generation number. `recovery` tells them apart by the slot and the node of the recovery. It is empty in generation 1.
+ * Identifies one fork of the log. A forced recovery forks the log and increments the generation. The generation alone is not unique,
+ * because two nodes that are recovered separately get the same number.
  */
 export interface LogId {
   readonly generation: number;
+  /** The slot and the node of the recovery that started this generation. It is empty in generation 1. */
   readonly recovery: string;
 }
 
@@ -157,8 +158,8 @@ export class Configurations {
   }
 
   /**
-   * Returns the first slot from which the members include no incarnation of this node. Returns null if the node is still a member or never
-   * was one. The transport can use this to refuse a removed node, which keeps its credentials even if its disk is wiped.
+   * Returns the slot from which no incarnation of this node is a member, or null if the node is still a member or never was one. The
+   * transport can use this to refuse a removed node, whose keys stay valid even if its data is wiped.
    */
   fencedFrom(kiosk: KioskId): Slot | null {
     return this.findEndOfMembership((members) => members.some((member) => member.kiosk === kiosk));

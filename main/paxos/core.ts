@@ -37,26 +37,32 @@ export class Core {
   signed: Bootstrap | null;
   /** Set when the node is shutting down. It then takes no new commands as leader, and starts no election. */
   leaving = false;
+  /** Whether the application has suspended this node with a `suspend` input. */
   suspendedByApp = false;
-  /** The members whose state differs from this node's, while neither side has a majority. */
+  /** The members whose state hash differs from this node's. It is set only while neither state has a majority; see `DivergenceCheck`. */
   disputedBy: readonly KioskId[] = [];
-  /** The highest commit index that has a journal record of its own, or is covered by a snapshot. A barrier requires that. */
+  /**
+   * The highest commit index that is saved in a `chosen` journal record or in a snapshot. A node may acknowledge a barrier only for slots
+   * up to this one.
+   */
   savedCommitIndex: Slot;
-  /** The commit index in the last accept record of this run. A restart applies the log at least this far, once that record is durable. */
+  /**
+   * The commit index stored in this run's latest `accept` record. Once that record is on disk, a restart applies the log at least this far.
+   */
   commitIndexInLastVote: Slot = 0;
-  /** The commands of local clients that may take effect but have no known outcome. They survive a restart. */
+  /** The commands from local clients that may still take effect, and whose outcome is not yet known. They survive a restart. */
   readonly pending: Map<RequestId, Command>;
   /**
-   * The requests that were uncommitted when this node lost its majority as leader, or when it restarted. The node has told no client that
-   * they succeeded; see `recovery.ts`.
+   * The requests that were still uncommitted when this node lost its majority as leader, or when it restarted. No client has been told that
+   * they succeeded, so a forced recovery may discard them; see `recovery.ts`.
    */
   readonly unacknowledged: Set<RequestId>;
   readonly peers: ObservedVotes;
-  /** The first slot of the history that the application has archived. */
+  /** The oldest slot in the application's archive of applied entries. */
   firstSlot: Slot = 1;
   /** Set while a snapshot is being installed. The commit index must not move meanwhile, or it could pass the snapshot. */
   installing = false;
-  /** The log that this node has started to learn. It must not switch to another one; see `follow`. */
+  /** The id of the log that this node has started to fetch. The node must not switch to another fork of the log; see `follow`. */
   private followedLog: LogId | null;
   /** The promise and the last slot that were on disk when this run started. */
   readonly atStartup: { readonly ballot: Ballot; readonly slot: Slot };
@@ -92,7 +98,7 @@ export class Core {
     return this.out.write(record, this.now);
   }
 
-  /** Promises a ballot and journals the promise. A message that reveals it must be sent with `sendAfterWrites`. */
+  /** Promises a ballot and journals the promise. Any message that depends on the promise must be sent with `sendAfterWrites`. */
   promise(ballot: Ballot): void {
     this.raisePromise(ballot);
     this.write({ t: 'promise', ballot });
@@ -124,7 +130,9 @@ export class Core {
     return this.isBootstrapped ? this.learnedLog : { generation: 0, recovery: '' };
   }
 
-  /** The log that this node is learning. The node may not yet have reached the recovery entry that started that log. */
+  /**
+   * The id of the log that this node is fetching. The node may not yet have received the recovery entry that starts that log's generation.
+   */
   get learnedLog(): LogId {
     const { generation, recovery } = this.log.configurations;
     return this.followedLog !== null && this.followedLog.generation > generation ? this.followedLog : { generation, recovery };
@@ -161,7 +169,7 @@ export class Core {
     return this.config.isAutomatic(command) || this.config.hasResult(command);
   }
 
-  /** Whether a write has waited so long that another node should lead. */
+  /** Whether a journal write has been pending for longer than SLOW_DISK_MS. If so, another node should lead. */
   get hasSlowDisk(): boolean {
     return this.out.diskDelayMs(this.now) > SLOW_DISK_MS;
   }
@@ -276,7 +284,7 @@ export class Log {
   }
 
   /**
-   * Makes the log begin at a snapshot. Entries above it are kept, because they are votes.
+   * Replaces the log up to `slot` with a snapshot. Entries above that slot are kept, because they are votes that this node must not forget.
    * @throws InvariantError unless the snapshot is above the commit index
    */
   install({ slot, memberships }: LogStart): void {
@@ -315,8 +323,8 @@ export class Output {
   private amnesia: Amnesia | null = null;
   private divergence: StateHash | null = null;
   /**
-   * The times of the writes that are not yet on disk, oldest first. Writes that were made at the same time share one item, whose `lsn` is
-   * the sequence number of the last of those writes.
+   * The writes that are not yet on disk, oldest first, each with the time at which it was issued. Writes issued at the same time are merged
+   * into one item, which has the highest `lsn` among them.
    */
   private readonly unsyncedWrites: { lsn: Lsn; readonly at: Millis }[] = [];
   private newestLsn: Lsn = 0;

@@ -7,7 +7,7 @@ import type { PeerStatus } from './messages';
 import { DIVERGENCE_ROUNDS, HASH_INTERVAL, HEARTBEAT_MS } from './timing';
 import type { Identity } from './values';
 
-/** How many of its own state hashes a node keeps. A peer's hash is not compared if it is older than all of them. */
+/** How many of its own recent state hashes a node keeps. A peer's hash for an older slot is ignored. */
 const HASHES_KEPT = 256;
 
 /** What a node concludes when its state hash differs from a peer's. */
@@ -25,8 +25,8 @@ interface PeerHash {
 }
 
 /**
- * Detects replicas whose states have diverged, like etcd's corruption check. Paxos guarantees equal logs, but a bug or bad memory can
- * still make the states differ. Heartbeats therefore carry the state hash of the last applied multiple of HASH_INTERVAL.
+ * Detects replicas whose states have diverged, like etcd's corruption check. Paxos guarantees equal logs, but a bug or bad memory can still
+ * make the states differ. Each node therefore records its state hash every HASH_INTERVAL slots, and sends the latest one in its heartbeats.
  */
 export class DivergenceCheck {
   private readonly localHashes = new Map<Slot, string>();
@@ -65,7 +65,7 @@ export class DivergenceCheck {
     this.hasMismatch = [...this.peerHashes.values()].some(({ agrees }) => !agrees);
   }
 
-  /** Judges the hashes received so far. Returns null if this node may keep running normally. */
+  /** Evaluates the peers' hashes received so far. Returns null if this node may keep running normally. */
   verdict(): Verdict | null {
     if (!this.hasMismatch) {
       this.mismatchSince = null;

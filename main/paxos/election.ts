@@ -32,7 +32,7 @@ export interface Neighbour {
   status: PeerStatus | null;
   /** The start time of the newest heartbeat round that the peer answered. The link has worked in both directions since then. */
   reachedAt: Millis;
-  /** How often the peer's timeout has been extended since it last responded. See `allowForStall`, which grants the extensions. */
+  /** How many times `allowForStall` has extended the peer's timeout since the peer last responded. */
   extensions: number;
   pingedAt: Millis;
   /** The newest heartbeat round that the peer responded to. */
@@ -43,7 +43,7 @@ export interface Neighbour {
   readonly roundTrip: RoundTrip;
   /** The peer's wall clock minus this node's monotonic clock, or null before its first response. */
   clockOffsetMs: number | null;
-  /** The peer's newest response: its round, and the ballot that the peer had promised. The leader uses this to confirm reads. */
+  /** The round of the peer's newest pong, and the ballot that the peer had promised then. The leader uses this to confirm reads. */
   confirmed: { readonly round: number; readonly promised: Ballot } | null;
 }
 
@@ -76,10 +76,10 @@ export class Election {
   /** The number of consecutive failed campaigns, and the earliest time for the next one. */
   private failedCampaigns = 0;
   private notBefore: Millis = Number.NEGATIVE_INFINITY;
-  /** The first heartbeat round after this node lost its leader. Only responses to this round or later ones can justify a campaign. */
+  /** The first heartbeat round after this node lost its leader. `shouldCampaign` ignores responses to earlier rounds. */
   private leaderlessRound = 0;
   private leaderlessSince: Millis | null = null;
-  /** The last result of `reachesMajority`, with the voters and the time until which it is valid. */
+  /** Caches the result of `reachesMajority`. The result is valid until the time `until`, as long as `voters` has not changed. */
   private cachedMajority: { readonly result: boolean; readonly voters: readonly Member[]; readonly until: Millis } | null = null;
   readonly time: ClusterTime;
   /** The state hash that this node reports in its heartbeats. */
@@ -171,8 +171,8 @@ export class Election {
   }
 
   /**
-   * Returns the interval between pings to one peer. It is longer on a slow link, where pings would pile up: after a lost packet, TCP
-   * delivers nothing until the packet has been resent.
+   * Returns the interval between pings to one peer. The interval is longer on a slow link, so that pings don't pile up while TCP
+   * retransmits a lost packet.
    */
   private heartbeatIntervalMs(neighbour: Neighbour): Millis {
     return Math.max(this.heartbeatMs, neighbour.roundTrip.timeoutMs / PINGS_IN_FLIGHT_MAX);
@@ -180,7 +180,7 @@ export class Election {
 
   /**
    * Records activity at the given time. If that ends an idle period, heartbeats return to their normal rate and timeouts become shorter.
-   * The peers that were reachable have their timeouts restarted, so that the change does not make them look unreachable.
+   * The timeouts of reachable peers are then restarted, or those peers would suddenly look unreachable.
    */
   onActivity(at: Millis = this.core.now): void {
     const { isIdle: wasIdle } = this;
@@ -193,7 +193,10 @@ export class Election {
     this.startRound();
   }
 
-  /** Reports whether the peer has been silent for too long to be trusted as leader. This timeout is a little shorter than in `reaches`. */
+  /**
+   * Reports whether the peer is suspected to have failed, and so no longer counts as leader. This timeout is a little shorter than the one
+   * in `reaches`.
+   */
   private isSuspected(neighbour: Neighbour): boolean {
     return this.core.now - neighbour.reachedAt > this.suspectMs(neighbour);
   }
@@ -239,8 +242,8 @@ export class Election {
   }
 
   /**
-   * Reports whether the promised ballot has a healthy leader or candidate. That is either this node, if it reaches a majority, or a
-   * peer that responds, still claims the ballot, and reports that it reaches a majority.
+   * Reports whether the owner of the promised ballot is a healthy leader or candidate. If the owner is this node, it is healthy if it
+   * reaches a majority. A peer is healthy if it responds, still claims the ballot, and reports that it reaches a majority.
    */
   hasHealthyLeader(): boolean {
     if (!this.core.isBootstrapped) return false;
@@ -249,14 +252,16 @@ export class Election {
     return leader?.status?.connected === true;
   }
 
-  /** Returns the peer that owns the promised ballot and still claims it, unless it is suspected to have failed. */
+  /**
+   * Returns the peer that is the leader or candidate of the promised ballot, or null if there is none or it is suspected to have failed.
+   */
   leaderNeighbour(): Neighbour | null {
     const neighbour = this.findLinkedNeighbour(this.core.promised);
     if (neighbour === undefined || this.isSuspected(neighbour) || neighbour.status === null) return null;
     return neighbour.status.claims && isSameBallot(neighbour.status.promised, this.core.promised) ? neighbour : null;
   }
 
-  /** Returns the reachable peer that reports that it serves as leader. If several do, the highest ballot wins. */
+  /** Returns the reachable peer that says it is serving as leader. If there are several, it returns the one with the highest ballot. */
   servingNeighbour(): Neighbour | null {
     let best: Neighbour | null = null;
     for (const neighbour of this.neighbours.values()) {
@@ -289,8 +294,8 @@ export class Election {
   }
 
   /**
-   * Starts a heartbeat round and returns its number. A response to it proves that the peer was reachable after this moment.
-   * @param isRoutine whether peers on slow links may be skipped
+   * Starts a heartbeat round and returns its number. A response to this round proves that the peer was reachable after the round began.
+   * @param isRoutine true for a periodic round, which skips the peers on slow links that were pinged recently
    */
   startRound(isRoutine = false): number {
     this.round += 1;
@@ -312,7 +317,7 @@ export class Election {
     this.core.out.send(from.kiosk, { t: 'pong', round, status: this.status() });
   }
 
-  /** Records a peer's response to a heartbeat. Returns false if the heartbeat's round is unknown or too old to prove anything. */
+  /** Records a peer's response to a heartbeat. Returns false if the peer is not connected, or if the round is unknown or too old. */
   onPong(from: Identity, round: number, status: PeerStatus): boolean {
     const neighbour = this.findLinkedNeighbour(from);
     const roundStart = this.rounds.get(round);
@@ -332,8 +337,8 @@ export class Election {
   }
 
   /**
-   * Returns the nodes that confirm the leader of `ballot`. These are the nodes, including this one, that had promised no higher ballot when
-   * they responded to `round` or a later round.
+   * Returns the nodes that confirm that `ballot` has not been superseded. A peer confirms this if it had promised no higher ballot when it
+   * responded to `round` or a later round. This node is included if it has promised no higher ballot.
    */
   confirmingVoters(round: number, ballot: Ballot): ReadonlySet<VoterKey> {
     const voters = new Set<VoterKey>();
@@ -347,8 +352,8 @@ export class Election {
   }
 
   /**
-   * Records that the sender of a Prepare or an Accept is the leader or candidate of the promised ballot. This keeps this node from
-   * campaigning against the sender before the sender's next heartbeat arrives.
+   * Records that the sender of a Prepare or an Accept is the leader or candidate of the promised ballot. Otherwise this node might campaign
+   * against the sender before its next heartbeat arrives.
    */
   onClaim(from: Identity): void {
     const neighbour = this.findLinkedNeighbour(from);
@@ -366,8 +371,8 @@ export class Election {
   }
 
   /**
-   * Extends the peers' timeouts by one round after this node has stalled, for example on a busy machine. Their responses may have arrived
-   * in time and be waiting to be read. This affects only who leads, never a vote or a read.
+   * Extends the peers' timeouts by one round after this node has stalled, for example on a busy machine. The peers' responses may have
+   * arrived in time and still be unread. The extension affects only leader election, never a vote or a read.
    */
   private allowForStall(): void {
     const { now } = this.core;
@@ -450,7 +455,8 @@ export class Election {
   private updateStatus(from: Identity, status: PeerStatus): void {
     const neighbour = this.findLinkedNeighbour(from);
     if (neighbour === undefined) return;
-    // Ignore a status that was overtaken by a newer one. It can be recognized because a peer's promise and commit index never decrease.
+    // Ignore a status that arrives out of order. A peer's promised ballot and commit index never decrease, so a lower value means an older
+    // status.
     const previous = neighbour.status;
     if (previous !== null && (compareBallots(status.promised, previous.promised) < 0 || status.chosen < previous.chosen)) return;
     neighbour.status = status;

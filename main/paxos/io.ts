@@ -12,7 +12,9 @@ export type Lsn = number;
 export interface Peer extends Member {
   /** The newest version of the command set that the peer can apply. */
   readonly supports: number;
-  /** The highest vote that the peer has seen from this incarnation of the local node, or null. See `Replica.observedVotes`. */
+  /**
+   * The highest vote that the peer has seen this incarnation cast, or null. It is used to detect lost data; see `Replica.observedVotes`.
+   */
   readonly remembers: ObservedVote | null;
 }
 
@@ -31,7 +33,7 @@ export type Input<A extends App = App> =
   | { readonly type: 'message'; readonly from: Identity; readonly message: Message<A> }
   /** Submits a command at any node. It is sent to the leader until it is committed or withdrawn. Submitting it twice is harmless. */
   | { readonly type: 'propose'; readonly command: A['command'] }
-  /** Stops resending a command. If `Ready.inFlight` has reported it, it may still be chosen. */
+  /** Stops resending a command. The command may still be chosen if it has already been listed in `Ready.inFlight`. */
   | { readonly type: 'withdraw'; readonly requestId: RequestId }
   /** Starts a linearizable read, whose index will appear in `Ready.reads`. */
   | { readonly type: 'read'; readonly id: RequestId }
@@ -44,15 +46,15 @@ export type Input<A extends App = App> =
    */
   | { readonly type: 'applied'; readonly slot: Slot; readonly hash?: string }
   /**
-   * This snapshot is on disk. The replica compacts its log and offers the snapshot to nodes that are far behind. Its next `writes`
-   * repeat the pending commands and observed votes, so that the journal below the snapshot can be deleted.
+   * This snapshot is on disk. The replica compacts its log and offers the snapshot to nodes that are far behind. It also journals its
+   * pending commands and observed votes again, so that the older journal records can be deleted.
    */
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot<A> }
   /** The snapshot from `Ready.install` is on disk, and the application has been restored from it. */
   | { readonly type: 'installed'; readonly start: LogStart }
   /**
-   * Journals that the committed `slot` is chosen, unless the journal already says so. After a restart, the node can then apply the log up
-   * to that slot without any peer.
+   * Saves the commit index to the journal, unless the saved one already covers `slot`, which must be committed. After a restart, the node
+   * can then apply the log up to that slot without contacting any peer.
    */
   | { readonly type: 'save-commit-index'; readonly slot: Slot }
   /**
@@ -66,14 +68,17 @@ export type Input<A extends App = App> =
   | { readonly type: 'activity' }
   /** The machine is about to sleep or has just woken up. The replica forgets which peers it reached, and so stops leading. */
   | { readonly type: 'slept' }
-  /** While this is on, the replica only exchanges heartbeats. It is meant for a node that may be on the wrong side of a recovery. */
+  /**
+   * Suspends or resumes the replica. A suspended replica only exchanges heartbeats. Use it if a recovery may have superseded this node's
+   * log.
+   */
   | { readonly type: 'suspend'; readonly on: boolean }
   /** The node is shutting down. A leader finishes the slots in flight and then transfers leadership. */
   | { readonly type: 'leave' };
 
 /**
- * The work that a replica has for its driver, like Ready in etcd/raft. Safety depends on one rule: a message must not be sent before
- * the journal record that it names in `after` is on disk.
+ * The output of a replica, which its driver must execute, like Ready in etcd/raft. Safety depends on one rule: a message must not be sent
+ * until the journal record in its `Envelope.after` is on disk.
  */
 export interface Ready<A extends App = App> {
   /** Records to append to the journal, in this order. Report `durable` once they are synced. */
@@ -87,11 +92,11 @@ export interface Ready<A extends App = App> {
   readonly inFlight: readonly RequestId[];
   /** A snapshot from a peer. Write it to disk, restore the application from it, and report `installed`. */
   readonly install: Snapshot<A> | null;
-  /** If this is set, the disk has lost votes. The node must stop, and may return only as a new incarnation. */
+  /** If this is set, the node's disk has lost votes that it had cast. The node must stop, and may rejoin only as a new incarnation. */
   readonly amnesia: Amnesia | null;
   /**
-   * This node's latest state hash if its state differs from the majority's, and otherwise null. If it is set, the node must stop and
-   * discard its data.
+   * If this is set, the node's state differs from the majority's, and the node must stop and discard its data. The value is the node's
+   * latest state hash.
    */
   readonly divergence: StateHash | null;
 }
@@ -108,7 +113,7 @@ export interface Envelope<A extends App = App> {
   readonly after: Lsn;
 }
 
-/** Evidence of lost votes: `peer` has seen this node vote in a higher ballot or slot than this node's disk records. */
+/** Evidence of lost votes: `peer` has seen this node vote in a higher ballot or slot than any that is stored on this node's disk. */
 export interface Amnesia {
   readonly peer: KioskId;
   readonly observed: { readonly ballot: Ballot; readonly slot: Slot };

@@ -19,7 +19,7 @@ export function createRecordSchema<A extends App>(app: AppSchemas<A>) {
     z.strictObject({ t: z.literal('chosen'), slot: slotSchema }),
     /** A local client submitted this command, and it may take effect although its outcome is not yet known. */
     z.strictObject({ t: z.literal('pending'), command: app.command }),
-    /** This node has begun to learn the log with this `LogId`, and must continue with the same one after a restart. */
+    /** This node has begun to fetch the log with this `LogId`. It must not switch to another fork of the log, even after a restart. */
     z.strictObject({ t: z.literal('follow'), generation: z.int().min(1), recovery: z.string().max(80) }),
     /** The highest vote that this node has seen from a peer; see `observedVotes.ts`. */
     z.strictObject({ t: z.literal('peer'), kiosk: kioskIdSchema, incarnation: incarnationSchema, ballot: ballotSchema, slot: slotSchema }),
@@ -30,7 +30,7 @@ export type JournalRecord<A extends App = App> = z.infer<ReturnType<typeof creat
 /** What earlier runs of a node have left on disk. */
 export interface PersistedState<A extends App = App> {
   readonly snapshot: Snapshot<A> | null;
-  /** The highest promise in the records that were deleted because the snapshot covers them; ZERO_BALLOT if there were none. */
+  /** The highest ballot promised in the journal records that the snapshot has replaced, or ZERO_BALLOT if there is none. */
   readonly promised: Ballot;
   /** The remaining records, oldest first. */
   readonly records: readonly JournalRecord<A>[];

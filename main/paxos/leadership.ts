@@ -70,8 +70,9 @@ export class Leadership {
   private barrierSentAt: Millis = Number.NEGATIVE_INFINITY;
   /** The last slot that `announceCommits` has examined. */
   private lastScannedSlot: Slot;
-  /** The commit index last sent to each node, and the nodes that are due to be sent a newer one. */
+  /** The commit index that was last sent to each node. */
   private readonly sentCommitIndexes = new Map<KioskId, Slot>();
+  /** The nodes to which `announceCommits` will send the current commit index. */
   private readonly commitRecipients = new Set<KioskId>();
   private commitIndexAtTick: Slot = 0;
   /** The target of a transfer of leadership, and when it was told to campaign. */
@@ -104,8 +105,8 @@ export class Leadership {
   }
 
   /**
-   * Whether every adopted value is committed and the members that decide the next slot have promised. Only then does the commit index
-   * cover everything that earlier leaders committed, so reads must wait for this.
+   * Whether this leader's commit index covers everything that earlier leaders committed. Reads must wait for this. It is true once all
+   * values found in phase 1 are committed, and a majority of the current members has promised.
    */
   get isUpToDate(): boolean {
     return this.adopted.size === 0 && this.isPreparedFor(this.core.voters);
@@ -115,7 +116,7 @@ export class Leadership {
   get isChangePending(): boolean {
     const { newest } = this.core.log.configurations;
     if (newest !== null && this.core.log.commitIndex < newest.from && newest.slot > 1) return true;
-    // It is not enough to look at the slots in flight. A slot that is chosen before a lower one is neither in flight nor committed.
+    // Scan all uncommitted slots, not just `inFlight`. A slot that is chosen out of order has left `inFlight`, but is not yet committed.
     for (let slot = this.core.log.commitIndex + 1; slot < this.nextSlot; slot += 1) {
       if (this.core.log.get(slot)?.value.kind === 'configuration') return true;
     }
@@ -197,8 +198,8 @@ export class Leadership {
   }
 
   /**
-   * Discards a disconnected peer's promise, unless it already counts towards a majority. A promise does not count while it is waiting for
-   * more pages or for committed entries, and the peer can no longer send those.
+   * Discards a disconnected peer's promise if it is not usable yet. Such a promise still lacks pages, or needs this node to fetch committed
+   * entries first, and the peer can no longer supply either.
    */
   onDisconnected(kiosk: KioskId): void {
     for (const [voter, promise] of this.promises) {
@@ -214,13 +215,13 @@ export class Leadership {
     if (this.wantsPromise(kiosk)) this.sendPrepare(kiosk, this.from);
   }
 
-  /** Resends overdue Prepares and Accepts, and schedules the Commits that were delayed. */
+  /** Resends overdue Prepares and Accepts, and schedules a Commit for the peers that have not been told the commit index. */
   tick(): void {
     const { now } = this.core;
     const resendMs = Math.max(RESEND_MS, this.election.responseMs());
     if (now - this.prepareAt >= resendMs) this.sendPrepares();
-    // Schedule a Commit for each peer that has not yet been sent the commit index as it was at the previous tick. Under load there is
-    // rarely such a peer, because every Accept carries the commit index.
+    // Schedule a Commit for each peer that still has not been sent the previous tick's commit index. This is rare under load, because every
+    // Accept carries the commit index.
     for (const { peer } of this.election.allNeighbours())
       if ((this.sentCommitIndexes.get(peer.kiosk) ?? 0) < this.commitIndexAtTick) this.commitRecipients.add(peer.kiosk);
     this.commitIndexAtTick = this.core.log.commitIndex;
@@ -324,8 +325,8 @@ export class Leadership {
   }
 
   /**
-   * Called for each slot for which a majority has promised. It extends `lastAdoptedSlot` over the values found in phase 1, which must be
-   * proposed before any new command. The first call also tells the peers that this leader is serving.
+   * Called for each slot once a majority has promised. It raises `lastAdoptedSlot` to the highest slot found in phase 1, so that the values
+   * found there are proposed before any new command. The first call also marks this leader as serving and tells the peers.
    */
   private startServing(slot: Slot): void {
     for (const adoptedSlot of this.adopted.keys())
@@ -340,7 +341,7 @@ export class Leadership {
     if (slot <= this.lastAdoptedSlot) return this.core.rules.valueToRepropose(this.adopted.get(slot)?.value, NO_OP);
     const newValue = this.core.leaving || this.successor !== null || this.isPipelineFull(slot) ? null : this.work.next();
     if (newValue !== null) return newValue;
-    // A new configuration must come into force even if there are no commands, so no-ops fill the log through its first slot.
+    // A new configuration must come into force even if no commands arrive, so fill the log with no-ops up to and including its first slot.
     const { newest } = this.core.log.configurations;
     const isChangePending = newest !== null && newest.slot > 1 && slot <= newest.from && this.core.log.commitIndex < newest.from;
     return isChangePending && configuration.from <= slot ? NO_OP : null;
@@ -394,7 +395,7 @@ export class Leadership {
     return this.barrierSlot === configuration.from && this.core.rules.quorum(configuration.members, this.barrierAcks);
   }
 
-  /** Whether this leader has been removed from the members and can now hand over, because the new members have passed the barrier. */
+  /** Whether this leader is no longer a member and may now hand over. That is the case once the new members have passed the barrier. */
   get isRemovalComplete(): boolean {
     const configuration = this.core.log.configurations.governing(this.core.log.commitIndex + 1);
     if (configuration === null || isMember(configuration.members, this.core.config.self)) return false;
@@ -402,8 +403,8 @@ export class Leadership {
   }
 
   /**
-   * Starts the barrier once the last slot of the old configuration is committed, and resends it to the members that have not
-   * acknowledged it.
+   * Starts the barrier (see `mayPropose`) once the last slot of the old configuration is committed. The request is resent periodically to
+   * the members that have not acknowledged it.
    */
   private advanceBarrier(): void {
     const { commitIndex, configurations } = this.core.log;
@@ -445,7 +446,8 @@ export class Leadership {
   }
 
   /**
-   * Reports whether a promise is still needed from a node: it is connected, votes on an uncommitted slot, and has no usable promise yet.
+   * Reports whether to ask a node for a promise. That is the case if the node is connected, is a member of a current or upcoming
+   * configuration, and has not yet sent a usable promise.
    */
   private wantsPromise(kiosk: KioskId): boolean {
     const neighbour = this.election.neighbour(kiosk);
@@ -462,7 +464,7 @@ export class Leadership {
     this.core.out.sendAfter(this.promiseLsn, kiosk, { t: 'prepare', ballot: this.ballot, from });
   }
 
-  /** Sends the proposals to those of the nodes that are connected, split into messages of about `pageBytes`. */
+  /** Sends the proposals to the given nodes, skipping any that are disconnected. They are split into messages of about `pageBytes`. */
   private sendAccepts(kiosks: readonly KioskId[], entries: readonly Proposal[]): void {
     if (entries.length === 0) return;
     const pages: Proposal[][] = [[]];

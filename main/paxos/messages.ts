@@ -34,7 +34,7 @@ const statusSchema = z.object({
   applied: slotSchema,
   /** The newest version of the command set that the node's log may contain. */
   version: z.int().min(0),
-  /** The first slot of the history that the node's application has archived. */
+  /** The oldest slot in the node's archive of applied entries. */
   firstSlot: slotSchema,
   /** Whether the node's disk is too slow for it to lead. */
   slow: z.boolean(),
@@ -44,7 +44,7 @@ const statusSchema = z.object({
   wrongClock: z.boolean(),
   /** The peers that the node reaches. This is for display only. */
   reaches: z.array(kioskIdSchema).max(255).optional(),
-  /** The node's state hash at the last applied multiple of HASH_INTERVAL. */
+  /** The node's state hash at the last applied slot that is a multiple of HASH_INTERVAL. */
   hash: z.strictObject({ slot: slotSchema, hash: z.string().max(64) }).optional(),
 });
 export type PeerStatus = z.infer<typeof statusSchema>;
@@ -84,6 +84,7 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
     z.object({ t: z.literal('commit'), ballot: ballotSchema, chosen: slotSchema }),
     /** Asks a member to write a commit index of at least `slot` to disk. This is the barrier that precedes a new configuration. */
     z.object({ t: z.literal('hold'), ballot: ballotSchema, slot: slotSchema }),
+    /** Acknowledges the barrier: the sender has a commit index of at least `slot` on disk. */
     z.object({ t: z.literal('held'), ballot: ballotSchema, slot: slotSchema }),
     /** Requests roughly `bytes` bytes of committed entries, starting at `from`. */
     z.object({ t: z.literal('log-request'), from: slotSchema, bytes: z.int().min(1).max(pageBytes) }),
@@ -135,7 +136,7 @@ export type Message<A extends App = App> = z.infer<ReturnType<typeof createMessa
 
 export type MessageOf<T extends Message['t']> = Extract<Message, { t: T }>;
 
-/** An allowance for the slot, the ballot and the punctuation around a value. */
+/** The estimated JSON overhead of an entry: its slot, its ballot and the punctuation around its value. */
 const ENVELOPE_BYTES = 160;
 
 /** Estimates the size of an entry as JSON. A non-ASCII character counts as one byte, although it may take three. */
