@@ -63,12 +63,12 @@ async function createCode(file: string): Promise<void> {
 async function backUp(kiosk: KioskId, file: string, options: Options): Promise<void> {
   const location = unwrap(await locateKiosk(kiosk, options));
   const code = options.codeFile === undefined ? null : unwrap(await readCodeFile(options.codeFile, true));
-  const { slots, hash, offline, unsigned } = unwrap(await writeBackup(location, file, code));
+  const { slots, hash, offline, unsignedReason } = unwrap(await writeBackup(location, file, code));
   print(`wrote ${file}: slots 1 to ${slots}, hash ${hash}${code === null ? '' : ', encrypted'}`);
   if (offline > 0) print(`it includes ${offline} offline sales that are not in the log yet`);
   if (code === null)
     printError(
       `it is not encrypted: anybody who gets it can find out the clerks' PINs; --code-file FILE encrypts it, see ${toolCommand('backup')} --help`,
     );
-  if (unsigned !== null) printError(`it is NOT SIGNED: ${unsigned}`);
+  if (unsignedReason !== null) printError(`it is NOT SIGNED: ${unsignedReason}`);
 }

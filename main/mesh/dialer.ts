@@ -6,9 +6,8 @@ import { formatAddress } from './addresses';
 import { admit, checkKey, findKeyRefusal } from './admission';
 import type { HostResolver } from './hostResolver';
 import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress } from './options';
-import { describeOversizedMessage, isTooLarge, sanitizeForLog } from './refusals';
+import { describeOversizedMessage, isOversizedMessageError, sanitizeForLog } from './refusals';
 import {
-  CHOSEN_EVENT,
   CONNECT_TIMEOUT_MS,
   DIAL_TIMEOUT_MAX_MS,
   DIAL_TIMEOUT_MS,
@@ -23,6 +22,7 @@ import {
   RECONNECT_MAX_MS,
   RECONNECT_MIN_MS,
   REFUSED_RETRY_MS,
+  SELECT_LINK_EVENT,
 } from './settings';
 import { connectTls, createAgent, type TlsConnection } from './tls';
 
@@ -123,7 +123,7 @@ export class Dialer {
     if (isUnverified === true && !this.wasLinked && this.probes.size > 0) return;
     const addresses = this.resolver.find(host);
     if (this.resolver.isUnresolvable(host)) this.callbacks.onRefused(`no link with kiosk ${kiosk}: the name ${host} is not known`);
-    if (isUnverified !== true) for (const address of addresses) this.callbacks.onFound(address);
+    if (isUnverified !== true) for (const address of addresses) this.callbacks.onResolved(address);
     // A name may have several addresses, which are tried in turn.
     this.probeCount += 1;
     const address = addresses[this.probeCount % addresses.length];
@@ -176,7 +176,7 @@ export class Dialer {
     const socket = io(`https://${formatAddress({ host: address, port: peer.port })}`, settings);
     this.activeSocket = socket;
     socket.on('disconnect', (_reason, details) => {
-      if (isTooLarge(details)) this.callbacks.onRefused(describeOversizedMessage(kiosk));
+      if (isOversizedMessageError(details)) this.callbacks.onRefused(describeOversizedMessage(kiosk));
       this.callbacks.onUnlink(kiosk, socket);
       if (this.activeSocket === socket) this.fail();
     });
@@ -203,7 +203,7 @@ export class Dialer {
       this.fail(REFUSED_RETRY_MS);
       return;
     }
-    if (options.hello.kiosk < this.peer.kiosk) socket.emit(CHOSEN_EVENT);
+    if (options.hello.kiosk < this.peer.kiosk) socket.emit(SELECT_LINK_EVENT);
     callbacks.onLink(socket, admission.hello, address, key);
   }
 

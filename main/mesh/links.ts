@@ -103,7 +103,7 @@ export class Links {
 
   /** Redials the peers that have fallen silent. Call it after each step of the engine. */
   onStep(): void {
-    this.mesh?.checkSilence((kiosk) => this.deps.engine.isSilent(kiosk));
+    this.mesh?.redialSilentPeers((kiosk) => this.deps.engine.isSilent(kiosk));
   }
 
   private async startMesh(): Promise<void> {

@@ -9,9 +9,8 @@ import { readPeerKey } from '../site/peerKey';
 import { admit, checkKey, findKeyRefusal } from './admission';
 import { ConnectionLimiter, peerAddress } from './connectionLimiter';
 import type { LinkCallbacks, MeshOptions } from './options';
-import { describeOversizedMessage, isTooLarge } from './refusals';
+import { describeOversizedMessage, isOversizedMessageError } from './refusals';
 import {
-  CHOSEN_EVENT,
   CLOSE_GRACE_MS,
   CONNECT_TIMEOUT_MS,
   FIRST_BYTE_TIMEOUT_MS,
@@ -22,6 +21,7 @@ import {
   PING_INTERVAL_MS,
   PING_TIMEOUT_MS,
   REQUEST_HEADER_BYTES_MAX,
+  SELECT_LINK_EVENT,
 } from './settings';
 import { PAIRING_PROTOCOL, tlsOptions } from './tls';
 
@@ -196,7 +196,7 @@ export class Listener {
       return;
     }
     socket.on('disconnect', (_reason, details) => {
-      if (isTooLarge(details)) this.callbacks.onRefused(describeOversizedMessage(hello.kiosk));
+      if (isOversizedMessageError(details)) this.callbacks.onRefused(describeOversizedMessage(hello.kiosk));
       this.callbacks.onUnlink(hello.kiosk, socket);
     });
     const tlsSocket = socket.request.socket as TLSSocket;
@@ -217,7 +217,7 @@ export class Listener {
       this.callbacks.onLink(socket, hello, peerAddress(tlsSocket), key);
     };
     if (isDecider) link();
-    else socket.once(CHOSEN_EVENT, ifStillTrusted(link));
+    else socket.once(SELECT_LINK_EVENT, ifStillTrusted(link));
   }
 }
 

@@ -73,7 +73,7 @@ describe('links', () => {
 
   it('are replaced by a new connection when they fall silent', async () => {
     const { one, two } = await linkThroughProxy();
-    one.mesh.checkSilence(() => true);
+    one.mesh.redialSilentPeers(() => true);
     await Promise.all([one.waitForLinks('-2', '+2'), two.waitForLinks('-1', '+1')]);
     one.mesh.send(2, makeMessage(1));
     await two.waitForMessages(1);

@@ -36,7 +36,7 @@ export class Mesh {
   private readonly resolver = new HostResolver();
   private readonly callbacks: LinkCallbacks = {
     shouldAccept: (hello) => this.shouldAccept(hello),
-    onFound: (address) => this.listener.addKioskAddress(address),
+    onResolved: (address) => this.listener.addKioskAddress(address),
     onLink: (socket, hello, address, key) => this.link(socket, hello, address, key),
     onUnlink: (kiosk, socket) => this.unlink(kiosk, socket),
     onRefused: (message) => this.refusals.add(message),
@@ -120,7 +120,7 @@ export class Mesh {
    * TCP's retransmission backoff can stall for seconds. The old link stays open until a new one replaces it. Only the kiosk with the lower
    * id redials, so that the two don't dial each other at once.
    */
-  checkSilence(isSilent: (kiosk: KioskId) => boolean): void {
+  redialSilentPeers(isSilent: (kiosk: KioskId) => boolean): void {
     for (const [kiosk, link] of this.links) {
       if (kiosk < this.options.hello.kiosk || isSilent(kiosk) === link.isSilent) continue;
       link.isSilent = !link.isSilent;

@@ -87,7 +87,7 @@ export interface LinkCallbacks {
   /** Reports whether this connection should become the link. Only the kiosk with the lower id decides that. */
   shouldAccept(hello: Hello): boolean;
   /** Called with each IP address that a peer's host name resolves to. */
-  onFound(address: string): void;
+  onResolved(address: string): void;
   onLink(socket: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void;
   onUnlink(kiosk: KioskId, socket: LinkSocket): void;
   onRefused(message: string): void;

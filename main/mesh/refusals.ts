@@ -1,5 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
-import { MESSAGE_BYTES_MAX, QUOTE_CHARS_MAX, REFUSAL_LOG_INTERVAL_MS, REFUSALS_MAX } from './settings';
+import { MESSAGE_BYTES_MAX, PEER_TEXT_CHARS_MAX, REFUSAL_LOG_INTERVAL_MS, REFUSALS_MAX } from './settings';
 
 /** Logs each distinct refusal at most once a minute, because a refused kiosk retries every two seconds. */
 export class RefusalLog {
@@ -22,7 +22,7 @@ export function sanitizeForLog(text: string): string {
   return text
     .replace(/\p{C}+/gu, ' ')
     .trim()
-    .slice(0, QUOTE_CHARS_MAX);
+    .slice(0, PEER_TEXT_CHARS_MAX);
 }
 
 interface DisconnectDetails {
@@ -34,7 +34,7 @@ interface DisconnectDetails {
  * Reports whether a link was closed because of an oversized message. The `ws` library says so in its error text, which engine.io wraps
  * differently on the client and on the server.
  */
-export function isTooLarge(details: unknown): boolean {
+export function isOversizedMessageError(details: unknown): boolean {
   if (typeof details !== 'object' || details === null) return false;
   const { message, description } = details as DisconnectDetails;
   return [message, description?.message].some((text) => typeof text === 'string' && text.includes('Max payload size exceeded'));

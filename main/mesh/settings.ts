@@ -44,10 +44,10 @@ export const MESSAGE_BYTES_MAX = 1_000_000;
 export const REFUSAL_LOG_INTERVAL_MS = 60_000;
 export const REFUSALS_MAX = 100;
 /** Text from a peer is truncated to this length before it is logged. */
-export const QUOTE_CHARS_MAX = 200;
+export const PEER_TEXT_CHARS_MAX = 200;
 export const HELLO_EVENT = 'hello';
 /** If the dialling kiosk has the lower id, it sends this event to select the connection as the link. */
-export const CHOSEN_EVENT = 'chosen';
+export const SELECT_LINK_EVENT = 'chosen';
 export const MESSAGE_EVENT = 'm';
 /** Tells a kiosk why it is refused, before the connection is closed. */
 export const LINK_REFUSED_EVENT = 'turned-away';

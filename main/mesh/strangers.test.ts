@@ -8,7 +8,7 @@ import { PROTOCOL_VERSION } from '../../shared/constants';
 import { admit } from './admission';
 import { at, listen, makeHello, makeMessage, makeSiteKeys, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
 import { RefusalLog } from './refusals';
-import { CHOSEN_EVENT, HELLO_EVENT, MESSAGE_EVENT, REFUSAL_LOG_INTERVAL_MS, REFUSALS_MAX } from './settings';
+import { HELLO_EVENT, MESSAGE_EVENT, REFUSAL_LOG_INTERVAL_MS, REFUSALS_MAX, SELECT_LINK_EVENT } from './settings';
 import { tlsOptions } from './tls';
 
 const keys = await makeSiteKeys();
@@ -21,7 +21,7 @@ function rogueClient(node: TestMesh, files: TestKeys, hello: object): Socket {
   const socket = io(`https://127.0.0.1:${node.mesh.port}`, settings);
   network.onCleanup(() => socket.disconnect());
   // Choose this connection as the link, as the kiosk with the lower id does.
-  socket.emit(CHOSEN_EVENT);
+  socket.emit(SELECT_LINK_EVENT);
   return socket;
 }
 

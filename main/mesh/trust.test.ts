@@ -14,12 +14,12 @@ import type { PeerKey } from '../site/peerKey';
 import { at, enrol, makeHello, makeSiteKeys, type TestKeys, TestNetwork, UID } from './fixtures';
 import type { LinkRefusal } from './options';
 import {
-  CHOSEN_EVENT,
   CONNECT_TIMEOUT_MS,
   FIRST_BYTE_TIMEOUT_MS,
   HELLO_EVENT,
   LINK_REFUSED_EVENT,
   REMOVED_GRACE_MS,
+  SELECT_LINK_EVENT,
   UNAUTHENTICATED_PER_ADDRESS,
 } from './settings';
 import { connectTls, PAIRING_PROTOCOL, tlsOptions } from './tls';
@@ -59,7 +59,7 @@ describe('a stolen kiosk', () => {
     await one.waitForRefusal(/no link with kiosk 4 .*a stolen kiosk has enrolled it/);
   });
 
-  it.each([CHOSEN_EVENT, LINK_REFUSED_EVENT])('cannot send "%s" on a connection that it opened before the theft', async (event) => {
+  it.each([SELECT_LINK_EVENT, LINK_REFUSED_EVENT])('cannot send "%s" on a connection that it opened before the theft', async (event) => {
     const keyring = makeKeyring();
     const two = await network.startMesh(2, keys2, { keyring });
     const options = { ...tlsOptions(keys1), transports: ['websocket'], forceNew: true, reconnection: false, auth: makeHello(1) };

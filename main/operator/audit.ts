@@ -2,7 +2,7 @@ import { formatPlainAmount } from '../../shared/domain/money';
 import { toEnglish } from '../../shared/i18n/messages';
 import { describeNote } from '../../shared/i18n/reserveText';
 import type { HistoryEnd } from './backupFile';
-import { formatEntry, HistoryVerifier, type InvalidEntry, type LogFacts, type Totals } from './historyVerifier';
+import { formatEntry, HistoryVerifier, type InvalidEntry, type SiteMetadata, type Totals } from './historyVerifier';
 import type { HistorySource } from './source';
 import { checkSignature, type SignatureCheck, type Signer, type TrustAnchor } from './trustAnchor';
 
@@ -38,10 +38,13 @@ export function audit(sources: readonly HistorySource[], anchor: TrustAnchor): P
 }
 
 /** Verifies one history. Besides the result, it returns what the history records about the site, such as its members and keys. */
-export async function auditOne(source: HistorySource, anchor: TrustAnchor): Promise<{ result: AuditResult; facts: LogFacts | null }> {
+export async function auditOne(
+  source: HistorySource,
+  anchor: TrustAnchor,
+): Promise<{ result: AuditResult; metadata: SiteMetadata | null }> {
   const reader = new HistoryReader(source, anchor);
   const [result] = await compare([reader]);
-  return { result: result!, facts: reader.verifier.facts };
+  return { result: result!, metadata: reader.verifier.metadata };
 }
 
 async function compare(readers: readonly HistoryReader[]): Promise<readonly AuditResult[]> {

@@ -16,11 +16,11 @@ const DAY_MS = 24 * 60 * MINUTE_MS;
 /** How long a kiosk waits after starting before it makes a backup. This gives it time to catch up with the others. */
 export const START_DELAY_MS = MINUTE_MS / 2;
 /** The time limit for writing and verifying a backup. */
-const BACKUP_LIMIT_MS = 30 * MINUTE_MS;
-/** The time limit for the test write before each backup. The test detects a hung drive without waiting for `BACKUP_LIMIT_MS`. */
-const PROBE_LIMIT_MS = MINUTE_MS;
+const BACKUP_TIMEOUT_MS = 30 * MINUTE_MS;
+/** The time limit for the test write before each backup. The test detects a hung drive without waiting for `BACKUP_TIMEOUT_MS`. */
+const PROBE_TIMEOUT_MS = MINUTE_MS;
 /** The time limit for the jobs that a manager is waiting for. */
-const INTERACTIVE_LIMIT_MS = 20_000;
+const INTERACTIVE_TIMEOUT_MS = 20_000;
 /**
  * The delay before a failed backup is retried. It is long, because an attempt reads the whole history. A missing USB stick is retried
  * sooner, because looking for it is cheap.
@@ -30,18 +30,18 @@ const RETRY_MS_BY_CODE: Partial<Record<MessageCode, number>> = { backup_target_m
 /**
  * The maximum number of backups in the `BackupRecord`. Older entries are dropped, as they probably refer to USB sticks no longer in use.
  */
-const RECORDED_MAX = 2_000;
+const RECORDED_BACKUPS_MAX = 2_000;
 
 type JobValue<Name extends keyof BackupJobs> = Extract<Awaited<ReturnType<BackupJobs[Name]>>, { ok: true }>['value'];
 
 /**
  * Runs one of `BACKUP_JOBS`, and resolves with the value of its result.
- * @throws AppError if the job fails, crashes, is aborted, or takes longer than `limitMs`
+ * @throws AppError if the job fails, crashes, is aborted, or takes longer than `timeoutMs`
  */
 export type JobRunner = <Name extends keyof BackupJobs>(
   name: Name,
   argument: Parameters<BackupJobs[Name]>[0],
-  limitMs: number,
+  timeoutMs: number,
   signal?: AbortSignal,
 ) => Promise<JobValue<Name>>;
 
@@ -68,7 +68,7 @@ export class AutomaticBackups {
   private readonly file: string;
   private record: BackupRecord;
   private error: LocalizedMessage | null = null;
-  private running: { readonly abort: AbortController; readonly done: Promise<void> } | null = null;
+  private running: { readonly controller: AbortController; readonly done: Promise<void> } | null = null;
   /** The earliest time of the next attempt, by the monotonic clock. */
   private notBefore = performance.now() + START_DELAY_MS;
   private readonly saveQueue = new SerialQueue();
@@ -96,7 +96,7 @@ export class AutomaticBackups {
 
   /** Lists the mounted drives. @throws AppError if the job crashes or hangs */
   listDrives(): Promise<readonly Drive[]> {
-    return this.deps.runJob('drives', null, INTERACTIVE_LIMIT_MS);
+    return this.deps.runJob('drives', null, INTERACTIVE_TIMEOUT_MS);
   }
 
   /**
@@ -104,7 +104,7 @@ export class AutomaticBackups {
    * @throws AppError if `target` can't be used. The previous target is then kept
    */
   async choose(target: string): Promise<void> {
-    const { isOnOwnDisk } = await this.deps.runJob('prepare', { target, data: this.deps.dataFolder }, INTERACTIVE_LIMIT_MS);
+    const { isOnOwnDisk } = await this.deps.runJob('prepare', { target, data: this.deps.dataFolder }, INTERACTIVE_TIMEOUT_MS);
     await this.abort();
     await this.save({ ...this.record, target, isOnOwnDisk, closedShifts: null });
     this.error = null;
@@ -118,12 +118,12 @@ export class AutomaticBackups {
   backUp(): Promise<void> {
     const { target } = this.record;
     if (this.running === null && target !== null) {
-      const abort = new AbortController();
-      const done = this.attempt(target, abort.signal).finally(() => {
+      const controller = new AbortController();
+      const done = this.attempt(target, controller.signal).finally(() => {
         this.running = null;
         this.deps.onChange();
       });
-      this.running = { abort, done };
+      this.running = { controller, done };
       this.deps.onChange();
     }
     return this.running?.done ?? Promise.resolve();
@@ -137,23 +137,23 @@ export class AutomaticBackups {
 
   /** Aborts the running backup, if any, and resolves once it has ended. An aborted backup does not count as failed. */
   async abort(): Promise<void> {
-    this.running?.abort.abort();
+    this.running?.controller.abort();
     await this.running?.done;
   }
 
   private async attempt(target: string, signal: AbortSignal): Promise<void> {
     const { siteFile: site, kiosk, dataFolder: data, log } = this.deps;
     try {
-      await this.deps.runJob('probe', { target }, PROBE_LIMIT_MS, signal);
+      await this.deps.runJob('probe', { target }, PROBE_TIMEOUT_MS, signal);
       const closedShifts = this.deps.isOnline() ? this.deps.countClosedShifts() : null;
       await this.deps.flush();
-      const { made, removed } = await this.deps.runJob('backUp', { site, kiosk, data, target, now: Date.now() }, BACKUP_LIMIT_MS, signal);
+      const { made, removed } = await this.deps.runJob('backUp', { site, kiosk, data, target, now: Date.now() }, BACKUP_TIMEOUT_MS, signal);
       const good = this.record.good.filter(({ file }) => !removed.includes(file));
       if (!made.ok) {
         if (removed.length > 0) await this.save({ ...this.record, good });
         throw new AppError(made.said);
       }
-      await this.save({ ...this.record, good: [...good, made.value].slice(-RECORDED_MAX), closedShifts });
+      await this.save({ ...this.record, good: [...good, made.value].slice(-RECORDED_BACKUPS_MAX), closedShifts });
       this.error = null;
       this.notBefore = 0;
       log(`made and verified the backup ${made.value.file}`);
@@ -174,8 +174,8 @@ export class AutomaticBackups {
 
 /** Returns a `JobRunner` that starts a child process for each job. The argument is the command line that starts this program's CLI. */
 export function createJobRunner([program, ...args]: readonly string[] = ownToolCommand()): JobRunner {
-  return async (name, argument, limitMs, signal) => {
-    const output = await runCommand(program!, [...args, 'backup', '--job', JSON.stringify([name, argument])], limitMs, signal).catch(
+  return async (name, argument, timeoutMs, signal) => {
+    const output = await runCommand(program!, [...args, 'backup', '--job', JSON.stringify([name, argument])], timeoutMs, signal).catch(
       (error: NodeJS.ErrnoException & { readonly signal?: string }) => {
         throw error instanceof TimeoutError
           ? appError('backup_target_silent')

@@ -18,7 +18,7 @@ export interface WrittenBackup {
   /** The number of offline sales in the backup that are not in the log yet. */
   readonly offline: number;
   /** Why the backup is not signed, or null if it is. */
-  readonly unsigned: string | null;
+  readonly unsignedReason: string | null;
 }
 
 /**
@@ -58,7 +58,7 @@ export async function writeBackup(
       code,
       offlineSales.value,
     );
-    return { ok: true, value: { ...result, unsigned: keys.ok ? null : keys.message } };
+    return { ok: true, value: { ...result, unsignedReason: keys.ok ? null : keys.message } };
   } catch (error) {
     if (error instanceof HistoryError) return notWritten(error.message);
     const { code, message } = error as NodeJS.ErrnoException;

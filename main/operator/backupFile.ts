@@ -108,7 +108,7 @@ export async function writeBackupFile(
     }
     const { slots, hash } = verifier.totals;
     if (slots === 0) throw new HistoryError('the log has no entries yet');
-    for (const sale of verifier.unreported(offline)) yield encodeLine({ offline: sale });
+    for (const sale of verifier.filterUnreported(offline)) yield encodeLine({ offline: sale });
     const unsignedTrailer = { slots, hash, digest: digest.digest('hex') };
     const signature = key === null ? null : sign(null, buildSignedMessage(header.uid, unsignedTrailer), key).toString('base64');
     yield `${JSON.stringify({ ...unsignedTrailer, signature })}\n`;
@@ -119,7 +119,7 @@ export async function writeBackupFile(
   void pipeline(Readable.from(generateLines()), gzip).catch(() => undefined);
   await writeDurably(file, code === null ? gzip : encrypt(gzip, code)).finally(() => gzip.destroy());
   const { slots, hash } = verifier.totals;
-  return { slots, hash, offline: verifier.unreported(offline).length };
+  return { slots, hash, offline: verifier.filterUnreported(offline).length };
 }
 
 /** Reports whether a backup may overwrite the file, that is, whether the file is missing, empty, or itself a backup. */
@@ -137,7 +137,7 @@ export interface BackupReader {
 }
 
 /** Builds the error result for a backup that can't be opened. The command line prints `message`, and the window shows `said`. */
-export function refuseToOpen(message: string, said: LocalizedMessage = localized('backup_unreadable')): Result<never> {
+export function createOpenFailure(message: string, said: LocalizedMessage = localized('backup_unreadable')): Result<never> {
   return { ok: false, message, said };
 }
 
@@ -145,19 +145,22 @@ export function refuseToOpen(message: string, said: LocalizedMessage = localized
 export async function openBackupFile(file: string, code: string | null): Promise<Result<BackupReader>> {
   const notABackup = `${file} is not a backup of a site`;
   const isEncrypted = await isEncryptedFile(file).catch((error: NodeJS.ErrnoException) => error);
-  if (isEncrypted instanceof Error) return refuseToOpen(`${notABackup} (${isEncrypted.code ?? isEncrypted.message})`);
+  if (isEncrypted instanceof Error) return createOpenFailure(`${notABackup} (${isEncrypted.code ?? isEncrypted.message})`);
   if (isEncrypted && code === null)
-    return refuseToOpen(`${file} is encrypted: add --code-file FILE with the code that it was made with`, localized('backup_code_wrong'));
+    return createOpenFailure(
+      `${file} is encrypted: add --code-file FILE with the code that it was made with`,
+      localized('backup_code_wrong'),
+    );
   const lines = readLines(isEncrypted && code !== null ? Readable.from(decryptFile(file, code)) : createReadStream(file));
   const digest = createHash('sha256');
   const firstLine = await lines.next().catch((error: NodeJS.ErrnoException) => error);
-  if (firstLine instanceof DecryptionError) return refuseToOpen(firstLine.message, localized('backup_code_wrong'));
-  if (firstLine instanceof Error) return refuseToOpen(`${notABackup} (${firstLine.code ?? firstLine.message})`);
-  if (firstLine.done) return refuseToOpen(notABackup);
+  if (firstLine instanceof DecryptionError) return createOpenFailure(firstLine.message, localized('backup_code_wrong'));
+  if (firstLine instanceof Error) return createOpenFailure(`${notABackup} (${firstLine.code ?? firstLine.message})`);
+  if (firstLine.done) return createOpenFailure(notABackup);
   const header = headerSchema.safeParse(tryParseJson(firstLine.value));
-  if (!header.success) return refuseToOpen(notABackup);
+  if (!header.success) return createOpenFailure(notABackup);
   if (header.data.format > FORMAT)
-    return refuseToOpen(
+    return createOpenFailure(
       `${file} was written by a newer version (format ${header.data.format}): update this program`,
       localized('backup_too_new'),
     );

@@ -9,7 +9,7 @@ import { unwrap } from '../cli/command';
 import { generateBackupCode } from '../site/backupCode';
 import { audit } from './audit';
 import { writeBackupFile } from './backupFile';
-import { decryptFile, encrypt, PIECE_BYTES, readCodeFile, writeCodeFile } from './encryptedFile';
+import { decryptFile, encrypt, readCodeFile, SEGMENT_BYTES, writeCodeFile } from './encryptedFile';
 import { openSource } from './source';
 import { makeHistory, UID, useCheapKeyDerivation } from './testing/sold';
 import { NO_TRUST_ANCHOR } from './trustAnchor';
@@ -27,16 +27,16 @@ async function writeEncrypted(bytes: Buffer, chunkSize: number): Promise<string>
 }
 
 async function decrypt(file: string, code = CODE): Promise<Buffer> {
-  const pieces: Buffer[] = [];
-  for await (const piece of decryptFile(file, code)) pieces.push(piece);
-  return Buffer.concat(pieces);
+  const segments: Buffer[] = [];
+  for await (const segment of decryptFile(file, code)) segments.push(segment);
+  return Buffer.concat(segments);
 }
 
 describe('an encrypted file', () => {
   beforeEach(useCheapKeyDerivation);
 
-  it('returns the original data, for lengths around a piece and any chunks', async () => {
-    for (const length of [0, 1, PIECE_BYTES - 1, PIECE_BYTES, PIECE_BYTES + 1, 3 * PIECE_BYTES, 200_001]) {
+  it('returns the original data, for lengths around a segment and any chunks', async () => {
+    for (const length of [0, 1, SEGMENT_BYTES - 1, SEGMENT_BYTES, SEGMENT_BYTES + 1, 3 * SEGMENT_BYTES, 200_001]) {
       const bytes = randomBytes(length);
       const file = await writeEncrypted(bytes, 70_001);
       expect((await decrypt(file)).equals(bytes), `${length} bytes`).toBe(true);
@@ -51,11 +51,11 @@ describe('an encrypted file', () => {
   });
 
   it('is refused if it was changed, cut short or reordered', async () => {
-    const original = await readFile(await writeEncrypted(randomBytes(3 * PIECE_BYTES + 10), 1_000_000));
+    const original = await readFile(await writeEncrypted(randomBytes(3 * SEGMENT_BYTES + 10), 1_000_000));
     const headerBytes = original.indexOf('\n') + 1;
-    const stride = PIECE_BYTES + TAG_BYTES;
-    const pieces = [0, 1, 2].map((index) => original.subarray(headerBytes + index * stride, headerBytes + (index + 1) * stride));
-    const lastPiece = original.subarray(headerBytes + 3 * stride);
+    const stride = SEGMENT_BYTES + TAG_BYTES;
+    const segments = [0, 1, 2].map((index) => original.subarray(headerBytes + index * stride, headerBytes + (index + 1) * stride));
+    const lastSegment = original.subarray(headerBytes + 3 * stride);
     const withFlippedBit = Buffer.from(original);
     withFlippedBit[headerBytes + 2 * stride + 5]! ^= 1;
     const withChangedHeader = Buffer.concat([
@@ -67,10 +67,10 @@ describe('an encrypted file', () => {
       ['a flipped bit', withFlippedBit],
       ['another header', withChangedHeader],
       ['no end', original.subarray(0, original.length - 1)],
-      ['no last piece', original.subarray(0, headerBytes + 3 * stride)],
-      ['no pieces', original.subarray(0, headerBytes)],
-      ['two pieces exchanged', Buffer.concat([original.subarray(0, headerBytes), pieces[1]!, pieces[0]!, pieces[2]!, lastPiece])],
-      ['a piece left out', Buffer.concat([original.subarray(0, headerBytes), pieces[0]!, pieces[2]!, lastPiece])],
+      ['no last segment', original.subarray(0, headerBytes + 3 * stride)],
+      ['no segments', original.subarray(0, headerBytes)],
+      ['two segments exchanged', Buffer.concat([original.subarray(0, headerBytes), segments[1]!, segments[0]!, segments[2]!, lastSegment])],
+      ['a segment left out', Buffer.concat([original.subarray(0, headerBytes), segments[0]!, segments[2]!, lastSegment])],
       ['something behind the end', Buffer.concat([original, Buffer.from('x')])],
     ] as const) {
       await writeFile(file, bytes);

@@ -24,9 +24,9 @@ const SCRYPT_COST_MAX = 18;
 /**
  * The first line of an encrypted file, which holds the encryption parameters.
  *
- * The data follows in pieces that are encrypted separately, so a file of any length can be streamed, and each piece is authenticated before
- * it is used. A piece's nonce encodes its index and whether it is the last piece. Decryption therefore fails if a piece is changed, moved
- * or removed, or if the file is truncated.
+ * The data follows in segments that are encrypted separately, so a file of any length can be streamed, and each segment is authenticated
+ * before it is used. A segment's nonce encodes its index and whether it is the last one. Decryption therefore fails if a segment is
+ * changed, moved or removed, or if the file is truncated.
  */
 const headerSchema = z.strictObject({
   sealed: z.literal('quorum-kiosk'),
@@ -38,25 +38,26 @@ type Header = z.infer<typeof headerSchema>;
 
 const MAGIC_PREFIX = '{"sealed":';
 const HEADER_BYTES_MAX = 512;
-export const PIECE_BYTES = 64 * 1024;
+export const SEGMENT_BYTES = 64 * 1024;
 
 export class DecryptionError extends Error {}
 
 /**
- * Splits a stream into pieces of `size` bytes, each with its nonce. The last piece may be shorter. An empty stream yields one empty piece.
+ * Splits a stream into segments of `size` bytes, each with its nonce. The last segment may be shorter. An empty stream yields one empty
+ * segment.
  */
-async function* splitIntoPieces(chunks: AsyncIterable<Buffer>, size: number): AsyncGenerator<{ piece: Buffer; nonce: Buffer }> {
+async function* splitIntoSegments(chunks: AsyncIterable<Buffer>, size: number): AsyncGenerator<{ segment: Buffer; nonce: Buffer }> {
   let buffered = Buffer.alloc(0);
   let index = 0;
   for await (const chunk of chunks) {
     buffered = Buffer.concat([buffered, chunk]);
-    // Hold back up to one full piece, because it may turn out to be the last, which needs a different nonce.
+    // Hold back up to one full segment, because it may turn out to be the last, which needs a different nonce.
     for (; buffered.length > size; index += 1) {
-      yield { piece: buffered.subarray(0, size), nonce: deriveNonce(index, false) };
+      yield { segment: buffered.subarray(0, size), nonce: deriveNonce(index, false) };
       buffered = buffered.subarray(size);
     }
   }
-  yield { piece: buffered, nonce: deriveNonce(index, true) };
+  yield { segment: buffered, nonce: deriveNonce(index, true) };
 }
 
 function deriveNonce(index: number, isLast: boolean): Buffer {
@@ -75,30 +76,30 @@ export async function* encrypt(chunks: AsyncIterable<Buffer>, code: string): Asy
   const headerLine = Buffer.from(`${JSON.stringify(header)}\n`);
   const key = await deriveKey(code, header.salt, header.cost);
   yield headerLine;
-  for await (const { piece, nonce } of splitIntoPieces(chunks, PIECE_BYTES)) {
+  for await (const { segment, nonce } of splitIntoSegments(chunks, SEGMENT_BYTES)) {
     const cipher = createCipheriv(CIPHER, key, nonce).setAAD(headerLine);
-    yield Buffer.concat([cipher.update(piece), cipher.final(), cipher.getAuthTag()]);
+    yield Buffer.concat([cipher.update(segment), cipher.final(), cipher.getAuthTag()]);
   }
 }
 
 /**
- * Decrypts a file piece by piece.
+ * Decrypts a file segment by segment.
  * @throws DecryptionError if the code is wrong or the file was modified, or a system error if the file can't be read
  */
 export async function* decryptFile(file: string, code: string): AsyncGenerator<Buffer> {
-  const start = await readStart(file);
+  const start = await readHead(file);
   const headerLine = start.subarray(0, start.indexOf('\n') + 1);
   if (headerLine.length === 0 && start.length < HEADER_BYTES_MAX) throw new DecryptionError(`${file} is cut short`);
   const header = headerSchema.safeParse(tryParseJson(String(headerLine))).data;
   if (header === undefined) throw new DecryptionError(`${file} is encrypted in a way that this version does not know: update this program`);
   const key = await deriveKey(code, header.salt, header.cost);
-  // If the first piece fails to decrypt, the code is probably wrong. If a later piece fails, the file is damaged.
+  // If the first segment fails to decrypt, the code is probably wrong. If a later segment fails, the file is damaged.
   let failure = `the code does not open ${file}: use the code file that it was made with. If that is the right one, the file was changed`;
   const ciphertext = createReadStream(file, { start: headerLine.length });
-  for await (const { piece, nonce } of splitIntoPieces(ciphertext, PIECE_BYTES + TAG_BYTES)) {
-    if (piece.length < TAG_BYTES) throw new DecryptionError(`${file} is cut short`);
+  for await (const { segment, nonce } of splitIntoSegments(ciphertext, SEGMENT_BYTES + TAG_BYTES)) {
+    if (segment.length < TAG_BYTES) throw new DecryptionError(`${file} is cut short`);
     const decipher = createDecipheriv(CIPHER, key, nonce, { authTagLength: TAG_BYTES });
-    const plaintext = decipher.setAAD(headerLine).setAuthTag(piece.subarray(-TAG_BYTES)).update(piece.subarray(0, -TAG_BYTES));
+    const plaintext = decipher.setAAD(headerLine).setAuthTag(segment.subarray(-TAG_BYTES)).update(segment.subarray(0, -TAG_BYTES));
     try {
       decipher.final();
     } catch {
@@ -111,11 +112,11 @@ export async function* decryptFile(file: string, code: string): AsyncGenerator<B
 
 /** Reports whether a file begins with the header of an encrypted file. @throws a system error if it can't be read */
 export async function isEncryptedFile(file: string): Promise<boolean> {
-  return String(await readStart(file)).startsWith(MAGIC_PREFIX);
+  return String(await readHead(file)).startsWith(MAGIC_PREFIX);
 }
 
 /** Reads the first `HEADER_BYTES_MAX` bytes of a file, or the whole file if it is shorter. */
-function readStart(file: string): Promise<Buffer> {
+function readHead(file: string): Promise<Buffer> {
   return buffer(createReadStream(file, { start: 0, end: HEADER_BYTES_MAX - 1 }));
 }
 

@@ -41,7 +41,7 @@ export interface Totals {
 }
 
 /** What a site's log records about the site itself. A restore uses this to rebuild the site file and the keyring. */
-export interface LogFacts {
+export interface SiteMetadata {
   readonly bootstrap: Bootstrap;
   /** The members of all configurations in the log, in log order. A kiosk may appear several times. */
   readonly members: readonly Member[];
@@ -103,7 +103,7 @@ export class HistoryVerifier {
   }
 
   /** Returns the offline sales that are missing from the entries verified so far. */
-  unreported(sales: readonly ReserveSale[]): readonly ReserveSale[] {
+  filterUnreported(sales: readonly ReserveSale[]): readonly ReserveSale[] {
     return filterUnreported(this.tickets, sales);
   }
 
@@ -131,7 +131,7 @@ export class HistoryVerifier {
   }
 
   /** What the verified entries record about the site, or null until the first entry has been verified. */
-  get facts(): LogFacts | null {
+  get metadata(): SiteMetadata | null {
     const { bootstrap, tickets } = this;
     if (bootstrap === null) return null;
     return {

@@ -13,7 +13,7 @@ import { enrolRoot, generateKeys } from '../site/keys';
 import { loadSite, type Result, siteFileIn, toFailure } from '../site/load';
 import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/files';
 import { type AuditResult, auditOne } from './audit';
-import type { LogFacts } from './historyVerifier';
+import type { SiteMetadata } from './historyVerifier';
 import { type RestoreResult, writeDataFolder } from './restore';
 import { findSiteFolder, isUnfinished, openSource, UNFINISHED_FILE } from './source';
 import {
@@ -39,7 +39,7 @@ export interface InspectedBackup {
   readonly path: string;
   readonly code: string | null;
   readonly audit: AuditResult;
-  readonly facts: LogFacts;
+  readonly metadata: SiteMetadata;
   readonly keyring: Keyring;
   readonly oldTicketKeys: SiteFile['oldTicketKeys'];
   readonly oldTicketsBefore: SiteFile['oldTicketsBefore'];
@@ -60,15 +60,15 @@ export async function inspectBackup(
   const source = await openSource(backup, code);
   if (!source.ok) return source;
   const { uid, kiosk, header } = source.value;
-  const { result, facts } = await auditOne(source.value, anchor);
+  const { result, metadata } = await auditOne(source.value, anchor);
   const problem = result.finding?.what ?? result.problems.find((text) => !Object.values(NO_TRUST_ANCHOR_MESSAGES).includes(text));
-  if (problem !== undefined || facts === null) return toFailure(localized('backup_not_verified', problem ?? ''));
+  if (problem !== undefined || metadata === null) return toFailure(localized('backup_not_verified', problem ?? ''));
 
   const loaded = await loadSite(siteFileIn(oldSiteFolder));
   const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
   const known = header?.keyring ?? (oldSite === null ? anchor : await loadTrustAnchor(oldSiteFolder, oldSite)).keyring;
-  const keyring = new Keyring(uid, facts.enrolments, known);
-  keyring.markStolen([...facts.stolen, ...anchor.keyring.stolen]);
+  const keyring = new Keyring(uid, metadata.enrolments, known);
+  keyring.markStolen([...metadata.stolen, ...anchor.keyring.stolen]);
   // A backup of version 0.1.0 has no signer to trace, because all kiosks shared one key. Use an empty keyring for it.
   const { chain, stolen, fingerprint } = traceSigner(
     header !== null && header.keyring === undefined ? new Keyring(uid, []) : keyring,
@@ -83,20 +83,20 @@ export async function inspectBackup(
   const oldTicketsBefore = header?.oldTicketsBefore ?? oldSite?.oldTicketsBefore;
   const summary: BackupSummary = {
     site: siteIdSchema.safeParse(header?.site ?? oldSite?.site ?? path.basename(findSiteFolder(backup))).data ?? FALLBACK_SITE,
-    place: facts.bootstrap.locality.place,
+    place: metadata.bootstrap.locality.place,
     uid,
-    timeZone: facts.bootstrap.locality.timeZone,
-    at: header?.at ?? facts.at,
+    timeZone: metadata.bootstrap.locality.timeZone,
+    at: header?.at ?? metadata.at,
     fingerprint: isSigned ? fingerprint : null,
     chain: (isSigned ? chain : []).map((id) => ({
       kiosk: id,
-      name: facts.members.findLast((member) => member.kiosk === id)?.name ?? `Kiosk ${id}`,
+      name: metadata.members.findLast((member) => member.kiosk === id)?.name ?? `Kiosk ${id}`,
       isStolen: stolen.includes(id),
     })),
     sales: result.totals.sales,
     events: result.totals.events.filter(({ remaining }) => remaining > 0),
   };
-  return { ok: true, value: { summary, path: backup, code, audit: result, facts, keyring, oldTicketKeys, oldTicketsBefore } };
+  return { ok: true, value: { summary, path: backup, code, audit: result, metadata, keyring, oldTicketKeys, oldTicketsBefore } };
 }
 
 export interface NewSiteOptions {
@@ -116,14 +116,14 @@ export interface NewSiteOptions {
  * Existing data is never changed.
  */
 export async function restoreAsNewSite(
-  { summary, path: backup, code, audit, facts, keyring, oldTicketKeys, oldTicketsBefore = Infinity }: InspectedBackup,
+  { summary, path: backup, code, audit, metadata, keyring, oldTicketKeys, oldTicketsBefore = Infinity }: InspectedBackup,
   { self, soldUpTo, home, data }: NewSiteOptions,
 ): Promise<Result<KioskFiles & RestoreResult>> {
   const { site: siteId, uid } = summary;
   const { enrolments, stolen } = keyring.export();
   const oldKiosks = enrolments.map(({ kiosk }) => kiosk).sort((a, b) => a - b);
   const dataFolderFor = (kiosk: KioskId) => data ?? dataFolder(siteId, kiosk, home);
-  const nextKiosk = Math.max(...oldKiosks, ...stolen, ...facts.members.map(({ kiosk }) => kiosk)) + 1;
+  const nextKiosk = Math.max(...oldKiosks, ...stolen, ...metadata.members.map(({ kiosk }) => kiosk)) + 1;
   let kiosk = self.id ?? nextKiosk;
   while (self.id === undefined && data === undefined && (await isInUse(dataFolderFor(kiosk)))) kiosk += 1;
   if (kiosk > KIOSK_ID_MAX) return toFailure(localized('restore_failed', `all ${KIOSK_ID_MAX} kiosk numbers are used up`));
@@ -134,7 +134,7 @@ export async function restoreAsNewSite(
   const root = enrolRoot(uid, kiosk, keys);
   const { kiosk: _, ...pin } = root;
   const member = { name: self.name ?? `Kiosk ${kiosk}`, host: self.host, port: self.port, priority: 0 };
-  const { locality, events } = facts.bootstrap;
+  const { locality, events } = metadata.bootstrap;
   const site: SiteFile = { site: siteId, uid, ...locality, kiosks: [{ id: kiosk, ...member, keys: pin }], members: [kiosk], events };
 
   const folder = dataFolderFor(kiosk);

@@ -6,7 +6,7 @@ import type { Result } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { exists } from '../storage/files';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
-import { type BackupHeader, type HistoryEnd, openBackupFile, refuseToOpen } from './backupFile';
+import { type BackupHeader, createOpenFailure, type HistoryEnd, openBackupFile } from './backupFile';
 import { readOfflineSales } from './offlineSales';
 
 /** A marker file that exists in a data folder while a restore is writing it. The history in such a folder may be incomplete. */
@@ -28,7 +28,7 @@ export interface HistorySource {
 export async function openSource(name: string, code: string | null = null): Promise<Result<HistorySource>> {
   const stats = await stat(name).catch((error: NodeJS.ErrnoException) => error);
   if (stats instanceof Error)
-    return refuseToOpen(`can't read ${name} (${stats.code ?? String(stats)}): give a kiosk's data folder or a backup`);
+    return createOpenFailure(`can't read ${name} (${stats.code ?? String(stats)}): give a kiosk's data folder or a backup`);
   if (!stats.isDirectory()) {
     const backup = await openBackupFile(name, code);
     if (!backup.ok) return backup;
@@ -37,15 +37,15 @@ export async function openSource(name: string, code: string | null = null): Prom
   }
   const owner = await readOwner(name);
   if (owner === null)
-    return refuseToOpen(
+    return createOpenFailure(
       `${name} is not a kiosk's data folder: look for the site's name in the user's data folder, or where --data pointed`,
     );
-  if (await isUnfinished(name)) return refuseToOpen(`${name} is left from a restore that was interrupted: use the backup instead`);
+  if (await isUnfinished(name)) return createOpenFailure(`${name} is left from a restore that was interrupted: use the backup instead`);
   try {
     const snapshot = await new SnapshotFolder(name).readLatestManifest();
     return { ok: true, value: { name, ...owner, header: null, snapshot, entries: readFolderEntries(name, owner.uid) } };
   } catch (error) {
-    return refuseToOpen((error as Error).message);
+    return createOpenFailure((error as Error).message);
   }
 }
 

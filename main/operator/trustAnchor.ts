@@ -11,7 +11,7 @@ import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backu
 /** The file in which version 0.1.0 kept the current public keys for verifying tickets. */
 const OLD_KEYS_FILE = 'tickets.pub';
 /** The file in which version 0.1.0 kept the public keys that the site had stopped using. */
-const DROPPED_KEYS_FILE = 'tickets.old.pub';
+const RETIRED_KEYS_FILE = 'tickets.old.pub';
 const PUBLIC_KEY_PATTERN = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY-----/g;
 
 /**
@@ -36,7 +36,7 @@ export async function loadTrustAnchor(siteFolder: string, site: SiteFile): Promi
   const kiosks = (await readdir(path.join(siteFolder, 'keys')).catch(() => [])).flatMap((name) => /^kiosk-(\d+)$/.exec(name)?.[1] ?? []);
   const keyrings = kiosks.map((kiosk) => readKeyring(siteFolder, Number(kiosk))).flatMap((saved) => (saved.ok ? [saved.value] : []));
   const keys = site.kiosks.map(({ id }) => readKeys(siteFolder, id)).find(({ ok }) => ok);
-  const oldKeys = await Promise.all([readOldTicketKeys(siteFolder), readPublicKeys(path.join(siteFolder, DROPPED_KEYS_FILE))]);
+  const oldKeys = await Promise.all([readOldTicketKeys(siteFolder), readPublicKeys(path.join(siteFolder, RETIRED_KEYS_FILE))]);
   return {
     uid: site.uid,
     keyring: buildKeyring(site, ...keyrings).export(),
@@ -94,7 +94,7 @@ export interface SignatureCheck {
   readonly problem: string | null;
 }
 
-const FORGED = 'it is not signed by this site: it was changed, or made elsewhere';
+const FORGED_MESSAGE = 'it is not signed by this site: it was changed, or made elsewhere';
 /** The error messages for a backup that may be genuine, but whose signature can't be checked because there is no anchor. */
 export const NO_TRUST_ANCHOR_MESSAGES = {
   new: "nothing shows that its signer belongs to your site: add --site FILE, or --fingerprint with the one on the site's recovery sheet",
@@ -109,25 +109,25 @@ export function checkSignature(header: BackupHeader, trailer: BackupTrailer, anc
     if (anchor.oldKeys.length === 0)
       return fail(anchor.fingerprint === null ? NO_TRUST_ANCHOR_MESSAGES.old : 'it is of version 0.1.0, whose backups have no fingerprint');
     const isSigned = anchor.oldKeys.some((key) => isBackupSignedBy(header.uid, trailer, key));
-    return isSigned ? { signature: 'checked_old', signer: null, problem: null } : fail(FORGED);
+    return isSigned ? { signature: 'checked_old', signer: null, problem: null } : fail(FORGED_MESSAGE);
   }
   // If the anchor and the backup have different keys for a kiosk, the anchor's keys win.
   const stolen = [...anchor.keyring.stolen, ...header.keyring.stolen];
   const keyring = new Keyring(header.uid, header.keyring.enrolments, { ...anchor.keyring, stolen });
   const enrolment = keyring.get(header.kiosk);
-  if (enrolment === undefined || !isBackupSignedBy(header.uid, trailer, enrolment.signing)) return fail(FORGED);
+  if (enrolment === undefined || !isBackupSignedBy(header.uid, trailer, enrolment.signing)) return fail(FORGED_MESSAGE);
   const signer = traceSigner(keyring, header.kiosk);
   const pins = anchor.keyring.enrolments.map(({ kiosk }) => kiosk);
   const pinIndex = signer.chain.findIndex((kiosk) => pins.includes(kiosk));
   // A thief can sign with a stolen key, and can use it to enrol more kiosks. So follow the chain from the signer to the first kiosk that
   // the anchor knows (a pinned kiosk), and reject the backup if any kiosk on the way is stolen, including both ends. A stolen kiosk further
   // up does not matter, because the pinned kiosk was enrolled before the theft was reported.
-  const thief = (pinIndex < 0 ? [header.kiosk] : signer.chain.slice(0, pinIndex + 1)).find((kiosk) => stolen.includes(kiosk));
-  if (thief !== undefined)
-    return fail(`kiosk ${thief} was STOLEN, so the thief may have made this backup: use one of another kiosk`, signer);
+  const stolenKiosk = (pinIndex < 0 ? [header.kiosk] : signer.chain.slice(0, pinIndex + 1)).find((kiosk) => stolen.includes(kiosk));
+  if (stolenKiosk !== undefined)
+    return fail(`kiosk ${stolenKiosk} was STOLEN, so the thief may have made this backup: use one of another kiosk`, signer);
   if (anchor.fingerprint !== null && normalize(anchor.fingerprint) !== normalize(signer.fingerprint ?? 'none'))
     return fail(`its fingerprint is not ${anchor.fingerprint}: it was made elsewhere, or the recovery sheet is another one`, signer);
-  if (anchor.fingerprint === null && pinIndex < 0) return fail(pins.length === 0 ? NO_TRUST_ANCHOR_MESSAGES.new : FORGED, signer);
+  if (anchor.fingerprint === null && pinIndex < 0) return fail(pins.length === 0 ? NO_TRUST_ANCHOR_MESSAGES.new : FORGED_MESSAGE, signer);
   return { signature: 'checked', signer, problem: null };
 }
 

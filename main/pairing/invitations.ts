@@ -16,8 +16,8 @@ import type { Welcome } from './protocol';
 export function createInviter({ files, engine, links, log }: HandlerDeps): Inviter {
   const inviter = new Inviter({ site: files.site.site, commandsVersion: () => engine.tickets.commandsVersion, log });
   // Catch all errors. An uncaught one would end the process, so anyone on the network could crash the kiosk.
-  links.onPairing = (socket, peer, onProven) =>
-    void inviter.serve(socket, peer, onProven).catch((error: Error) => {
+  links.onPairing = (socket, peer, onAuthenticated) =>
+    void inviter.serve(socket, peer, onAuthenticated).catch((error: Error) => {
       log(`pairing has failed: ${error.message}`);
       socket.destroy();
     });
@@ -41,9 +41,9 @@ export async function handleInvite(
   const { members } = engine.tickets;
   if (!members.some(({ kiosk }) => kiosk === self.id)) return refuse('not_allowed', messageFields('members_only', self.id));
   if (members.length >= MEMBERS_MAX) return refuse('not_allowed', messageFields('site_full', MEMBERS_MAX));
-  const inviting = { clerk: request.clerk ?? OPERATOR, ...(approver === undefined ? {} : { approver }) };
+  const authorization = { clerk: request.clerk ?? OPERATOR, ...(approver === undefined ? {} : { approver }) };
   const enrol: EnrolHandler = (joiner) =>
-    enrolJoiner({ ...joiner, name: request.name ?? chooseName(joiner.name, engine.tickets.members) }, inviting, deps);
+    enrolJoiner({ ...joiner, name: request.name ?? chooseName(joiner.name, engine.tickets.members) }, authorization, deps);
   return { ok: true, op: 'invite', ...inviter.open(listAddresses(deps), enrol) };
 }
 
@@ -73,7 +73,7 @@ function chooseName(wanted: string | null, members: readonly { readonly name: st
 
 async function enrolJoiner(
   joiner: Joiner,
-  inviting: Pick<JoiningKiosk, 'clerk' | 'approver'>,
+  authorization: Pick<JoiningKiosk, 'clerk' | 'approver'>,
   deps: HandlerDeps,
 ): ReturnType<EnrolHandler> {
   const { link, signing, name, address, ports } = joiner;
@@ -87,7 +87,7 @@ async function enrolJoiner(
   const host = isLoopback(address) ? self.host : address;
   const neighbours = host === self.host ? links.addresses.all().filter((other) => other.host === host) : [];
   const port = ports.find((candidate) => !neighbours.some((other) => other.port === candidate)) ?? ports[0]!;
-  const result = await enrolKiosk({ link, signing, name, host, port, ...inviting }, deps);
+  const result = await enrolKiosk({ link, signing, name, host, port, ...authorization }, deps);
   if (!result.ok) {
     deps.log(`the machine at ${address} was not enrolled: ${toEnglish(result.why)}`);
     return result.why.code === 'site_full' ? 'full' : 'unconfirmed';

@@ -81,16 +81,16 @@ export class Inviter {
 
   /**
    * Serves a pairing connection whose TLS handshake is complete, and closes it. Without an open invitation, nothing is read or sent.
-   * @param onProven called once the peer has proved that it has the code
+   * @param onAuthenticated called once the peer has proved that it has the code
    */
-  async serve(socket: TLSSocket, { link }: PeerKey, onProven: () => void): Promise<void> {
+  async serve(socket: TLSSocket, { link }: PeerKey, onAuthenticated: () => void): Promise<void> {
     const { invitation } = this;
     const address = peerAddress(socket);
     // Besides requiring an open invitation, check that the peer's address can be stored as a host in the replicated log. A link-local
     // address with an interface suffix, such as `fe80::1%eth0`, can't.
     if (invitation === null || !this.isOpen(invitation) || !hostSchema.safeParse(address).success) return void socket.destroy();
     const channel = new Channel(socket);
-    const request = await this.authenticate(channel, invitation, address, onProven);
+    const request = await this.authenticate(channel, invitation, address, onAuthenticated);
     if (request !== null) {
       const outcome = await this.admit(invitation, request, link, address);
       if (typeof outcome === 'string') {
@@ -108,7 +108,12 @@ export class Inviter {
    * Exchanges proofs of the pairing code with the peer, and then reads its join request. Returns null if the peer does not know the code or
    * sends no request.
    */
-  private async authenticate(channel: Channel, invitation: Invitation, address: string, onProven: () => void): Promise<JoinRequest | null> {
+  private async authenticate(
+    channel: Channel,
+    invitation: Invitation,
+    address: string,
+    onAuthenticated: () => void,
+  ): Promise<JoinRequest | null> {
     const message = await channel.read(proofSchema);
     if (message === null || !this.isOpen(invitation)) return null;
     if (!channel.verify('joiner', invitation.code, message.proof)) {
@@ -118,7 +123,7 @@ export class Inviter {
       channel.send({ refusal: 'wrong_code' });
       return null;
     }
-    onProven();
+    onAuthenticated();
     channel.send({ proof: channel.prove('inviter', invitation.code) });
     return channel.read(joinRequestSchema);
   }

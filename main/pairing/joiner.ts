@@ -45,7 +45,7 @@ export interface JoinOptions {
 }
 
 /** A connection to a kiosk that has proved that it knows the pairing code. */
-interface ProvenInviter {
+interface AuthenticatedInviter {
   readonly address: Address;
   readonly channel: Channel;
 }
@@ -105,9 +105,9 @@ function parseAddress(text: string): Address {
  * Tries the pairing code at every kiosk that mDNS finds, and returns the first kiosk that proves that it knows the code.
  * @throws AppError
  */
-async function findInviter(code: Uint8Array, keys: LinkKeys): Promise<ProvenInviter> {
+async function findInviter(code: Uint8Array, keys: LinkKeys): Promise<AuthenticatedInviter> {
   const { searchKiosks } = await import('../mesh/discovery');
-  const attempts: Promise<ProvenInviter>[] = [];
+  const attempts: Promise<AuthenticatedInviter>[] = [];
   const search = new AbortController();
   await searchKiosks(search.signal, (address) => {
     const attempt = authenticate(address, code, keys);
@@ -128,7 +128,7 @@ async function findInviter(code: Uint8Array, keys: LinkKeys): Promise<ProvenInvi
  * Exchanges proofs of the pairing code with the kiosk at an address. Nothing else is sent to a peer that lacks the code.
  * @throws AppError
  */
-async function authenticate(address: Address, code: Uint8Array, keys: LinkKeys): Promise<ProvenInviter> {
+async function authenticate(address: Address, code: Uint8Array, keys: LinkKeys): Promise<AuthenticatedInviter> {
   const addressText = formatAddress(address);
   const channel = await dial(address, keys);
   if (channel === null) throw appError('join_unreachable', addressText);

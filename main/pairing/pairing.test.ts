@@ -73,15 +73,15 @@ async function openInvitation(remoteAddress = '127.0.0.1') {
   const sockets: TLSSocket[] = [];
   const inviter = new Inviter({ site: SITE.site, commandsVersion: () => COMMANDS_VERSION, log: (line) => lines.push(line) });
   const enrol = vi.fn<EnrolHandler>(async (joiner) => welcome(joiner));
-  const onProven = vi.fn();
+  const onAuthenticated = vi.fn();
   const port = await listenForPairing((socket) => {
     sockets.push(Object.defineProperty(socket, 'remoteAddress', { value: remoteAddress }));
-    served.push(inviter.serve(socket, readPeerKey(socket)!, onProven));
+    served.push(inviter.serve(socket, readPeerKey(socket)!, onAuthenticated));
   });
   const { code } = inviter.open([], enrol);
   const address = `127.0.0.1:${port}`;
   const join = (options?: Partial<JoinOptions>) => joinSite({ code, address, name: null, expectedSite: null, ...options });
-  return { inviter, enrol, onProven, port, address, code, join, lines, served, sockets };
+  return { inviter, enrol, onAuthenticated, port, address, code, join, lines, served, sockets };
 }
 
 function failure(code: string) {
@@ -175,11 +175,11 @@ describe('a machine with the code', () => {
 
 describe('a code', () => {
   it('survives wrong guesses, of which only the first is logged', async () => {
-    const { join, port, lines, onProven } = await openInvitation();
+    const { join, port, lines, onAuthenticated } = await openInvitation();
     expect(await join({ code: WRONG_CODE })).toMatchObject(failure('join_code_wrong'));
     await Promise.all(Array.from({ length: 10 }, () => stranger.prove(WRONG_CODE, port)));
     expect(lines).toEqual(['the machine at 127.0.0.1 tried to join with a wrong code']);
-    expect(onProven).not.toHaveBeenCalled();
+    expect(onAuthenticated).not.toHaveBeenCalled();
     expect(await join()).toMatchObject({ ok: true });
   });
 

@@ -99,8 +99,8 @@ export async function joinCheckout(args: JoinArguments, home: string = homeFolde
     const self = kiosks.filter(({ id }) => id === files.kiosk);
     const site = shared?.ok ? { ...shared.value, kiosks: [...shared.value.kiosks, ...self] } : files.site;
     // Other kiosks on this machine may share the site file, so validate the new contents before writing them.
-    const checked = parseSiteText(sitePath, JSON.stringify(site));
-    if (!checked.ok) return toFailure(`this kiosk can't be added to ${sitePath}; ${otherHome}, and join with a new code`);
+    const parsed = parseSiteText(sitePath, JSON.stringify(site));
+    if (!parsed.ok) return toFailure(`this kiosk can't be added to ${sitePath}; ${otherHome}, and join with a new code`);
     await writeKioskFiles(path.dirname(sitePath), { ...files, site });
     await writeDurably(joinedFile(home), `${JSON.stringify({ site: siteId, kiosk: files.kiosk })}\n`);
     return { ok: true, value: files.kiosk };

@@ -83,7 +83,7 @@ export class Acceptor {
       else core.promise(message.ballot);
     }
     if (slots.length === 0) return true;
-    core.lastVoted = Math.max(core.lastVoted, ...slots);
+    core.lastVotedSlot = Math.max(core.lastVotedSlot, ...slots);
     core.out.sendAfterWrites(from.kiosk, { t: 'accepted', ballot: message.ballot, slots });
     return true;
   }

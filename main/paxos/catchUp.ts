@@ -52,7 +52,7 @@ export class CatchUp {
   /** Journals and commits the entries of a page. If the peer has more, it then requests the next page or a snapshot. */
   onPage(from: Identity, message: MessageOf<'log-page'>): void {
     const { core } = this;
-    if (core.installing || !this.isOfThisLog(message)) return;
+    if (core.installing || !this.belongsToLocalLog(message)) return;
     if (this.request?.kiosk === from.kiosk) this.sizer.onArrival(core.now - this.request.at, this.election.responseMs(from.kiosk));
     if (message.base !== undefined && message.base > core.log.commitIndex) {
       this.request = null;
@@ -83,7 +83,7 @@ export class CatchUp {
    * After a forced recovery there may be two logs with a common prefix, and a new node may be connected to peers of both. The node sticks
    * to the log that its first page came from, because mixing entries of the two would produce a third log.
    */
-  private isOfThisLog({ generation, recovery }: MessageOf<'log-page'>): boolean {
+  private belongsToLocalLog({ generation, recovery }: MessageOf<'log-page'>): boolean {
     const { core } = this;
     if (!core.isBootstrapped && !this.snapshots.isBusy) core.follow({ generation, recovery });
     const log = core.learnedLog;

@@ -61,7 +61,7 @@ export function planChange(
       if (isChangePending) return withOutcome('change_pending');
       if (members.length === 1) return withOutcome('not_allowed');
       const remainingMembers = members.filter((other) => other !== member);
-      if (!core.config.isLockedOut(change.kiosk) && !keepsHistory(core, election, remainingMembers)) return null;
+      if (!core.config.isLockedOut(change.kiosk) && !majorityHasFullHistory(core, election, remainingMembers)) return null;
       const veto = core.config.vetoRemoval(command);
       return veto === null ? toConfigurationEntry(command, remainingMembers) : withOutcome(veto);
     }
@@ -119,7 +119,7 @@ function findReadyNode(core: Core, election: Election, kioskId: KioskId): Member
  * Reports whether a majority of the remaining members has archived the log from slot 1 on. A removal must wait for this, because the
  * removed member might otherwise take the only copy of the oldest entries with it.
  */
-function keepsHistory(core: Core, election: Election, remainingMembers: readonly Member[]): boolean {
+function majorityHasFullHistory(core: Core, election: Election, remainingMembers: readonly Member[]): boolean {
   const withFullHistory = remainingMembers.filter((member) => {
     if (sameIdentity(member, core.config.self)) return core.firstSlot === 1;
     return election.findLinkedNeighbour(member)?.status?.firstSlot === 1;

@@ -27,7 +27,7 @@ export class ClusterTime {
     return Math.round(this.core.config.clock() - this.skewMs);
   }
 
-  get isWrong(): boolean {
+  get isLocalClockWrong(): boolean {
     return this.skewMs !== 0;
   }
 

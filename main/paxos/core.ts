@@ -18,7 +18,7 @@ export interface DurableState {
   readonly log: Log;
   savedCommitIndex: Slot;
   readonly pending: Map<RequestId, Command>;
-  readonly peers: Map<VoterKey, ObservedVote>;
+  readonly observedVotes: Map<VoterKey, ObservedVote>;
   followed: LogId | null;
 }
 
@@ -57,7 +57,7 @@ export class Core {
    * they succeeded, so a forced recovery may discard them; see `recovery.ts`.
    */
   readonly unacknowledged: Set<RequestId>;
-  readonly peers: ObservedVotes;
+  readonly observedVotes: ObservedVotes;
   /** The oldest slot in the application's archive of applied entries. */
   firstSlot: Slot = 1;
   /** Set while a snapshot is being installed. The commit index must not move meanwhile, or it could pass the snapshot. */
@@ -67,7 +67,7 @@ export class Core {
   /** The promise and the last slot that were on disk when this run started. */
   readonly atStartup: { readonly ballot: Ballot; readonly slot: Slot };
   /** The highest slot in which this run has voted. */
-  lastVoted: Slot = 0;
+  lastVotedSlot: Slot = 0;
   private highestPromise: Ballot;
   private highestRound: number;
 
@@ -85,7 +85,7 @@ export class Core {
     this.atStartup = { ballot: durable.promised, slot: durable.log.last };
     this.pending = durable.pending;
     this.unacknowledged = new Set(durable.pending.keys());
-    this.peers = new ObservedVotes(durable.peers);
+    this.observedVotes = new ObservedVotes(durable.observedVotes);
     this.followedLog = durable.followed;
   }
 

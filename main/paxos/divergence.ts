@@ -31,7 +31,7 @@ interface PeerHash {
 export class DivergenceCheck {
   private readonly localHashes = new Map<Slot, string>();
   private readonly peerHashes = new Map<VoterKey, PeerHash>();
-  /** Whether any peer's hash differs. It is cached because `verdict` runs after every step. */
+  /** Whether any peer's hash differs. It is cached because `evaluate` runs after every step. */
   private hasMismatch = false;
   private mismatchSince: number | null = null;
 
@@ -53,20 +53,20 @@ export class DivergenceCheck {
     const localHash = this.localHashes.get(slot);
     if (localHash === undefined) return;
     this.peerHashes.set(voterKey(from), { kiosk: from.kiosk, slot, hash, agrees: localHash === hash });
-    this.compare();
+    this.updateHasMismatch();
   }
 
   onDisconnected(identity: Identity): void {
     this.peerHashes.delete(voterKey(identity));
-    this.compare();
+    this.updateHasMismatch();
   }
 
-  private compare(): void {
+  private updateHasMismatch(): void {
     this.hasMismatch = [...this.peerHashes.values()].some(({ agrees }) => !agrees);
   }
 
   /** Evaluates the peers' hashes received so far. Returns null if this node may keep running normally. */
-  verdict(): Verdict | null {
+  evaluate(): Verdict | null {
     if (!this.hasMismatch) {
       this.mismatchSince = null;
       return null;

@@ -32,7 +32,7 @@ export interface Neighbour {
   status: PeerStatus | null;
   /** The start time of the newest heartbeat round that the peer answered. The link has worked in both directions since then. */
   reachedAt: Millis;
-  /** How many times `allowForStall` has extended the peer's timeout since the peer last responded. */
+  /** How many times `extendTimeoutsAfterStall` has extended the peer's timeout since the peer last responded. */
   extensions: number;
   pingedAt: Millis;
   /** The newest heartbeat round that the peer responded to. */
@@ -44,7 +44,7 @@ export interface Neighbour {
   /** The peer's wall clock minus this node's monotonic clock, or null before its first response. */
   clockOffsetMs: number | null;
   /** The round of the peer's newest pong, and the ballot that the peer had promised then. The leader uses this to confirm reads. */
-  confirmed: { readonly round: number; readonly promised: Ballot } | null;
+  lastPong: { readonly round: number; readonly promised: Ballot } | null;
 }
 
 /** The part of this node's status that depends on its leadership. `PeerStatus` describes the fields. */
@@ -108,7 +108,7 @@ export class Election {
       heardAt: Number.NEGATIVE_INFINITY,
       roundTrip,
       clockOffsetMs: null,
-      confirmed: null,
+      lastPong: null,
     });
     this.cachedMajority = null;
     this.startRound();
@@ -152,13 +152,16 @@ export class Election {
 
   /** Reports whether the peer has responded to a recent round, which shows that the link works in both directions. */
   reaches(neighbour: Neighbour): boolean {
-    return this.core.now <= this.reachedUntil(neighbour);
+    return this.core.now <= this.reachableUntil(neighbour);
   }
 
   /** Reports whether a connected peer has failed to respond in time. Unlike `reaches`, this allows time for a new link's first response. */
   isSilent(kiosk: KioskId): boolean {
     const neighbour = this.neighbours.get(kiosk);
-    return neighbour !== undefined && this.core.now > Math.max(neighbour.reachedAt, neighbour.connectedAt) + this.reachMs(neighbour);
+    return (
+      neighbour !== undefined &&
+      this.core.now > Math.max(neighbour.reachedAt, neighbour.connectedAt) + this.reachabilityTimeoutMs(neighbour)
+    );
   }
 
   /** Whether the cluster has been without activity for so long that heartbeats and ticks have slowed down. */
@@ -198,18 +201,18 @@ export class Election {
    * in `reaches`.
    */
   private isSuspected(neighbour: Neighbour): boolean {
-    return this.core.now - neighbour.reachedAt > this.suspectMs(neighbour);
+    return this.core.now - neighbour.reachedAt > this.electionTimeoutMs(neighbour);
   }
 
-  private suspectMs(neighbour: Neighbour): Millis {
+  private electionTimeoutMs(neighbour: Neighbour): Millis {
     return 2 * neighbour.roundTrip.timeoutMs + ELECTION_TIMEOUT_INTERVALS * this.heartbeatIntervalMs(neighbour);
   }
 
-  private reachedUntil(neighbour: Neighbour): Millis {
-    return neighbour.reachedAt + this.reachMs(neighbour);
+  private reachableUntil(neighbour: Neighbour): Millis {
+    return neighbour.reachedAt + this.reachabilityTimeoutMs(neighbour);
   }
 
-  private reachMs(neighbour: Neighbour): Millis {
+  private reachabilityTimeoutMs(neighbour: Neighbour): Millis {
     return 2 * neighbour.roundTrip.timeoutMs + REACHABILITY_TIMEOUT_INTERVALS * this.heartbeatIntervalMs(neighbour);
   }
 
@@ -236,7 +239,7 @@ export class Election {
     if (cachedMajority !== null && cachedMajority.voters === voters && core.now <= cachedMajority.until) return cachedMajority.result;
     const result = core.rules.quorum(voters, this.reachableVoters());
     let until = Number.POSITIVE_INFINITY;
-    for (const neighbour of this.neighbours.values()) if (this.reaches(neighbour)) until = Math.min(until, this.reachedUntil(neighbour));
+    for (const neighbour of this.neighbours.values()) if (this.reaches(neighbour)) until = Math.min(until, this.reachableUntil(neighbour));
     this.cachedMajority = { result, voters, until };
     return result;
   }
@@ -287,7 +290,7 @@ export class Election {
       firstSlot: this.core.firstSlot,
       slow: this.core.hasSlowDisk,
       clock: this.core.config.clock(),
-      wrongClock: this.time.isWrong,
+      wrongClock: this.time.isLocalClockWrong,
       reaches: this.reachableNeighbours().map(({ peer }) => peer.kiosk),
       ...(this.hash === undefined ? {} : { hash: this.hash }),
     };
@@ -328,10 +331,15 @@ export class Election {
       neighbour.reachedAt = roundStart.at;
       this.cachedMajority = null;
       neighbour.extensions = 0;
-      neighbour.roundTrip.onResponse(this.core.now, roundStart.at, this.stalledMs - roundStart.stalledMs, this.reachMs(neighbour));
+      neighbour.roundTrip.onResponse(
+        this.core.now,
+        roundStart.at,
+        this.stalledMs - roundStart.stalledMs,
+        this.reachabilityTimeoutMs(neighbour),
+      );
       neighbour.clockOffsetMs = status.clock - this.core.now;
       this.time.update(this.neighbours.values());
-      neighbour.confirmed = { round, promised: status.promised };
+      neighbour.lastPong = { round, promised: status.promised };
     }
     return true;
   }
@@ -343,8 +351,8 @@ export class Election {
   confirmingVoters(round: number, ballot: Ballot): ReadonlySet<VoterKey> {
     const voters = new Set<VoterKey>();
     if (compareBallots(this.core.promised, ballot) <= 0) voters.add(voterKey(this.core.config.self));
-    for (const { peer, confirmed } of this.neighbours.values()) {
-      if (confirmed !== null && this.core.rules.confirmsRead(confirmed.round, round) && compareBallots(confirmed.promised, ballot) <= 0) {
+    for (const { peer, lastPong } of this.neighbours.values()) {
+      if (lastPong !== null && this.core.rules.confirmsRead(lastPong.round, round) && compareBallots(lastPong.promised, ballot) <= 0) {
         voters.add(voterKey(peer));
       }
     }
@@ -366,7 +374,7 @@ export class Election {
   }
 
   tick(): void {
-    this.allowForStall();
+    this.extendTimeoutsAfterStall();
     if (this.core.now - this.roundAt >= this.heartbeatMs) this.startRound(true);
   }
 
@@ -374,7 +382,7 @@ export class Election {
    * Extends the peers' timeouts by one round after this node has stalled, for example on a busy machine. The peers' responses may have
    * arrived in time and still be unread. The extension affects only leader election, never a vote or a read.
    */
-  private allowForStall(): void {
+  private extendTimeoutsAfterStall(): void {
     const { now } = this.core;
     const previousTickAt = this.tickAt;
     this.tickAt = now;
@@ -382,9 +390,10 @@ export class Election {
     if (now - previousTickAt <= STALL_TICKS * tickMs) return;
     this.stalledMs += now - previousTickAt - tickMs;
     for (const neighbour of this.neighbours.values()) {
-      if (previousTickAt - neighbour.reachedAt > this.suspectMs(neighbour) || neighbour.extensions >= TIMEOUT_EXTENSIONS_MAX) continue;
+      if (previousTickAt - neighbour.reachedAt > this.electionTimeoutMs(neighbour) || neighbour.extensions >= TIMEOUT_EXTENSIONS_MAX)
+        continue;
       neighbour.extensions += 1;
-      neighbour.reachedAt = Math.max(neighbour.reachedAt, now - this.suspectMs(neighbour) + HEARTBEAT_MS);
+      neighbour.reachedAt = Math.max(neighbour.reachedAt, now - this.electionTimeoutMs(neighbour) + HEARTBEAT_MS);
       this.cachedMajority = null;
     }
   }
@@ -425,10 +434,10 @@ export class Election {
    */
   private rank(reachableResponders: readonly Neighbour[]): number {
     const { self } = this.core.config;
-    const { isWrong } = this.time;
+    const { isLocalClockWrong } = this.time;
     return reachableResponders.filter(({ peer, status }) => {
       if (status?.connected !== true || status.slow || !this.core.voters.some((member) => sameIdentity(member, peer))) return false;
-      if (status.wrongClock !== isWrong) return isWrong;
+      if (status.wrongClock !== isLocalClockWrong) return isLocalClockWrong;
       return peer.priority > self.priority || (peer.priority === self.priority && peer.kiosk < self.kiosk);
     }).length;
   }

@@ -50,7 +50,7 @@ export class Leadership {
   private lastAdoptedSlot: Slot;
   private serving = false;
   /** The first slot that was not committed when the campaign started. */
-  private readonly from: Slot;
+  private readonly firstSlot: Slot;
   /** The sequence number of the journal record that holds this node's own promise. */
   private readonly promiseLsn: Lsn;
   private readonly promises = new Map<VoterKey, ReceivedPromise>();
@@ -88,14 +88,14 @@ export class Leadership {
     const { log } = core;
     this.startedAt = core.now;
     this.prepareAt = core.now;
-    this.from = log.commitIndex + 1;
-    this.nextSlot = this.from;
+    this.firstSlot = log.commitIndex + 1;
+    this.nextSlot = this.firstSlot;
     this.lastAdoptedSlot = log.commitIndex;
     this.lastScannedSlot = log.commitIndex;
     this.preparedConfigurationSlot = log.configurations.newest?.slot ?? 0;
     core.promise(ballot);
     this.promiseLsn = core.out.lastLsn;
-    for (const entry of log.range(this.from, log.last)) this.adopt(entry);
+    for (const entry of log.range(this.firstSlot, log.last)) this.adopt(entry);
     this.sendPrepares();
   }
 
@@ -160,7 +160,7 @@ export class Leadership {
   onPromise(from: Identity, message: MessageOf<'promise'>): void {
     if (!isSameBallot(message.ballot, this.ballot)) return;
     const voter = voterKey(from);
-    const promise = this.promises.get(voter) ?? { identity: from, voter, coveredTo: this.from, complete: false, commitIndex: 0 };
+    const promise = this.promises.get(voter) ?? { identity: from, voter, coveredTo: this.firstSlot, complete: false, commitIndex: 0 };
     // Ignore a page that would leave a gap in the promise. This happens if `onDisconnected` has discarded the earlier pages.
     if (message.from > promise.coveredTo) return;
     promise.commitIndex = Math.max(promise.commitIndex, message.chosen);
@@ -190,7 +190,7 @@ export class Leadership {
         voter: self,
         coveredTo: Number.POSITIVE_INFINITY,
         complete: true,
-        commitIndex: this.from - 1,
+        commitIndex: this.firstSlot - 1,
       });
     }
     for (const [slot, { ownLsn }] of this.inFlight) if (this.isOwnVoteValid(ownLsn)) this.acknowledge(slot, self);
@@ -212,7 +212,7 @@ export class Leadership {
   onConnected(kiosk: KioskId): void {
     const entries = [...this.inFlight].map(([slot, { value }]) => ({ slot, value }));
     this.sendAccepts([kiosk], entries);
-    if (this.wantsPromise(kiosk)) this.sendPrepare(kiosk, this.from);
+    if (this.needsPromiseFrom(kiosk)) this.sendPrepare(kiosk, this.firstSlot);
   }
 
   /** Resends overdue Prepares and Accepts, and schedules a Commit for the peers that have not been told the commit index. */
@@ -437,10 +437,10 @@ export class Leadership {
     const recipients = new Set<KioskId>();
     for (const { members } of this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1)) {
       for (const member of members) {
-        if (recipients.has(member.kiosk) || !this.wantsPromise(member.kiosk)) continue;
+        if (recipients.has(member.kiosk) || !this.needsPromiseFrom(member.kiosk)) continue;
         recipients.add(member.kiosk);
         const promise = this.promises.get(voterKey(member));
-        this.sendPrepare(member.kiosk, promise === undefined || promise.complete ? this.from : promise.coveredTo);
+        this.sendPrepare(member.kiosk, promise === undefined || promise.complete ? this.firstSlot : promise.coveredTo);
       }
     }
   }
@@ -449,7 +449,7 @@ export class Leadership {
    * Reports whether to ask a node for a promise. That is the case if the node is connected, is a member of a current or upcoming
    * configuration, and has not yet sent a usable promise.
    */
-  private wantsPromise(kiosk: KioskId): boolean {
+  private needsPromiseFrom(kiosk: KioskId): boolean {
     const neighbour = this.election.neighbour(kiosk);
     if (neighbour === undefined) return false;
     const configurations = this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1);

@@ -94,10 +94,10 @@ describe('a state hash that differs from that of a peer', () => {
       const check = new DivergenceCheck(core as unknown as Core, election as unknown as Election);
       check.onApplied(64, 'mine');
       check.onStatus(peer, { hash: { slot: 64, hash: 'other' } } as PeerStatus);
-      expect(check.verdict()).toBeNull();
+      expect(check.evaluate()).toBeNull();
       if (disconnects) check.onDisconnected(peer);
       core.now += 10 * HEARTBEAT_MS;
-      expect(check.verdict() === null).toBe(disconnects);
+      expect(check.evaluate() === null).toBe(disconnects);
     }
   });
 });

@@ -17,7 +17,7 @@ export function replayJournal(records: readonly JournalRecord[], start: LogStart
     log: new Log(start),
     savedCommitIndex: start?.slot ?? 0,
     pending: new Map(),
-    peers: new Map(),
+    observedVotes: new Map(),
     followed: null,
   };
   let commitIndex: Slot = start?.slot ?? 0;
@@ -54,7 +54,7 @@ export function replayJournal(records: readonly JournalRecord[], start: LogStart
         break;
       case 'peer': {
         const { t: _t, ...vote } = record;
-        state.peers.set(voterKey(record), vote);
+        state.observedVotes.set(voterKey(record), vote);
         break;
       }
     }

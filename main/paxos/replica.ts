@@ -252,7 +252,7 @@ export class Replica<A extends App = App> {
         this.onAccept(from, message);
         return;
       case 'accepted':
-        this.core.peers.observe(from, message.ballot, Math.max(...message.slots));
+        this.core.observedVotes.observe(from, message.ballot, Math.max(...message.slots));
         this.leadership?.onAccepted(from, message);
         return;
       case 'reject':
@@ -329,7 +329,7 @@ export class Replica<A extends App = App> {
         this.core.out.send(from, { t: 'read-index', id, index });
       }
     }
-    const verdict = this.divergence.verdict();
+    const verdict = this.divergence.evaluate();
     if (verdict?.kind === 'wrong') this.core.out.reportDivergence(verdict.own);
     this.core.disputedBy = verdict?.kind === 'disputed' ? verdict.by : [];
     if (this.core.isSuspended) this.stepDown();
@@ -347,7 +347,7 @@ export class Replica<A extends App = App> {
     this.snapshots.tick();
     if (this.core.now - this.votesSavedAt < SAVE_VOTES_INTERVAL_MS) return;
     this.votesSavedAt = this.core.now;
-    for (const record of this.core.peers.takeUnsaved()) this.core.write(record);
+    for (const record of this.core.observedVotes.takeUnsaved()) this.core.write(record);
   }
 
   private onStatus(from: Identity, status: PeerStatus): void {
@@ -375,7 +375,7 @@ export class Replica<A extends App = App> {
   }
 
   private onPrepare(from: Identity, message: MessageOf<'prepare'>): void {
-    this.core.peers.observe(from, message.ballot, 0);
+    this.core.observedVotes.observe(from, message.ballot, 0);
     // A node does not vote until it knows which cluster it belongs to.
     if (!this.core.isBootstrapped) return;
     if (this.leadership?.hasBallotBelow(message.ballot)) this.stepDown();
@@ -383,7 +383,7 @@ export class Replica<A extends App = App> {
   }
 
   private onPromise(from: Identity, message: MessageOf<'promise'>): void {
-    this.core.peers.observe(from, message.ballot, 0);
+    this.core.observedVotes.observe(from, message.ballot, 0);
     this.leadership?.onPromise(from, message);
     if (message.chosen > this.core.log.commitIndex) this.catchUp.requestPage(from.kiosk);
   }
@@ -472,7 +472,7 @@ export class Replica<A extends App = App> {
    */
   private shouldYield(): boolean {
     const { core, election } = this;
-    if (!core.hasSlowDisk && !election.time.isWrong) return false;
+    if (!core.hasSlowDisk && !election.time.isLocalClockWrong) return false;
     return election
       .allNeighbours()
       .some(
@@ -492,7 +492,7 @@ export class Replica<A extends App = App> {
     // have seen votes from before the restart. In that case, compare with what was on disk at startup, because newer votes could hide a
     // loss.
     const stored = this.seenPeers.has(peer.kiosk)
-      ? { ballot: core.promised, slot: Math.max(core.atStartup.slot, core.lastVoted) }
+      ? { ballot: core.promised, slot: Math.max(core.atStartup.slot, core.lastVotedSlot) }
       : core.atStartup;
     this.seenPeers.add(peer.kiosk);
     if (remembers !== null && (compareBallots(remembers.ballot, stored.ballot) > 0 || remembers.slot > stored.slot)) {
@@ -514,7 +514,7 @@ export class Replica<A extends App = App> {
       else core.write({ t: 'pending', command });
     }
     if (core.learnedLog.generation > core.log.configurations.generation) core.write({ t: 'follow', ...core.learnedLog });
-    for (const vote of core.peers.all()) core.write({ t: 'peer', ...vote });
+    for (const vote of core.observedVotes.all()) core.write({ t: 'peer', ...vote });
   }
 
   private onInstalled(start: LogStart): void {
@@ -542,7 +542,7 @@ export class Replica<A extends App = App> {
    * the peer's replica receives them as `Peer.remembers`.
    */
   observedVotes(kiosk: KioskId): readonly ObservedVote[] {
-    return this.core.peers.forKiosk(kiosk);
+    return this.core.observedVotes.forKiosk(kiosk);
   }
 
   private campaign(): void {

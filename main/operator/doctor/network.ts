@@ -130,7 +130,7 @@ export async function checkPeer(site: SiteFile, peer: KioskSpec, keys: Keys): Pr
   const result = await probe(peer, keys);
   const elapsedMs = Date.now() - startedAt;
   if (result.kind === 'error') return [explainProbeError(peer, result.code)];
-  if (result.kind === 'stranger')
+  if (result.kind === 'wrong-peer')
     return [badCheck(name, `at ${address}: ${result.why}`, `if the address is wrong, correct it: change address ${peer.id} HOST:PORT`)];
   return [goodCheck(name, `answers at ${address} in ${elapsedMs} ms`), checkPeerClock(peer.id, result.date, (startedAt + Date.now()) / 2)];
 }
@@ -163,7 +163,7 @@ function checkPeerClock(kiosk: number, peerTime: number, localTime: number): Che
 
 type ProbeResult =
   | { readonly kind: 'response'; readonly date: number }
-  | { readonly kind: 'stranger'; readonly why: string }
+  | { readonly kind: 'wrong-peer'; readonly why: string }
   | { readonly kind: 'error'; readonly code: string };
 
 /**
@@ -178,7 +178,7 @@ async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Pr
     const { socket, peer } = await connectTls({ host, port, keys, signal });
     const key = checkKey({ keyring, acceptsVouched: () => true, onLostKey: () => undefined }, peer);
     const why = findKeyRefusal(key)?.message ?? (key.ok && key.kiosk !== id ? `kiosk ${key.kiosk} answers` : null);
-    if (why !== null) return { kind: 'stranger', why };
+    if (why !== null) return { kind: 'wrong-peer', why };
     const request = https.get({ host, port, agent: createAgent(socket) }).on('error', () => undefined);
     const [response] = (await once(request, 'response', { signal })) as [IncomingMessage];
     response.destroy();
