@@ -9,7 +9,7 @@ export function isKioskId(value: unknown): value is number {
 
 export const KIOSK_NAME_LENGTH_MAX = 80;
 
-/** The clerk of a demo site, and the initial cash in the drawer in cents. */
+/** The clerk of a demo site. `float` is the starting cash in the drawer, in cents. */
 export const DEMO_CLERK = { id: 'demo', name: 'Demo clerk', pin: '1234', float: 10_000 };
 
 /** The format of site, event and category ids. These ids are also used as file names. */
@@ -23,29 +23,34 @@ export const PAGE_BYTES = 256 * 1024;
 /** The version of the protocol between kiosks. The handshake rejects a peer with a different version. */
 export const PROTOCOL_VERSION = 2;
 
-/** The newest command version that this program supports. The version that kiosks may actually use is recorded in the log. */
+/** The newest command version that this program supports. The site may be using an older one; the log records which. */
 export const COMMANDS_VERSION = 5;
 /** The command version that introduced reserves. */
 export const RESERVES_VERSION = 2;
-/** The command version that introduced offline printing, admission and shift opening, and renewing a reserve without a gap. */
+/**
+ * The command version that introduced offline printing, admission and shift opening. It also lets a kiosk get a new reserve before its old
+ * one is settled.
+ */
 export const OFFLINE_VERSION = 3;
 /** The command version that introduced `enrol` and `stolen`. */
 export const KEYS_VERSION = 4;
-/** The command version that introduced replaced tickets, manual admissions, ID checks per category, and events from a calendar. */
+/** The command version that introduced ticket replacement, manual admission, per-category ID checks and calendar import. */
 export const COUNTER_VERSION = 5;
 
-/** The maximum number of tickets of an event, and the highest price of a ticket in cents. */
+/** The maximum number of tickets for one event. */
 export const MAX_CAPACITY = 1_000_000;
+/** The maximum price of one ticket. */
 export const MAX_PRICE_CENTS = 10_000_000;
 
 /** The maximum number of events at a site, including past ones. */
 export const MAX_EVENTS = 1_000;
-/** The maximum length of an event's name, and of the key that identifies the event in a calendar. */
 export const EVENT_NAME_LENGTH_MAX = 120;
+/** The maximum length of an imported event's calendar UID. */
 export const UID_LENGTH_MAX = 200;
 
-/** The maximum number of tickets in a kiosk's reserve: `MAX_RESERVE_PER_EVENT` per event, and `MAX_RESERVE_TOTAL` across all events. */
+/** The maximum number of tickets for one event in a kiosk's reserve. */
 export const MAX_RESERVE_PER_EVENT = 500;
+/** The maximum number of tickets in a kiosk's reserve, across all events. */
 export const MAX_RESERVE_TOTAL = 999;
 
 export const MAX_TICKETS_PER_BUY = 100;
@@ -67,5 +72,5 @@ export const UNDO_WINDOW_MS = 60_000;
 /** At most this many unprinted sales are listed for each kiosk. */
 export const UNPRINTED_LISTED_MAX = 100;
 
-/** The clerk name of a command that a kiosk has issued by itself. */
+/** The value of `clerk` in commands that a kiosk issues automatically. */
 export const AUTO_CLERK = 'kiosk';

@@ -9,7 +9,7 @@ import { type LocalizedMessage, localized } from '../i18n/messages';
 import { type CalendarEntry, formatGeneratedUidPrefix } from './entry';
 import { guessMatchups, type Matchup, matchesWords, toWords } from './games';
 
-/** How many characters of a new event's id come from its name. The date is appended. A long id makes the QR code larger. */
+/** The id of an imported event is the opponent's name, cut to this length, followed by the date. Short ids keep the QR code small. */
 const ID_NAME_LENGTH_MAX = 12;
 
 /** An entry of a calendar, with a status that says what importing it would do. */
@@ -21,17 +21,22 @@ export type Game = Matchup & { readonly entry: CalendarEntry } & (
         /** A manually entered event that might be this game, although its name or its day differs. */
         readonly similar?: EventState;
       }
-    /** `typed`: the event exists at this time, but is not linked to the entry yet. `moved`: the calendar has another time for it. */
+    /**
+     * The site already has an event for this entry:
+     * - `typed`: the times match, but the event is not linked to the entry yet, usually because it was entered by hand.
+     * - `moved`: the calendar gives a different start time.
+     * - `unchanged`: there is nothing to import.
+     */
     | { readonly status: 'typed' | 'moved' | 'unchanged'; readonly event: EventState }
-    /** Such entries are not imported. In particular, an import never cancels an event. */
+    /** Cancelled and past entries are not imported. In particular, an import never cancels an event. */
     | { readonly status: 'cancelled' | 'past'; readonly event?: EventState | undefined }
   );
 
 export interface Plan {
   readonly games: readonly Game[];
   /**
-   * The upcoming imported events that the file lacks. Empty if the file has none of the site's events, because it is then a different
-   * calendar.
+   * Upcoming events that were imported earlier but are not in this file. The list is empty if no UID in the file matches an event, because
+   * the file is then assumed to be an unrelated calendar.
    */
   readonly missing: readonly EventState[];
 }
@@ -39,13 +44,13 @@ export interface Plan {
 /** The settings that all new events of an import share. */
 export type EventTemplate = Pick<EventSpec, 'capacity' | 'categories' | 'reentry' | 'keep'>;
 
-/** The words that a game's name and its place must contain. An empty string matches every game. */
+/** Filters games by the words in their name (`text`) and in their location (`place`). An empty string matches every game. */
 export interface GameFilter {
   readonly text: string;
   readonly place: string;
 }
 
-/** Compares a calendar with the site's events at `now`, in ms since 1970. */
+/** Compares a calendar with the site's events, and works out what importing each entry would do. `now` is in ms since 1970. */
 export function planImport(entries: readonly CalendarEntry[], events: readonly EventState[], site: Locality, now: number): Plan {
   const matchups = guessMatchups(entries, site.place);
   const matches = matchEvents(entries, matchups, events, site.timeZone, now);
@@ -67,7 +72,7 @@ export function planImport(entries: readonly CalendarEntry[], events: readonly E
       return { ...game, status: 'new', id, ...(similar === undefined ? {} : { similar }) };
     }
     if (event.cancelled) return { ...game, status: 'unchanged', event };
-    // An entry without a time does not overwrite a time that a manager has entered for that day.
+    // If the entry has only a date, compare only the day, so that a start time entered by a manager is not overwritten.
     const isSameTime = entry.allDay ? isSameDay(entry, event, site.timeZone) : !event.allDay && measureGap(entry, event) === 0;
     return { ...game, status: !isSameTime ? 'moved' : event.uid === entry.uid ? 'unchanged' : 'typed', event };
   });
@@ -75,7 +80,7 @@ export function planImport(entries: readonly CalendarEntry[], events: readonly E
   return { games, missing: isKnownCalendar ? unmatched.filter(({ uid }) => uid !== undefined) : [] };
 }
 
-/** Finds the event of each entry: by its UID, or else by its name and day. Each event belongs to at most one entry. */
+/** Matches calendar entries to existing events, first by UID and then by name and day. No event is matched to more than one entry. */
 function matchEvents(
   entries: readonly CalendarEntry[],
   matchups: readonly Matchup[],
@@ -112,7 +117,7 @@ function matchEvents(
   return matches;
 }
 
-/** Returns how far apart the starts are, in ms. */
+/** Returns the difference in ms between the start times of an entry and an event. An undated event gives the maximum value. */
 function measureGap(entry: CalendarEntry, { starts }: EventState): number {
   return starts === undefined ? Number.MAX_SAFE_INTEGER : Math.abs(Date.parse(entry.starts) - Date.parse(starts));
 }
@@ -121,7 +126,7 @@ function isSameDay(entry: CalendarEntry, { starts }: EventState, timeZone: strin
   return starts !== undefined && entry.starts.startsWith(toDateInput(Date.parse(starts), timeZone));
 }
 
-/** Reports whether an event's name contains the opponent of a game that is not played away. */
+/** Reports whether an event's name mentions the game's opponent. It always returns false for an away game. */
 function mentionsOpponent(event: EventState, { venue, opponent }: Matchup): boolean {
   return venue !== 'away' && toWords(opponent).length > 0 && matchesWords(event.name, opponent);
 }
@@ -135,7 +140,10 @@ export function canImport({ status }: Game): boolean {
   return status === 'new' || status === 'typed' || status === 'moved';
 }
 
-/** Reports whether the site has an event for a game that the calendar lists at another venue. Events don't store their venue. */
+/**
+ * Reports whether a game already exists as an event, but the calendar lists it as an away game or at another venue. Events don't store a
+ * venue, so this can't be detected as a change.
+ */
 export function isListedElsewhere(game: Game): boolean {
   if (game.status !== 'unchanged' && game.status !== 'moved' && game.status !== 'typed') return false;
   return !game.event.cancelled && (game.venue === 'away' || (game.venue === 'elsewhere' && game.entry.place !== ''));
@@ -154,7 +162,7 @@ export function checkRoom(games: readonly Game[], events: readonly EventState[])
 }
 
 /**
- * Returns the action that imports a game. For an existing event, it changes only the times.
+ * Returns the action that imports a game. If the event already exists, only its times and its calendar UID are updated.
  * @throws Error if `canImport` is false for the game, or if the game is new and `template` is null
  */
 export function toImportAction(game: Game, template: EventTemplate | null, timeZone: string): EventAction {
@@ -164,7 +172,7 @@ export function toImportAction(game: Game, template: EventTemplate | null, timeZ
   if (game.status === 'typed') return { kind: 'change', event: game.event.id, uid };
   if (game.status !== 'moved') throw new Error(`${entry.name} can't be imported`);
   const { event } = game;
-  // Move the event's other times along with its start. Clear them instead if only one of the old and new starts has a time of day.
+  // Shift the event's end and sales end by the same amount as its start. If the event changes to or from all-day, clear them instead.
   const shift = (time: string | undefined) =>
     time === undefined || event.starts === undefined || event.allDay !== allDay
       ? null

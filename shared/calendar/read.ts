@@ -10,13 +10,13 @@ const ENTRIES_MAX = 5_000;
 /** How far into the future a recurring event without an end is expanded. */
 const HORIZON_MS = 366 * DAY_MS;
 
-/** The result that athletics feeds put before the name of a finished game, such as [W] for a win. */
+/** Matches the result that athletics feeds put before the name of a finished game, such as [W] for a win. */
 const RESULT_MARK = /^\[[WLTDN]\]\s*/;
-/** The label that Sidearm's feeds put after a game even if it has no sponsor. */
+/** Matches a trailing "Presented by" with no sponsor after it. Feeds from Sidearm Sports append it even to games without a sponsor. */
 const EMPTY_SPONSOR = / - Presented by:?$/i;
 const CANCELLED = '(?:cancell?ed|postponed|abgesagt)';
 const CANCELLED_IN_NAME = new RegExp(`^[[(*]*${CANCELLED}\\b[\\])*:\\s–-]*|[\\s,–-]+[[(*]*${CANCELLED}[\\])*]*$`, 'i');
-/** Matches a cancellation that is a whole line or the last item of a description. "Cancelled if it rains" does not match. */
+/** Matches a word such as "Cancelled" that stands alone on a line, or ends a line after a comma. "Cancelled if it rains" does not match. */
 const CANCELLED_IN_DESCRIPTION = new RegExp(`(?:^|,) *${CANCELLED} *$`, 'im');
 const ENTITIES = new Map(
   Object.entries({
@@ -36,25 +36,25 @@ const ENTITIES = new Map(
     reg: '®',
   }),
 );
-/** The combining marks of entities such as `&eacute;`. */
+/** Maps the accent name in an HTML entity, such as `acute` in `&eacute;`, to its Unicode combining character. */
 const ACCENTS = new Map(
   Object.entries({ grave: '\u0300', acute: '\u0301', circ: '\u0302', tilde: '\u0303', uml: '\u0308', cedil: '\u0327' }),
 );
 
 /** A date or time as the calendar gives it. */
 interface CalendarTime {
-  /** The wall-clock time, as in `toWallClock`. */
+  /** The wall-clock time, expressed as ms since 1970 as if it were UTC. See `toWallClock`. */
   readonly wall: number;
   readonly isDate: boolean;
-  /** Converts a wall-clock time in this time's time zone to ms since 1970. */
+  /** Converts a wall-clock time to ms since 1970, using the time zone that the calendar gives for this value. */
   readonly toEpoch: (wall: number) => number;
 }
 
 /**
- * Reads an iCalendar file. A hostile file can keep this function busy forever, so stop it after `CALENDAR_TIMEOUT_MS`, and never call it
- * on the kiosk's thread.
+ * Parses an iCalendar file. A malicious file can make this function loop forever, so the caller must abort it after `CALENDAR_TIMEOUT_MS`,
+ * and must never run it on the kiosk's thread.
  * @param timeZone the site's time zone
- * @param now in ms since 1970; a series is read from this day on
+ * @param now the current time in ms since 1970; earlier occurrences of recurring events are skipped
  * @throws AppError if the file is not a complete calendar with at least one entry, or is too large
  */
 export function readCalendar(bytes: Uint8Array, timeZone: string, now: number): Calendar {
@@ -76,7 +76,7 @@ export function readCalendar(bytes: Uint8Array, timeZone: string, now: number): 
   return { entries: makeUidsUnique(entries.sort((a, b) => Date.parse(a.starts) - Date.parse(b.starts))), unreadable };
 }
 
-/** Decodes a file. Folded lines are joined first, because a fold may lie inside a UTF-8 character. */
+/** Decodes a file to text. Folded (wrapped) lines are joined before decoding, because a fold may split a multi-byte UTF-8 character. */
 function decodeText(bytes: Uint8Array): string {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder('utf-16le').decode(bytes).replace(/\r?\n[ \t]/g, '');
   const [tab, lineFeed, carriageReturn, space] = [9, 10, 13, 32];
@@ -104,18 +104,18 @@ function parseCalendars(text: string): ICAL.Component[] {
 }
 
 /**
- * Returns a line in a form that ical.js reads correctly, or null if it must be left out. Otherwise, one bad line would make the whole
- * file unreadable. The usual cause is a description that runs over several lines without being folded.
+ * Returns a line that is safe to pass to ical.js, or null if the line must be dropped. Without this step, one bad line would make the whole
+ * file unreadable. Bad lines usually come from a multi-line description that was not folded.
  */
 function repairLine(line: string): string | null {
   if (/^(BEGIN|END):/i.test(line)) return /^\w+:[A-Z-]+$/i.test(line) ? line : null;
-  // ical.js would ignore an offset after a time, and so move the event.
+  // Drop malformed lines, and start or end times with a UTC offset: ical.js would ignore the offset and get the time wrong.
   if (!/^[\w-]+(;[\w-]+=.*)?:./.test(line) || /^DT(START|END).*T\d+[+-]\d/i.test(line)) return null;
   try {
     ICAL.parse.property(line);
     return line;
   } catch {
-    // Without its rule, a series would be mistaken for a single event.
+    // Replace a bad recurrence rule with an invalid marker. If it were dropped, the series would be imported as a single event.
     return /^RRULE/i.test(line) ? 'RRULE;VALUE=TEXT:invalid' : null;
   }
 }
@@ -123,10 +123,10 @@ function repairLine(line: string): string | null {
 /** Converts the VEVENTs of one VCALENDAR to entries. */
 class EntryReader {
   readonly events: readonly ICAL.Component[];
-  /** The VEVENTs that each replace one date of a series, by UID. */
+  /** The VEVENTs that override a single occurrence of a recurring event, grouped by UID. */
   private readonly exceptions = new Map<string, ICAL.Component[]>();
   private readonly zones = new Map<string, CalendarTime['toEpoch']>();
-  /** The time zone of times that name none. */
+  /** The time zone for times that don't specify one. */
   private readonly defaultZone: string;
 
   constructor(
@@ -150,7 +150,7 @@ class EntryReader {
       this.exceptions.set(readText(event, 'uid'), [...(this.exceptions.get(readText(event, 'uid')) ?? []), event]);
   }
 
-  /** Yields an entry for each date of an event. @throws Error if the event is unreadable */
+  /** Yields an entry for each occurrence of an event. @throws Error if the event is unreadable */
   *read(event: ICAL.Component): Generator<CalendarEntry> {
     const [start] = this.readTimes(event, 'dtstart');
     const name = readName(event);
@@ -175,7 +175,7 @@ class EntryReader {
     }
   }
 
-  /** Yields the dates of a series from today on, without those that are excluded or replaced. */
+  /** Yields the occurrences of a recurring event from today on, skipping any that are excluded or overridden. */
   private *expandSeries(event: ICAL.Component, start: CalendarTime): Generator<CalendarTime> {
     const replaced = (this.exceptions.get(readText(event, 'uid')) ?? []).flatMap((other) => this.readTimes(other, 'recurrence-id'));
     const excluded = new Set([...this.readTimes(event, 'exdate'), ...replaced].map((time) => this.toSiteDay(time)));
@@ -184,7 +184,7 @@ class EntryReader {
     if (rule !== null && !(rule instanceof ICAL.Recur)) throw new Error('invalid rule');
     yield* [start, ...this.readTimes(event, 'rdate')].filter(isWanted);
     if (rule === null) return;
-    // ical.js gets only wall-clock times, so it can't compare them with an end in UTC.
+    // Check the rule's end date (UNTIL) here. It may be in UTC, and ical.js can't compare that with the wall-clock times we pass to it.
     const until = rule.until && this.parseTime(rule.until.toString(), start.toEpoch);
     const last = until ? until.toEpoch(until.wall + (until.isDate ? DAY_MS - 1 : 0)) : rule.count ? Infinity : this.now + HORIZON_MS;
     rule.until = null;
@@ -196,7 +196,7 @@ class EntryReader {
     }
   }
 
-  /** Returns how long an event lasts, in ms, or 0 if it does not say. */
+  /** Returns how long an event lasts, in ms, or 0 if it has neither an end nor a duration. */
   private readLength(event: ICAL.Component, start: CalendarTime): number {
     const [end] = this.readTimes(event, 'dtend');
     if (end !== undefined) return start.isDate ? end.wall - start.wall : end.toEpoch(end.wall) - start.toEpoch(start.wall);
@@ -208,7 +208,7 @@ class EntryReader {
     const format = (at: number) => toLocalIso(at, this.siteZone);
     const hasEnd = lengthMs >= 60_000 && lengthMs <= HORIZON_MS;
     const days = Math.round(lengthMs / DAY_MS);
-    // Some calendars give a day without a time as midnight, in their own time zone or in the site's.
+    // Some calendars represent an all-day event as starting at midnight, either in their own time zone or in the site's.
     const isWholeDays = days >= 1 && lengthMs === days * DAY_MS;
     let midnight = start.wall;
     if (!start.isDate && !(midnight % DAY_MS === 0 && isWholeDays)) {
@@ -232,7 +232,10 @@ class EntryReader {
     });
   }
 
-  /** Parses a time in ical.js's notation. Unlike ical.js, it accepts a date that is not marked as one, and refuses February 30. */
+  /**
+   * Parses a date or time string from ical.js. Unlike ical.js's own parser, it accepts a date without `VALUE=DATE`, and it throws for an
+   * impossible date such as February 30.
+   */
   private parseTime(text: string, toEpoch: CalendarTime['toEpoch']): CalendarTime {
     const [, date, time, utc] = /^(2\d{3}-\d\d-\d\d|19\d\d-\d\d-\d\d)(?:T(\d\d:\d\d):\d{0,2}(Z)?)?/.exec(text) ?? [];
     const wall = Date.parse(`${date}T${time ?? '00:00'}:00Z`);
@@ -240,12 +243,16 @@ class EntryReader {
     return { wall, isDate: time === undefined, toEpoch: utc === undefined ? toEpoch : (utcTime) => utcTime };
   }
 
-  /** @throws Error if the zone is neither well known nor defined in the file */
+  /**
+   * Returns a function that converts wall-clock times in the zone `tzid` to ms since 1970.
+   * @throws Error if the zone is neither well known nor defined in the file
+   */
   private findZone(tzid: string): CalendarTime['toEpoch'] {
     if (!this.zones.has(tzid)) {
       const own = this.calendar.getTimeZoneByID(tzid);
       const hasRules = Boolean(own?.component.getFirstSubcomponent());
-      // Use the file's own rules, except for IANA zones such as America/Denver, for which files often have incomplete or outdated ones.
+      // Prefer the file's own definition of the zone, except for IANA zones such as America/Denver. Files often define those with
+      // incomplete or outdated rules.
       const known = hasRules && !tzid.includes('/') ? null : findTimeZone(tzid);
       if (known === null && !hasRules) throw new Error('unknown time zone');
       this.zones.set(tzid, (wall) => (known === null ? wall - own.utcOffset(toIcalTime(wall)) * 1_000 : wallTimeToEpoch(wall, known)));
@@ -271,8 +278,8 @@ function readSummary(event: ICAL.Component): string {
 }
 
 /**
- * Removes a remark such as "CANCELLED" from a name. The remark must be set apart by punctuation or capitals, or the rest must have the form
- * "A vs B". A title such as "Cancelled Culture" is therefore left unchanged.
+ * Removes a remark such as "CANCELLED" from an event's name. The word counts as a remark only if punctuation or capitals set it apart, or
+ * if the rest of the name has the form "A vs B". A title such as "Cancelled Culture" is left unchanged.
  */
 function removeCancelledRemark(summary: string): string {
   const remark = CANCELLED_IN_NAME.exec(summary)?.[0] ?? '';
@@ -285,7 +292,7 @@ function readName(event: ICAL.Component): string {
   return shorten(removeCancelledRemark(readSummary(event)));
 }
 
-/** Decodes HTML entities, which feeds copy from their web pages, and replaces control characters and runs of white space by one space. */
+/** Decodes HTML entities, which feeds often copy from web pages, and collapses white space and control characters into single spaces. */
 function cleanText(text: string): string {
   const decode = (entity: string, name: string) => {
     const code = name.startsWith('#') ? Number(name.replace('#', '0')) : 0;
@@ -304,7 +311,7 @@ function shorten(text: string): string {
   return text.length <= EVENT_NAME_LENGTH_MAX ? text : `${text.slice(0, EVENT_NAME_LENGTH_MAX - 1).replace(/\p{Cs}$/u, '')}…`;
 }
 
-/** Drops entries that are listed twice. An entry whose UID is missing, shared or too long gets one that is made of its name and day. */
+/** Removes duplicate entries. If an entry's UID is missing, not unique or too long, a new one is generated from its name and date. */
 function makeUidsUnique(entries: readonly CalendarEntry[]): CalendarEntry[] {
   const distinct = [...new Map(entries.map((entry) => [`${entry.uid} ${entry.name} ${entry.starts}`, entry])).values()];
   const counts = new Map<string, number>();

@@ -1,6 +1,9 @@
 import { isTimeZone } from '../domain/day';
 
-/** The common time zones of Windows, without "Standard Time". Outlook defines the zones that it uses, but other programs only name them. */
+/**
+ * Maps common Windows time zone names, without the suffix "Standard Time", to IANA names. Outlook includes the definitions of these zones
+ * in its files, but other programs give only the name.
+ */
 const WINDOWS_ZONES = new Map(
   Object.entries({
     Hawaiian: 'Pacific/Honolulu',
@@ -29,12 +32,15 @@ const WINDOWS_ZONES = new Map(
   }),
 );
 
-/** The time zones of North America by their first letter. The rest is ignored, because people write "EST" even in summer. */
+/**
+ * Maps the first letter of an abbreviation such as "EST" to its North American time zone. The other letters are ignored, because people
+ * write "EST" even during daylight saving time.
+ */
 const AMERICAN_ZONES: Readonly<Record<string, string>> = { E: 'Eastern', C: 'Central', M: 'Mountain', P: 'Pacific' };
-/** The names that are safe to pass to Intl. It misreads some others: for example, it takes "BST" for Bangladesh time. */
+/** Matches the time zone names that are safe to pass to Intl. Intl misreads some others: it takes "BST" for Bangladesh time. */
 const PLAIN_NAME = /\/|^(UTC|GMT|CET|EET|WET|HST|MST)$/i;
 
-/** Returns the IANA name for a calendar's TZID, or null if it is unknown. It may have a prefix, as in `/mozilla.org/1/Europe/Rome`. */
+/** Returns the IANA name for a calendar's TZID, or null if it is unknown. A prefix, as in `/mozilla.org/1/Europe/Rome`, is ignored. */
 export function findTimeZone(tzid: string): string | null {
   if (PLAIN_NAME.test(tzid)) return [tzid, tzid.split('/').slice(-2).join('/')].find(isTimeZone) ?? null;
   const windowsName = tzid

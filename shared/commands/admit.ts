@@ -22,16 +22,19 @@ import {
 const opSchema = z.literal('admit');
 /** What a scan does: `in` admits the ticket holder, `out` checks them out, and `undo` reverts the ticket's last scan. */
 const actionSchema = z.enum(['in', 'out', 'undo']);
-/** Set if a manager has approved the request, which allows an old scan to be undone. */
+/** Set if a manager has approved the request. A manager can undo a scan that is more than a minute old or was made by another clerk. */
 const managerFlagSchema = z.literal(true).optional();
 const gateSchema: z.ZodType<Gate> = z.union([nameIdSchema, z.strictObject({ from: z.int(), to: z.int() })]);
-/** The numbers that are printed on a ticket. Staff type them in if the code can't be scanned. */
+/** Identifies a ticket by the numbers printed on it. Staff type them in if the QR code can't be scanned. */
 const ticketNumberSchema = z
   .strictObject({
     sale: saleIdSchema.optional(),
     event: nameIdSchema.optional(),
     number: z.int().min(1).optional(),
-    /** Which replacement this ticket is. The default is 0, the original, so a replaced ticket is refused even if its code is torn off. */
+    /**
+     * The replacement number printed on the ticket, or 0 (the default) for the original. It is compared with the ticket's latest
+     * replacement, so that an original that has been replaced can't be admitted by number.
+     */
     replacement: z.int().min(0).optional(),
   })
   .refine(({ sale, number }) => (sale ?? number) !== undefined, 'give a sale or a ticket number');
@@ -44,7 +47,7 @@ const requestSchema = z
     /** The default is `in`. */
     action: actionSchema.optional(),
     manager: managerFlagSchema,
-    /** The event that the gate admits visitors to. By default the gate accepts tickets for all of today's events. */
+    /** The id of the only event whose tickets this gate accepts. By default, the gate accepts tickets for all of today's events. */
     gate: nameIdSchema.optional(),
     ...requestFields,
   })
@@ -62,7 +65,10 @@ const commandSchema = z.strictObject({
   /** The secret in the ticket's code. */
   secret: saleSecretSchema.optional(),
   gate: gateSchema,
-  /** Set if the ticket's number was typed in, in which case the kiosk has looked up `secret`. The flag is recorded but affects no rule. */
+  /**
+   * Set if the ticket's number was typed in rather than scanned. The kiosk then fills in `secret` from its own record of the sale. The flag
+   * is for information only, and does not affect whether the ticket is admitted.
+   */
   manual: z.literal(true).optional(),
 });
 
@@ -91,7 +97,10 @@ export const GATE_OPTIONS = ['event', 'ticket', 'sale', 'replacement'];
 const FLAGS = ['--out', '--undo', '--manager'];
 const ACTION_TEXTS: Readonly<Record<GateAction, string>> = { in: 'let in', out: 'let out', undo: 'undone' };
 
-/** Admits a ticket holder, checks one out, or undoes a scan. A repeated admission is refused, with the time and place of the first. */
+/**
+ * Checks a ticket holder in or out, or undoes a scan. A second check-in is refused, and the refusal says when and where the ticket was
+ * first used.
+ */
 export const admit = {
   op: 'admit',
   permission: (admission: AdmitRequest) => (admission.manager === true ? 'clerks' : 'admit'),
@@ -140,7 +149,10 @@ export function hasCodeOrTicket({ code, ticket }: { readonly code?: unknown; rea
   return (code === undefined) !== (ticket === undefined);
 }
 
-/** Parses the gate's event, and a ticket's code or else `--ticket` and `--sale`. @throws ParseError if there is neither, or both */
+/**
+ * Parses `--event` and the ticket. The ticket is given either as a code or with `--ticket` and `--sale`.
+ * @throws ParseError if the ticket is missing, or is given in both ways
+ */
 export function parseGateArguments(positional: readonly string[], options: Options, op: string) {
   const [ticket, sale, replacement] = ['ticket', 'sale', 'replacement'].map((option) => options.get(option));
   if (positional.length > 0 && (ticket ?? sale ?? replacement) !== undefined)

@@ -2,11 +2,11 @@ import { z } from 'zod';
 import { type LocalizedMessage, toEnglish } from '../i18n/messages';
 import type { Definition } from './definition';
 
-/** The automatic backups of one kiosk. */
+/** The status of a kiosk's automatic backups. */
 export interface BackupState {
   /** The drive or folder that a manager has chosen, or null if this kiosk makes no backups. */
   readonly target: string | null;
-  /** True if the target was on the same file system as this kiosk's data when it was chosen. */
+  /** True if the target is on the same file system as this kiosk's data. This is checked only when the target is chosen. */
   readonly isOnOwnDisk: boolean;
   /** When the last verified backup was started, in ms since 1970 by this kiosk's clock, or null if there is none. */
   readonly lastGoodAt: number | null;

@@ -35,7 +35,7 @@ const optionalFields = {
   hold: saleIdSchema.optional(),
 };
 
-/** The default event is the next one that has tickets on sale. The default category is the event's first. */
+/** A request for `n` tickets. The event defaults to the next one with tickets on sale, and the category to that event's first. */
 const requestedItemSchema = z.strictObject({ n: quantitySchema, event: nameIdSchema.optional(), category: nameIdSchema.optional() });
 const requestSchema = z.strictObject({
   op: opSchema,
@@ -60,8 +60,8 @@ const commandSchema = z.strictObject({
   /** The shift whose drawer gets the money. */
   shift: shiftNumberSchema.optional(),
   /**
-   * Set if the selling kiosk owns the sale, which means that no other kiosk may print the original tickets or cancel the sale. See
-   * "Printing" in docs/reserves.md.
+   * Set if the selling kiosk owns the sale. No other kiosk may then print the original tickets or cancel the sale. See "Printing" in
+   * docs/reserves.md.
    */
   own: z.literal(true).optional(),
 });
@@ -77,11 +77,14 @@ export interface BuyResult extends AppliedResult<'buy'> {
   readonly payment: PaymentDetails;
   /** The shift in which the sale was made, or null if there was none. */
   readonly shift: number | null;
-  /** How many tickets of the first item's event are left. */
+  /** How many tickets are left for the event. If the sale covers several events, this refers to the first. */
   readonly remaining: number;
   /** Set if the sale has since been voided, so its tickets are no longer valid. */
   readonly voided?: true;
-  /** Set if the sale was made offline and is not in the log yet. `remaining` and `slot` then refer to this kiosk's reserve. */
+  /**
+   * Set if the sale was made offline and is not in the log yet. `remaining` then counts only the tickets in this kiosk's reserve, and
+   * `slot` is the slot in which that reserve was lent.
+   */
   readonly unreported?: true;
 }
 export interface BuyResponse extends ResponseTo<BuyResult> {

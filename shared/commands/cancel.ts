@@ -15,7 +15,7 @@ export type CancelRequest = z.infer<typeof requestSchema>;
 export type CancelCommand = z.infer<typeof commandSchema>;
 export interface CancelResult extends AppliedResult<'cancel'> {
   readonly target: RequestId;
-  /** The sale that was cancelled, or null if the target request had sold nothing. In that case the request can no longer take effect. */
+  /** The id of the cancelled sale, or null if the target request had not sold anything. Either way, the request will never sell again. */
   readonly sale: string | null;
   readonly items: readonly SoldItem[];
 }
@@ -26,7 +26,7 @@ export interface CancelResponse extends ResponseTo<CancelResult> {
 /** Cancels a request, so that it never takes effect. If the request has already sold tickets, they return to the pool. */
 export const cancel = {
   op: 'cancel',
-  // Clerks can cancel only pending requests. A completed sale must be refunded instead, so that it shows up in the shift's report.
+  // Clerks can cancel only pending requests. They must refund a completed sale instead, so that it shows up in the shift's report.
   permission: ({ target }: CancelRequest, context): RequiredPermission => {
     const pending = context.findOpenCommand(target);
     if (pending === null) return 'operator';

@@ -25,7 +25,7 @@ const changeSchema = z.discriminatedUnion('kind', [
     port: portSchema.optional(),
   }),
   z.strictObject({ kind: z.literal('remove'), kiosk: kioskIdSchema }),
-  /** Restores the vote of a member that lost its data, by accepting its new incarnation. */
+  /** Lets a member that lost its data vote again, under its new incarnation. */
   z.strictObject({ kind: z.literal('readmit'), kiosk: kioskIdSchema }),
   z.strictObject({ kind: z.literal('leader'), kiosk: kioskIdSchema }),
   z.strictObject({ kind: z.literal('address'), kiosk: kioskIdSchema, host: hostSchema, port: portSchema }),
@@ -39,8 +39,8 @@ const commandSchema = z.strictObject({
   ...recallFields,
   change: changeSchema,
   /**
-   * The outcome of a command that leaves the membership unchanged. The leader sets it, and logs such a command in an ordinary batch rather
-   * than as a configuration entry.
+   * Set by the leader if the command does not change the member list, for example because it is refused. The command is then logged in an
+   * ordinary batch rather than as a configuration entry.
    */
   outcome: z.enum(['already', 'done', 'change_pending', 'unknown_kiosk', 'not_allowed', 'withdrawn', 'lent']).optional(),
 });
@@ -54,7 +54,7 @@ export interface ChangeResponse {
   readonly requestId: RequestId;
   readonly kiosk: KioskId;
   readonly members: readonly KioskId[];
-  /** The first slot that these members vote on. It is absent if the membership did not need to change. */
+  /** The slot at which the new member list takes effect. It is absent if the membership did not need to change. */
   readonly inForce?: Slot;
 }
 

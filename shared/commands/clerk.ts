@@ -18,7 +18,7 @@ import {
 } from './parsing';
 import { quote } from './typedText';
 
-/** Builds the schema of an action. `pin` is the schema of a plain PIN (in a request) or a hashed one (in the log). */
+/** Builds the schema for adding or changing a clerk. `pin` is the PIN's schema: plain text in a request, or a hash in the log. */
 const buildActionSchema = <Pin extends z.ZodType>(pin: Pin) =>
   z.discriminatedUnion('kind', [
     z.strictObject({
@@ -27,7 +27,7 @@ const buildActionSchema = <Pin extends z.ZodType>(pin: Pin) =>
       name: clerkNameSchema,
       permissions: permissionsSchema,
       pin,
-      /** If set, the command is refused when the site already has clerks. This guards against two kiosks being set up at once. */
+      /** Set when adding the site's first clerk. The command is then refused if another kiosk has added a clerk in the meantime. */
       first: z.literal(true).optional(),
     }),
     z.strictObject({

@@ -9,8 +9,8 @@ const fields = {
   sale: saleIdSchema,
   ...printTargetFields,
   /**
-   * Set if printing failed, in order to release the print claims. It lists the copy number that each claim was granted. A ticket's claim is
-   * not released if the ticket has been claimed again since.
+   * Set if printing failed and the print claims should be released. It holds the copy number that was granted for each ticket. If a ticket
+   * has been claimed again in the meantime, its claim is not released.
    */
   missing: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY).optional(),
 };
@@ -24,9 +24,10 @@ export interface ConfirmResult extends AppliedResult<'confirm'> {
 }
 
 /**
- * Records that tickets were issued: printed, sent to a printer that gives no proof, or saved as a PDF. No other kiosk then offers to print
- * them. If printing failed, it releases their print claims instead, so that the next print is not marked as a copy. Only the print queue
- * sends it.
+ * Records the outcome of a print job. Only the print queue issues this command.
+ * - On success, the tickets are marked as issued, and other kiosks stop offering to print them. Saving a PDF counts as success, and so does
+ *   sending the tickets to a printer that does not acknowledge pages.
+ * - On failure, the print claims are released, so that the next attempt is not marked as a copy.
  */
 export const confirm = {
   op: 'confirm',

@@ -5,12 +5,14 @@ import type { RequestId } from '../domain/ids';
 import type { NotDone } from '../i18n/messages';
 
 /**
- * Who may run a command: a clerk with the given permission, any signed-in clerk, or only the operator. A manager's PIN can't approve a
- * command that is restricted to the operator.
+ * Who may run a command:
+ * - A `Permission`: any clerk who has that permission.
+ * - `clerk`: any signed-in clerk.
+ * - `operator`: only the user of the command-line client. Not even a manager's PIN allows such a command in the window.
  */
 export type RequiredPermission = Permission | 'clerk' | 'operator';
 
-/** The clerk at the window, and that clerk's open shift. */
+/** The signed-in clerk and their open shift, as passed to a command's permission check. */
 export interface ClerkContext {
   readonly id: string;
   readonly shift: number | null;
@@ -19,8 +21,8 @@ export interface ClerkContext {
 }
 
 /**
- * Defines a command that a clerk or the operator can issue. The request schema, the help text, the parser and the permission check are all
- * derived from the list of definitions in `index.ts`.
+ * Defines a command that a clerk or the operator can issue. `index.ts` lists all definitions. The overall request schema, help text, parser
+ * and permission check are built from that list.
  */
 export interface Definition {
   readonly op: string;
@@ -28,7 +30,10 @@ export interface Definition {
   readonly request: z.ZodObject;
   /** The command's lines in the help text. Only commands that a user can type have `help` and `parse`. */
   readonly help?: readonly { readonly usage: string; readonly description: string }[];
-  /** Parses the arguments into a request, from which `parseLine` drops undefined fields. @throws ParseError if they are invalid */
+  /**
+   * Parses the command's arguments into a request. Optional fields may be undefined; `parseLine` removes them.
+   * @throws ParseError if the arguments are invalid
+   */
   readonly parse?: (words: readonly string[], currency: string | null) => object;
   /** Formats a successful response as the command-line client prints it. */
   readonly formatResponse: (response: never, currency: string) => string;
@@ -37,7 +42,7 @@ export interface Definition {
 /** A command that is written to the log. `main/tickets/commands` applies it. */
 export interface LoggedDefinition extends Definition, EntryDefinition {}
 
-/** The part of a definition that concerns the log. Commands that kiosks issue automatically have only this part. */
+/** Defines how a command is stored in the log and displayed. Commands that only kiosks issue, such as `lend`, need nothing else. */
 export interface EntryDefinition {
   readonly op: string;
   /** The schema of the command as it is stored in the log. */
@@ -53,15 +58,15 @@ export interface EntryDefinition {
 }
 
 /**
- * Converts a command and its result to their public form, which is sent to the page and printed by `show --json`. The public form is an
- * output format, so its fields must not be renamed or removed. Copy fields one by one, so that PIN hashes and ticket secrets are never
- * exposed.
+ * Converts a command and its result to their public form, which is sent to the page and printed by `show --json`. Scripts may depend on
+ * that output, so don't rename or remove its fields. Copy fields explicitly, so that PIN hashes and ticket secrets never leak.
  */
 interface LogView<Command, Result, PublicCommand, PublicResult> {
   command(command: Command): PublicCommand;
   result(result: Result): PublicResult;
-  /** Formats the command and its result for a line of `show`. The default text of a result is "ok". */
+  /** Formats the command for a line of `show`. */
   commandText(command: PublicCommand, currency: string): string;
+  /** Formats the result for a line of `show`. The default is "ok". */
   resultText?(result: PublicResult, currency: string): string;
 }
 
@@ -70,16 +75,16 @@ export function defineLogView<C, R, PublicCommand, PublicResult>(view: LogView<C
   return view;
 }
 
-/** Fields of the result of every applied command. */
+/** The fields that the results of all successful commands have in common. */
 export interface AppliedResult<Op extends string> {
   readonly ok: true;
   readonly op: Op;
   readonly slot: Slot;
-  /** Set if the request had already been applied. The result is then the one from the first time. */
+  /** Set if the request had already been applied. The other fields then repeat the original result. */
   readonly duplicate?: true;
   /** Set if the kiosk executed the command offline and will report it later. `slot` is then the last slot that the kiosk has applied. */
   readonly offline?: true;
 }
 
-/** The response to a request, which is derived from the command's result. */
+/** The response to a successful request: the command's result, plus the request id. */
 export type ResponseTo<Result> = Omit<Result, 'duplicate'> & { readonly requestId: RequestId };

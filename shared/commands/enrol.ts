@@ -13,8 +13,8 @@ const commandSchema = z.strictObject({ op: z.literal('enrol'), ...commandFields,
 export type EnrolCommand = z.infer<typeof commandSchema>;
 
 /**
- * Records the id and the keys of a new kiosk. Users can't request this command. A kiosk issues it when a new machine has proved that it
- * knows the code of an invitation.
+ * Records the id and the keys of a new kiosk. Users can't request this command. The inviting kiosk issues it once the new machine has
+ * proved that it knows the invitation code.
  */
 export const enrol = {
   op: 'enrol',

@@ -37,15 +37,15 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
     kind: z.literal('change'),
     event: nameIdSchema,
     name: eventSchema.shape.name.optional(),
-    /** For each of these three times, null clears the current value. */
+    /** In `starts`, `ends` and `salesEnd`, null clears the current value. */
     starts: timeChangeSchema,
     ends: timeChangeSchema,
     salesEnd: timeChangeSchema,
-    /** Marks `starts` as a date without a time. It is ignored without `starts`. A new `starts` without this flag has a time of day. */
+    /** Set if the new `starts` is only a date, with the time to be announced. It is ignored unless `starts` is given. */
     allDay: eventSchema.shape.allDay,
     /** Links the event to an entry of a calendar. */
     uid: eventSchema.shape.uid,
-    /** The new capacity. It must be at least the count of sold and held tickets, but may be below the highest ticket number sold. */
+    /** The new capacity. It can't be less than the number of tickets sold or held, but it may be less than the highest ticket number. */
     capacity: eventSchema.shape.capacity.optional(),
     reentry: eventSchema.shape.reentry,
     keep: eventSchema.shape.keep,
@@ -63,7 +63,7 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
       .min(1)
       .max(20)
       .optional(),
-    /** The categories for which the gate checks IDs. It stops doing so for all other categories on sale. */
+    /** The categories that require an ID check at the gate. The check is turned off for all other categories on sale. */
     idChecks: z.array(nameIdSchema).max(20).optional(),
   }),
 ]);
@@ -186,7 +186,7 @@ function parseReentry(text: string): boolean {
 }
 
 function parsePrices(text: string, currency: string | null): { category: string; price: number }[] {
-  // A comma that is not followed by a category is part of an amount, as in adult=12,50.
+  // Split only at commas that are followed by `category=`. Any other comma is a decimal comma, as in adult=12,50.
   return text.split(/,(?=[^,=]*=)/).map((pair) => {
     const [category = '', price, ...extra] = pair.split('=');
     if (price === undefined || extra.length > 0)

@@ -9,7 +9,7 @@ export const BUY_TIMEOUT_MS = 5_000;
 export const CHANGE_TIMEOUT_MS = 30_000;
 export const MAX_TIMEOUT_MS = 3_600_000;
 
-/** Fields of every request that is written to the log. */
+/** The fields that all state-changing requests have in common. */
 export const requestFields = {
   id: requestIdSchema.optional(),
   timeoutMs: z.int().min(1).max(MAX_TIMEOUT_MS).optional(),
@@ -24,7 +24,10 @@ export const commandFields = {
   kiosk: kioskIdSchema,
   /** The clerk who issued the command, or `operator` for the command-line client. */
   clerk: clerkSchema,
-  /** The last applied slot when the request was first made. Retries carry the same value, so that very old requests can be recognized. */
+  /**
+   * The issuing kiosk's last applied slot when the request was first made. Retries keep this value, which lets the state machine refuse a
+   * request that is too old to be checked for duplicates.
+   */
   issued: slotSchema,
   /** When the request was made, in ms since 1970 by the issuing kiosk's clock. Sales reports use the time of the log entry instead. */
   at: z.int().min(0),
@@ -34,7 +37,7 @@ export const commandFields = {
 
 const anyTicketsSchema = z.array(z.strictObject({ event: nameIdSchema, number: z.int().min(1) })).max(MAX_TICKETS_PER_BUY);
 export const ticketsSchema = anyTicketsSchema.min(1);
-/** Tickets of one sale, as a request names them. The event may be omitted if only one ticket of the sale has that number. */
+/** A request's selection of tickets from one sale. A ticket's event may be omitted if its number is unique within the sale. */
 export const requestedTicketsSchema = z
   .array(z.strictObject({ event: nameIdSchema.optional(), number: z.int().min(1) }))
   .min(1)
@@ -56,22 +59,25 @@ export const codeSchema = z.string().trim().min(1).max(CODE_LENGTH_MAX);
 /** Fields of a command that a kiosk can execute offline and report later. */
 export const offlineFields = {
   /**
-   * Set if the command reports an action that was executed offline. The value is the id of the client's original request, which differs
-   * from the command's own `requestId`. `at` is then the time of the offline execution.
+   * Set if the command reports an action that was already executed offline. The value is the id of the original request; the report has a
+   * `requestId` of its own. In such a command, `at` is the time of the offline action.
    */
   offline: requestIdSchema.optional(),
 };
 
-/** Fields that identify a sale's owner. Only the owner may print its originals or cancel it. See "Printing" in docs/reserves.md. */
+/**
+ * Fields of a command that depends on which kiosk owns the sale. Only the owner may print the original tickets or cancel the sale. See
+ * "Printing" in docs/reserves.md.
+ */
 export const ownerFields = {
   /**
-   * The issuing kiosk's incarnation, which proves that the kiosk owns the sale. A kiosk that may have lost its record of the sale's print
-   * claims leaves this field out, so that it can't print a second original.
+   * The issuing kiosk's incarnation, which is compared with that of the sale's owner. A kiosk omits it if it may have lost its record of
+   * what it has printed. It then gets only copies, and can't print an original twice.
    */
   incarnation: incarnationSchema.optional(),
 };
 
-/** Fields of a command that may need tickets back from the kiosks' reserves, and so may have to recall those reserves. */
+/** Fields of a command that may have to recall the kiosks' reserves, because it needs tickets that are lent to them. */
 export const recallFields = {
   /** The reserves that an earlier attempt failed to recall. This attempt goes ahead without waiting for them. */
   without: z.array(reserveIdSchema).optional(),

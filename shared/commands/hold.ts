@@ -67,7 +67,7 @@ export interface HoldResult extends AppliedResult<'hold'> {
   readonly remaining: number;
 }
 
-/** Holds tickets for a customer until a deadline. Any that are still unsold then return to the pool automatically. */
+/** Holds tickets for a customer until a deadline. At the deadline, any unsold tickets return to the pool automatically. */
 export const hold = {
   op: 'hold',
   permission: 'sell',

@@ -7,7 +7,7 @@ import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from '
 import { formatSalesReport, type OfflineSalesReport } from './settle';
 
 const opSchema = z.literal('import');
-/** `file` is a full path on the kiosk's machine. */
+/** `file` is the absolute path of the ledger file, on the machine of the kiosk that handles the request. */
 const requestSchema = z.strictObject({ op: opSchema, file: z.string().min(1).max(1_000), ...requestFields });
 /** Each command imports one sale. */
 const commandSchema = z.strictObject({ op: opSchema, ...commandFields, sale: reserveSaleSchema });
@@ -17,8 +17,8 @@ export type ImportCommand = z.infer<typeof commandSchema>;
 export interface ImportResult extends AppliedResult<'import'>, OfflineSalesReport {}
 
 /**
- * Imports the offline sales from a lost kiosk's ledger file. The reserve's unsold ticket numbers are not freed, because the file may be out
- * of date.
+ * Imports the offline sales from a lost kiosk's ledger file. The rest of that kiosk's reserve is not freed, because the file may lack the
+ * latest sales.
  */
 export const importLedger = {
   op: 'import',

@@ -79,7 +79,7 @@ const loggedDefinitionsByOp: ReadonlyMap<string, EntryDefinition> = new Map(
   LOGGED_COMMANDS.map((definition) => [definition.op, definition]),
 );
 
-/** Returns a command's definition. Pass its functions only values with the same `op`; the compiler can't check this. */
+/** Returns the definition for `op`. Call its functions only with requests and responses of that `op`; the compiler can't check this. */
 export function findDefinition(op: KnownDefinition['op']): Definition {
   return definitionsByOp.get(op)!;
 }

@@ -5,7 +5,7 @@ import type { Definition } from './definition';
 import { requestFields } from './fields';
 import { rejectExtraWords, splitFreeText } from './parsing';
 
-/** The name of a kiosk that joins. It is written to log files, so it must not contain control characters. */
+/** The name of a joining kiosk. It is written to log files, so it must not contain control characters. */
 export const joinerNameSchema = z
   .string()
   .trim()
@@ -15,9 +15,9 @@ export const joinerNameSchema = z
 
 const requestSchema = z.strictObject({
   op: z.literal('invite'),
-  /** The name of the new kiosk. It overrides the name that is entered at that machine. */
+  /** The name of the new kiosk. If set, it overrides the name that is typed in on the new machine. */
   name: joinerNameSchema.optional(),
-  /** Ends the open invitation instead of opening one. */
+  /** Cancels the current invitation instead of creating a new one. */
   cancel: z.literal(true).optional(),
   clerk: requestFields.clerk,
 });
@@ -27,15 +27,13 @@ export type InviteRequest = z.infer<typeof requestSchema>;
 export interface OpenInvitation {
   /** The secret code, for example `7K2M-Q9XD-4TRB-0HVW`. It must never be logged. */
   readonly code: string;
-  /** The addresses of the inviting kiosk as host:port, for use if the new machine can't discover it. The list is never empty. */
+  /** The inviting kiosk's addresses as host:port, in case automatic discovery fails. The list is never empty. */
   readonly addresses: readonly string[];
   /** When the invitation expires, in ms since 1970 by the inviting kiosk's clock. */
   readonly expiresAt: number;
 }
 
-/**
- * The state of a kiosk's latest invitation. The state is `failed` if a machine used the code, but the site did not confirm its enrolment.
- */
+/** The state of a kiosk's latest invitation. `failed` means that a machine used the code, but its enrolment could not be confirmed. */
 export type InvitationView =
   | ({ readonly state: 'open' } & OpenInvitation)
   | { readonly state: 'used'; readonly kiosk: KioskId; readonly name: string }
@@ -43,7 +41,7 @@ export type InvitationView =
 
 export type InviteResponse = { readonly ok: true; readonly op: 'invite' } & (OpenInvitation | { readonly cancelled: true });
 
-/** Shows a code with which one new machine can join the site. Nothing is written to the log until the code is used. */
+/** Creates a single-use code that lets a new machine join the site. Nothing is written to the log until the code is used. */
 export const invite = {
   op: 'invite',
   permission: 'kiosks',

@@ -13,8 +13,8 @@ const commandSchema = z.strictObject({
   incarnation: reserveSchema.shape.incarnation,
   certificate: reserveSchema.shape.certificate,
   /**
-   * The id of the kiosk's newest reserve, or null if it has had none. A delayed duplicate of this command names an outdated reserve here,
-   * and so lends nothing.
+   * The id of the kiosk's newest reserve, or null if it has never had one. Nothing is lent if this id is out of date, which makes a delayed
+   * duplicate of the command harmless.
    */
   after: reserveIdSchema.nullable(),
   /**

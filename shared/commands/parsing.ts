@@ -11,7 +11,7 @@ import { parseDigits, quote } from './typedText';
 export const REQUEST_OPTIONS = ['id', 'timeout', 'clerk'];
 export const NAME_LENGTH_MAX = 120;
 
-/** The values of a command line's options, by their names without the dashes. */
+/** Maps the name of each command-line option, without the leading dashes, to its value. */
 export type Options = ReadonlyMap<string, string>;
 
 /** The error for an invalid command line. `parseLine` catches it and returns its message. */
@@ -74,7 +74,10 @@ export function parseInteger(text: string, option: string, min: number, max: num
   return value;
 }
 
-/** Returns `text` if it is a valid id. `label` says what it identifies, such as an event. @throws ParseError if it is not */
+/**
+ * Returns `text` if it is a valid id. `label` names the kind of id in the error message, for example "event".
+ * @throws ParseError if the id is invalid
+ */
 export function parseNameId(text: string, label: string): string {
   if (!nameIdSchema.safeParse(text).success)
     throw new ParseError(`${quote(text)} is not a valid ${label} id: 1 to 64 letters, digits, dots, dashes and underscores`);
@@ -84,24 +87,28 @@ export function parseNameId(text: string, label: string): string {
 export const parseEventId = (text: string) => parseNameId(text, 'event');
 export const parseCategoryId = (text: string) => parseNameId(text, 'category');
 
-/** Returns `text` if it is the id of a sale, such as 12.1. @throws ParseError if it is not */
+/** Returns `text` if it is a well-formed sale id, such as 12.1. @throws ParseError otherwise */
 export function parseSaleId(text: string): string {
   if (!saleIdSchema.safeParse(text).success)
     throw new ParseError(`${quote(text)} is not a valid sale: it has a slot and a number, for example 12.1`);
   return text;
 }
 
-/** Returns `text` if it is the id of a hold, such as 12.1. @throws ParseError if it is not */
+/** Returns `text` if it is a well-formed hold id, such as 12.1. @throws ParseError otherwise */
 export function parseHoldId(text: string): string {
   if (!saleIdSchema.safeParse(text).success)
     throw new ParseError(`${quote(text)} is not a valid hold: it has a slot and a number, for example 12.1; show lists them`);
   return text;
 }
 
-/** Thrown if a line contains an amount while the site's currency is not known yet. */
+/** Thrown if a command line contains an amount of money, but the site's currency is not known yet. */
 export class CurrencyRequiredError extends Error {}
 
-/** Parses an amount of money into cents. It throws `CurrencyRequiredError` if `currency` is null. */
+/**
+ * Parses an amount of money into cents. `label` names the amount in the error message.
+ * @throws ParseError if the amount is invalid
+ * @throws CurrencyRequiredError if `currency` is null
+ */
 export function parseAmount(text: string, label: string, currency: string | null): number {
   if (currency === null) throw new CurrencyRequiredError();
   const amount = centsSchema.safeParse(parseMoney(text, currency));
@@ -121,7 +128,10 @@ export function parsePaymentKind(text: string, currency: string | null): Payment
   return { kind };
 }
 
-/** Splits off an option such as `--reason`, whose value is the rest of the line. @throws ParseError if that is empty or too long */
+/**
+ * Extracts an option such as `--reason`, whose value is the rest of the line. Returns that value and the words before the option.
+ * @throws ParseError if the value is empty or too long
+ */
 export function splitFreeText(
   words: readonly string[],
   option: string,
@@ -139,7 +149,7 @@ export function splitFreeText(
   return { before: words.slice(0, index), text };
 }
 
-/** @throws ParseError if there are any `extra` words. Its message begins with `usage` and quotes them. */
+/** Throws a `ParseError` if `extra` is not empty. The error message is `usage`, followed by the unexpected words. */
 export function rejectExtraWords(extra: readonly string[], usage: string): void {
   if (extra.length > 0) throw new ParseError(`${usage}; what is ${quote(extra.join(' '))}?`);
 }
@@ -158,7 +168,7 @@ export function idToDisplayName(id: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-/** Returns the end of an error message, which quotes the word that was found in place of the expected one, if there was any. */
+/** Returns a suffix for an error message, such as `, not "foo"`. Returns an empty string if `word` is undefined. */
 export function formatUnexpectedWord(word: string | undefined): string {
   return word === undefined ? '' : `, not ${quote(word)}`;
 }

@@ -14,14 +14,17 @@ export interface PrintResult extends AppliedResult<'print'> {
   readonly sale: string;
   /** The copy number of each ticket, or of the receipt: 0 is the original, and n is marked "COPY n". */
   readonly copies: readonly number[];
-  /** How many of the pages are the first print of a new code, if any. Such a page has a copy number, but is not marked as a copy. */
+  /**
+   * How many of the pages are replacement tickets being printed for the first time. They have a copy number above 0, but are not marked as
+   * copies. The field is absent if there are none.
+   */
   readonly replacements?: number;
 }
 export type PrintResponse = ResponseTo<PrintResult>;
 
 /**
- * Claims tickets or a receipt for printing; nothing is printed without a claim. A ticket's first claim grants the original, provided that
- * it comes from the kiosk that sold the ticket. All other claims grant copies. Only the print queue issues this command.
+ * Claims tickets or a receipt for printing; nothing is printed without a claim. A ticket's first claim grants the original, and later
+ * claims grant copies. If another kiosk owns the sale, even the first claim grants a copy. Only the print queue issues this command.
  */
 export const print = {
   op: 'print',

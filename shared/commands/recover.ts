@@ -9,7 +9,10 @@ const requestSchema = z.strictObject({
   op: z.literal('recover'),
   /** The site's id, which the operator must type to confirm the recovery. */
   site: nameIdSchema,
-  /** For each event, the last ticket number (in selling order) that other kiosks may have sold. It is 0 if no such sale is known. */
+  /**
+   * For each event, the last ticket number that the lost kiosks may have sold, or 0 if they sold none. That is the highest number, or the
+   * lowest if the event is being sold from the top down.
+   */
   heldBack: z
     .array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) }))
     .max(200)
@@ -19,8 +22,8 @@ const requestSchema = z.strictObject({
 });
 
 /**
- * The tickets that a recovery withholds from sale, because they may have been sold in the lost part of the log. For each event, all free
- * numbers are withheld from the start of the selling order up to `upTo`.
+ * The tickets that a recovery withholds from sale, because they may have been sold in the lost part of the log. For each event, every
+ * unsold number that comes before `upTo` in selling order is withheld, and so is `upTo` itself.
  */
 export const heldBackRangesSchema = z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(1).max(MAX_CAPACITY) })).max(200);
 export type HeldBackRanges = z.infer<typeof heldBackRangesSchema>;
@@ -30,7 +33,7 @@ export interface RecoverResponse {
   readonly ok: true;
   readonly op: 'recover';
   readonly generation: number;
-  /** The other members before the recovery. Any of them that is still running must be stopped. */
+  /** The other members, which the recovery has removed. The operator must stop any that are still running. */
   readonly away: readonly KioskId[];
 }
 

@@ -33,7 +33,7 @@ export interface ReplaceResponse extends ResponseTo<ReplaceResult> {
 /** Gives lost or stolen tickets new codes, and prints them. From then on, gates refuse the old codes. */
 export const replace = {
   op: 'replace',
-  // A clerk who may reprint can already make a valid copy. Replacing is safer than that, so it needs only the same permission.
+  // The `reprint` permission is enough: a reprint creates a second valid ticket, which is riskier than replacing the first.
   permission: 'reprint',
   notDone: 'changed',
   request: requestSchema,

@@ -6,7 +6,7 @@ import type { Command, KnownLoggedDefinition } from './index';
 export type AppliedReason =
   | 'sold_out'
   | 'not_enough'
-  /** Reserves must be recalled first. This is the only reason that is not final: the kiosk retries, and clients never see it. */
+  /** The tickets are lent to kiosks and must be recalled first. The kiosk retries automatically, so clients never see this reason. */
   | 'lent'
   | 'closed'
   | 'cancelled'
@@ -31,12 +31,12 @@ export type AppliedReason =
   | 'already_used'
   /** The ticket's holder is not currently checked in. */
   | 'not_inside'
-  /** The time limit for an undo has passed, the scan to undo was made by another clerk, or a hold's end time is invalid. */
+  /** An undo came too late or from a different clerk, or a hold's deadline is in the past or after sales end. */
   | 'too_late'
   /** The ticket is for an event that this gate is not admitting now. The ticket stays valid. */
   | 'wrong_event'
   | 'bad_code'
-  /** The ticket has been given a new code, and this is an old one. */
+  /** The scanned code is no longer valid, because the ticket has been replaced. */
   | 'replaced'
   | 'unknown_clerk';
 
@@ -52,7 +52,7 @@ export type CommandResult =
       readonly said: LocalizedMessage;
       /** For `sold_out` and `not_enough`: how many tickets of the event are available. It is absent if a quota caused the refusal. */
       readonly remaining?: number;
-      /** For `lent`: the reserves that are being recalled. */
+      /** For `lent`: the ids of the reserves that are being recalled. */
       readonly reserves?: readonly string[];
       /** For `already_used`: the earlier admission. */
       readonly first?: Admission;
@@ -61,6 +61,6 @@ export type CommandResult =
       /** For `wrong_event`: the event on the ticket. */
       readonly event?: string;
       readonly duplicate?: true;
-      /** Set if the kiosk refused the command offline, from its ledger rather than the log. */
+      /** Set if the kiosk was offline and based the refusal on its own ledger. The command is then not in the log. */
       readonly offline?: true;
     };

@@ -16,7 +16,7 @@ const commandSchema = z.strictObject({
   reserve: reserveIdSchema,
   incarnation: incarnationSchema,
   sales: z.array(reserveSaleSchema).max(MAX_SALES_PER_SETTLE),
-  /** True in the reserve's last report, after which its remaining numbers are freed. */
+  /** True if this is the final report for the reserve. Its unsold tickets then return to the pool. */
   last: z.boolean(),
 });
 
@@ -32,12 +32,11 @@ export interface ReportedSale {
   readonly total: number;
 }
 
-/**
- * The outcome of reporting offline sales. `sales` lists those that were new to the log. `notes` describes conflicts, and anything that has
- * changed since the sales were made, such as a price.
- */
+/** The outcome of reporting offline sales to the log. */
 export interface OfflineSalesReport {
+  /** The sales that were not in the log before. */
   readonly sales: readonly ReportedSale[];
+  /** Any conflicts that were found, and any changes since the sales were made, such as a new price. */
   readonly notes: readonly Note[];
 }
 

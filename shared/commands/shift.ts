@@ -34,7 +34,7 @@ const buildActionSchema = <Shift extends z.ZodType>(shift: Shift) =>
   ]);
 
 const opSchema = z.literal('shift');
-/** If the action names no shift, it applies to the clerk's open shift at this kiosk. */
+/** If the request has no shift number, it applies to the clerk's open shift at this kiosk. */
 const requestSchema = z.strictObject({ op: opSchema, action: buildActionSchema(shiftNumberSchema.optional()), ...requestFields });
 const commandSchema = z.strictObject({ op: opSchema, ...commandFields, ...offlineFields, action: buildActionSchema(shiftNumberSchema) });
 
@@ -49,7 +49,7 @@ export interface ShiftResult extends AppliedResult<'shift'> {
   /** The cash count, if the shift was closed. */
   readonly closed?: DrawerCount;
 }
-/** While the shift is open, `expected` is left out for a clerk who lacks the `reports` permission. */
+/** To keep the cash count blind, `expected` is omitted while the shift is open, unless the clerk has the `reports` permission. */
 export type ShiftResponse = Omit<ResponseTo<ShiftResult>, 'expected'> & { readonly expected?: number };
 
 export const shift = {

@@ -5,7 +5,7 @@ import type { ShiftReport } from '../domain/shifts';
 import type { Definition } from './definition';
 import { parseInteger, parseOptional, rejectExtraWords, splitOptions } from './parsing';
 
-/** How many of the latest shifts are listed if the request names none. */
+/** How many recent shifts are listed if the request does not ask for a specific one. */
 export const SHIFTS_LISTED = 10;
 
 const requestSchema = z.strictObject({ op: z.literal('shifts'), shift: shiftNumberSchema.optional() });

@@ -11,9 +11,11 @@ export const SHOW_ENTRIES_MAX = 10_000;
 const requestSchema = z.strictObject({
   op: z.literal('show'),
   event: nameIdSchema.optional(),
+  /** The first slot to list. By default, the newest entries are listed. */
   from: slotSchema.optional(),
+  /** The maximum number of log entries to list. */
   last: z.int().min(1).max(SHOW_ENTRIES_MAX).optional(),
-  /** By default, a majority confirms that the response is up to date. The client sets `false` when it fetches further pages. */
+  /** By default, the kiosk first checks with a majority that it is up to date. The client turns this off for pages after the first. */
   confirm: z.literal(false).optional(),
 });
 
@@ -32,12 +34,13 @@ export interface ShowSummary {
     readonly leader: KioskId | null;
     readonly applied: Slot;
     readonly hash: string;
-    /** The reserves, and messages about problems with them or their sales. Each field is absent if it would be empty. */
+    /** The reserves that are lent to kiosks. It is absent if there are none. */
     readonly reserves?: readonly ReserveView[];
+    /** Messages about problems with reserves or offline sales. It is absent if there are none. */
     readonly alarms?: readonly string[];
   };
   readonly firstSlot: Slot;
-  /** Where the next page begins, if there is one. */
+  /** The first slot of the next page. It is absent on the last page. */
   readonly nextSlot?: Slot;
 }
 

@@ -10,7 +10,7 @@ const requestSchema = z.strictObject({
   op: z.literal('status'),
   /** Makes the client poll the status repeatedly. The kiosk ignores this field. */
   watch: z.literal(true).optional(),
-  /** Asks for `checks` in the response. Only the `doctor` command sets this. */
+  /** Asks the kiosk to include its readiness checks in the response. Only the `doctor` command sets this. */
   checks: z.literal(true).optional(),
 });
 
@@ -86,4 +86,5 @@ export const status = {
   },
 } as const satisfies Definition;
 
+/** A kiosk's role in the protocol. `founding` means that it is still bootstrapping the site. */
 export type Role = 'leader' | 'follower' | 'candidate' | 'learner' | 'founding' | 'removed' | 'faulty';

@@ -19,7 +19,7 @@ export interface StolenResult extends AppliedResult<'stolen'> {
 
 export interface StolenResponse extends ResponseTo<StolenResult> {
   readonly kiosks: readonly KioskId[];
-  /** The kiosks that a stolen kiosk enrolled, directly or indirectly, and that are still trusted. They may belong to the thief. */
+  /** Kiosks that joined the site through a stolen kiosk, directly or indirectly. They are still trusted, but may belong to the thief. */
   readonly enrolled: readonly KioskId[];
 }
 

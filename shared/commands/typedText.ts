@@ -17,7 +17,10 @@ export function parseDigits(text: string): number {
   return /^[0-9]{1,16}$/.test(text) ? Number(text) : Number.NaN;
 }
 
-/** Returns the name that is most similar to `input`, for a "did you mean" hint, or null. It allows one typo, or two in a long word. */
+/**
+ * Returns the name closest to `input`, for a "did you mean" hint. Returns null if every name differs by more than one typo (two for a long
+ * word).
+ */
 export function findClosestName(input: string, names: readonly string[]): string | null {
   if (input.length > TYPO_LENGTH_MAX) return null;
   let best: string | null = null;

@@ -17,7 +17,10 @@ export interface VerifyResponse {
   readonly number: number;
   /** The ticket's category if gate staff should check the holder's ID, and otherwise null. */
   readonly check: string | null;
-  /** `signature` means that this kiosk's log does not have the sale or the replacement yet, so only the signature was checked. */
+  /**
+   * What the ticket was checked against. It is `log` normally, and `signature` if the sale or replacement has not reached this kiosk's log
+   * yet, so that only the code's signature could be verified.
+   */
   readonly checked: 'signature' | 'log';
   /** Set if the ticket was sold offline and its sale is not in the log yet. */
   readonly unreported?: true;

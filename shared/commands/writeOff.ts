@@ -11,7 +11,10 @@ import { ParseError, parseEventUpTo, parseRequestOptions, REQUEST_OPTIONS, split
 const fields = {
   op: z.literal('write-off'),
   reserve: reserveIdSchema,
-  /** For each event, the highest ticket number that the kiosk sold (0 for none), or `stolen` if a thief could sell the whole reserve. */
+  /**
+   * For each event, the highest ticket number that the kiosk sold, or 0 if it sold none. The value `stolen` means that a thief has the
+   * kiosk, so no tickets are freed.
+   */
   soldUpTo: z.union([
     z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) })).max(MAX_RESERVE_TOTAL),
     z.literal('stolen'),

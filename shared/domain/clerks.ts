@@ -6,7 +6,7 @@ import { nameIdSchema } from './site';
 /** The clerk name for the user of the command-line client. This user owns the process, may do anything, and needs no PIN or shift. */
 export const OPERATOR = 'operator';
 
-/** The maximum number of clerks of a site, including former ones. */
+/** The maximum number of clerks at a site, including former clerks. */
 export const MAX_CLERKS = 1_000;
 
 export const pinSchema = z.string().regex(/^\d{4,12}$/, 'must be 4 to 12 digits');

@@ -9,7 +9,7 @@ export interface TicketCode {
   readonly event: string;
   readonly number: number;
   readonly sale: string;
-  /** The code is valid only if this equals the secret of the sale or, if the ticket was replaced, that of its last replacement. */
+  /** Must match the sale's secret for the code to be valid. If the ticket was replaced, it must match the latest replacement's secret. */
   readonly secret: number;
 }
 
@@ -17,8 +17,8 @@ export interface TicketCode {
 export type CodeCheck = ({ readonly ok: true } & TicketCode) | { readonly ok: false; readonly why: LocalizedMessage };
 
 /**
- * Formats a code that people read or type, such as a pairing code: only its letters and digits, in capitals, with a dash between groups.
- * For example, `ab12 cd` in groups of four is `AB12-CD`. The result never ends with a dash.
+ * Formats a code for people to read or type, such as a pairing code. It keeps only letters and digits, converts them to upper case, and
+ * puts dashes between groups. For example, `ab12 cd` in groups of four becomes `AB12-CD`. The result never ends with a dash.
  */
 export function groupCode(code: string, groupLength: number): string {
   const characters = code.toUpperCase().replace(/[^0-9A-Z]/g, '');

@@ -34,7 +34,10 @@ export function toWallClock(at: number, timeZone: string): number {
   return Date.UTC(readPart('year'), readPart('month') - 1, readPart('day'), readPart('hour'), readPart('minute'), readPart('second'));
 }
 
-/** Converts a wall-clock time back to ms since 1970. A time that is skipped by a clock change is moved forward by the length of the gap. */
+/**
+ * Converts a wall-clock time back to ms since 1970; the inverse of `toWallClock`. A time that does not exist because the clocks go forward
+ * is moved forward too, so 02:30 becomes 03:30.
+ */
 export function wallTimeToEpoch(wallTime: number, timeZone: string): number {
   const refineGuess = (at: number) => wallTime - (toWallClock(at, timeZone) - at);
   // The first guess may use the UTC offset from the wrong side of a daylight saving change, so a second pass corrects it.
@@ -49,7 +52,7 @@ export interface Day {
   readonly to: number;
 }
 
-/** Returns the day that begins at `midnight`, a wall-clock time as in `toWallClock`. */
+/** Returns the day that begins at `midnight`, which is a wall-clock time as returned by `toWallClock`. */
 function toDay(midnight: number, timeZone: string): Day {
   return { from: wallTimeToEpoch(midnight, timeZone), to: wallTimeToEpoch(midnight + MS_PER_DAY, timeZone) };
 }
@@ -84,12 +87,12 @@ export function nextTimeOfDay(time: string, now: number, timeZone: string): stri
   return Date.parse(today!) > now ? today! : tomorrow!;
 }
 
-/** Converts the value of a `datetime-local` input to ISO 8601, with the offset that the time zone has then. */
+/** Converts the value of a `datetime-local` input to ISO 8601, with the time zone's UTC offset on that date. */
 export function fromDateTimeInput(localTime: string, timeZone: string): string {
   return toLocalIso(wallTimeToEpoch(Date.parse(`${localTime}:00Z`), timeZone), timeZone);
 }
 
-/** Formats a time, in ms since 1970, as ISO 8601 with the offset that the time zone has then. Seconds are dropped. */
+/** Formats a time, in ms since 1970, as ISO 8601 with the time zone's UTC offset at that moment. Seconds are set to zero. */
 export function toLocalIso(at: number, timeZone: string): string {
   const minute = Math.floor(at / 60_000) * 60_000;
   const wallTime = toWallClock(minute, timeZone);

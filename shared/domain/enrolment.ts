@@ -5,8 +5,8 @@ import { kioskIdSchema } from '../ballot';
 export const publicKeySchema = z.string().regex(/^[\w-]{43}$/, 'must be a key of 43 characters');
 
 /**
- * The public keys of a kiosk, signed by the kiosk that enrolled it. A kiosk id is never reused with different keys. Following `by` from one
- * enrolment to the next leads to a root, which is a kiosk that created the site or restored it from a backup.
+ * A kiosk's public keys, signed by the kiosk that enrolled it. A kiosk id is never reused with different keys. Enrolments form a chain
+ * through `by`. The chain ends at a root: a kiosk that created the site or restored it from a backup.
  */
 export const enrolmentSchema = z.strictObject({
   kiosk: kioskIdSchema,
@@ -16,7 +16,7 @@ export const enrolmentSchema = z.strictObject({
   signing: publicKeySchema,
   /** The kiosk that signed this enrolment. It is null for a root, which signs its own enrolment. */
   by: kioskIdSchema.nullable(),
-  /** The Ed25519 signature of the site's uid and the fields above, in base64url. */
+  /** An Ed25519 signature over the site's uid and the fields above, in base64url. */
   signature: z.string().regex(/^[\w-]{86}$/, 'must be a signature of 86 characters'),
 });
 export type Enrolment = z.infer<typeof enrolmentSchema>;

@@ -11,9 +11,9 @@ const DOORS_OPEN_BEFORE_MS = HOUR_MS;
 /** When an event takes place and when its sales end. All times are ISO 8601 with offset. */
 export interface EventTimes {
   readonly starts?: string | undefined;
-  /** Set if the time is to be announced. `starts` is then the beginning of the event's day, and must not be shown as a time. */
+  /** Set if the start time is to be announced. `starts` is then midnight on the event's day, and must be displayed as a date only. */
   readonly allDay?: true | undefined;
-  /** When the event ends. The default is three hours after the start or, with `allDay`, when the day is over. */
+  /** When the event ends. The default is three hours after the start, or the end of the day for an all-day event. */
   readonly ends?: string | undefined;
   /** When ticket sales end. The default is the end of the event. */
   readonly salesEnd?: string | undefined;
@@ -57,24 +57,26 @@ export function eventPhase(event: EventTimes & { readonly open: boolean; readonl
   return event.open ? 'on_sale' : 'upcoming';
 }
 
-/** Sorts events for display at `now` (ms since 1970): upcoming ones by date, then undated ones, then past ones with the latest first. */
+/** Sorts events for display: upcoming events by date, then undated events, then past events, latest first. `now` is in ms since 1970. */
 export function sortByDate<E extends EventTimes>(events: readonly E[], now: number): readonly E[] {
   const rank = (event: E) => (isOver(event, now) ? 2 : event.starts === undefined ? 1 : 0);
   const parseStart = ({ starts, ends }: E) => Date.parse(starts ?? ends ?? '1970-01-01T00:00:00Z');
   return [...events].sort((a, b) => rank(a) - rank(b) || (rank(a) === 2 ? parseStart(b) - parseStart(a) : parseStart(a) - parseStart(b)));
 }
 
-/** The events that a gate admits visitors to: either the id of one event, or a day, which stands for all events on that day. */
+/** Which tickets a gate accepts: those for one event (given by its id), or those for any event on a given day. */
 export type Gate = string | Day;
 
-/** Reports whether a gate admits visitors to an event at `now`, which is in ms since 1970. */
+/** Reports whether a gate accepts tickets for an event. `now` is in ms since 1970. */
 export function isAdmittedAt(gate: Gate, event: EventTimes & { readonly id: string }, now: number): boolean {
   return typeof gate === 'string' ? gate === event.id : isOnDay(event, gate, now);
 }
 
 /**
- * Reports whether an event takes place on a day. That includes an event whose doors open before midnight, and one that began the day before
- * and is still running. An event without a start time takes place every day until it ends. `now` is in ms since 1970.
+ * Reports whether an event takes place on the given day. `now` is in ms since 1970. These events count too:
+ * - an event on the next day whose doors open before midnight
+ * - an event that began on an earlier day and is still running
+ * - an event without a start time, until it ends
  */
 export function isOnDay(event: EventTimes, { from, to }: Day, now: number): boolean {
   const doorsOpenAt = doorsOpenTime(event);

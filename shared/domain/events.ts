@@ -5,8 +5,9 @@ import type { CategorySpec, EventSpec } from './site';
 
 /** A hold: tickets set aside for a customer. They get their ticket numbers only when they are sold. */
 export const holdSchema = z.strictObject({
-  /** The slot and position of the command that made the hold, as in a sale id. */
+  /** The hold's id, such as 12.1. Like a sale id, it consists of the command's log slot and its position in that slot's batch. */
   id: saleIdSchema,
+  /** The number of tickets held. */
   n: z.int().min(1),
   /** The name of the customer who will collect the tickets. */
   for: z.string().trim().min(1).max(HOLDER_LENGTH_MAX),
@@ -33,7 +34,7 @@ export interface EventState extends Omit<EventSpec, 'categories'> {
   readonly cancelled?: true;
   /** The event's holds, oldest first, or absent if there are none. Held tickets do not count toward `remaining`. */
   readonly holds?: readonly Hold[];
-  /** Set if a manager reopened the event after it was over, so that its sales no longer end automatically. */
+  /** Set if a manager reopened the event after it was over. Its sales then no longer end automatically. */
   readonly reopened?: true;
   /** How many of the remaining tickets are lent to kiosks as reserves. It is absent if none are. */
   readonly lent?: number;

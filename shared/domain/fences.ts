@@ -2,17 +2,17 @@ import { z } from 'zod';
 import { MESSAGE_CODES } from '../i18n/messages';
 
 /**
- * A fence stops a kiosk from selling. It records a reason that the kiosk learned from a source other than its log, such as a handshake.
- * Fences are saved in the data folder.
+ * A fence stops a kiosk from selling for a reason that is not in its own log, for example because a peer said during a handshake that this
+ * kiosk was removed. Fences are saved in the data folder.
  */
 export const fenceSchema = z.object({
   /** The message for the clerk. It is absent if the kiosk was removed from the site, in which case `removedFrom` is set. */
   reason: z.object({ code: z.enum(MESSAGE_CODES), values: z.array(z.unknown()).readonly() }).optional(),
-  /** The slot from which the removal of this kiosk is in force. */
+  /** The slot at which this kiosk's removal took effect. */
   removedFrom: z.int().optional(),
   /**
-   * Set when the fence is lifted, to the highest commit index known at that time. The fence still applies until this kiosk has caught up to
-   * that slot.
+   * The highest commit index known when the fence was lifted, or absent if it has not been lifted. The kiosk stays fenced until it has
+   * caught up to that slot.
    */
   liftedAt: z.int().optional(),
 });

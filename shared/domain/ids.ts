@@ -7,6 +7,7 @@ export const SHIFT_NUMBER_MAX = 0xffff_ffff;
 export const requestIdSchema = z.string().regex(REQUEST_ID_PATTERN, 'must be 1 to 64 of A-Z a-z 0-9 . _ : -');
 export type RequestId = string;
 
+/** Who issued a command: a clerk's id, `operator` for the command-line client, or `kiosk` for an automatic command. */
 export const clerkSchema = z.string().min(1).max(CLERK_LENGTH_MAX);
 
 /** The id of a sale, such as 12.1: the log slot of its `buy` command, and the command's position in that slot's batch. */

@@ -5,8 +5,8 @@ export const PAYMENT_KINDS = ['cash', 'card', 'free', 'split'] as const;
 export type PaymentKind = (typeof PAYMENT_KINDS)[number];
 
 /**
- * The number of decimal places of each currency that doesn't have two (ISO 4217). We don't use Intl's list, because it varies between
- * versions, and an amount must mean the same at every kiosk.
+ * The number of decimal places, from ISO 4217, for currencies that don't have the usual two. We don't use Intl's list, because it varies
+ * between versions, and an amount must mean the same at every kiosk.
  */
 const DECIMAL_PLACES: Readonly<Record<string, number>> = {
   ...Object.fromEntries('BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF'.split(' ').map((code) => [code, 0])),
@@ -53,7 +53,7 @@ export function roundToCoins(cents: number, currency: string): number {
   return Math.round(cents / coin) * coin;
 }
 
-/** Returns the options with which `Intl.NumberFormat` shows all decimal places of the currency. */
+/** Returns `Intl.NumberFormat` options that always show all of the currency's decimal places. */
 export function currencyFormatOptions(currency: string): Intl.NumberFormatOptions {
   const places = decimalPlaces(currency);
   return { style: 'currency', currency, minimumFractionDigits: places, maximumFractionDigits: places };
@@ -68,10 +68,10 @@ export function formatPlainAmount(cents: number, currency: string): string {
 const GROUPED_DIGITS = /^[1-9]\d{0,2}([.,'’\s])(?:\d{2,3}\1)*\d{3}$/;
 
 /**
- * Parses a typed amount into cents, for example 28, 28.6, 28,6, 1,200.50, 1.200,50, 28,- or $28.60. Returns null if it is invalid or
- * has too many decimal places.
- * @param decimalComma whether the user's language has a decimal comma. If it does, 1.200 is twelve hundred and 1,200 is refused as a
- * possible typo; otherwise it is the other way round. In a currency with three decimal places, both mean 1.2.
+ * Parses a typed amount into cents. It accepts forms such as "28", "28.6", "28,6", "1,200.50", "1.200,50", "28,-" and "$28.60". Returns
+ * null if the amount is invalid or has too many decimal places.
+ * @param decimalComma whether the user's language uses a decimal comma. If true, "1.200" means 1200, and "1,200" is refused as a possible
+ * typo. If false, the reverse applies. In a currency with three decimal places, both always mean 1.2.
  */
 export function parseMoney(text: string, currency: string, decimalComma = false): number | null {
   const places = decimalPlaces(currency);

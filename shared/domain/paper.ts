@@ -1,4 +1,7 @@
-/** The paper in a printer: a roll of 80 or 58 mm, which gets one print job per ticket, or the site's `Sheet`, which holds four tickets. */
+/**
+ * The kinds of printer paper. On a roll (80 or 58 mm), each ticket is a separate print job. A sheet (A4 or US Letter, depending on the
+ * site) holds four tickets.
+ */
 export const PAPERS = ['roll80', 'roll58', 'sheet'] as const;
 export type Paper = (typeof PAPERS)[number];
 export type Roll = Exclude<Paper, 'sheet'>;
@@ -23,16 +26,19 @@ export const SHEET_SIZES: Readonly<Record<Sheet, PageSize>> = {
 /** The countries that use US Letter, according to Unicode's CLDR. */
 const LETTER_COUNTRIES = ['BZ', 'CA', 'CL', 'CO', 'CR', 'GT', 'MX', 'NI', 'PA', 'PH', 'PR', 'SV', 'US', 'VE'];
 
-/** Returns the site's usual sheet size, based on the country of its time zone. For a zone such as UTC, the currency decides. */
+/**
+ * Returns the usual sheet size in the site's country. The country is inferred from the time zone, or from the currency if the zone belongs
+ * to no country (UTC, for example).
+ */
 export function chooseSheet({ timeZone, currency = '' }: { readonly timeZone: string; readonly currency?: string | undefined }): Sheet {
-  // This replaces an alias, such as US/Pacific, with the name that `listCountryZones` uses.
+  // Resolve an alias such as US/Pacific to its canonical name, which is what `listCountryZones` returns.
   const zone = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
   const isPlace = zone.includes('/') && !zone.startsWith('Etc/');
   const isSiteIn = (country: string) => (isPlace ? listCountryZones(country).includes(zone) : currency.startsWith(country));
   return LETTER_COUNTRIES.some(isSiteIn) ? 'letter' : 'a4';
 }
 
-/** Returns the time zones of a country, which is given by its two-letter code. */
+/** Returns the time zones of a country. `region` is the two-letter country code. */
 export function listCountryZones(region: string): readonly string[] {
   // Older runtimes have a `timeZones` property instead of the `getTimeZones` method.
   const locale: Intl.Locale & { getTimeZones?: () => string[] | undefined; timeZones?: string[] } = new Intl.Locale('und', { region });

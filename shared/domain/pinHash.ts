@@ -5,5 +5,6 @@ export const pinHashSchema = z.strictObject({
   /** The base-2 logarithm of scrypt's cost parameter N. */
   cost: z.int().min(10).max(20),
   salt: z.string().regex(/^[0-9a-f]{32}$/),
+  /** The hash itself (scrypt's derived key), in hexadecimal. */
   key: z.string().regex(/^[0-9a-f]{64}$/),
 });

@@ -27,19 +27,25 @@ export const reserveSchema = z.strictObject({
       event: nameIdSchema,
       /** The lowest number that was lent. */
       first: ticketNumberSchema,
-      /** The numbers that are not reported as sold, ascending. */
+      /** The ticket numbers that have not been reported as sold, in ascending order. */
       tickets: z.array(ticketNumberSchema),
-      /** Numbers that may have been recalled and sold in a part of the log that was lost in a recovery. They are never freed. */
+      /**
+       * Ticket numbers whose fate is unknown after a recovery: the lost part of the log may have recalled and sold them. They never return
+       * to the pool.
+       */
       unsure: z.array(ticketNumberSchema),
     }),
   ),
 });
 export type Reserve = z.infer<typeof reserveSchema>;
 
-/** The print claims and confirmations of a sale. The arrays have one element per ticket, in the order of the sale's items. */
+/** What has been printed for a sale. Both arrays have one element per ticket, in the order of the sale's items. */
 export const printMarksSchema = z.strictObject({
+  /** How many times each ticket has been claimed for printing. */
   claims: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY),
+  /** Whether each ticket has been confirmed as issued. */
   confirmed: z.array(z.boolean()).max(MAX_TICKETS_PER_BUY),
+  /** How many times the receipt has been claimed for printing. */
   receipts: z.int().min(0),
 });
 export type PrintMarks = z.infer<typeof printMarksSchema>;
@@ -51,7 +57,7 @@ export const reserveSaleSchema = z.strictObject({
   requestId: requestIdSchema,
   kiosk: kioskIdSchema,
   clerk: clerkSchema,
-  /** The time of the sale in ms since 1970, by that kiosk's best estimate. */
+  /** The time of the sale, in ms since 1970, as estimated by the selling kiosk. */
   at: z.int().min(0),
   shift: shiftNumberSchema.nullable(),
   secret: saleSecretSchema,
@@ -69,13 +75,14 @@ export const reserveSaleSchema = z.strictObject({
     )
     .min(1)
     .max(MAX_ITEMS_PER_BUY),
+  /** What the selling kiosk has printed for this sale. */
   marks: printMarksSchema,
   /**
-   * Set if the request had already been sent to the leader when the kiosk sold it offline. If that earlier attempt was committed too,
-   * reporting this sale cancels the earlier one.
+   * Set if the kiosk first sent the request to the leader, gave up waiting, and then sold offline. If the first attempt was committed after
+   * all, its sale is cancelled when this one is reported.
    */
   gaveUp: z.literal(true).optional(),
-  /** Set if the kiosk owns the sale and reports its print claims separately. It is absent before command version 3. */
+  /** Set if the selling kiosk owns the sale, and so reports its prints in separate commands. Added in command version 3. */
   own: z.literal(true).optional(),
 });
 export type ReserveSale = z.infer<typeof reserveSaleSchema>;
@@ -93,8 +100,8 @@ const scannedFields = { sale, event: nameIdSchema, number: z.int().min(1), scan:
 const noteSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('sold_twice'), sale, other: sale, event: nameIdSchema, number: ticketNumberSchema }),
   /**
-   * The same request also made the sale `other`. For `replaced`, `other` was an attempt that this kiosk had abandoned, and is now
-   * cancelled.
+   * One request resulted in two sales, `sale` and `other`. With `repeated`, both stay valid. With `replaced`, `other` was an attempt that
+   * the kiosk had abandoned, and it is now cancelled.
    */
   z.strictObject({ kind: z.enum(['repeated', 'replaced']), sale, other: sale }),
   z.strictObject({ kind: z.enum(['request_cancelled', 'price_changed', 'shift_closed', 'clerk_disabled']), sale }),
@@ -112,16 +119,16 @@ export const reservesSchema = z.strictObject({
   /** All reserves that are not settled, oldest first. */
   all: z.array(reserveSchema),
   /**
-   * For each kiosk, its newest reserve, whether settled or not. A kiosk that is being removed gets no new reserve until the log's time
-   * reaches `leavingUntil`.
+   * One record per kiosk that has borrowed tickets. `newest` is the id of its newest reserve, which may already be settled. While a kiosk
+   * is being removed, `leavingUntil` is the log time until which it is refused new reserves.
    */
   borrowers: z.array(z.strictObject({ kiosk: kioskIdSchema, newest: reserveIdSchema, leavingUntil: z.int().min(0) })),
-  /** The notes that need somebody's attention, each with the log time at which it was raised. */
+  /** The notes that need a manager's attention. `at` is the log time at which the alarm was raised. */
   alarms: z.array(z.strictObject({ note: noteSchema, at: z.int().min(0) })),
 });
 export type ReservesState = z.infer<typeof reservesSchema>;
 
-/** Ascending ticket numbers of one event. */
+/** A list of ticket numbers for one event, in ascending order. */
 export interface TicketNumbers {
   readonly event: string;
   readonly tickets: readonly number[];
@@ -138,7 +145,7 @@ export interface ReserveView {
   readonly items: readonly TicketNumbers[];
 }
 
-/** What a kiosk knows of its own reserve and ledger. */
+/** A kiosk's view of its own reserve, and of its offline sales and scans. */
 export interface LocalReserveView {
   /** True if the kiosk can't reach a leader and sells from its reserve. */
   readonly alone: boolean;
@@ -148,7 +155,7 @@ export interface LocalReserveView {
   readonly unreported: readonly string[];
   /** How many of the kiosk's offline gate scans are not in the log yet. */
   readonly scans: number;
-  /** For each event, the net change that the unreported scans make to the number of people inside. */
+  /** For each event, the unreported check-ins minus the unreported check-outs. */
   readonly inside: readonly { readonly event: string; readonly n: number }[];
   /** The kiosk's latest report of offline sales to the log, or null if it has made none since it started. */
   readonly reported: { readonly reserve: string; readonly sales: number; readonly notes: readonly Note[] } | null;

@@ -12,7 +12,7 @@ export interface SoldItem {
 export interface Admission {
   readonly kiosk: KioskId;
   readonly clerk: string;
-  /** The log's time, in ms since 1970. */
+  /** The time of the log entry, in ms since 1970. */
   readonly at: number;
   readonly slot: Slot;
   /** Set if the ticket was identified by its number instead of being scanned. */
@@ -22,7 +22,7 @@ export interface Admission {
 /** When, where and by whom a ticket was refunded, cancelled or replaced. */
 export type Stamp = Omit<Admission, 'manual'>;
 
-/** The record of a ticket being given a new code. */
+/** Records that a ticket was replaced, which gave it a new code. */
 export interface ReplacementView extends Stamp {
   readonly event: string;
   readonly number: number;
@@ -30,7 +30,7 @@ export interface ReplacementView extends Stamp {
   readonly copy: number;
 }
 
-/** Returns the replacements of one ticket of a sale, oldest first. */
+/** Returns the records of every time that the given ticket was replaced, oldest first. */
 export function findReplacements(
   { replacements = [] }: { readonly replacements?: readonly ReplacementView[] },
   { event, number }: { readonly event: string; readonly number: number },
@@ -38,7 +38,7 @@ export function findReplacements(
   return replacements.filter((other) => other.event === event && other.number === number);
 }
 
-/** Reports whether this copy number belongs to the first print of a new code, which is not marked as a copy. */
+/** Reports whether `ticket.copy` is the first print after a replacement. That print is marked REPLACEMENT rather than COPY. */
 export function isReplacementPrint(
   sale: { readonly replacements?: readonly ReplacementView[] },
   ticket: { readonly event: string; readonly number: number; readonly copy: number | null },
@@ -46,7 +46,7 @@ export function isReplacementPrint(
   return findReplacements(sale, ticket).some(({ copy }) => copy === ticket.copy);
 }
 
-/** Returns the items, and all of their ticket numbers as one list. */
+/** Returns the items together with a flat list of their ticket numbers. */
 export function withTickets(items: readonly SoldItem[]) {
   return { tickets: items.flatMap(({ tickets }) => tickets), items };
 }

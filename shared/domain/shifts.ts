@@ -27,7 +27,7 @@ export interface ShiftView {
   readonly shift: number;
   readonly kiosk: KioskId;
   readonly clerk: string;
-  /** When the shift was opened according to the log, in ms since 1970. */
+  /** The time of the log entry that opened the shift, in ms since 1970. */
   readonly openedAt: number;
   readonly openedSlot: Slot;
   /** Cash in the drawer at the start. */

@@ -13,6 +13,7 @@ import { isTimeZone } from './day';
 import { type Enrolment, enrolmentSchema, publicKeySchema } from './enrolment';
 import { pinHashSchema } from './pinHash';
 
+/** A human-readable id, such as that of a site, event, category or clerk. */
 export const nameIdSchema = z.string().regex(NAME_ID_PATTERN, 'must be 1 to 64 of A-Z a-z 0-9 . _ - and begin with a letter or digit');
 
 export const siteIdSchema = nameIdSchema;
@@ -24,7 +25,7 @@ export const categorySchema = z.strictObject({
   price: z.int().min(0).max(MAX_PRICE_CENTS),
   /** The maximum number of tickets in this category. Without a quota, only the event's capacity limits sales. */
   quota: z.int().min(1).max(MAX_CAPACITY).optional(),
-  /** Whether the gate asks its staff to check the guest's ID, as for a student's ticket. The default is false. */
+  /** Whether gate staff must check the holder's ID, for example for student tickets. The default is false. */
   checkId: z.boolean().optional(),
 });
 export type CategorySpec = z.infer<typeof categorySchema>;
@@ -36,7 +37,7 @@ export const eventSchema = z.strictObject({
   starts: z.iso.datetime({ offset: true }).optional(),
   /** Set if only the day is known, and the time is to be announced. `starts` is then the beginning of that day at the site. */
   allDay: z.literal(true).optional(),
-  /** Identifies the event in the calendar from which it was imported. It is unique among the site's events. */
+  /** The UID of the calendar entry that the event is linked to. No two events at a site have the same UID. */
   uid: z.string().min(1).max(UID_LENGTH_MAX).optional(),
   /** The end time. The default is three hours after the start. */
   ends: z.iso.datetime({ offset: true }).optional(),
@@ -65,7 +66,7 @@ const kioskSpecSchema = z.strictObject({
   port: portSchema,
   /** The kiosk's priority in leader elections. The kiosk with the highest priority is the first to take over. */
   priority: z.int().min(0).max(255).default(0),
-  /** The kiosk's pinned keys. They are absent in site files from version 0.1.0, and in site files that only serve as templates. */
+  /** The kiosk's public keys. They are absent in site files from version 0.1.0, and in site files that only serve as templates. */
   keys: enrolmentSchema.omit({ kiosk: true }).optional(),
 });
 export type KioskSpec = z.infer<typeof kioskSpecSchema>;
@@ -74,6 +75,7 @@ export type KioskSpec = z.infer<typeof kioskSpecSchema>;
 export const localitySchema = z.strictObject({
   currency: z.string().regex(/^[A-Z]{3}$/, 'must be a three-letter currency code'),
   timeZone: z.string().refine(isTimeZone, 'is not a time zone that this machine knows'),
+  /** The name of the venue. */
   place: z.string().max(120),
 });
 export type Locality = Readonly<z.infer<typeof localitySchema>>;
@@ -97,14 +99,14 @@ export const siteSchema = z
     kiosks: z.array(kioskSpecSchema).min(1).max(255),
     members: z.array(kioskIdSchema).min(1).max(9),
     events: z.array(eventSchema).min(1).max(200),
-    /** Without a manager, the site starts with no clerks, and everybody has full access until one is added. */
+    /** The site's first clerk. If it is absent, everybody has full access until a clerk is added. */
     manager: firstManagerSchema.optional(),
     /**
-     * For a site that was restored from version 0.1.0: the public keys that signed that version's tickets. The list is empty if the keys
-     * were lost.
+     * The public keys that verify tickets printed by version 0.1.0. The field is set only if the site was restored from that version's
+     * data, and is empty if the keys were lost.
      */
     oldTicketKeys: z.array(publicKeySchema).max(16).optional(),
-    /** The slot of that restore. A code of version 0.1.0 is valid only for an earlier sale. */
+    /** The slot at which the site was restored from version 0.1.0. Old ticket codes are valid only for sales before this slot. */
     oldTicketsBefore: z.int().min(1).optional(),
     /** The certificates that version 0.1.0 had revoked. The field is ignored, and is allowed only so that old site files still parse. */
     revoked: z.array(z.string()).optional(),
@@ -135,7 +137,10 @@ export const siteSchema = z
     for (const [index, member] of site.members.entries())
       if (!kioskIds.includes(member)) report(['members', index], `member ${member} is not among the kiosks`);
   });
-/** The site file, which lists the kiosks that sell from one pool. Members, events, manager and locality are used only for bootstrap. */
+/**
+ * The site file, which lists the kiosks that sell from one pool. The members, events, manager, currency, time zone and place are only
+ * initial values: after bootstrap, they come from the log.
+ */
 export type SiteFile = z.infer<typeof siteSchema>;
 
 /** Returns the enrolments of the kiosks whose keys are listed (pinned) in a site file. */

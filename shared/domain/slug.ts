@@ -2,7 +2,10 @@ import { NAME_ID_PATTERN } from '../constants';
 
 const SLUG_LENGTH_MAX = 40;
 
-/** Makes an id from a name: "Änne Müller" becomes `anne-muller`. Adds a number if the id is taken. */
+/**
+ * Derives an id from a name: "Änne Müller" becomes `anne-muller`. Uses `fallback` if the name yields no valid id, and appends a number if
+ * the id is already taken.
+ */
 export function makeSlug(name: string, takenIds: readonly string[], fallback: string): string {
   const slug = name
     .normalize('NFKD')

@@ -18,8 +18,8 @@ export function computeTakings({ kind, given }: Pick<PaymentDetails, 'kind' | 'g
 }
 
 /**
- * Computes the refund in cents when the total price of a sale's valid tickets falls from `before` to `after`. The refund is the difference
- * between the takings for the two totals. This ensures that a sale's refunds add up to exactly what was paid, despite cash rounding.
+ * Computes a refund, in cents. `before` and `after` are the total price of the sale's valid tickets before and after the refund. Cash
+ * rounding is applied to each total rather than to their difference, so that partial refunds add up to exactly what was paid.
  */
 export function computeRefund(paid: Pick<PaymentDetails, 'kind' | 'given'>, before: number, after: number, currency: string): Takings {
   const [original, remaining] = [computeTakings(paid, before, currency), computeTakings(paid, after, currency)];

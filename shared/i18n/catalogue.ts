@@ -1,6 +1,6 @@
 import type * as en from './en';
 
-/** The texts of one language. The English ones define the type, so a translation that lacks a key or a parameter does not compile. */
+/** The texts of one language. The type is derived from the English texts, so a missing translation is a compile error. */
 export type Catalogue = Translation<typeof en>;
 
 type Translation<T> = T extends string

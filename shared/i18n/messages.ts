@@ -20,7 +20,7 @@ export function localized<C extends MessageCode>(code: C, ...values: Values<C>):
   return { code, values };
 }
 
-/** Creates a message as the fields of a response: `{ ok: false, ...messageFields('drawer_short') }`. */
+/** Creates a message and returns it as response fields, for example `{ ok: false, ...messageFields('drawer_short') }`. */
 export function messageFields<C extends MessageCode>(code: C, ...values: Values<C>): MessageFields {
   return toMessageFields(localized(code, ...values));
 }
@@ -42,7 +42,10 @@ export function appError<C extends MessageCode>(code: C, ...values: Values<C>): 
   return new AppError(localized(code, ...values));
 }
 
-/** Returns the message of an `AppError`. Any other error becomes the message `unexpected`, which quotes the error's own text. */
+/**
+ * Returns the localized message of an `AppError`. For any other error, it returns a message with the code `unexpected` and the error's own
+ * text.
+ */
 export function describeError(error: unknown): LocalizedMessage {
   if (error instanceof AppError) return error.said;
   return localized('unexpected', error instanceof Error ? error.message : String(error));

@@ -1,4 +1,4 @@
-// The parts of an X or Z report that the screen and the paper share. This file imports no schemas, because the page loads it.
+// Builds the lines that the on-screen and printed shift reports share. This file must not import schemas, because the page loads it.
 
 import type { KioskView, SaleView } from '../api/service';
 import { type BlindShiftReport, SHIFT_PAYMENT_KINDS, type ShiftReport, type ShiftView, type SumsByKind } from '../domain/shifts';
@@ -13,7 +13,7 @@ export interface ReportLine {
   readonly isDifference?: true;
 }
 
-/** @param z the number of the Z report, or null while the shift is open */
+/** Returns the title of a shift's report. `z` is the number of the Z (final) report, or null while the shift is open. */
 export function formatReportTitle(shift: number, z: number | null, texts: Catalogue): string {
   if (shift === 0) return texts.reserve.shift;
   return z === null ? texts.shift.x(shift) : texts.shift.z(z);
@@ -31,7 +31,10 @@ export function listCashFlow({ float, totals }: ShiftView, { shift: texts }: Cat
   ];
 }
 
-/** Lists the sales that were cancelled or reported after a shift was closed. A closed report never changes, so they are separate. */
+/**
+ * Lists the sales that were cancelled, or reported from offline, after the shift was closed. They get lines of their own, because the
+ * totals of a closed shift never change.
+ */
 export function listChangesSinceClosing({ expected, closed }: ShiftView, { shift, reserve, payment }: Catalogue): readonly ReportLine[] {
   if (closed === null) return [];
   const { cancelledSince: cancelled, reportedSince: reported } = closed;
@@ -53,14 +56,14 @@ export function listChangesSinceClosing({ expected, closed }: ShiftView, { shift
   ];
 }
 
-/** Returns the change in a closed shift's expected cash, in cents, that results from sales reported or cancelled after the closing. */
+/** Returns the correction to a closed shift's expected cash, in cents: cash sales reported since closing, minus those cancelled since. */
 export function sumCashSinceClosing({ reportedSince, cancelledSince }: NonNullable<ShiftView['closed']>): number {
   return (reportedSince?.cash.cents ?? 0) - (cancelledSince?.cash.cents ?? 0);
 }
 
 /**
- * Returns a warning if an open shift's report may be incomplete, or null. The report is built from the log, which lacks unreported offline
- * sales.
+ * Returns a warning if an open shift's report may be incomplete, and null otherwise. The report is built from the log, so it omits offline
+ * sales that have not been reported yet.
  * @param unreportedSales this kiosk's unreported sales
  */
 export function describeMissingSales(

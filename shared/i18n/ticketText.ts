@@ -26,7 +26,7 @@ export const PRINT_KIND_NAMES: PrintKindNames = {
   copy: ['copy', 'copies'],
 };
 
-/** Says what kinds of pages were claimed, for example "originals" or "1 replacement, 2 copies". See `PrintResult` for the fields. */
+/** Summarizes the pages of a print job, for example "originals" or "1 replacement, 2 copies". See `PrintResult` for the fields. */
 export function formatPrints(
   { copies, replacements = 0 }: { readonly copies: readonly number[]; readonly replacements?: number },
   names = PRINT_KIND_NAMES,

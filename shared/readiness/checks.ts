@@ -46,7 +46,7 @@ export const KIOSK_CHECKS = {
 
 export type CheckName = keyof typeof KIOSK_CHECKS;
 
-/** Checks a kiosk's clock, which is `offsetMs` ahead of the clocks of the other kiosks. */
+/** Checks a kiosk's clock. `offsetMs` is how far it is ahead of the other kiosks' clocks, and is negative if it is behind. */
 export function checkClock(offsetMs: number, { ready: { clock } }: Texts): Finding {
   if (Math.abs(offsetMs) <= SKEW_WARNING_MS) return good(clock.good);
   const what = (offsetMs > 0 ? clock.ahead : clock.behind)(formatMs(offsetMs));
@@ -77,10 +77,13 @@ export function checkSales({ kiosk, kiosks, why }: SiteFacts, { ready: { sales }
   return bad(sales.stopped, 'said' in why ? notSelling(why, kiosk.id) : sales.remedy);
 }
 
-/** Checks that at least one member has a recent backup outside its own disk. One is enough, because a backup has the whole site's sales. */
+/**
+ * Checks that at least one member has a recent backup that is not on its own disk. One is enough, because every backup contains the sales
+ * of the whole site.
+ */
 export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { backup } }: Texts): Finding {
   const newest = findNewestBackup(kiosks, now);
-  // Reports are kept in memory only. After a restart, the backups of another kiosk are unknown until that kiosk is heard from.
+  // Status reports from other kiosks are not persisted. After a restart, we know nothing about a kiosk's backups until it reports again.
   const unheard = kiosks.filter((kiosk) => isMember(kiosk) && kiosk.stolen === null && !isOnline(kiosk) && kiosk.report === null);
   if (newest === null && unheard.length > 0) return warning(backup.unknown(listIds(unheard)), backup.unknownRemedy);
   if (newest === null) return warning(backup.noneInSite, backup.siteRemedy);
@@ -101,8 +104,8 @@ export function findNewestBackup(kiosks: readonly KioskSummary[], now: number): 
 }
 
 /**
- * Returns the age of a kiosk's last good backup in ms, or null if it has none. A backup dated in the future was made with a wrong clock, so
- * its distance from now counts as its age.
+ * Returns the age of a kiosk's last good backup in ms, or null if it has none. A wrong clock can date a backup in the future. The absolute
+ * difference is used, so that such a backup does not pass as recent.
  */
 function findBackupAge({ backup, clockOffMs }: KioskReport, now: number): number | null {
   const lastGoodAt = backup?.lastGoodAt ?? null;

@@ -1,18 +1,18 @@
 import type { KioskSummary, KioskView } from '../api/service';
 
 /**
- * A kiosk that lags by more slots than this is still catching up. A smaller lag is normal, because heartbeats are always a few slots old
- * while the site is selling.
+ * A kiosk that lags by more slots than this is still catching up. A smaller lag is normal during sales, because it is measured from
+ * heartbeats, which are always slightly out of date.
  */
 const LAG_MAX_SLOTS = 100;
 
-/** Whether the kiosk is a member of the cluster according to the latest configuration. */
+/** Reports whether a kiosk is a member according to the latest configuration. */
 export function isMember({ standing }: KioskSummary): boolean {
   return standing === 'member' || standing === 'joining' || standing === 'lost';
 }
 
 /**
- * Whether a kiosk responds. An open connection does not prove that, because it stays open for a while after a kiosk hangs or is unplugged.
+ * Reports whether a kiosk is responding. An open connection is not enough: it stays open for a while after a kiosk hangs or is unplugged.
  */
 export function isOnline({ commitIndex }: KioskSummary): boolean {
   return commitIndex !== null;
@@ -23,7 +23,7 @@ export function isCaughtUp({ lag }: KioskSummary): boolean {
   return lag !== null && lag <= LAG_MAX_SLOTS;
 }
 
-/** The message codes that mean that another kiosk has continued the site, although it is not a member according to this kiosk's log. */
+/** The message codes for a split after a recovery, in which other kiosks carry on the site and this kiosk's log is the obsolete one. */
 const SUPERSEDED_CODES: readonly string[] = ['recovery_was_needless', 'recovered_twice', 'older_generation'];
 
 /** Reports whether this kiosk has stopped selling because the site has continued elsewhere, without it. */
@@ -32,8 +32,8 @@ export function isSuperseded({ why }: KioskView): boolean {
 }
 
 /**
- * Whether this kiosk is the site's only member, not counting those that are stolen or have lost their data. If it quarantined its data,
- * no other kiosk could send it the log or readmit it.
+ * Reports whether this kiosk is the site's only member, ignoring members that are stolen or have lost their data. Such a kiosk must not
+ * rejoin, because no other kiosk could send it the log or readmit it.
  */
 export function isOnlyMember(view: KioskView): boolean {
   if (view.memberCount === 0) return false;
@@ -41,7 +41,7 @@ export function isOnlyMember(view: KioskView): boolean {
   return withData.some(({ self }) => self) && !withData.some(({ self, stolen }) => !self && stolen === null) && !isSuperseded(view);
 }
 
-/** Reports whether another kiosk has an open reserve and can't be reached, so that it might be selling offline. */
+/** Reports whether kiosk `id` might be selling offline, because it is unreachable and has an open reserve. */
 export function mayBeSellingOffline({ reserves, kiosks }: KioskView, id: number): boolean {
   const hasOpenReserve = reserves.some((reserve) => reserve.kiosk === id && reserve.state === 'open');
   return hasOpenReserve && !kiosks.some((kiosk) => kiosk.id === id && isOnline(kiosk));

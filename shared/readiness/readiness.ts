@@ -26,7 +26,7 @@ export interface Readiness {
   readonly kiosks: readonly KioskReadiness[];
 }
 
-/** Runs all checks on what one kiosk knows of its site. `now` is the site's time, in ms since 1970. */
+/** Runs all readiness checks against one kiosk's view of the site. `now` is the site's time, in ms since 1970. */
 export function assessReadiness(site: SiteFacts, now: number, texts: Texts): Readiness {
   const siteChecks = [
     { name: 'sales', ...checkSales(site, texts) },
@@ -37,13 +37,13 @@ export function assessReadiness(site: SiteFacts, now: number, texts: Texts): Rea
     (a, b) => WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state) || Number(isOnline(a.kiosk)) - Number(isOnline(b.kiosk)),
   );
   const kioskChecks = kiosks.flatMap(({ checks }) => checks.filter(({ isLastKnown }) => !isLastKnown));
-  // The check of the site's backups may only repeat the fault of the kiosk that makes them. Count that fault once.
+  // The site-wide backup check and a kiosk's own backup check can report the same fault. Count it only once.
   const distinct = siteChecks.filter(({ remedy }) => !kioskChecks.some((check) => check.name === 'backup' && check.remedy === remedy));
   const faults = [...distinct, ...kioskChecks].filter(({ state }) => state !== 'good');
   return { state: findWorstState(faults), faultCount: faults.length, site: siteChecks, kiosks };
 }
 
-/** Returns the checks of the local kiosk and of its site as one list, for `doctor`. */
+/** Returns the check results for this kiosk and for the site as a whole in one list, for the `doctor` command. */
 export function listOwnChecks(facts: SiteFacts, now: number, texts: Texts): readonly Check[] {
   const { site, kiosks } = assessReadiness(facts, now, texts);
   const { checks, switchOff } = kiosks.find(({ kiosk }) => kiosk.self)!;

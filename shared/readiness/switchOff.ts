@@ -7,13 +7,14 @@ import { isCaughtUp, isMember, isOnline } from './members';
 const DISK_FULL_MB = 20;
 
 /**
- * Whether a kiosk can be switched off or updated now and, if not, why. If several reasons apply, this is the one that will last longest.
+ * Whether a kiosk can safely be switched off or updated now (`yes`), or else the reason why not. If several reasons apply, the
+ * longest-lasting one is given.
  */
 export type SwitchOff =
   | { readonly kind: 'yes' | 'unreachable' | 'onlyKiosk' | 'twoKiosks' | 'changing' | 'onlyHistory' | 'unreported' | 'weakLinks' }
-  /** The other members could not form a majority. `awaited` lists those that can't vote now. */
+  /** The remaining members could not form a majority. `awaited` lists the members that can't vote now. */
   | { readonly kind: 'majority'; readonly awaited: readonly KioskId[] }
-  /** The other members would take the site's time from a wrong clock. `awaited` lists those whose clocks must be corrected. */
+  /** Without this kiosk, a wrong clock would determine the site's time. `awaited` lists the members whose clocks must be corrected. */
   | { readonly kind: 'wrongClock'; readonly awaited: readonly KioskId[] };
 
 /**
@@ -25,17 +26,17 @@ export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 
   if (!isOnline(kiosk)) return { kind: 'unreachable' };
   const members = kiosks.filter(isMember);
   const others = members.filter(({ id }) => id !== kiosk.id);
-  // Check the majority only if the kiosk has a vote. Switching off any other kiosk can't affect it.
+  // Only a kiosk that has a vote can affect the majority, so skip these checks for any other.
   if (isMember(kiosk) && kiosk.standing !== 'lost') {
     if (members.length <= 2) return { kind: members.length === 1 ? 'onlyKiosk' : 'twoKiosks' };
     const majority = Math.floor(members.length / 2) + 1;
     const voters = others.filter(canVote);
     if (voters.length < majority) return { kind: 'majority', awaited: others.filter((other) => !canVote(other)).map(({ id }) => id) };
-    // One of the remaining voters must be able to lead, which requires direct links to enough voters for a majority.
+    // At least one remaining voter must be able to lead. A leader needs direct links to a majority, counting itself.
     const canLead = (leader: KioskSummary) => voters.filter((voter) => voter === leader || areLinked(leader, voter)).length >= majority;
     if (!voters.some(canLead)) return { kind: 'weakLinks' };
-    // The site's time is the median of the running members' clocks, and of two clocks it is the earlier one. So a clock that is outvoted
-    // now may set the time afterwards. If its battery is empty, that time is years ago, and all kiosks stop selling.
+    // The site's time is the median of the running members' clocks (the earlier one, if there are two). Switching a kiosk off can therefore
+    // make a wrong clock the median. A clock with a dead battery is years behind, which would stop all kiosks from selling.
     const running = others.filter((other) => isOnline(other) && other.standing !== 'lost');
     const byClock = running.toSorted((a, b) => clockOffMs(a) - clockOffMs(b));
     if (hasWrongClock(byClock[(byClock.length - 1) >> 1]!))
@@ -54,7 +55,10 @@ function canVote(kiosk: KioskSummary): boolean {
   return report.disk === null || (report.disk !== 'silent' && report.disk >= DISK_FULL_MB);
 }
 
-/** `hasHistory` alone is not enough: it only says that the log has no gap at its start, which is also true of an empty log. */
+/**
+ * Reports whether a reachable kiosk has the whole log. `hasHistory` only says that its log starts at slot 1, so the kiosk must also have
+ * caught up.
+ */
 function hasWholeLog(kiosk: KioskSummary): boolean {
   return isOnline(kiosk) && isCaughtUp(kiosk) && kiosk.report?.hasHistory === true;
 }
@@ -72,8 +76,8 @@ function areLinked(a: KioskSummary, b: KioskSummary): boolean {
 }
 
 /**
- * Whether a membership change for this kiosk is under way or about to start automatically. An enrolled kiosk adds itself once it is
- * connected, and a stolen member is removed by the others.
+ * Reports whether a membership change for this kiosk is under way or will start automatically. Two changes are automatic: a newly enrolled
+ * kiosk adds itself once it is connected, and a stolen member is removed by the others.
  */
 function isChanging(kiosk: KioskSummary): boolean {
   return kiosk.standing === 'joining' || (kiosk.joining && kiosk.linked) || (kiosk.stolen !== null && isMember(kiosk));

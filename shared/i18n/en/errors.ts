@@ -1,6 +1,5 @@
-// The messages that a kiosk sends to people: refusals, errors and warnings. `../messages.ts` has the functions that create them. The
-// message types are declared in this file because they are recursive: the codes are the keys of `errors`, and one message can quote
-// another.
+// The English texts of refusals, errors and warnings. Use the functions in `../messages.ts` to create a message. The message types must be
+// declared here because they are recursive: a message's code is a key of `errors`, and some entries of `errors` take a message.
 
 import { formatPlainAmount } from '../../domain/money';
 
@@ -17,17 +16,19 @@ export type BootstrapWait =
   | { readonly kind: 'connecting' }
   /** The kiosk has lost its data, and can't reach a peer that has a copy. */
   | { readonly kind: 'no_sales' }
+  /** The site is being bootstrapped. `awaited` lists the initial members that have yet to connect or to sign slot 1. */
   | { readonly kind: 'founding'; readonly awaited: readonly number[] }
-  /** The kiosks that bootstrap the site have signed conflicting versions of its initial settings. */
+  /** The initial members disagree about the site's initial settings, so bootstrap can't complete. */
   | { readonly kind: 'disagreement'; readonly said: LocalizedMessage };
 
-/** Why a kiosk can't sell. `notSelling` formats it. */
+/** The reason why a kiosk can't sell. The function `notSelling` turns it into text. */
 export type NotSelling =
   | BootstrapWait
   | { readonly kind: 'problem'; readonly said: LocalizedMessage }
   /** The kiosk can't connect to its peers until the network, the clock or a port is fixed. */
   | { readonly kind: 'linkError'; readonly said: LocalizedMessage }
   | { readonly kind: 'removed'; readonly slot: number }
+  /** The kiosk is downloading a snapshot. `have` is the amount received so far, and `of` is the total. */
   | { readonly kind: 'fetching'; readonly have: number; readonly of: number }
   | { readonly kind: 'no_majority'; readonly reached: number; readonly members: number }
   | { readonly kind: 'electing'; readonly reached: number; readonly members: number };
@@ -91,7 +92,7 @@ const NOT_ALLOWED: Readonly<Record<ChangeKind, (kiosk: number) => string>> = {
   address: (kiosk) => `kiosk ${kiosk} can't have this address; see its current one with status`,
 };
 
-/** The steps by which a kiosk becomes a member. */
+/** The stages that a joining kiosk goes through before it is a member. */
 type JoiningStep = 'contacting' | 'catching_up' | 'voting';
 
 const PERMITTED_ACTIONS = {
@@ -106,9 +107,9 @@ const PERMITTED_ACTIONS = {
 } as const;
 
 /**
- * The messages by code. Clients and log files always use the English text. If a message names a command of the client, `windowErrors.ts`
- * has a separate text for the window. A value named `detail` is text from the operating system, a spooler or a library, and is not
- * translated.
+ * The text of each message, by code. The command-line client and log files always use these English texts. If a text tells the user to run
+ * a command, `windowErrors.ts` overrides it for the window. A parameter named `detail` is untranslated text from the operating system, a
+ * print spooler or a library.
  */
 export const errors = {
   // Messages about reserves and offline sales.
@@ -272,7 +273,7 @@ export const errors = {
     `${minimum} tickets of ${event} are sold or held; choose a capacity of at least ${minimum}`,
   categories_full: (event: string, max: number) => `event ${event} already has the maximum of ${max} categories; reuse one of them`,
 
-  // Refusals that this kiosk decides locally.
+  // Refusals that a kiosk makes locally, without going through the log.
   unable: (notDone: NotDone, why: NotSelling | null, kiosk: number) =>
     `${NOT_DONE[notDone]}: ${why === null ? 'there is no leader' : notSelling(why, kiosk)}`,
   majority_away: (kiosks: readonly number[], site: string) =>

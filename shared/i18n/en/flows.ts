@@ -1,4 +1,4 @@
-// Texts of the guided flows on the Kiosks screen.
+// Texts for the step-by-step dialogs on the Kiosks screen.
 
 export const flows = {
   site: 'This site',

@@ -119,7 +119,7 @@ export const openSales = {
   line: (n: number, event: string, category: string) => `${n} × ${event}, ${category}`,
 };
 
-/** Identifies an error, for the clerk to quote on the phone. */
+/** Formats an error code that the clerk can read out when calling for help. */
 export const errorCode = (kiosk: number | null, code: string) => (kiosk === null ? `Code ${code}` : `Kiosk ${kiosk} · code ${code}`);
 
 export const exports = {

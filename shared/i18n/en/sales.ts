@@ -130,7 +130,7 @@ export const gate = {
   undoEarlier: (number: number) => `Undo check-in of No.\u00a0${number}`,
   undoEarlierText: (at: string, kiosk: number, clerk: string) =>
     `This ticket was checked in ${at} at kiosk ${kiosk} by ${clerk}. Undo that only if nobody went in, because the ticket becomes valid again.`,
-  /** Marks a text about a ticket that was admitted by its number. */
+  /** Appends "(manual)" if the ticket was admitted by typing its number instead of scanning it. */
   markManual: (text: string, isManual = false) => (isManual ? `${text} (manual)` : text),
   valid: 'Valid ticket',
   signatureOnly: 'Genuine ticket',

@@ -1,5 +1,5 @@
-// The kiosk's messages as the window shows them. Where a message in `errors.ts` tells the user to run a command, the text here names the
-// button to press instead. Amounts also have their currency here.
+// The window's versions of the messages in `errors.ts`. Where those tell the user to run a command, these name the button to press instead.
+// They also show amounts with their currency.
 
 import { formatPlainAmount } from '../../domain/money';
 import {
