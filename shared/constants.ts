@@ -35,7 +35,7 @@ export const OFFLINE_VERSION = 3;
 /** The command version that introduced `enrol` and `stolen`. */
 export const KEYS_VERSION = 4;
 /** The command version that introduced ticket replacement, manual admission, per-category ID checks and calendar import. */
-export const COUNTER_VERSION = 5;
+export const BOX_OFFICE_VERSION = 5;
 
 /** The maximum number of tickets for one event. */
 export const MAX_CAPACITY = 1_000_000;

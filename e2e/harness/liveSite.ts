@@ -3,7 +3,7 @@ import type { LogEntryView } from '../../shared/api/log';
 import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
-import { BUY_TIMEOUT_MS } from '../../shared/commands/fields';
+import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
 import { skipBecause } from '../../shared/testing/skip';
 import { Connections } from './connections';
 import { Hosts } from './hosts';
@@ -90,7 +90,7 @@ export class LiveSite extends Site {
     return `sale-${this.idCounter}`;
   }
 
-  async buy(kiosk: number, id = this.newId(), { n = 1, timeoutMs = BUY_TIMEOUT_MS } = {}): Promise<Response> {
+  async buy(kiosk: number, id = this.newId(), { n = 1, timeoutMs = DEFAULT_REQUEST_TIMEOUT_MS } = {}): Promise<Response> {
     const response = await this.ask(kiosk, { op: 'buy', items: [{ n }], id, timeoutMs });
     if (response.ok) {
       this.sold.set(id, (response as BuyResponse).tickets);

@@ -4,7 +4,7 @@ import type { BuyItem, BuyResponse } from '../../shared/commands/buy';
 import type { CancelResponse } from '../../shared/commands/cancel';
 import type { ChangeResponse } from '../../shared/commands/change';
 import type { PrintResponse } from '../../shared/commands/print';
-import type { AppliedReason } from '../../shared/commands/results';
+import type { AppliedRefusalReason } from '../../shared/commands/results';
 import type { VoidResponse } from '../../shared/commands/void';
 import type { EventState } from '../../shared/domain/events';
 import type { RequestId } from '../../shared/domain/ids';
@@ -37,7 +37,7 @@ export interface ShownState {
 
 type Failure =
   /** The log refused the request. This is final. */
-  | { readonly kind: 'refused'; readonly reason: AppliedReason; readonly remaining?: number | undefined; readonly offline?: true }
+  | { readonly kind: 'refused'; readonly reason: AppliedRefusalReason; readonly remaining?: number | undefined; readonly offline?: true }
   /** This attempt never left the kiosk. */
   | { readonly kind: 'not-sent'; readonly reason: Exclude<LocalReason, 'timeout'> }
   /** The request may have taken effect, or may still do so. */

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import { isMutating, type Request } from '../../shared/api/requests';
 import type { ProgressResponse, Response } from '../../shared/api/responses';
-import { BUY_TIMEOUT_MS, CHANGE_TIMEOUT_MS } from '../../shared/commands/fields';
+import { CHANGE_TIMEOUT_MS, DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import { tryParseJson } from '../json';
 import { withTimeout } from '../timeout';
@@ -96,7 +96,7 @@ export class Connection {
 
 function responseTimeoutMs(request: Request): number {
   if (!isMutating(request)) return READ_TIMEOUT_MS;
-  const defaultMs = request.op === 'add_kiosk' || request.op === 'change' ? CHANGE_TIMEOUT_MS : BUY_TIMEOUT_MS;
+  const defaultMs = request.op === 'add_kiosk' || request.op === 'change' ? CHANGE_TIMEOUT_MS : DEFAULT_REQUEST_TIMEOUT_MS;
   return (request.timeoutMs ?? defaultMs) + GRACE_MS;
 }
 

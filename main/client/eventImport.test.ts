@@ -4,9 +4,9 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { type Request, requestSchema } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import { type EventAction, event as eventDefinition } from '../../shared/commands/event';
-import { COMMANDS_VERSION, COUNTER_VERSION, MAX_EVENTS } from '../../shared/constants';
+import { BOX_OFFICE_VERSION, COMMANDS_VERSION, MAX_EVENTS } from '../../shared/constants';
 import { parseDay } from '../../shared/domain/day';
-import { eventPhase, isOnDay } from '../../shared/domain/eventTimes';
+import { getEventPhase, isOnDay } from '../../shared/domain/eventTimes';
 import { buildCalendar, buildGame, IMPOSSIBLE_RULE } from '../../shared/testing/calendar';
 import { tempPath } from '../../shared/testing/folder';
 import type { Tickets } from '../tickets';
@@ -169,7 +169,7 @@ describe('a game without a time', () => {
 
   it('is sold and admitted all that day, and not admitted the evening before', () => {
     const game = findEvent('a');
-    expect([day.from, day.to - 1, day.to].map((now) => eventPhase(game, now))).toEqual(['on_sale', 'on_sale', 'over']);
+    expect([day.from, day.to - 1, day.to].map((now) => getEventPhase(game, now))).toEqual(['on_sale', 'on_sale', 'over']);
     expect([isOnDay(game, parseDay('2027-11-06', STATUS.timeZone)!, day.from - 1), isOnDay(game, day, day.to - 1)]).toEqual([false, true]);
     expect(applyOne(tickets, buy('late', `1 ${game.id}`, { at: day.to - 1 })).ok).toBe(true);
     expect(tickets.sale(`${tickets.applied}.1`)).toMatchObject({ items: [{ allDay: true }] });
@@ -183,8 +183,8 @@ describe('a game without a time', () => {
 
   it('waits until all kiosks know the new fields', () => {
     for (const fields of [{ uid: 'a' }, { allDay: true as const }]) {
-      expect(eventDefinition.since(toCommand({ kind: 'change', event: 'a', ...fields }))).toBe(COUNTER_VERSION);
-      expect(eventDefinition.since(toCommand({ kind: 'create', event: { ...event('a', 1), ...fields } }))).toBe(COUNTER_VERSION);
+      expect(eventDefinition.since(toCommand({ kind: 'change', event: 'a', ...fields }))).toBe(BOX_OFFICE_VERSION);
+      expect(eventDefinition.since(toCommand({ kind: 'create', event: { ...event('a', 1), ...fields } }))).toBe(BOX_OFFICE_VERSION);
     }
   });
 });

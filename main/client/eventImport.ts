@@ -6,11 +6,11 @@ import { CALENDAR_TIMEOUT_MS, type Calendar, type CalendarEntry } from '../../sh
 import type { Venue } from '../../shared/calendar/games';
 import {
   canImport,
-  checkRoom,
+  checkEventLimit,
   type Game,
   isAlreadyImported,
   isListedElsewhere,
-  isSuggested,
+  isSelectedByDefault,
   matchesFilter,
   planImport,
   toImportAction,
@@ -85,12 +85,12 @@ async function runImport({ file, options }: ReturnType<typeof parseArguments>, e
   const filter = { text: options.get('match') ?? '', place: options.get('place') ?? '' };
   const games = plan.games.filter((game) => matchesFilter(game, filter));
   const chosen = games.filter(
-    (game) => canImport(game) && (isSuggested(game, filter) || options.has(game.status === 'moved' ? 'moves' : 'all')),
+    (game) => canImport(game) && (isSelectedByDefault(game, filter) || options.has(game.status === 'moved' ? 'moves' : 'all')),
   );
   const reports = new Map(games.map((game) => [game, toGameReport(game, chosen.includes(game))]));
   const dryRun = options.has('dry-run');
   const report = { op: 'event', dryRun, games: [...reports.values()], missing: plan.missing.map(({ id }) => id), unreadable } as const;
-  const noRoom = checkRoom(chosen, events);
+  const noRoom = checkEventLimit(chosen, events);
   if (noRoom !== null) return { ok: false, reason: 'not_allowed', ...toMessageFields(noRoom), ...report };
   if (dryRun) return { ok: true, ...report };
   if (template === null && chosen.some(({ status }) => status === 'new'))

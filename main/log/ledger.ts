@@ -5,7 +5,7 @@ import { print } from '../../shared/commands/print';
 import type { CommandResult } from '../../shared/commands/results';
 import { shift } from '../../shared/commands/shift';
 import { requestIdSchema, reserveIdSchema, saleIdSchema } from '../../shared/domain/ids';
-import { printMarksSchema, reserveSaleSchema } from '../../shared/domain/reserves';
+import { reserveSaleSchema, salePrintStateSchema } from '../../shared/domain/reserves';
 
 /** The commands, apart from `buy`, that a kiosk can execute offline. A `shift` command qualifies only if it opens a shift. */
 const offlineCommandSchema = z.discriminatedUnion('op', [print.command, confirm.command, admit.command, shift.command]);
@@ -30,7 +30,7 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
     requestId: requestIdSchema,
     sale: saleIdSchema,
     copies: z.array(z.int().min(0)).optional(),
-    marks: printMarksSchema,
+    marks: salePrintStateSchema,
   }),
   /** The kiosk has stopped selling from this reserve. */
   z.strictObject({ t: z.literal('closed'), reserve: reserveIdSchema }),

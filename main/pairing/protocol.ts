@@ -3,7 +3,7 @@ import type { TLSSocket } from 'node:tls';
 import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
 import { joinerNameSchema } from '../../shared/commands/invite';
-import { groupCode } from '../../shared/domain/codes';
+import { formatGroupedCode } from '../../shared/domain/codes';
 import { publicKeySchema } from '../../shared/domain/enrolment';
 import { portSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
@@ -79,7 +79,7 @@ export function generateCode(): Uint8Array {
 
 /** Returns a code as the user sees it, for example `7QK2-M0DX-9TZB-41HR`. */
 export function formatCode(code: Uint8Array): string {
-  return groupCode(toBase32(code), 4);
+  return formatGroupedCode(toBase32(code), 4);
 }
 
 /** Parses a typed code, ignoring case, spaces and dashes. Returns null if it is malformed. */

@@ -1,6 +1,6 @@
 import type { Group } from '@sealsystems/ipp';
 import type { PrinterState, PrinterView } from '../../shared/api/printing';
-import { type PageSize, SHEET_SIZES, SHEETS, type Sheet } from '../../shared/domain/paper';
+import { type PageSize, SHEET_FORMATS, SHEET_SIZES, type Sheet } from '../../shared/domain/paper';
 import { localized } from '../../shared/i18n/messages';
 import { isSuccessful, NoResponseError, sendRequest, toGroups } from './ipp';
 import type { SpooledState, Spooler, Submission, SubmitResult } from './spooler';
@@ -105,7 +105,7 @@ function nullIfNoResponse(error: unknown): null {
 
 /** Returns the IPP media name of a page size (PWG 5101.1). */
 function formatMedia({ widthMm, heightMm }: PageSize): string {
-  const sheet = SHEETS.find((name) => SHEET_SIZES[name].widthMm === widthMm);
+  const sheet = SHEET_FORMATS.find((name) => SHEET_SIZES[name].widthMm === widthMm);
   return sheet === undefined ? `custom_roll_${widthMm}x${heightMm}mm` : SHEET_MEDIA[sheet];
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PrintJob } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
-import { type PageSize, SHEET_SIZES, SHEETS } from '../../shared/domain/paper';
+import { type PageSize, SHEET_FORMATS, SHEET_SIZES } from '../../shared/domain/paper';
 import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { formatAmount } from './format';
@@ -191,7 +191,7 @@ describe('a page', () => {
     expect(await render({ ...job, paper: 'sheet' })).toMatchObject(SHEET_SIZES.letter);
   });
 
-  it.each(SHEETS)('of %s holds four of the longest tickets, half an inch from the edges', async (sheet) => {
+  it.each(SHEET_FORMATS)('of %s holds four of the longest tickets, half an inch from the edges', async (sheet) => {
     const item = { ...ITEM, eventName: NAMES[1]!, categoryName: NAMES[2]! };
     const deps = { ...DEPS, site: { ...DEPS.site, place: NAMES[3]! } };
     const ticket = makeTicket({ item, code: CODE.padEnd(235, 'B'), copy: 1 }, deps);

@@ -9,7 +9,7 @@ import {
   type ReceiptPrinterSettings,
 } from '../../shared/api/receiptPrinter';
 import { saleIdSchema } from '../../shared/domain/ids';
-import { PAPERS } from '../../shared/domain/paper';
+import { PAPER_TYPES } from '../../shared/domain/paper';
 import { nameIdSchema } from '../../shared/domain/site';
 import { appError, MESSAGE_CODES } from '../../shared/i18n/messages';
 import { Collection } from '../storage/collection';
@@ -24,7 +24,7 @@ const localizedMessageSchema = z.object({
 const compareIds = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true });
 
 /** Parses a paper type. It also accepts the names that earlier versions saved. */
-const paperSchema = z.preprocess((name) => (name === 'ticket' ? 'roll80' : name === 'a4' ? 'sheet' : name), z.enum(PAPERS));
+const paperSchema = z.preprocess((name) => (name === 'ticket' ? 'roll80' : name === 'a4' ? 'sheet' : name), z.enum(PAPER_TYPES));
 
 const jobSchema = z.object({
   id: z.string().regex(/^[a-z0-9-]{1,60}$/),

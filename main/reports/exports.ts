@@ -13,15 +13,15 @@ type CsvTexts = Catalogue['csv'];
 const COLUMNS: Readonly<Record<ExportQuery['what'], readonly (keyof CsvTexts['columns'])[]>> = {
   sales: [
     ...(['sale', 'time', 'kiosk', 'clerk', 'shift', 'status', 'payment', 'event', 'eventName', 'category', 'tickets', 'numbers'] as const),
-    ...(['price', 'amount', 'requestId', 'undoneAt', 'undoneBy', 'allowedBy', 'reason', 'replaced', 'manual'] as const),
+    ...(['price', 'amount', 'requestId', 'undoneAt', 'undoneBy', 'approvedBy', 'reason', 'replaced', 'manual'] as const),
   ],
   report: ['by', 'of', 'name', 'sales', 'tickets', 'amount', 'refundedSales', 'refundedTickets', 'refundedAmount'],
   shifts: [
     ...(['shift', 'z', 'kiosk', 'clerk', 'opened', 'closed', 'float', 'cashSales', 'cardSales', 'freeTickets'] as const),
-    ...(['cashBack', 'cardBack', 'rounding', 'cashIn', 'cashOut', 'expected', 'counted', 'difference'] as const),
-    ...(['cashGivenUp', 'cardGivenUp', 'cashReported', 'cardReported'] as const),
+    ...(['cashRefunded', 'cardRefunded', 'rounding', 'cashIn', 'cashOut', 'expected', 'counted', 'difference'] as const),
+    ...(['cashCancelled', 'cardCancelled', 'cashReported', 'cardReported'] as const),
   ],
-  'pay-ins-and-outs': ['shift', 'z', 'kiosk', 'time', 'amount', 'reason', 'clerk', 'allowedBy'],
+  'pay-ins-and-outs': ['shift', 'z', 'kiosk', 'time', 'amount', 'reason', 'clerk', 'approvedBy'],
 };
 
 const SALES_PER_PAGE = 200;

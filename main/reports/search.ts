@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { ScannedTicket, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { SaleView } from '../../shared/api/service';
-import type { CodeCheck } from '../../shared/domain/codes';
+import type { CodeCheckResult } from '../../shared/domain/codes';
 import { saleIdSchema } from '../../shared/domain/ids';
 import { SaleMatcher, type Tickets } from '../tickets';
 import { LastResultCache } from './lastResult';
@@ -19,7 +19,7 @@ export interface SearchDeps {
   readonly tickets: () => Tickets;
   /** Returns the offline sales that are not in the log yet, oldest first. Those that match are listed at the top of the first page. */
   readonly unreported?: () => readonly SaleView[];
-  readonly readCode: (text: string) => CodeCheck;
+  readonly readCode: (text: string) => CodeCheckResult;
 }
 
 /** Finds sales, newest first. The text may be a sale id, a ticket number, a ticket code or a request id. */
@@ -68,7 +68,7 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
  * Returns the ticket that a code belongs to, even if that ticket has since been given a new code. Returns null if the code is invalid or
  * has a wrong secret.
  */
-function findScannedTicket(code: CodeCheck, tickets: Tickets): ScannedTicket | null {
+function findScannedTicket(code: CodeCheckResult, tickets: Tickets): ScannedTicket | null {
   if (!code.ok) return null;
   const secrets = tickets.ticketSecrets(code);
   const generation = secrets.length === 0 ? 0 : secrets.lastIndexOf(code.secret);

@@ -1,5 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
-import type { CodeCheck, TicketCode } from '../../shared/domain/codes';
+import type { CodeCheckResult, TicketCode } from '../../shared/domain/codes';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { Engine } from '../engine';
@@ -19,7 +19,7 @@ function verifyAllowingLostKey(text: string, { keyring, site }: VerificationKeys
 }
 
 /** Checks only the signature of a code. That is enough to look up a sale, but not to let anybody in. */
-export function readCode(text: string, keys: VerificationKeys): CodeCheck {
+export function readCode(text: string, keys: VerificationKeys): CodeCheckResult {
   const result = verifyAllowingLostKey(text, keys);
   return result.ok ? { ok: true, ...result.ticket } : { ok: false, why: result.said };
 }
@@ -28,7 +28,7 @@ export function readCode(text: string, keys: VerificationKeys): CodeCheck {
  * Checks a code that was scanned at a gate. If the code's secret is in the log, it does not matter which kiosk signed it. Otherwise only
  * the signature authenticates the code, so the signer must be a kiosk that could have made the sale or replaced the ticket.
  */
-export function readCodeAtGate(text: string, { keyring, site }: VerificationKeys, tickets: Tickets): CodeCheck {
+export function readCodeAtGate(text: string, { keyring, site }: VerificationKeys, tickets: Tickets): CodeCheckResult {
   const result = verifyAllowingLostKey(text, { keyring, site });
   if (!result.ok) return { ok: false, why: result.said };
   const { ticket, signer } = result;

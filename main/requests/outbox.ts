@@ -9,7 +9,7 @@ import { toCommandView } from '../../shared/api/log';
 import type { ProgressListener, ProgressResponse, Reason, Refusal, Response } from '../../shared/api/responses';
 import { type Command, commandSchema, findLoggedDefinition } from '../../shared/commands';
 import type { ChangeCommand } from '../../shared/commands/change';
-import { BUY_TIMEOUT_MS } from '../../shared/commands/fields';
+import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { CommandResult } from '../../shared/commands/results';
 import { OPERATOR } from '../../shared/domain/clerks';
 import type { RequestId } from '../../shared/domain/ids';
@@ -293,7 +293,10 @@ export class Submitter {
   }
 
   /** Saves and submits a command. Resolves with its result, or with a refusal that says why there is none. */
-  async submitForOutcome(command: Command, timeoutMs = BUY_TIMEOUT_MS): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
+  async submitForOutcome(
+    command: Command,
+    timeoutMs = DEFAULT_REQUEST_TIMEOUT_MS,
+  ): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
     const { op, requestId } = command;
     // The command needs a newer log version than this kiosk has applied. The kiosk may only be lagging behind, and the log may already have
     // the request, so refuse with `no_majority`, which is not a final refusal.

@@ -10,15 +10,15 @@ import type { GateQuery } from '../../shared/commands/admit';
 import type { BuyCommand, BuyRequest } from '../../shared/commands/buy';
 import type { CancelRequest } from '../../shared/commands/cancel';
 import type { ClerkRequest } from '../../shared/commands/clerk';
-import { BUY_TIMEOUT_MS } from '../../shared/commands/fields';
+import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { HoldRequest } from '../../shared/commands/hold';
 import type { PrintRequest } from '../../shared/commands/print';
 import type { ReplaceCommand, ReplaceRequest } from '../../shared/commands/replace';
 import type { ShiftRequest } from '../../shared/commands/shift';
-import { SHIFTS_LISTED, type ShiftsRequest } from '../../shared/commands/shifts';
+import { DEFAULT_SHIFT_LIMIT, type ShiftsRequest } from '../../shared/commands/shifts';
 import type { VoidRequest } from '../../shared/commands/void';
 import { OPERATOR } from '../../shared/domain/clerks';
-import { nextTimeOfDay } from '../../shared/domain/day';
+import { findNextTimeOfDay } from '../../shared/domain/day';
 import { toBuyItems } from '../../shared/domain/reserves';
 import { describeError, messageFields, toMessageFields } from '../../shared/i18n/messages';
 import { createInviter, handleInvite } from '../pairing/invitations';
@@ -292,7 +292,7 @@ export class Requests implements KioskService {
     return this.submitBuy(command);
   }
 
-  private async submitBuy(command: BuyCommand, timeoutMs = BUY_TIMEOUT_MS): Promise<Response> {
+  private async submitBuy(command: BuyCommand, timeoutMs = DEFAULT_REQUEST_TIMEOUT_MS): Promise<Response> {
     const { engine, driver } = this.deps;
     const { requestId } = command;
     const startedAt = performance.now();
@@ -380,7 +380,7 @@ export class Requests implements KioskService {
     const { n, event = this.findHoldEvent(base.requestId), until } = action;
     const resolution = deps.engine.tickets.resolveItems([{ n, event }], base.at);
     if (!resolution.ok) return refusalFactory('hold', base.requestId)('bad_request', resolution.refusal);
-    const time = until.includes('T') ? until : nextTimeOfDay(until, base.at, currentLocality(deps).timeZone);
+    const time = until.includes('T') ? until : findNextTimeOfDay(until, base.at, currentLocality(deps).timeZone);
     return submitter.submit({ op: 'hold', ...base, action: { ...action, event: resolution.items[0]!.event, until: time } }, timeoutMs);
   }
 
@@ -406,7 +406,7 @@ export class Requests implements KioskService {
     const { engine, kiosk } = this.deps;
     if (shift !== undefined && engine.tickets.shifts.view(shift) === null)
       return { ok: false, op: 'shifts', reason: 'no_shift', ...messageFields('unknown_shift', shift) };
-    const views = shift === undefined ? kiosk.reports.shifts(null, SHIFTS_LISTED) : kiosk.reports.shifts(shift + 1, 1);
+    const views = shift === undefined ? kiosk.reports.shifts(null, DEFAULT_SHIFT_LIMIT) : kiosk.reports.shifts(shift + 1, 1);
     return { ok: true, op: 'shifts', shifts: await Promise.all(views.map((view) => kiosk.reports.shiftReport(view))) };
   }
 

@@ -16,7 +16,7 @@ import { gateQuerySchema } from '../../shared/commands/admit';
 import { backupTargetSchema } from '../../shared/commands/backups';
 import { ticketsSchema } from '../../shared/commands/fields';
 import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
-import { chooseSheet, PAPERS, type Sheet } from '../../shared/domain/paper';
+import { chooseSheet, PAPER_TYPES, type Sheet } from '../../shared/domain/paper';
 import { toBlindReport } from '../../shared/domain/shifts';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { LANGUAGES } from '../../shared/i18n/languages';
@@ -94,7 +94,7 @@ const pageRequestSchema = requestSchema.refine(
 ) as z.ZodType<PageRequest>;
 const shiftNumberSchema = z.int().min(0).max(0xffff_ffff);
 /** If `printer` is null, the pages are saved to a folder as a PDF instead of being printed. */
-const printChoiceSchema = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPERS) });
+const printChoiceSchema = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPER_TYPES) });
 /** Without `tickets`, all tickets of the sale are printed. */
 const printRequestSchema = printChoiceSchema.extend({
   sale: saleIdSchema,

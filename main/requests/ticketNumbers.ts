@@ -1,7 +1,7 @@
 import type { GateTicket } from '../../shared/api/service';
-import type { TicketNumber } from '../../shared/commands/admit';
-import type { CodeCheck, TicketCode } from '../../shared/domain/codes';
-import { type Gate, isAdmittedAt } from '../../shared/domain/eventTimes';
+import type { ManualTicketRef } from '../../shared/commands/admit';
+import type { CodeCheckResult, TicketCode } from '../../shared/domain/codes';
+import { type GateScope, gateAcceptsEvent } from '../../shared/domain/eventTimes';
 import { localized } from '../../shared/i18n/messages';
 import { searchSales } from '../reports/search';
 import type { Ledger, Tickets } from '../tickets';
@@ -12,7 +12,7 @@ export interface GateState {
   readonly tickets: Tickets;
   /** This kiosk's offline sales. */
   readonly ledger: Ledger;
-  readonly gate: Gate;
+  readonly gate: GateScope;
   /** The time of the lookup, in ms since 1970. */
   readonly at: number;
 }
@@ -29,7 +29,7 @@ const LISTED_TICKETS_MAX = 10;
  * again.
  */
 export async function findByNumber(
-  { sale, event, number }: TicketNumber,
+  { sale, event, number }: ManualTicketRef,
   { tickets, ledger, gate, at }: GateState,
 ): Promise<FoundTicket[]> {
   const { sales } = await searchSales(
@@ -41,7 +41,7 @@ export async function findByNumber(
     },
   );
   const isWanted = (id: string) =>
-    event === undefined ? sale !== undefined || isAdmittedAt(gate, tickets.inventory.get(id)!.spec, at) : id === event;
+    event === undefined ? sale !== undefined || gateAcceptsEvent(gate, tickets.inventory.get(id)!.spec, at) : id === event;
   return sales.flatMap(({ sale: id, unreported, items }) =>
     items
       .filter((item) => isWanted(item.event))
@@ -59,7 +59,7 @@ export async function findByNumber(
  * Looks up a ticket by its printed numbers, and returns the fields of its QR code, so that the gate can treat a typed number like a scan.
  * It returns a refusal unless exactly one ticket matches.
  */
-export async function resolveTicketNumber(numbers: TicketNumber, state: GateState): Promise<CodeCheck> {
+export async function resolveTicketNumber(numbers: ManualTicketRef, state: GateState): Promise<CodeCheckResult> {
   const found = (await findByNumber(numbers, state)).filter(({ replacement = 0 }) => replacement === (numbers.replacement ?? 0));
   const [ticket] = found;
   if (ticket === undefined) return { ok: false, why: localized('number_unknown') };

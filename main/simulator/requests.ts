@@ -1,5 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
-import { COUNTER_VERSION } from '../../shared/constants';
+import { BOX_OFFICE_VERSION } from '../../shared/constants';
 import type { CommandBody } from '../engine';
 import { deriveSecret } from '../tickets/commands/replace';
 import { PIN } from '../tickets/fixtures';
@@ -158,5 +158,5 @@ function pickRecent<T>(random: Random, requests: readonly ClientRequest[], find:
 
 /** Makes the admission of every third ticket number manual, once the kiosk's log allows that. */
 export function drawManual(site: Site, kiosk: KioskId, number: number): { manual?: true } {
-  return number % 3 === 0 && site.kiosks.get(kiosk)!.tickets.commandsVersion >= COUNTER_VERSION ? { manual: true } : {};
+  return number % 3 === 0 && site.kiosks.get(kiosk)!.tickets.commandsVersion >= BOX_OFFICE_VERSION ? { manual: true } : {};
 }

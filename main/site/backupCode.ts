@@ -1,6 +1,6 @@
 import { randomBytes, scrypt } from 'node:crypto';
 import { promisify } from 'node:util';
-import { groupCode } from '../../shared/domain/codes';
+import { formatGroupedCode } from '../../shared/domain/codes';
 import { toBase32 } from '../signing/base32';
 
 /** The number of characters in a backup code. At 5 bits each, they give 100 bits, which is too many to guess. */
@@ -13,7 +13,7 @@ const SCRYPT_MEMORY_MAX = 512 * 1024 * 1024;
 
 /** Generates a random backup code, for example `7QK2M-0DX9T-ZB41H-RW6NE`. */
 export function generateBackupCode(): string {
-  return groupCode(toBase32(randomBytes(CODE_LENGTH)).slice(0, CODE_LENGTH), CODE_GROUP_LENGTH);
+  return formatGroupedCode(toBase32(randomBytes(CODE_LENGTH)).slice(0, CODE_LENGTH), CODE_GROUP_LENGTH);
 }
 
 /** Normalizes a typed code: ignores case, spaces and dashes, and reads O as 0, and I and L as 1. */

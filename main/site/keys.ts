@@ -1,6 +1,6 @@
 import { createHash, createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, sign, verify } from 'node:crypto';
 import type { KioskId } from '../../shared/ballot';
-import { groupCode } from '../../shared/domain/codes';
+import { formatGroupedCode } from '../../shared/domain/codes';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { toBase32 } from '../signing/base32';
@@ -81,7 +81,7 @@ export function enrolRoot(uid: string, kiosk: KioskId, keys: PrivateKeys): Enrol
 /** Returns the site's fingerprint as it is printed on the recovery sheet, for example `MZXW-6YTB-OI4D-K3TF-ON2A-7QRS`. */
 export function formatFingerprint(uid: string, root: Enrolment): string {
   const hash = createHash('sha256').update(buildSignedMessage(uid, root)).digest();
-  return groupCode(toBase32(hash.subarray(0, FINGERPRINT_BYTES)), 4);
+  return formatGroupedCode(toBase32(hash.subarray(0, FINGERPRINT_BYTES)), 4);
 }
 
 /** Returns the private keys as unencrypted PKCS #8 in PEM. */

@@ -5,9 +5,9 @@ import type { ClerkAction } from '../../shared/commands/clerk';
 import type { EventAction } from '../../shared/commands/event';
 import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftAction } from '../../shared/commands/shift';
-import { COUNTER_VERSION } from '../../shared/constants';
+import { BOX_OFFICE_VERSION } from '../../shared/constants';
 import type { Day } from '../../shared/domain/day';
-import type { Gate } from '../../shared/domain/eventTimes';
+import type { GateScope } from '../../shared/domain/eventTimes';
 import type { Payment } from '../../shared/domain/payment';
 import { applyOne, batch, bootstrap, bootstrapSite, buy, event, PIN } from './fixtures';
 import { Tickets } from './index';
@@ -333,7 +333,7 @@ describe('the gate', () => {
       expect(applyOne(state, scan('match', { kiosk: 2 }))).toMatchObject({ reason: 'already_used', first: firstAdmission });
   });
 
-  it.each<[string, Gate, boolean]>([
+  it.each<[string, GateScope, boolean]>([
     ['its event', 'match', true],
     ['another event', 'gala', false],
     ['its day', day('2026-11-28'), true],
@@ -382,7 +382,7 @@ describe('the gate', () => {
     const tickets = openOffice();
     changeMatch(tickets, { capacity: 20 });
     sell(tickets, '1 match + 1 match/child');
-    tickets.apply(4, { kind: 'version', version: COUNTER_VERSION });
+    tickets.apply(4, { kind: 'version', version: BOX_OFFICE_VERSION });
     const checks = (sale: string, id: string) => [1, 2].map((number) => applyOne(restore(tickets), admit(sale, id, number)));
     expect(checks('3.1', 'match')).toMatchObject([{ check: null }, { check: 'Child' }]);
     changeMatch(tickets, { idChecks: ['adult'] });

@@ -6,7 +6,7 @@ import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import { MAX_RESERVE_TOTAL, OFFLINE_VERSION } from '../../shared/constants';
 import type { RequestId } from '../../shared/domain/ids';
-import type { PrintMarks, Reserve, ReserveSale } from '../../shared/domain/reserves';
+import type { Reserve, ReserveSale, SalePrintState } from '../../shared/domain/reserves';
 import { invariant } from '../../shared/invariant';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import { checkOfflineScan, findCategoryToCheck, type Scan } from './commands/admit';
@@ -301,7 +301,7 @@ export class Ledger {
   }
 
   /** Returns the print state of a sale that is unreported or has unreported print commands. For any other sale it returns null. */
-  findPrintMarks(id: string): PrintMarks | null {
+  findPrintMarks(id: string): SalePrintState | null {
     const commands = this.listUnreported(deriveSubject({ op: 'print', sale: id }));
     const sale = commands.length > 0 || this.unreportedSale(id) !== null ? this.findSale(id) : null;
     return sale === null ? null : replayPrints(sale, commands).marks;
@@ -420,7 +420,7 @@ function toUnreportedResult({ sale, items, payment, shift, remaining }: ReserveS
 }
 
 /** Applies `print` and `confirm` commands to a copy of a sale's print state. Returns the new state and the last command's result. */
-function replayPrints(sale: Sale, commands: readonly OfflineCommand[]): { marks: PrintMarks; result: CommandResult | undefined } {
+function replayPrints(sale: Sale, commands: readonly OfflineCommand[]): { marks: SalePrintState; result: CommandResult | undefined } {
   const marks = { claims: [...sale.claims], confirmed: [...sale.confirmed], receipts: sale.receipts };
   const sales: PrintState['sales'] = {
     find: () => ({ ...sale, ...marks }),

@@ -1,6 +1,6 @@
 import type { HeldBackRanges } from '../../shared/commands/recover';
 import type { EventState, Hold } from '../../shared/domain/events';
-import { type EventTimes, isOver, salesEndTime, sortByDate } from '../../shared/domain/eventTimes';
+import { type EventTimes, getSalesEndTime, isOver, sortByDate } from '../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../shared/domain/site';
 import { invariant } from '../../shared/invariant';
 import type { PoolState } from '../log/snapshot';
@@ -175,7 +175,7 @@ export class Pool {
 
   /** When sales will end automatically, in ms since 1970. It is null if the event is not on sale, or if no end is scheduled. */
   get salesEnd(): number | null {
-    return this.open && this.salesEndState === undefined ? salesEndTime(this.spec) : null;
+    return this.open && this.salesEndState === undefined ? getSalesEndTime(this.spec) : null;
   }
 
   /** The next time at which sales end, a hold expires or a recall ends, in ms since 1970. It is infinity if there is none. */
@@ -223,7 +223,7 @@ export class Pool {
   }
 
   private isPastSalesEnd(now: number): boolean {
-    const end = salesEndTime(this.spec);
+    const end = getSalesEndTime(this.spec);
     return end !== null && now >= end;
   }
 

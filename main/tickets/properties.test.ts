@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { type Command, commandSchema } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
-import { COUNTER_VERSION } from '../../shared/constants';
+import { BOX_OFFICE_VERSION } from '../../shared/constants';
 import { LOCALITY } from '../../shared/testing/locality';
 import { commandsIn, type Value, valueSchema } from '../log/values';
 import { NO_OP } from '../paxos';
@@ -40,7 +40,7 @@ const OUTCOMES = {
 function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly Command[], now: number): Command {
   const pick = <const T extends unknown[]>(...values: T): T[number] => random.pick(values);
   const sometimes = <T>(chance: number, value: T) => (random.chance(chance) ? value : undefined);
-  const ifUpdated = <T>(value: T) => (tickets.commandsVersion >= COUNTER_VERSION ? value : undefined);
+  const ifUpdated = <T>(value: T) => (tickets.commandsVersion >= BOX_OFFICE_VERSION ? value : undefined);
   const pickEvent = () => pick('match', 'match', 'match', 'gala', 'gala', 'solo', 'opera');
   const pickTime = () => new Date(now + 30_000 * random.int(0, 12)).toISOString();
 
@@ -172,7 +172,7 @@ function drawLog(seed: number) {
     const count = random.int(0, 4);
     for (let drawn = 0; drawn < count; drawn += 1) commands.push(drawCommand(random, tickets, commands, at));
     const rosterCommands = rosterRandom.chance(0.2) ? [drawRosterCommand(rosterRandom)] : [];
-    const idleValue: Value = seed % 2 === 0 && slot > 10 ? { kind: 'version', version: COUNTER_VERSION } : NO_OP;
+    const idleValue: Value = seed % 2 === 0 && slot > 10 ? { kind: 'version', version: BOX_OFFICE_VERSION } : NO_OP;
     value = count === 0 ? idleValue : { kind: 'batch', at, commands: [...commands.slice(-count), ...rosterCommands] };
   }
   return { seed, tickets, entries };

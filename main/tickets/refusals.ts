@@ -1,7 +1,7 @@
 import type { Command } from '../../shared/commands';
 import { findLoggedDefinition } from '../../shared/commands';
-import type { AppliedReason, CommandResult } from '../../shared/commands/results';
-import { type MessageCode, type MessageFields, messageFields, type Values } from '../../shared/i18n/messages';
+import type { AppliedRefusalReason, CommandResult } from '../../shared/commands/results';
+import { type MessageCode, type MessageFields, type MessageValues, messageFields } from '../../shared/i18n/messages';
 import type { Pool } from './pool';
 import { formatSaleId, type Sale } from './sales';
 
@@ -24,7 +24,12 @@ export function unknownCategoryMessage({ spec, categories }: Pool, category: str
 }
 
 /** Creates a refusal. Clients act on `reason`, whereas `code` and `values` make up the message for the clerk. */
-export function refuse<C extends MessageCode>(op: Command['op'], reason: AppliedReason, code: C, ...values: Values<C>): Refused {
+export function refuse<C extends MessageCode>(
+  op: Command['op'],
+  reason: AppliedRefusalReason,
+  code: C,
+  ...values: MessageValues<C>
+): Refused {
   return { ok: false, op, reason, ...messageFields(code, ...values) };
 }
 

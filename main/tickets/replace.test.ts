@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { toLoggedCommand } from '../../shared/api/log';
 import type { AdmitCommand } from '../../shared/commands/admit';
 import { type PrintResult, print } from '../../shared/commands/print';
-import { formatPrints } from '../../shared/i18n/ticketText';
+import { formatPrintKinds } from '../../shared/i18n/ticketText';
 import { UnprintedSales } from '../requests/unprintedSales';
 import { deriveSecret } from './commands/replace';
 import { buy } from './fixtures';
@@ -84,7 +84,7 @@ describe('a replacement', () => {
   it('is not called a copy in the log when it is first printed', () => {
     const { replace, paper } = openOffice();
     const describePrint = (numbers: number[], fields = {}) =>
-      formatPrints(print.view.result(paper('print', { tickets: numbers.map(ticket), ...fields }) as PrintResult));
+      formatPrintKinds(print.view.result(paper('print', { tickets: numbers.map(ticket), ...fields }) as PrintResult));
     replace([11]);
     expect(describePrint([11, 12, 13], { incarnation: 'incarnation1' })).toBe('2 originals, 1 replacement');
     replace([12, 13]);

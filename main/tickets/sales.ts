@@ -5,7 +5,7 @@ import type { CommandResult } from '../../shared/commands/results';
 import type { RequestId } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import type { PaymentDetails } from '../../shared/domain/payment';
-import type { PrintMarks, ReserveSale } from '../../shared/domain/reserves';
+import type { ReserveSale, SalePrintState } from '../../shared/domain/reserves';
 import type { Admission, SoldItem } from '../../shared/domain/sales';
 import type { CategorySpec } from '../../shared/domain/site';
 import { computePaymentDetails } from '../../shared/domain/takings';
@@ -129,7 +129,7 @@ export class Sales {
   }
 
   /** Adds an offline sale that a kiosk has reported, including the state of its printing. */
-  addReported(reported: NewSale, { claims, confirmed, receipts }: PrintMarks): Sale {
+  addReported(reported: NewSale, { claims, confirmed, receipts }: SalePrintState): Sale {
     this.write(reported, 'live');
     const sale = this.read(this.count - 1);
     this.indexOfflineSale(sale);

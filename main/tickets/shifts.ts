@@ -3,15 +3,15 @@ import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import type { PaymentKind } from '../../shared/domain/money';
-import type { ShiftTotals, ShiftView, Sums, SumsByKind } from '../../shared/domain/shifts';
+import type { PaymentTotals, ShiftTotals, ShiftView, TotalsByPaymentKind } from '../../shared/domain/shifts';
 import { computeTakings, type Takings } from '../../shared/domain/takings';
 import type { OpenShift } from '../log/snapshot';
 import { type Refused, refuse } from './refusals';
 import { RowReader, type Rows, RowWriter } from './rows';
 import { computeTotal, countTickets, type NewSale } from './sales';
 
-const ZERO_SUMS: Sums = { sales: 0, tickets: 0, cents: 0 };
-const ZERO_SUMS_BY_KIND: SumsByKind = { cash: ZERO_SUMS, card: ZERO_SUMS, free: ZERO_SUMS };
+const ZERO_SUMS: PaymentTotals = { sales: 0, tickets: 0, cents: 0 };
+const ZERO_SUMS_BY_KIND: TotalsByPaymentKind = { cash: ZERO_SUMS, card: ZERO_SUMS, free: ZERO_SUMS };
 const ZERO_TOTALS: ShiftTotals = { sold: ZERO_SUMS_BY_KIND, back: ZERO_SUMS_BY_KIND, cashIn: 0, cashOut: 0, rounding: 0 };
 
 /** A sale, or a refund of some of its tickets. */
@@ -40,14 +40,14 @@ export class Shifts {
   private readonly open: Map<number | null, OpenShift>;
   private readonly closedRows = new Map<number, number>();
   /** For each closed shift, the totals of its sales that were cancelled after it closed. */
-  private readonly cancelledSince = new Map<number, SumsByKind>();
+  private readonly cancelledSince = new Map<number, TotalsByPaymentKind>();
 
   constructor(
     open: readonly OpenShift[],
     private lastShift: number,
     private readonly closed: Rows,
     /** For each closed shift, the totals of its offline sales that were reported after it closed. */
-    readonly reportedSince: Map<number, SumsByKind>,
+    readonly reportedSince: Map<number, TotalsByPaymentKind>,
   ) {
     this.open = new Map(open.map((shift) => [shift.shift, shift]));
     for (let row = 0; row < closed.count; row += 1) this.closedRows.set(this.readClosed(row).shift, row);
@@ -170,14 +170,14 @@ export class Shifts {
 }
 
 /** Adds a sale to the adjustments of a shift's closing report. Adjustments do not list cash rounding separately. */
-function addAdjustment(sums: Map<number, SumsByKind>, shift: number, sale: Transaction): void {
+function addAdjustment(sums: Map<number, TotalsByPaymentKind>, shift: number, sale: Transaction): void {
   sums.set(shift, addToSums(sums.get(shift) ?? ZERO_SUMS_BY_KIND, { ...sale, takings: { ...sale.takings, rounding: 0 } }, 1));
 }
 
-function addToSums(sums: SumsByKind, { kind, tickets, takings }: Transaction, sign: 1 | -1): SumsByKind {
+function addToSums(sums: TotalsByPaymentKind, { kind, tickets, takings }: Transaction, sign: 1 | -1): TotalsByPaymentKind {
   const cents = { cash: takings.cash - takings.rounding, card: takings.card, free: 0 };
   const countedKind = kind === 'split' ? 'cash' : kind;
-  const updateSums = (paymentKind: keyof SumsByKind): Sums => ({
+  const updateSums = (paymentKind: keyof TotalsByPaymentKind): PaymentTotals => ({
     sales: sums[paymentKind].sales + (paymentKind === countedKind ? sign : 0),
     tickets: sums[paymentKind].tickets + (paymentKind === countedKind ? sign * tickets : 0),
     cents: sums[paymentKind].cents + sign * cents[paymentKind],

@@ -3,7 +3,7 @@ import type { KioskId, Slot } from '../../shared/ballot';
 import { type Command, findLoggedDefinition } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
-import { COUNTER_VERSION, OFFLINE_VERSION, PERMISSIONS } from '../../shared/constants';
+import { BOX_OFFICE_VERSION, OFFLINE_VERSION, PERMISSIONS } from '../../shared/constants';
 import type { Clerk } from '../../shared/domain/clerks';
 import type { TicketCode } from '../../shared/domain/codes';
 import type { EventState } from '../../shared/domain/events';
@@ -375,7 +375,7 @@ export class Tickets implements State {
         }
         return [];
       case 'version':
-        if (this.version < COUNTER_VERSION && value.version >= COUNTER_VERSION)
+        if (this.version < BOX_OFFICE_VERSION && value.version >= BOX_OFFICE_VERSION)
           for (const pool of this.inventory.pools) pool.migrateIdChecks();
         this.version = Math.max(this.version, value.version);
         return [];

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { groupCode } from '../../shared/domain/codes';
+import { formatGroupedCode } from '../../shared/domain/codes';
 import { TextField } from '../ui/fields';
 
 interface CodeFieldProps {
@@ -15,9 +15,9 @@ export function CodeField({ groupLength, onValue, ...props }: CodeFieldProps) {
   const input = useRef<HTMLInputElement>(null);
   const regroup = (typed: string) => {
     const field = input.current!;
-    const caret = groupCode(typed.slice(0, field.selectionStart ?? typed.length), groupLength).length;
+    const caret = formatGroupedCode(typed.slice(0, field.selectionStart ?? typed.length), groupLength).length;
     // Set the value and the caret here. If React set the value, the caret would jump to the end when the user edits the middle of the code.
-    field.value = groupCode(typed, groupLength);
+    field.value = formatGroupedCode(typed, groupLength);
     field.setSelectionRange(caret, caret);
     onValue(field.value);
   };

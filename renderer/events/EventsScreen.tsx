@@ -4,7 +4,7 @@ import type { KioskView } from '../../shared/api/service';
 import { matchesWords } from '../../shared/calendar/games';
 import type { EventAction } from '../../shared/commands/event';
 import type { EventState } from '../../shared/domain/events';
-import { eventPhase, isOver, type Phase, sortByDate } from '../../shared/domain/eventTimes';
+import { type EventPhase, getEventPhase, isOver, sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
 import { siteTime, useNow } from '../api/clock';
 import { isOffline } from '../features/offline';
@@ -50,7 +50,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
       <EventCard
         key={event.id}
         event={event}
-        phase={eventPhase(event, now)}
+        phase={getEventPhase(event, now)}
         view={view}
         onEdit={() => setEditedEvent(event)}
         onClose={() => setPrompt({ kind: 'close', event })}
@@ -151,7 +151,7 @@ function ConfirmDialog({
 
 interface EventCardProps {
   readonly event: EventState;
-  readonly phase: Phase;
+  readonly phase: EventPhase;
   readonly view: KioskView;
   readonly onEdit: () => void;
   readonly onClose: () => void;
@@ -223,7 +223,7 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
 }
 
 /** Returns the text and class of an event's status badge: a stock warning if few or no tickets are left, and otherwise its phase. */
-function describeStatus(stock: StockLevel, phase: Phase): { text: string; className: string } {
+function describeStatus(stock: StockLevel, phase: EventPhase): { text: string; className: string } {
   const { phases, stocks } = messages.events;
   if (stock === 'plenty') return { text: phases[phase], className: 'chip-member' };
   if (stock !== 'closed') return { text: stocks[stock], className: 'chip-low' };

@@ -5,11 +5,11 @@ import type { Calendar } from '../../shared/calendar/entry';
 import { countOccurrences } from '../../shared/calendar/games';
 import {
   canImport,
-  checkRoom,
+  checkEventLimit,
   type Game,
   isAlreadyImported,
   isListedElsewhere,
-  isSuggested,
+  isSelectedByDefault,
   matchesFilter,
   planImport,
   toImportAction,
@@ -76,7 +76,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
   const listed = upcoming
     .filter((game) => selections.get(game.entry.uid) || passesFilter(game))
     .sort((a, b) => getSortRank(a) - getSortRank(b));
-  const isChosen = (game: Game) => canImport(game) && (selections.get(game.entry.uid) ?? isSuggested(game, filter));
+  const isChosen = (game: Game) => canImport(game) && (selections.get(game.entry.uid) ?? isSelectedByDefault(game, filter));
   const chosen = listed.filter(isChosen);
   const hasNew = chosen.some(({ status }) => status === 'new');
   const select = (games: readonly Game[], checked: boolean) =>
@@ -85,7 +85,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
   const startImport = async () => {
     const result = toEventAction({ ...form, name: texts.title }, null, [], site);
     if (hasNew && !result.ok) return setError(inputError(() => describeFormError(result.error, site.currency)));
-    const noRoom = checkRoom(chosen, events);
+    const noRoom = checkEventLimit(chosen, events);
     if (noRoom !== null) return setError(messageError(noRoom));
     const template = result.ok && result.action?.kind === 'create' ? result.action.event : null;
     let imported: readonly Game[] = [];

@@ -134,7 +134,7 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
         <strong>
           {describeJobs(jobs)}
           {copyNumber > 0 && ` · ${isReplacement ? messages.replacing.replacement : messages.print.copy(copyNumber)}`} ·{' '}
-          <span className="print-row-state">{messages.print.progresses[progress]}</span>
+          <span className="print-row-state">{messages.print.progressLabels[progress]}</span>
         </strong>
         <span className="print-row-facts">
           {[

@@ -8,7 +8,7 @@ import type { EventState } from '../../shared/domain/events';
 import type { TicketNumbers } from '../../shared/domain/reserves';
 import type { CategorySpec } from '../../shared/domain/site';
 import { describeNote } from '../../shared/i18n/reserveText';
-import { formatPrints, formatTicketRanges } from '../../shared/i18n/ticketText';
+import { formatPrintKinds, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 import { formatFullDate, formatMoney } from '../ui/format';
 import { findLineNames, findName, formatSoldItems } from './orderText';
@@ -170,7 +170,7 @@ function describeOfflineSalesReport(
 }
 
 function describePrints(result: ResultView<'print'>, { receipt }: CommandView<'print'>): string {
-  if (!receipt && (result.copies.length > 1 || result.replacements)) return formatPrints(result, messages.commands.prints);
+  if (!receipt && (result.copies.length > 1 || result.replacements)) return formatPrintKinds(result, messages.commands.prints);
   const [copy = 0] = result.copies;
   return copy === 0 ? messages.commands.original : messages.print.copy(copy);
 }

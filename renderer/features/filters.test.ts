@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { dayRange } from '../../shared/domain/day';
+import { getDayRange } from '../../shared/domain/day';
 import { createPeriod, resolvePeriod } from './filters';
 
 const ZONE = 'America/Los_Angeles';
@@ -8,12 +8,12 @@ const NOW = Date.parse('2026-11-29T03:30:00Z');
 describe('the selected period', () => {
   it('is a day at the site, or all time', () => {
     const rangeFor = (kind: Parameters<typeof createPeriod>[0]) => resolvePeriod(createPeriod(kind, NOW, ZONE), NOW, ZONE);
-    expect(rangeFor('today')).toEqual(dayRange(NOW, ZONE, 0));
-    expect(rangeFor('yesterday')).toEqual(dayRange(NOW, ZONE, 1));
+    expect(rangeFor('today')).toEqual(getDayRange(NOW, ZONE, 0));
+    expect(rangeFor('yesterday')).toEqual(getDayRange(NOW, ZONE, 1));
     expect(rangeFor('all')).toEqual({});
     // The date defaults to today in the site's time zone.
-    expect(rangeFor('day')).toEqual(dayRange(NOW, ZONE, 0));
-    expect(resolvePeriod({ kind: 'day', date: '2026-11-01' }, NOW, ZONE)).toEqual(dayRange(Date.parse('2026-11-01T20:00:00Z'), ZONE, 0));
+    expect(rangeFor('day')).toEqual(getDayRange(NOW, ZONE, 0));
+    expect(resolvePeriod({ kind: 'day', date: '2026-11-01' }, NOW, ZONE)).toEqual(getDayRange(Date.parse('2026-11-01T20:00:00Z'), ZONE, 0));
   });
 
   it('matches nothing while its date is incomplete', () => {

@@ -1,4 +1,4 @@
-import { type Day, dayRange, parseDay, toDateInput } from '../../shared/domain/day';
+import { type Day, getDayRange, parseDay, toDateInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/clock';
@@ -37,7 +37,7 @@ export function createPeriod(kind: PeriodKind, now: number, timeZone: string): P
 export function resolvePeriod({ kind, date }: Period, now: number, timeZone: string): Partial<Day> {
   if (kind === 'all') return {};
   if (kind === 'day') return parseDay(date, timeZone) ?? { from: 0, to: 0 };
-  return dayRange(now, timeZone, kind === 'today' ? 0 : 1);
+  return getDayRange(now, timeZone, kind === 'today' ? 0 : 1);
 }
 
 export function DayField({

@@ -1,6 +1,6 @@
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
-import { salesEndTime } from '../../shared/domain/eventTimes';
+import { getSalesEndTime } from '../../shared/domain/eventTimes';
 import { mayBeSellingOffline } from '../../shared/readiness/members';
 import { siteTime } from '../api/clock';
 
@@ -21,7 +21,7 @@ export function getEventsWithLocalStock(view: View, now = siteTime()): readonly 
   if (!isOffline(view)) return view.events;
   return view.events.map((event) => {
     const remaining = view.reserve?.left.find((stock) => stock.event === event.id)?.n ?? 0;
-    const end = event.reopened ? null : salesEndTime(event);
+    const end = event.reopened ? null : getSalesEndTime(event);
     return { ...event, remaining, capacity: Math.max(remaining, event.keep ?? 0), open: event.open && (end === null || now < end) };
   });
 }

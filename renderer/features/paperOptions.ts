@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
-import { chooseSheet, PAPERS, type Paper, type Sheet } from '../../shared/domain/paper';
+import { chooseSheet, PAPER_TYPES, type Paper, type Sheet } from '../../shared/domain/paper';
 import { useRoute } from '../api/queries';
 import { messages } from '../messages';
 
 /** Returns the paper types as options for a select field. `sheet` decides whether the full-page option is labelled A4 or US Letter. */
 export function listPaperOptions(sheet: Sheet): readonly { readonly value: Paper; readonly label: string }[] {
-  return PAPERS.map((value) => ({ value, label: messages.print.papers[value === 'sheet' ? sheet : value] }));
+  return PAPER_TYPES.map((value) => ({ value, label: messages.print.papers[value === 'sheet' ? sheet : value] }));
 }
 
 /** Returns the paper type options, with A4 or US Letter chosen from the site's time zone and currency. */

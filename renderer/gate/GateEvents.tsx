@@ -1,5 +1,5 @@
 import type { KioskView } from '../../shared/api/service';
-import { dayRange } from '../../shared/domain/day';
+import { getDayRange } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { isOnDay } from '../../shared/domain/eventTimes';
 import { useNow } from '../api/clock';
@@ -12,7 +12,7 @@ const DAY_CHECK_INTERVAL_MS = 60_000;
 /** Returns the events that this gate admits guests to. `gate` is the id of a single event, or null for all of today's events. */
 export function useGateEvents({ events, site }: KioskView, gate: string | null): readonly EventState[] {
   const now = useNow(DAY_CHECK_INTERVAL_MS);
-  const today = dayRange(now, site.timeZone, 0);
+  const today = getDayRange(now, site.timeZone, 0);
   return events.filter((event) => (gate === null ? isOnDay(event, today, now) : event.id === gate));
 }
 

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { GateTicket, KioskView } from '../../shared/api/service';
-import type { AdmitRequest, TicketNumber } from '../../shared/commands/admit';
+import type { AdmitRequest, ManualTicketRef } from '../../shared/commands/admit';
 import { routeQuery } from '../api/queries';
 import { isOffline } from '../features/offline';
 import { findName } from '../features/orderText';
@@ -16,7 +16,7 @@ export type GateMode = 'in' | 'out' | 'verify';
 export type TicketInput = Pick<AdmitRequest, 'code' | 'ticket'>;
 
 /** Parses a ticket number such as 12, or a sale number such as 34.1 or 34,1. Returns null for any other text. */
-export function parseTicketNumber(text: string): TicketNumber | null {
+export function parseTicketNumber(text: string): ManualTicketRef | null {
   const [, first, second] = /^0*([1-9]\d{0,6})(?:[.,]([1-9]\d{0,6}))?$/.exec(text.trim()) ?? [];
   if (first === undefined) return null;
   return second === undefined ? { number: Number(first) } : { sale: `${first}.${second}` };

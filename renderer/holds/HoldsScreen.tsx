@@ -4,7 +4,7 @@ import type { KioskView } from '../../shared/api/service';
 import { HOLDER_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState, Hold } from '../../shared/domain/events';
-import { type EventTimes, parseTime, salesEndTime, sortByDate } from '../../shared/domain/eventTimes';
+import { type EventTimes, getSalesEndTime, parseTime, sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
 import { siteTime, useNow } from '../api/clock';
 import { canBeSold } from '../features/stock';
@@ -230,7 +230,7 @@ const MS_PER_HOUR = 60 * 60 * 1_000;
  */
 export function getDefaultHoldExpiry(event: EventTimes, now: number): string {
   const beforeStart = event.starts === undefined ? 0 : parseTime(event.starts) - MS_PER_HOUR / 2;
-  const salesEnd = salesEndTime(event) ?? 0;
+  const salesEnd = getSalesEndTime(event) ?? 0;
   const end = Math.max(event.allDay ? salesEnd : beforeStart, now + MS_PER_HOUR);
   return new Date(salesEnd > now ? Math.min(end, salesEnd) : end).toISOString();
 }

@@ -291,7 +291,7 @@ function Previews({ tickets, frozenSvgs, selection, failed, isStalled, showsPrin
                 <span className="preview-waiting">{messages.print.waiting}</span>
               ) : (
                 showsPrintedLabels &&
-                (ticket.isPrinted || outcome !== 'issued') && <span className="preview-mark">{messages.print.progresses[outcome]}</span>
+                (ticket.isPrinted || outcome !== 'issued') && <span className="preview-mark">{messages.print.progressLabels[outcome]}</span>
               )}
             </button>
           );
@@ -350,7 +350,8 @@ function JobStatusLine({ jobs, stage, queue, selectedPrinter, error, onError, ch
   if (stage === 'finished') {
     const outcome = findOutcome(jobs);
     const what = first.kind === 'receipt' ? messages.print.receipt : messages.common.tickets(countTickets(jobs));
-    const text = outcome === 'printed' || outcome === 'sent' ? messages.print[outcome](what, printer) : messages.print.progresses[outcome];
+    const text =
+      outcome === 'printed' || outcome === 'sent' ? messages.print[outcome](what, printer) : messages.print.progressLabels[outcome];
     return (
       <StatusLine tone="good" icon={outcome === 'sent' ? Send : CircleCheckBig} data-testid="print-job" data-stage={stage}>
         <span>{text}</span>
@@ -374,7 +375,7 @@ function JobStatusLine({ jobs, stage, queue, selectedPrinter, error, onError, ch
           {first.printer === null
             ? messages.print.makingPdf
             : first.kind === 'receipt'
-              ? messages.print.progresses.printing
+              ? messages.print.progressLabels.printing
               : countText(doneCount, countTickets(jobs), printer)}
         </span>
       ) : (

@@ -1,5 +1,5 @@
 import type { Figures } from '../../shared/api/reports';
-import { dayRange } from '../../shared/domain/day';
+import { getDayRange } from '../../shared/domain/day';
 import { getDateFormat } from '../../shared/i18n/formatters';
 
 const MS_PER_HOUR = 3_600_000;
@@ -27,9 +27,9 @@ type HourFigures = Figures & { readonly from: number };
 export function toBars(hours: readonly HourFigures[], timeZone: string): Bars {
   const spanHours = hours.length === 0 ? 0 : (hours.at(-1)!.from - hours[0]!.from) / MS_PER_HOUR;
   const unit = spanHours > HOURLY_BARS_MAX ? 'day' : 'hour';
-  // Use `dayRange` for days, because a day has 23 or 25 hours when the clocks change.
-  const barStart = (at: number) => (unit === 'hour' ? at : dayRange(at, timeZone, 0).from);
-  const nextStart = (at: number) => (unit === 'hour' ? at + MS_PER_HOUR : dayRange(at, timeZone, 0).to);
+  // Use `getDayRange` for days, because a day has 23 or 25 hours when the clocks change.
+  const barStart = (at: number) => (unit === 'hour' ? at : getDayRange(at, timeZone, 0).from);
+  const nextStart = (at: number) => (unit === 'hour' ? at + MS_PER_HOUR : getDayRange(at, timeZone, 0).to);
   const bars: Bar[] = [];
   for (const { from, tickets, refundedTickets, cents, refundedCents } of hours) {
     const at = barStart(from);

@@ -1,7 +1,7 @@
 import { type ComponentProps, type ReactNode, useState } from 'react';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
-import { findReplacements, type Stamp } from '../../shared/domain/sales';
+import { type AuditStamp, findReplacements } from '../../shared/domain/sales';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { siteTime } from '../api/clock';
 import { OfflineDialog } from '../features/OfflineDialog';
@@ -32,7 +32,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const clerkName = (id: string) => findName(view.session.clerks, id);
   const { payment, reversals, replacements = [] } = sale;
   const money = (cents: number) => formatMoney(cents, currency);
-  const formatStamp = ({ at, clerk, kiosk }: Stamp) =>
+  const formatStamp = ({ at, clerk, kiosk }: AuditStamp) =>
     [formatShortDateTime(at, timeZone, siteTime()), clerkName(clerk), messages.common.kiosk(kiosk)].join(' · ');
   return (
     <article className="details-card flex-column" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>

@@ -1,7 +1,7 @@
 import { CalendarDays, CircleSlash, TriangleAlert } from 'lucide-react';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
-import { eventPhase } from '../../shared/domain/eventTimes';
+import { getEventPhase } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/clock';
 import { windowMode } from '../api/queries';
 import { isOffline, lacksReserve } from '../features/offline';
@@ -23,7 +23,7 @@ interface EventTileProps {
 export function EventTile({ event, view, school, selected, onSelect }: EventTileProps) {
   const reserveWarning = findTileWarning(view, event);
   const stock = getStockLevel(event);
-  const phase = eventPhase(event, siteTime());
+  const phase = getEventPhase(event, siteTime());
   return (
     <button type="button" className={`event event-${stock}`} aria-pressed={selected} disabled={!canBeSold(event)} onClick={onSelect}>
       <DateStub event={event} timeZone={view.site.timeZone} />

@@ -148,7 +148,7 @@ function ResultContent(props: ResultPanelProps) {
 function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSale }) {
   const { sale, view, school, printing: progress, queuedCount, onPrint, onUndo } = props;
   const { currency } = view.site;
-  const { progresses, printerStates } = messages.print;
+  const { progressLabels, printerStates } = messages.print;
   // `progress` is a printer state if the printer has a fault. The job resumes once the fault is fixed, so hide the Print button, which
   // would only produce duplicates.
   const isStalled = progress in printerStates;
@@ -186,7 +186,7 @@ function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSal
       <div className="result-actions">
         <span className="result-printed" data-fault={progress === 'unknown' || isStalled}>
           {isStalled && <strong className="result-waiting">{messages.print.waitingCount(queuedCount, sold.tickets.length)}</strong>}{' '}
-          {{ ...progresses, ...printerStates }[progress]}
+          {{ ...progressLabels, ...printerStates }[progress]}
         </span>
         {!isStalled && (
           <Button onClick={ignoreDoubleTap(() => onPrint(sold.sale))}>

@@ -1,5 +1,5 @@
 import type { EventTimes } from '../../shared/domain/eventTimes';
-import { centsPerUnit, currencyFormatOptions, formatPlainAmount } from '../../shared/domain/money';
+import { centsPerUnit, formatPlainAmount, getCurrencyFormatOptions } from '../../shared/domain/money';
 import { getDateFormat, getNumberFormat } from '../../shared/i18n/formatters';
 import { messages } from '../messages';
 
@@ -10,7 +10,7 @@ const dateFormat = (options: Intl.DateTimeFormatOptions) => getDateFormat(messag
 export function formatMoney(cents: number, currency: string, short = false): string {
   const centsInUnit = centsPerUnit(currency);
   const noDecimals = short && cents % centsInUnit === 0 ? { minimumFractionDigits: 0, maximumFractionDigits: 0 } : {};
-  return numberFormat({ ...currencyFormatOptions(currency), ...noDecimals }).format(cents / centsInUnit);
+  return numberFormat({ ...getCurrencyFormatOptions(currency), ...noDecimals }).format(cents / centsInUnit);
 }
 
 /** Like `formatMoney`, but allows a line break between the currency and the amount, for narrow buttons. */
@@ -20,7 +20,7 @@ export function formatNarrowMoney(cents: number, currency: string, short = false
 
 /** Like `formatMoney`, but returns the currency symbol, the digits and the separators as separate parts. */
 export function formatMoneyParts(cents: number, currency: string): Intl.NumberFormatPart[] {
-  return numberFormat(currencyFormatOptions(currency)).formatToParts(cents / centsPerUnit(currency));
+  return numberFormat(getCurrencyFormatOptions(currency)).formatToParts(cents / centsPerUnit(currency));
 }
 
 /**

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { clerkIdSchema, clerkNameSchema, pinSchema } from '../domain/clerks';
-import { PAPERS } from '../domain/paper';
+import { PAPER_TYPES } from '../domain/paper';
 import { eventSchema, localitySchema, siteIdSchema } from '../domain/site';
 import type { RecoverySheet } from './backups';
 import { settingsSchema } from './settings';
@@ -17,7 +17,7 @@ export const machineChoicesSchema = counterSettingsSchema.extend({
   language: settingsSchema.shape.language.unwrap(),
   /** The name of the printer, or null for "PDF to a folder". */
   printer: z.string().min(1).max(200).nullable(),
-  paper: z.enum(PAPERS),
+  paper: z.enum(PAPER_TYPES),
 });
 export type MachineChoices = z.infer<typeof machineChoicesSchema>;
 

@@ -1,7 +1,7 @@
 import type { KioskId, Slot } from '../ballot';
 import type { Command } from '../commands';
 import { findLoggedDefinition, type KnownLoggedDefinition } from '../commands';
-import type { AppliedReason, CommandResult } from '../commands/results';
+import type { AppliedRefusalReason, CommandResult } from '../commands/results';
 import type { Admission } from '../domain/sales';
 
 type Op = Command['op'];
@@ -23,7 +23,7 @@ export type ResultView<O extends Op> = { readonly ok: true; readonly duplicate?:
 
 interface RefusalView {
   readonly ok: false;
-  readonly reason: AppliedReason;
+  readonly reason: AppliedRefusalReason;
   /** For `already_used`: the earlier admission. */
   readonly first?: Admission;
   readonly duplicate?: true;

@@ -1,10 +1,10 @@
 import type { KioskId } from '../ballot';
 import type { OkResponse } from '../commands';
-import type { AppliedReason } from '../commands/results';
+import type { AppliedRefusalReason } from '../commands/results';
 import type { ShowSummary } from '../commands/show';
 import type { Permission } from '../constants';
 import type { RequestId } from '../domain/ids';
-import type { Admission, Stamp } from '../domain/sales';
+import type { Admission, AuditStamp } from '../domain/sales';
 import type { LocalizedMessage } from '../i18n/messages';
 import type { LogEntryView } from './log';
 
@@ -23,7 +23,7 @@ export type LocalReason =
   /** The clerk lacks a permission. A manager can approve the request with a PIN. */
   | 'not_permitted'
   | 'wrong_pin';
-export type Reason = AppliedReason | LocalReason;
+export type Reason = AppliedRefusalReason | LocalReason;
 
 export interface ProgressResponse {
   readonly ok: true;
@@ -60,9 +60,9 @@ export interface Refusal {
   /** For `wrong_event`: the event on the ticket. */
   readonly event?: string;
   /** For a scanned ticket that is `already_void` or `cancelled`: when and where it was refunded or cancelled. */
-  readonly undone?: Stamp;
+  readonly undone?: AuditStamp;
   /** For `replaced`: when, where and by whom the scanned code was replaced. */
-  readonly replaced?: Stamp;
+  readonly replaced?: AuditStamp;
   /** Set if the kiosk decided offline, from its ledger rather than the log. */
   readonly offline?: true;
 }

@@ -1,7 +1,7 @@
 import type { KioskId, Slot } from '../ballot';
 import type { Command } from '../commands';
 import type { BackupState } from '../commands/backups';
-import type { AppliedReason } from '../commands/results';
+import type { AppliedRefusalReason } from '../commands/results';
 import type { Role } from '../commands/status';
 import type { EventState } from '../domain/events';
 import type { PaymentDetails } from '../domain/payment';
@@ -208,7 +208,7 @@ export interface GateTicket {
   /** Set if the gate would admit the ticket, and its holder must show an ID. */
   readonly needsId?: true;
   /** Why the gate would refuse the ticket, as far as this kiosk knows; null if it would not. */
-  readonly refusal: AppliedReason | null;
+  readonly refusal: AppliedRefusalReason | null;
 }
 
 export type SaleRef = Pick<SaleView, 'sale' | 'requestId' | 'kiosk'>;

@@ -32,7 +32,7 @@ export type Game = Matchup & { readonly entry: CalendarEntry } & (
     | { readonly status: 'cancelled' | 'past'; readonly event?: EventState | undefined }
   );
 
-export interface Plan {
+export interface ImportPlan {
   readonly games: readonly Game[];
   /**
    * Upcoming events that were imported earlier but are not in this file. The list is empty if no UID in the file matches an event, because
@@ -51,12 +51,12 @@ export interface GameFilter {
 }
 
 /** Compares a calendar with the site's events, and works out what importing each entry would do. `now` is in ms since 1970. */
-export function planImport(entries: readonly CalendarEntry[], events: readonly EventState[], site: Locality, now: number): Plan {
+export function planImport(entries: readonly CalendarEntry[], events: readonly EventState[], site: Locality, now: number): ImportPlan {
   const matchups = guessMatchups(entries, site.place);
   const matches = matchEvents(entries, matchups, events, site.timeZone, now);
   const matched = new Set(matches.values());
   const unmatched = events.filter((event) => !matched.has(event) && !event.cancelled && !isOver(event, now));
-  const typed = unmatched.filter(({ uid }) => uid === undefined);
+  const manualEvents = unmatched.filter(({ uid }) => uid === undefined);
   const ids = events.map(({ id }) => id);
   const games = entries.map((entry, index): Game => {
     const event = matches.get(entry);
@@ -68,12 +68,12 @@ export function planImport(entries: readonly CalendarEntry[], events: readonly E
       const name = makeSlug(game.opponent, [], 'event').slice(0, ID_NAME_LENGTH_MAX);
       const id = makeSlug(`${name} ${entry.starts.slice(5, 10)}`, ids, 'event');
       ids.push(id);
-      const similar = typed.find((other) => measureGap(entry, other) === 0 || mentionsOpponent(other, game));
+      const similar = manualEvents.find((other) => getStartDifferenceMs(entry, other) === 0 || mentionsOpponent(other, game));
       return { ...game, status: 'new', id, ...(similar === undefined ? {} : { similar }) };
     }
     if (event.cancelled) return { ...game, status: 'unchanged', event };
     // If the entry has only a date, compare only the day, so that a start time entered by a manager is not overwritten.
-    const isSameTime = entry.allDay ? isSameDay(entry, event, site.timeZone) : !event.allDay && measureGap(entry, event) === 0;
+    const isSameTime = entry.allDay ? isSameDay(entry, event, site.timeZone) : !event.allDay && getStartDifferenceMs(entry, event) === 0;
     return { ...game, status: !isSameTime ? 'moved' : event.uid === entry.uid ? 'unchanged' : 'typed', event };
   });
   const isKnownCalendar = [...matches].some(([entry, event]) => entry.uid === event.uid);
@@ -104,7 +104,7 @@ function matchEvents(
       const hadName = event.uid?.startsWith(formatGeneratedUidPrefix(entry.name)) === true && !isOver(entry, now);
       const matchup = matchups[index]!;
       const isMatch = hadName || (isOnDay && (event.name === entry.name || (event.uid === undefined && mentionsOpponent(event, matchup))));
-      return isMatch ? [{ entry, event, gap: measureGap(entry, event), isElsewhere: Number(matchup.venue !== 'home') }] : [];
+      return isMatch ? [{ entry, event, gap: getStartDifferenceMs(entry, event), isElsewhere: Number(matchup.venue !== 'home') }] : [];
     });
   });
   // Prefer the closest start time, so that the two games of a double-header are not confused.
@@ -118,7 +118,7 @@ function matchEvents(
 }
 
 /** Returns the difference in ms between the start times of an entry and an event. An undated event gives the maximum value. */
-function measureGap(entry: CalendarEntry, { starts }: EventState): number {
+function getStartDifferenceMs(entry: CalendarEntry, { starts }: EventState): number {
   return starts === undefined ? Number.MAX_SAFE_INTEGER : Math.abs(Date.parse(entry.starts) - Date.parse(starts));
 }
 
@@ -150,13 +150,13 @@ export function isListedElsewhere(game: Game): boolean {
 }
 
 /** Reports whether a game is selected for import by default. Games on neutral ground are selected only if the user filters by place. */
-export function isSuggested(game: Game, { place }: GameFilter): boolean {
+export function isSelectedByDefault(game: Game, { place }: GameFilter): boolean {
   if (game.status === 'typed') return true;
   return game.status === 'new' && game.similar === undefined && (game.venue === 'home' || (game.venue === 'elsewhere' && place !== ''));
 }
 
 /** Returns an error message if adding the new games would exceed the maximum number of events, and null otherwise. */
-export function checkRoom(games: readonly Game[], events: readonly EventState[]): LocalizedMessage | null {
+export function checkEventLimit(games: readonly Game[], events: readonly EventState[]): LocalizedMessage | null {
   const room = MAX_EVENTS - events.length;
   return games.filter(({ status }) => status === 'new').length > room ? localized('calendar_no_room', room) : null;
 }

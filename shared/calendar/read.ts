@@ -11,13 +11,13 @@ const ENTRIES_MAX = 5_000;
 const HORIZON_MS = 366 * DAY_MS;
 
 /** Matches the result that athletics feeds put before the name of a finished game, such as [W] for a win. */
-const RESULT_MARK = /^\[[WLTDN]\]\s*/;
+const RESULT_PREFIX = /^\[[WLTDN]\]\s*/;
 /** Matches a trailing "Presented by" with no sponsor after it. Feeds from Sidearm Sports append it even to games without a sponsor. */
 const EMPTY_SPONSOR = / - Presented by:?$/i;
-const CANCELLED = '(?:cancell?ed|postponed|abgesagt)';
-const CANCELLED_IN_NAME = new RegExp(`^[[(*]*${CANCELLED}\\b[\\])*:\\s–-]*|[\\s,–-]+[[(*]*${CANCELLED}[\\])*]*$`, 'i');
+const CANCELLED_WORDS = '(?:cancell?ed|postponed|abgesagt)';
+const CANCELLED_IN_NAME = new RegExp(`^[[(*]*${CANCELLED_WORDS}\\b[\\])*:\\s–-]*|[\\s,–-]+[[(*]*${CANCELLED_WORDS}[\\])*]*$`, 'i');
 /** Matches a word such as "Cancelled" that stands alone on a line, or ends a line after a comma. "Cancelled if it rains" does not match. */
-const CANCELLED_IN_DESCRIPTION = new RegExp(`(?:^|,) *${CANCELLED} *$`, 'im');
+const CANCELLED_IN_DESCRIPTION = new RegExp(`(?:^|,) *${CANCELLED_WORDS} *$`, 'im');
 const ENTITIES = new Map(
   Object.entries({
     amp: '&',
@@ -163,15 +163,15 @@ class EntryReader {
       /^cancell?ed$/i.test(readText(event, 'status')) ||
       removeCancelledRemark(readSummary(event)) !== readSummary(event) ||
       CANCELLED_IN_DESCRIPTION.test(description);
-    const details = { name, place: shorten(readText(event, 'location')), ...(isCancelled ? { cancelled: true as const } : {}) };
-    const lengthMs = this.readLength(event, start);
+    const details = { name, place: truncate(readText(event, 'location')), ...(isCancelled ? { cancelled: true as const } : {}) };
+    const durationMs = this.readDurationMs(event, start);
     const isTimeTba = /\bTB[AD]\b/.test(`${name} ${description}`);
     const [replaced] = this.readTimes(event, 'recurrence-id');
     const isSeries = replaced === undefined && (event.hasProperty('rrule') || event.hasProperty('rdate'));
     for (const date of isSeries ? this.expandSeries(event, start) : [start]) {
       const dateInSeries = isSeries ? date : replaced;
       const suffix = dateInSeries === undefined || uid === '' ? '' : `/${this.toSiteDay(dateInSeries)}`;
-      yield { uid: uid + suffix, ...details, ...this.toTimes(date, lengthMs, isTimeTba) };
+      yield { uid: uid + suffix, ...details, ...this.toTimes(date, durationMs, isTimeTba) };
     }
   }
 
@@ -197,25 +197,25 @@ class EntryReader {
   }
 
   /** Returns how long an event lasts, in ms, or 0 if it has neither an end nor a duration. */
-  private readLength(event: ICAL.Component, start: CalendarTime): number {
+  private readDurationMs(event: ICAL.Component, start: CalendarTime): number {
     const [end] = this.readTimes(event, 'dtend');
     if (end !== undefined) return start.isDate ? end.wall - start.wall : end.toEpoch(end.wall) - start.toEpoch(start.wall);
     const duration = readText(event, 'duration');
     return /^\+?P.*\d/.test(duration) ? ICAL.Duration.fromString(duration).toSeconds() * 1_000 : 0;
   }
 
-  private toTimes(start: CalendarTime, lengthMs: number, isTimeTba: boolean): Pick<CalendarEntry, 'starts' | 'ends' | 'allDay'> {
+  private toTimes(start: CalendarTime, durationMs: number, isTimeTba: boolean): Pick<CalendarEntry, 'starts' | 'ends' | 'allDay'> {
     const format = (at: number) => toLocalIso(at, this.siteZone);
-    const hasEnd = lengthMs >= 60_000 && lengthMs <= HORIZON_MS;
-    const days = Math.round(lengthMs / DAY_MS);
+    const hasEnd = durationMs >= 60_000 && durationMs <= HORIZON_MS;
+    const days = Math.round(durationMs / DAY_MS);
     // Some calendars represent an all-day event as starting at midnight, either in their own time zone or in the site's.
-    const isWholeDays = days >= 1 && lengthMs === days * DAY_MS;
+    const isWholeDays = days >= 1 && durationMs === days * DAY_MS;
     let midnight = start.wall;
     if (!start.isDate && !(midnight % DAY_MS === 0 && isWholeDays)) {
       const at = start.toEpoch(start.wall);
       midnight = toWallClock(at, this.siteZone);
       const isAllDay = midnight % DAY_MS === 0 && (isTimeTba || !hasEnd || days >= 1);
-      if (!isAllDay) return { starts: format(at), ...(hasEnd ? { ends: format(at + lengthMs) } : {}) };
+      if (!isAllDay) return { starts: format(at), ...(hasEnd ? { ends: format(at + durationMs) } : {}) };
     }
     const formatDay = (day: number) => format(wallTimeToEpoch(midnight + day * DAY_MS, this.siteZone));
     return { starts: formatDay(0), allDay: true, ...(hasEnd && days > 1 ? { ends: formatDay(days) } : {}) };
@@ -274,7 +274,7 @@ function readText(component: ICAL.Component, name: string): string {
 }
 
 function readSummary(event: ICAL.Component): string {
-  return readText(event, 'summary').replace(RESULT_MARK, '').replace(EMPTY_SPONSOR, '');
+  return readText(event, 'summary').replace(RESULT_PREFIX, '').replace(EMPTY_SPONSOR, '');
 }
 
 /**
@@ -289,7 +289,7 @@ function removeCancelledRemark(summary: string): string {
 }
 
 function readName(event: ICAL.Component): string {
-  return shorten(removeCancelledRemark(readSummary(event)));
+  return truncate(removeCancelledRemark(readSummary(event)));
 }
 
 /** Decodes HTML entities, which feeds often copy from web pages, and collapses white space and control characters into single spaces. */
@@ -307,7 +307,7 @@ function cleanText(text: string): string {
     .trim();
 }
 
-function shorten(text: string): string {
+function truncate(text: string): string {
   return text.length <= EVENT_NAME_LENGTH_MAX ? text : `${text.slice(0, EVENT_NAME_LENGTH_MAX - 1).replace(/\p{Cs}$/u, '')}…`;
 }
 

@@ -38,11 +38,11 @@ const WINDOWS_ZONES = new Map(
  */
 const AMERICAN_ZONES: Readonly<Record<string, string>> = { E: 'Eastern', C: 'Central', M: 'Mountain', P: 'Pacific' };
 /** Matches the time zone names that are safe to pass to Intl. Intl misreads some others: it takes "BST" for Bangladesh time. */
-const PLAIN_NAME = /\/|^(UTC|GMT|CET|EET|WET|HST|MST)$/i;
+const INTL_SAFE_NAME = /\/|^(UTC|GMT|CET|EET|WET|HST|MST)$/i;
 
 /** Returns the IANA name for a calendar's TZID, or null if it is unknown. A prefix, as in `/mozilla.org/1/Europe/Rome`, is ignored. */
 export function findTimeZone(tzid: string): string | null {
-  if (PLAIN_NAME.test(tzid)) return [tzid, tzid.split('/').slice(-2).join('/')].find(isTimeZone) ?? null;
+  if (INTL_SAFE_NAME.test(tzid)) return [tzid, tzid.split('/').slice(-2).join('/')].find(isTimeZone) ?? null;
   const windowsName = tzid
     .replace(/^\(.*?\) | (Standard |Daylight )?Time( \(US (&|and) Canada\))?$/g, '')
     .replace(/^([ECMP])[SD]?T$/, (_, initial) => AMERICAN_ZONES[initial]!);

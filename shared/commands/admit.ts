@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { CODE_LENGTH_MAX, COUNTER_VERSION } from '../constants';
-import type { Gate } from '../domain/eventTimes';
+import { BOX_OFFICE_VERSION, CODE_LENGTH_MAX } from '../constants';
+import type { GateScope } from '../domain/eventTimes';
 import { saleIdSchema, saleSecretSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
@@ -24,9 +24,9 @@ const opSchema = z.literal('admit');
 const actionSchema = z.enum(['in', 'out', 'undo']);
 /** Set if a manager has approved the request. A manager can undo a scan that is more than a minute old or was made by another clerk. */
 const managerFlagSchema = z.literal(true).optional();
-const gateSchema: z.ZodType<Gate> = z.union([nameIdSchema, z.strictObject({ from: z.int(), to: z.int() })]);
+const gateSchema: z.ZodType<GateScope> = z.union([nameIdSchema, z.strictObject({ from: z.int(), to: z.int() })]);
 /** Identifies a ticket by the numbers printed on it. Staff type them in if the QR code can't be scanned. */
-const ticketNumberSchema = z
+const manualTicketRefSchema = z
   .strictObject({
     sale: saleIdSchema.optional(),
     event: nameIdSchema.optional(),
@@ -39,7 +39,7 @@ const ticketNumberSchema = z
   })
   .refine(({ sale, number }) => (sale ?? number) !== undefined, 'give a sale or a ticket number');
 /** The two ways to identify a ticket. A request has exactly one of these fields; see `hasCodeOrTicket`. */
-export const ticketFields = { code: codeSchema.optional(), ticket: ticketNumberSchema.optional() };
+export const ticketFields = { code: codeSchema.optional(), ticket: manualTicketRefSchema.optional() };
 const requestSchema = z
   .strictObject({
     op: opSchema,
@@ -52,7 +52,7 @@ const requestSchema = z
     ...requestFields,
   })
   .refine(hasCodeOrTicket, 'give either a code or a ticket');
-export const gateQuerySchema = z.strictObject({ ticket: ticketNumberSchema, action: actionSchema, gate: nameIdSchema.optional() });
+export const gateQuerySchema = z.strictObject({ ticket: manualTicketRefSchema, action: actionSchema, gate: nameIdSchema.optional() });
 const commandSchema = z.strictObject({
   op: opSchema,
   ...commandFields,
@@ -73,7 +73,7 @@ const commandSchema = z.strictObject({
 });
 
 export type GateAction = z.infer<typeof actionSchema>;
-export type TicketNumber = z.infer<typeof ticketNumberSchema>;
+export type ManualTicketRef = z.infer<typeof manualTicketRefSchema>;
 export type GateQuery = z.infer<typeof gateQuerySchema>;
 export type AdmitRequest = z.infer<typeof requestSchema>;
 export type AdmitCommand = z.infer<typeof commandSchema>;
@@ -107,7 +107,7 @@ export const admit = {
   notDone: 'let_in',
   request: requestSchema,
   command: commandSchema,
-  since: ({ manual }: AdmitCommand) => (manual ? COUNTER_VERSION : 1),
+  since: ({ manual }: AdmitCommand) => (manual ? BOX_OFFICE_VERSION : 1),
   help: [
     {
       usage: 'admit <code> [--event ID] [--id ID] [--timeout MS]',
@@ -157,7 +157,7 @@ export function parseGateArguments(positional: readonly string[], options: Optio
   const [ticket, sale, replacement] = ['ticket', 'sale', 'replacement'].map((option) => options.get(option));
   if (positional.length > 0 && (ticket ?? sale ?? replacement) !== undefined)
     throw new ParseError('--ticket, --sale and --replacement stand in for the code; give either them or the code');
-  const target = (ticket ?? sale) === undefined ? { code: parseCode(positional, op) } : { ticket: parseTicketNumber(options) };
+  const target = (ticket ?? sale) === undefined ? { code: parseCode(positional, op) } : { ticket: parseManualTicketRef(options) };
   return { ...target, gate: parseOptional(options.get('event'), parseEventId) };
 }
 
@@ -167,7 +167,7 @@ function parseCode(positional: readonly string[], op: string): string {
   return code;
 }
 
-function parseTicketNumber(options: Options): TicketNumber {
+function parseManualTicketRef(options: Options): ManualTicketRef {
   return {
     ...parseOptional(options.get('ticket'), parseTicket),
     sale: parseOptional(options.get('sale'), parseSaleId),

@@ -3,7 +3,7 @@ import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
 import { saleIdSchema, saleSecretSchema, shiftNumberSchema } from '../domain/ids';
 import { formatPlainAmount } from '../domain/money';
 import { centsSchema, type Payment, type PaymentDetails, paymentSchema } from '../domain/payment';
-import { type SoldItem, withTickets } from '../domain/sales';
+import { type SoldItem, withTicketNumbers } from '../domain/sales';
 import { nameIdSchema } from '../domain/site';
 import { formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
@@ -128,7 +128,7 @@ export const buy = {
   },
   view: defineLogView({
     command: ({ items, own }: BuyCommand) => ({ n: countTickets(items), event: items[0]!.event, items, ...(own && { own }) }),
-    result: ({ sale, items, total, payment, shift }: BuyResult) => ({ sale, ...withTickets(items), total, payment, shift }),
+    result: ({ sale, items, total, payment, shift }: BuyResult) => ({ sale, ...withTicketNumbers(items), total, payment, shift }),
     commandText: ({ items }) => `buy ${items.map((item) => `${item.n} ${item.event}`).join(' + ')}`,
     resultText({ sale, tickets, items }) {
       if (new Set(items.map(({ event }) => event)).size <= 1) return `sale ${sale}, ${formatTickets(tickets)}`;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type RequestId, requestIdSchema } from '../domain/ids';
-import { type SoldItem, withTickets } from '../domain/sales';
+import { type SoldItem, withTicketNumbers } from '../domain/sales';
 import { formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type RequiredPermission, type ResponseTo } from './definition';
 import { commandFields, ownerFields, requestFields } from './fields';
@@ -59,7 +59,7 @@ export const cancel = {
       : `${target} is cancelled: sale ${sale} is undone, ${formatTickets(tickets)} back in the pool (${requestId})`,
   view: defineLogView({
     command: ({ target }: CancelCommand) => ({ target }),
-    result: ({ sale, items }: CancelResult) => ({ ...(sale !== null && { sale }), ...withTickets(items) }),
+    result: ({ sale, items }: CancelResult) => ({ ...(sale !== null && { sale }), ...withTicketNumbers(items) }),
     commandText: ({ target }) => `cancel ${target}`,
     resultText: ({ sale, tickets }) =>
       `${sale === undefined ? 'never sold' : `sale ${sale} undone`}${tickets.length === 0 ? '' : `, ${formatTickets(tickets)} back`}`,

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { MAX_TICKETS_PER_BUY } from '../constants';
 import { saleIdSchema } from '../domain/ids';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
-import { commandFields, offlineFields, printTargetFields, requestFields, ticketsOrReceipt } from './fields';
+import { commandFields, offlineFields, printTargetFields, requestFields, ticketsOrReceiptRefinement } from './fields';
 
 const fields = {
   op: z.literal('confirm'),
@@ -14,8 +14,8 @@ const fields = {
    */
   missing: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY).optional(),
 };
-const requestSchema = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceipt);
-const commandSchema = z.strictObject({ ...fields, ...commandFields, ...offlineFields }).refine(...ticketsOrReceipt);
+const requestSchema = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceiptRefinement);
+const commandSchema = z.strictObject({ ...fields, ...commandFields, ...offlineFields }).refine(...ticketsOrReceiptRefinement);
 
 export type ConfirmRequest = z.infer<typeof requestSchema>;
 export type ConfirmCommand = z.infer<typeof commandSchema>;

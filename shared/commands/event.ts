@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { COUNTER_VERSION, MAX_CAPACITY, MAX_RESERVE_PER_EVENT, RESERVES_VERSION } from '../constants';
+import { BOX_OFFICE_VERSION, MAX_CAPACITY, MAX_RESERVE_PER_EVENT, RESERVES_VERSION } from '../constants';
 import { formatPlainAmount } from '../domain/money';
 import { type CategorySpec, categorySchema, eventSchema, nameIdSchema } from '../domain/site';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
@@ -87,9 +87,9 @@ export const event = {
   command: commandSchema,
   since: ({ action }: EventCommand) => {
     const details = action.kind === 'create' ? action.event : action;
-    if ('uid' in details || 'allDay' in details) return COUNTER_VERSION;
+    if ('uid' in details || 'allDay' in details) return BOX_OFFICE_VERSION;
     if ('idChecks' in details || ('categories' in details && details.categories?.some((category) => 'checkId' in category)))
-      return COUNTER_VERSION;
+      return BOX_OFFICE_VERSION;
     return 'keep' in details ? RESERVES_VERSION : 1;
   },
   help: [

@@ -5,7 +5,7 @@ import { clerkIdSchema } from '../domain/clerks';
 import { clerkSchema, requestIdSchema, reserveIdSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
 
-export const BUY_TIMEOUT_MS = 5_000;
+export const DEFAULT_REQUEST_TIMEOUT_MS = 5_000;
 export const CHANGE_TIMEOUT_MS = 30_000;
 export const MAX_TIMEOUT_MS = 3_600_000;
 
@@ -47,7 +47,7 @@ export const requestedTicketsSchema = z
 export const printTargetFields = { tickets: anyTicketsSchema, receipt: z.literal(true).optional() };
 
 /** Arguments for zod's `refine` that require either tickets or the receipt, but not both. */
-export const ticketsOrReceipt = [
+export const ticketsOrReceiptRefinement = [
   ({ tickets, receipt }: { readonly tickets: readonly unknown[]; readonly receipt?: true | undefined }) =>
     (receipt === true) === (tickets.length === 0),
   'name tickets, or ask for the receipt',

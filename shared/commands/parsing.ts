@@ -197,7 +197,7 @@ function parseAddress(text: string): { host: string; port: number } {
 }
 
 /** Parses `event=N`, where N is a ticket number. @throws ParseError if either part is invalid */
-export function parseEventUpTo(word: string): { event: string; upTo: number } {
+export function parseLastSoldNumber(word: string): { event: string; upTo: number } {
   const [event = '', upTo = ''] = word.split(/=(.*)/s);
   return { event: parseEventId(event), upTo: parseInteger(upTo, `${event}=N`, 0, MAX_CAPACITY) };
 }

@@ -1,12 +1,14 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../domain/ids';
-import { formatPrints } from '../i18n/ticketText';
+import { formatPrintKinds } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
-import { commandFields, offlineFields, ownerFields, printTargetFields, requestFields, ticketsOrReceipt } from './fields';
+import { commandFields, offlineFields, ownerFields, printTargetFields, requestFields, ticketsOrReceiptRefinement } from './fields';
 
 const fields = { op: z.literal('print'), sale: saleIdSchema, ...printTargetFields };
-const requestSchema = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceipt);
-const commandSchema = z.strictObject({ ...fields, ...commandFields, ...offlineFields, ...ownerFields }).refine(...ticketsOrReceipt);
+const requestSchema = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceiptRefinement);
+const commandSchema = z
+  .strictObject({ ...fields, ...commandFields, ...offlineFields, ...ownerFields })
+  .refine(...ticketsOrReceiptRefinement);
 
 export type PrintRequest = z.infer<typeof requestSchema>;
 export type PrintCommand = z.infer<typeof commandSchema>;
@@ -38,6 +40,6 @@ export const print = {
     command: ({ sale, tickets, receipt }: PrintCommand) => ({ sale, n: tickets.length, ...(receipt && { receipt }) }),
     result: ({ sale, copies, replacements }: PrintResult) => ({ sale, copies, ...(replacements && { replacements }) }),
     commandText: ({ sale, n, receipt }) => `print ${receipt ? 'receipt' : n} of ${sale}`,
-    resultText: (result) => formatPrints(result),
+    resultText: (result) => formatPrintKinds(result),
   }),
 } as const satisfies LoggedDefinition;

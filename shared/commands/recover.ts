@@ -3,7 +3,7 @@ import type { KioskId } from '../ballot';
 import { MAX_CAPACITY } from '../constants';
 import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
-import { ParseError, parseEventUpTo, parseNameId } from './parsing';
+import { ParseError, parseLastSoldNumber, parseNameId } from './parsing';
 
 const requestSchema = z.strictObject({
   op: z.literal('recover'),
@@ -52,7 +52,7 @@ export const recover = {
     if (site === undefined) throw new ParseError('say which site, to show that it is meant: recover <site>');
     const base = { op: 'recover', site: parseNameId(site, 'site') } as const;
     if (words.join() === 'nothing-since') return { ...base, nothingSince: true };
-    const heldBack = words.map(parseEventUpTo);
+    const heldBack = words.map(parseLastSoldNumber);
     return heldBack.length === 0 ? base : { ...base, heldBack };
   },
   formatResponse: ({ generation, away }: RecoverResponse) =>

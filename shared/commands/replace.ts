@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { COUNTER_VERSION } from '../constants';
+import { BOX_OFFICE_VERSION } from '../constants';
 import { saleIdSchema } from '../domain/ids';
-import { type SoldItem, withTickets } from '../domain/sales';
+import { type SoldItem, withTicketNumbers } from '../domain/sales';
 import { formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestedTicketsSchema, requestFields, ticketsSchema } from './fields';
@@ -38,7 +38,7 @@ export const replace = {
   notDone: 'changed',
   request: requestSchema,
   command: commandSchema,
-  since: () => COUNTER_VERSION,
+  since: () => BOX_OFFICE_VERSION,
   help: [
     {
       usage: 'replace <sale> [--ticket [EVENT/]N,...] [--id ID] [--timeout MS]',
@@ -54,7 +54,7 @@ export const replace = {
     `sale ${sale}: replaced ${formatTickets(tickets)}; ${notQueued ? 'not printed here, so use Print in a window' : 'passed to the print queue'} (${requestId})`,
   view: defineLogView({
     command: ({ sale, tickets }: ReplaceCommand) => ({ sale, ...(tickets && { n: tickets.length }) }),
-    result: ({ sale, items }: ReplaceResult) => ({ sale, ...withTickets(items) }),
+    result: ({ sale, items }: ReplaceResult) => ({ sale, ...withTicketNumbers(items) }),
     commandText: ({ n, sale }) => `replace ${n === undefined ? '' : `${n} of `}${sale}`,
     resultText: ({ tickets }) => `ok, ${formatTickets(tickets)} replaced`,
   }),

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type RequestId, saleIdSchema } from '../domain/ids';
-import { formatPrints } from '../i18n/ticketText';
+import { formatPrintKinds } from '../i18n/ticketText';
 import type { Definition } from './definition';
 import { requestFields, ticketsSchema } from './fields';
 import { parseRequestOptions, parseSaleId, REQUEST_OPTIONS, requireOneArgument, splitOptions } from './parsing';
@@ -38,5 +38,5 @@ export const reprint = {
     return { op: 'reprint', sale, ...parseRequestOptions(options) };
   },
   formatResponse: ({ sale, requestId, ...prints }: ReprintResponse) =>
-    `sale ${sale}: ${prints.copies.length} on the way to the printer, ${formatPrints(prints)} (${requestId})`,
+    `sale ${sale}: ${prints.copies.length} on the way to the printer, ${formatPrintKinds(prints)} (${requestId})`,
 } as const satisfies Definition;

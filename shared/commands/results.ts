@@ -1,9 +1,9 @@
-import type { Admission, Stamp } from '../domain/sales';
+import type { Admission, AuditStamp } from '../domain/sales';
 import type { LocalizedMessage } from '../i18n/messages';
 import type { Command, KnownLoggedDefinition } from './index';
 
 /** Why a command was refused when it was applied. Every kiosk reaches the same result. All refusals are final, except `lent`. */
-export type AppliedReason =
+export type AppliedRefusalReason =
   | 'sold_out'
   | 'not_enough'
   /** The tickets are lent to kiosks and must be recalled first. The kiosk retries automatically, so clients never see this reason. */
@@ -46,7 +46,7 @@ export type CommandResult =
   | {
       readonly ok: false;
       readonly op: Command['op'];
-      readonly reason: AppliedReason;
+      readonly reason: AppliedRefusalReason;
       readonly message: string;
       /** The same message as a code with values, so that the user interface can translate it. */
       readonly said: LocalizedMessage;
@@ -57,7 +57,7 @@ export type CommandResult =
       /** For `already_used`: the earlier admission. */
       readonly first?: Admission;
       /** For `replaced`: when, where and by whom the scanned code was replaced. */
-      readonly replaced?: Stamp;
+      readonly replaced?: AuditStamp;
       /** For `wrong_event`: the event on the ticket. */
       readonly event?: string;
       readonly duplicate?: true;

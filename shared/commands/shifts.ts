@@ -6,7 +6,7 @@ import type { Definition } from './definition';
 import { parseInteger, parseOptional, rejectExtraWords, splitOptions } from './parsing';
 
 /** How many recent shifts are listed if the request does not ask for a specific one. */
-export const SHIFTS_LISTED = 10;
+export const DEFAULT_SHIFT_LIMIT = 10;
 
 const requestSchema = z.strictObject({ op: z.literal('shifts'), shift: shiftNumberSchema.optional() });
 
@@ -23,7 +23,7 @@ export const shifts = {
   op: 'shifts',
   permission: 'reports',
   request: requestSchema,
-  help: [{ usage: 'shifts [N]', description: `the X or Z report of shift N, or of the latest ${SHIFTS_LISTED}` }],
+  help: [{ usage: 'shifts [N]', description: `the X or Z report of shift N, or of the latest ${DEFAULT_SHIFT_LIMIT}` }],
   parse(words): ShiftsRequest {
     const [shift, ...extra] = splitOptions(words, []).positional;
     rejectExtraWords(extra, 'shifts takes one number');
@@ -35,14 +35,14 @@ export const shifts = {
 
 function formatReport(report: ShiftReport, currency: string): string[] {
   const { shift, kiosk, clerk, float, totals, expected, closed, movements, hasAllMovements } = report;
-  const amount = (cents: number) => formatPlainAmount(cents, currency);
-  const count = closed === null ? '' : `, ${amount(closed.counted)} counted, difference ${amount(closed.difference)}`;
+  const formatAmount = (cents: number) => formatPlainAmount(cents, currency);
+  const count = closed === null ? '' : `, ${formatAmount(closed.counted)} counted, difference ${formatAmount(closed.difference)}`;
   return [
-    `shift ${shift}, ${clerk} at kiosk ${kiosk}, ${closed === null ? 'open' : `Z report ${closed.z}`}: ${amount(expected)} expected${count}`,
-    `  ${amount(float)} at the start, ${amount(totals.sold.cash.cents + totals.rounding)} sold in cash, ${amount(totals.back.cash.cents)} refunded in cash, ${amount(totals.cashIn)} paid in, ${amount(totals.cashOut)} paid out`,
+    `shift ${shift}, ${clerk} at kiosk ${kiosk}, ${closed === null ? 'open' : `Z report ${closed.z}`}: ${formatAmount(expected)} expected${count}`,
+    `  ${formatAmount(float)} at the start, ${formatAmount(totals.sold.cash.cents + totals.rounding)} sold in cash, ${formatAmount(totals.back.cash.cents)} refunded in cash, ${formatAmount(totals.cashIn)} paid in, ${formatAmount(totals.cashOut)} paid out`,
     ...movements.map(
       ({ at, kind, cents, reason, clerk: payer, approver }) =>
-        `  ${new Date(at).toISOString().slice(0, 19)}Z paid ${kind} ${amount(cents)} by ${payer}${approver === null ? '' : `, approved by ${approver}`}: ${JSON.stringify(reason)}`,
+        `  ${new Date(at).toISOString().slice(0, 19)}Z paid ${kind} ${formatAmount(cents)} by ${payer}${approver === null ? '' : `, approved by ${approver}`}: ${JSON.stringify(reason)}`,
     ),
     ...(hasAllMovements ? [] : ['  some pay-ins or pay-outs are not listed: this kiosk is still fetching that part of the log']),
   ];

@@ -3,7 +3,7 @@ import { REASON_LENGTH_MAX } from '../constants';
 import { saleIdSchema, shiftNumberSchema } from '../domain/ids';
 import { formatPlainAmount } from '../domain/money';
 import { centsSchema } from '../domain/payment';
-import { type SoldItem, withTickets } from '../domain/sales';
+import { type SoldItem, withTicketNumbers } from '../domain/sales';
 import type { Takings } from '../domain/takings';
 import { formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
@@ -91,7 +91,7 @@ export const voidSale = {
       ...(tickets && { n: tickets.length }),
       ...(reason !== undefined && { reason }),
     }),
-    result: ({ sale, items, total }: VoidResult) => ({ sale, ...withTickets(items), total }),
+    result: ({ sale, items, total }: VoidResult) => ({ sale, ...withTicketNumbers(items), total }),
     commandText: ({ n, sale, reason }) => `void ${n === undefined ? '' : `${n} of `}${sale}${reason === undefined ? '' : ` (${reason})`}`,
     resultText: ({ tickets }) => `ok, ${formatTickets(tickets)} refunded`,
   }),

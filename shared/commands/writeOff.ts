@@ -6,7 +6,7 @@ import { nameIdSchema } from '../domain/site';
 import { formatTicketNumbers } from '../i18n/reserveText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
-import { ParseError, parseEventUpTo, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
+import { ParseError, parseLastSoldNumber, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 
 const fields = {
   op: z.literal('write-off'),
@@ -54,7 +54,7 @@ export const writeOff = {
     const [reserve = '', ...pairs] = positional;
     if (!reserveIdSchema.safeParse(reserve).success)
       throw new ParseError('say which reserve, as status lists it: for example write-off 12.1 match=17');
-    const soldUpTo = pairs.join() === 'stolen' ? 'stolen' : pairs.map(parseEventUpTo);
+    const soldUpTo = pairs.join() === 'stolen' ? 'stolen' : pairs.map(parseLastSoldNumber);
     return { op: 'write-off', reserve, soldUpTo, ...parseRequestOptions(options) };
   },
   formatResponse: (response: ResponseTo<WriteOffResult>) =>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { groupCode } from './codes';
+import { formatGroupedCode } from './codes';
 
 it.each([
   ['', 4, ''],
@@ -9,5 +9,5 @@ it.each([
   ['4P6-QWVR-7J', 4, '4P6Q-WVR7-J'],
   [' 47p6q wvr7j 79', 5, '47P6Q-WVR7J-79'],
 ])('"%s" in groups of %i is "%s"', (typed, groupLength, shown) => {
-  expect(groupCode(typed, groupLength)).toBe(shown);
+  expect(formatGroupedCode(typed, groupLength)).toBe(shown);
 });

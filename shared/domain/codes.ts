@@ -14,13 +14,13 @@ export interface TicketCode {
 }
 
 /** The result of checking a ticket code's format and signature. */
-export type CodeCheck = ({ readonly ok: true } & TicketCode) | { readonly ok: false; readonly why: LocalizedMessage };
+export type CodeCheckResult = ({ readonly ok: true } & TicketCode) | { readonly ok: false; readonly why: LocalizedMessage };
 
 /**
  * Formats a code for people to read or type, such as a pairing code. It keeps only letters and digits, converts them to upper case, and
  * puts dashes between groups. For example, `ab12 cd` in groups of four becomes `AB12-CD`. The result never ends with a dash.
  */
-export function groupCode(code: string, groupLength: number): string {
+export function formatGroupedCode(code: string, groupLength: number): string {
   const characters = code.toUpperCase().replace(/[^0-9A-Z]/g, '');
   return characters.replace(new RegExp(`.{${groupLength}}(?=.)`, 'g'), '$&-');
 }

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { dayRange, fromDateTimeInput, nextTimeOfDay, parseDay, toDateInput, toDateTimeInput } from './day';
+import { findNextTimeOfDay, fromDateTimeInput, getDayRange, parseDay, toDateInput, toDateTimeInput } from './day';
 
 const ZONE = 'America/Los_Angeles';
 const epochMs = (iso: string) => Date.parse(iso);
 
 describe('a day of the site', () => {
   it('is in the site’s time zone, not in UTC', () => {
-    const day = dayRange(epochMs('2026-11-29T03:30:00Z'), ZONE, 0);
+    const day = getDayRange(epochMs('2026-11-29T03:30:00Z'), ZONE, 0);
     expect(day).toEqual({ from: epochMs('2026-11-28T00:00:00-08:00'), to: epochMs('2026-11-29T00:00:00-08:00') });
-    expect(dayRange(epochMs('2026-11-29T03:30:00Z'), ZONE, 1).to).toBe(day.from);
+    expect(getDayRange(epochMs('2026-11-29T03:30:00Z'), ZONE, 1).to).toBe(day.from);
   });
 
   it('has 25 hours when the clocks go back, and 23 when they go forward', () => {
     const lengthInHours = ({ from, to }: { from: number; to: number }) => (to - from) / 3_600_000;
-    expect(lengthInHours(dayRange(epochMs('2026-11-01T20:00:00Z'), ZONE, 0))).toBe(25);
-    expect(lengthInHours(dayRange(epochMs('2026-03-08T20:00:00Z'), ZONE, 0))).toBe(23);
+    expect(lengthInHours(getDayRange(epochMs('2026-11-01T20:00:00Z'), ZONE, 0))).toBe(25);
+    expect(lengthInHours(getDayRange(epochMs('2026-03-08T20:00:00Z'), ZONE, 0))).toBe(23);
   });
 });
 
@@ -23,15 +23,17 @@ describe('a date field', () => {
     expect(parseDay('2026-11-01', ZONE)).toEqual({ from: epochMs('2026-11-01T00:00:00-07:00'), to: epochMs('2026-11-02T00:00:00-08:00') });
     for (const incomplete of ['', '2026-11', '2026-13-01', 'today']) expect(parseDay(incomplete, ZONE)).toBeNull();
     expect(toDateInput(epochMs('2026-11-29T03:30:00Z'), ZONE)).toBe('2026-11-28');
-    expect(parseDay(toDateInput(epochMs('2026-11-29T03:30:00Z'), ZONE), ZONE)).toEqual(dayRange(epochMs('2026-11-29T03:30:00Z'), ZONE, 0));
+    expect(parseDay(toDateInput(epochMs('2026-11-29T03:30:00Z'), ZONE), ZONE)).toEqual(
+      getDayRange(epochMs('2026-11-29T03:30:00Z'), ZONE, 0),
+    );
   });
 });
 
 describe('a day whose midnight the clocks skip', () => {
   it('begins when the day before ends, at 1:00 local time', () => {
-    const day = dayRange(epochMs('2026-09-06T15:00:00Z'), 'America/Santiago', 0);
+    const day = getDayRange(epochMs('2026-09-06T15:00:00Z'), 'America/Santiago', 0);
     expect(day).toEqual({ from: epochMs('2026-09-06T01:00:00-03:00'), to: epochMs('2026-09-07T00:00:00-03:00') });
-    expect(dayRange(epochMs('2026-09-06T15:00:00Z'), 'America/Santiago', 1)).toEqual({
+    expect(getDayRange(epochMs('2026-09-06T15:00:00Z'), 'America/Santiago', 1)).toEqual({
       from: epochMs('2026-09-05T00:00:00-04:00'),
       to: day.from,
     });
@@ -57,6 +59,6 @@ describe('a time of day', () => {
     // The clocks change on the night in between.
     ['2026-10-31T20:00:00-07:00', '2026-11-01T18:30:00-08:00'],
   ])('after %s is the next one, %s', (now, next) => {
-    expect(nextTimeOfDay('18:30', epochMs(now), ZONE)).toBe(next);
+    expect(findNextTimeOfDay('18:30', epochMs(now), ZONE)).toBe(next);
   });
 });

@@ -58,7 +58,7 @@ function toDay(midnight: number, timeZone: string): Day {
 }
 
 /** Returns the calendar day, in the given time zone, that lies `daysAgo` days before `now`. */
-export function dayRange(now: number, timeZone: string, daysAgo: number): Day {
+export function getDayRange(now: number, timeZone: string, daysAgo: number): Day {
   return toDay(Math.floor(toWallClock(now, timeZone) / MS_PER_DAY) * MS_PER_DAY - daysAgo * MS_PER_DAY, timeZone);
 }
 
@@ -79,9 +79,9 @@ export function toDateTimeInput(iso: string, timeZone: string): string {
 }
 
 /** Returns the next occurrence of a local time of day, such as `18:30`, as ISO 8601 with offset. */
-export function nextTimeOfDay(time: string, now: number, timeZone: string): string {
+export function findNextTimeOfDay(time: string, now: number, timeZone: string): string {
   const [today, tomorrow] = [0, -1].map((daysAgo) => {
-    const { from } = dayRange(now, timeZone, daysAgo);
+    const { from } = getDayRange(now, timeZone, daysAgo);
     return fromDateTimeInput(`${toDateInput(from, timeZone)}T${time}`, timeZone);
   });
   return Date.parse(today!) > now ? today! : tomorrow!;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type EventTimes, eventPhase, isOnDay, isOver, salesEndTime, sortByDate } from './eventTimes';
+import { type EventTimes, getEventPhase, getSalesEndTime, isOnDay, isOver, sortByDate } from './eventTimes';
 
 const starts = '2026-12-18T19:00:00-08:00';
 const decemberTime = (time: string) => Date.parse(`2026-12-${time}-08:00`);
@@ -13,24 +13,24 @@ describe('the life of an event', () => {
     ['18T21:59:59', 'started'],
     ['18T22:00:00', 'over'],
   ])('at %s it is %s', (time, phase) => {
-    expect(eventPhase({ starts, open: true }, decemberTime(time))).toBe(phase);
+    expect(getEventPhase({ starts, open: true }, decemberTime(time))).toBe(phase);
   });
 
   it('is upcoming while it is not sold', () => {
-    expect(eventPhase({ starts, open: false }, decemberTime('17T12:00:00'))).toBe('upcoming');
+    expect(getEventPhase({ starts, open: false }, decemberTime('17T12:00:00'))).toBe('upcoming');
   });
 
   it('is on sale for ever without a date', () => {
-    expect(eventPhase({ open: true }, Date.parse('2099-01-01T00:00:00Z'))).toBe('on_sale');
-    expect(salesEndTime({})).toBeNull();
+    expect(getEventPhase({ open: true }, Date.parse('2099-01-01T00:00:00Z'))).toBe('on_sale');
+    expect(getSalesEndTime({})).toBeNull();
   });
 
   it('ends, and its sales end, when it says so', () => {
     const event = { starts, ends: '2026-12-18T20:45:00-08:00', salesEnd: '2026-12-18T19:15:00-08:00' };
     expect(isOver(event, decemberTime('18T20:44:59'))).toBe(false);
     expect(isOver(event, decemberTime('18T20:45:00'))).toBe(true);
-    expect(salesEndTime(event)).toBe(decemberTime('18T19:15:00'));
-    expect(salesEndTime({ starts, ends: event.ends })).toBe(decemberTime('18T20:45:00'));
+    expect(getSalesEndTime(event)).toBe(decemberTime('18T19:15:00'));
+    expect(getSalesEndTime({ starts, ends: event.ends })).toBe(decemberTime('18T20:45:00'));
   });
 
   it('lists the next event first, and past ones last', () => {

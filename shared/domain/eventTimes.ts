@@ -20,36 +20,36 @@ export interface EventTimes {
 }
 
 /** The phase of an event. It is `upcoming` while it is not on sale and its doors have not opened. */
-export type Phase = 'upcoming' | 'on_sale' | 'doors_open' | 'started' | 'over' | 'cancelled';
+export type EventPhase = 'upcoming' | 'on_sale' | 'doors_open' | 'started' | 'over' | 'cancelled';
 
 /** Converts an ISO 8601 time to ms since 1970. This alias exists for modules in which the linter forbids the `Date` global. */
 export const parseTime = Date.parse;
 
 /** Returns when an event ends, in ms since 1970, or null if it has no date. */
-function eventEnd({ starts, ends, allDay }: EventTimes): number | null {
+function getEndTime({ starts, ends, allDay }: EventTimes): number | null {
   if (ends !== undefined) return Date.parse(ends);
   return starts === undefined ? null : Date.parse(starts) + (allDay ? ALL_DAY_MS : DEFAULT_DURATION_MS);
 }
 
 /** Returns when an event's sales end automatically, in ms since 1970, or null if they never do. */
-export function salesEndTime(event: EventTimes): number | null {
-  return event.salesEnd === undefined ? eventEnd(event) : Date.parse(event.salesEnd);
+export function getSalesEndTime(event: EventTimes): number | null {
+  return event.salesEnd === undefined ? getEndTime(event) : Date.parse(event.salesEnd);
 }
 
 /** Returns when an event's doors open, in ms since 1970, or null if it has no start time. */
-function doorsOpenTime({ starts, allDay }: EventTimes): number | null {
+function getDoorsOpenTime({ starts, allDay }: EventTimes): number | null {
   return starts === undefined ? null : Date.parse(starts) - (allDay ? 0 : DOORS_OPEN_BEFORE_MS);
 }
 
 /** Reports whether an event is over at `now`, which is in ms since 1970. */
 export function isOver(event: EventTimes, now: number): boolean {
-  const end = eventEnd(event);
+  const end = getEndTime(event);
   return end !== null && now >= end;
 }
 
 /** Returns the phase of an event at `now`, which is in ms since 1970. */
-export function eventPhase(event: EventTimes & { readonly open: boolean; readonly cancelled?: boolean }, now: number): Phase {
-  const doorsOpenAt = (event.allDay ? null : doorsOpenTime(event)) ?? Number.POSITIVE_INFINITY;
+export function getEventPhase(event: EventTimes & { readonly open: boolean; readonly cancelled?: boolean }, now: number): EventPhase {
+  const doorsOpenAt = (event.allDay ? null : getDoorsOpenTime(event)) ?? Number.POSITIVE_INFINITY;
   if (event.cancelled) return 'cancelled';
   if (isOver(event, now)) return 'over';
   if (now >= doorsOpenAt + DOORS_OPEN_BEFORE_MS) return 'started';
@@ -65,10 +65,10 @@ export function sortByDate<E extends EventTimes>(events: readonly E[], now: numb
 }
 
 /** Which tickets a gate accepts: those for one event (given by its id), or those for any event on a given day. */
-export type Gate = string | Day;
+export type GateScope = string | Day;
 
 /** Reports whether a gate accepts tickets for an event. `now` is in ms since 1970. */
-export function isAdmittedAt(gate: Gate, event: EventTimes & { readonly id: string }, now: number): boolean {
+export function gateAcceptsEvent(gate: GateScope, event: EventTimes & { readonly id: string }, now: number): boolean {
   return typeof gate === 'string' ? gate === event.id : isOnDay(event, gate, now);
 }
 
@@ -79,7 +79,7 @@ export function isAdmittedAt(gate: Gate, event: EventTimes & { readonly id: stri
  * - an event without a start time, until it ends
  */
 export function isOnDay(event: EventTimes, { from, to }: Day, now: number): boolean {
-  const doorsOpenAt = doorsOpenTime(event);
+  const doorsOpenAt = getDoorsOpenTime(event);
   if (doorsOpenAt === null) return !isOver(event, now);
   return doorsOpenAt < to && (Date.parse(event.starts!) >= from || !isOver(event, now));
 }

@@ -16,7 +16,7 @@ const DECIMAL_PLACES: Readonly<Record<string, number>> = {
 /** The ISO 4217 code for "no currency", which is used until the site is bootstrapped. */
 export const NO_CURRENCY = 'XXX';
 
-function decimalPlaces(currency: string): number {
+function getDecimalPlaces(currency: string): number {
   return DECIMAL_PLACES[currency] ?? 2;
 }
 
@@ -25,7 +25,7 @@ function decimalPlaces(currency: string): number {
  * currency's smallest unit, which this code calls a cent whatever the currency.
  */
 export function centsPerUnit(currency: string): number {
-  return 10 ** decimalPlaces(currency);
+  return 10 ** getDecimalPlaces(currency);
 }
 
 /** The value of the smallest coin in cents, for the currencies in which it is more than one cent. */
@@ -54,14 +54,14 @@ export function roundToCoins(cents: number, currency: string): number {
 }
 
 /** Returns `Intl.NumberFormat` options that always show all of the currency's decimal places. */
-export function currencyFormatOptions(currency: string): Intl.NumberFormatOptions {
-  const places = decimalPlaces(currency);
+export function getCurrencyFormatOptions(currency: string): Intl.NumberFormatOptions {
+  const places = getDecimalPlaces(currency);
   return { style: 'currency', currency, minimumFractionDigits: places, maximumFractionDigits: places };
 }
 
 /** Formats an amount without a currency symbol. For example, 1250 becomes "12.50" in dollars and "1250" in yen. */
 export function formatPlainAmount(cents: number, currency: string): string {
-  return (cents / centsPerUnit(currency)).toFixed(decimalPlaces(currency));
+  return (cents / centsPerUnit(currency)).toFixed(getDecimalPlaces(currency));
 }
 
 /** Matches a number with thousands separators, which must all be the same. Groups of two digits are allowed, as in India. */
@@ -74,7 +74,7 @@ const GROUPED_DIGITS = /^[1-9]\d{0,2}([.,'’\s])(?:\d{2,3}\1)*\d{3}$/;
  * typo. If false, the reverse applies. In a currency with three decimal places, both always mean 1.2.
  */
 export function parseMoney(text: string, currency: string, decimalComma = false): number | null {
-  const places = decimalPlaces(currency);
+  const places = getDecimalPlaces(currency);
   const number = stripCurrency(text.normalize('NFKC').trim(), currency).replace(/(?<=\d[.,])[-–]+$/, '');
   const [, whole = '', separator, fraction = ''] = new RegExp(`^(.*?)(?:([.,])(\\d{0,${places}}))?$`, 's').exec(number)!;
   const [, groupSeparator] = GROUPED_DIGITS.exec(whole) ?? [];

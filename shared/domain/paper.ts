@@ -2,8 +2,8 @@
  * The kinds of printer paper. On a roll (80 or 58 mm), each ticket is a separate print job. A sheet (A4 or US Letter, depending on the
  * site) holds four tickets.
  */
-export const PAPERS = ['roll80', 'roll58', 'sheet'] as const;
-export type Paper = (typeof PAPERS)[number];
+export const PAPER_TYPES = ['roll80', 'roll58', 'sheet'] as const;
+export type Paper = (typeof PAPER_TYPES)[number];
 export type Roll = Exclude<Paper, 'sheet'>;
 
 /** The resolution of receipt printers, which is usually given as 203 dpi. */
@@ -16,8 +16,8 @@ export interface PageSize {
   readonly heightMm: number;
 }
 
-export const SHEETS = ['a4', 'letter'] as const;
-export type Sheet = (typeof SHEETS)[number];
+export const SHEET_FORMATS = ['a4', 'letter'] as const;
+export type Sheet = (typeof SHEET_FORMATS)[number];
 export const SHEET_SIZES: Readonly<Record<Sheet, PageSize>> = {
   a4: { widthMm: 210, heightMm: 297 },
   letter: { widthMm: 215.9, heightMm: 279.4 },
@@ -33,8 +33,8 @@ const LETTER_COUNTRIES = ['BZ', 'CA', 'CL', 'CO', 'CR', 'GT', 'MX', 'NI', 'PA', 
 export function chooseSheet({ timeZone, currency = '' }: { readonly timeZone: string; readonly currency?: string | undefined }): Sheet {
   // Resolve an alias such as US/Pacific to its canonical name, which is what `listCountryZones` returns.
   const zone = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
-  const isPlace = zone.includes('/') && !zone.startsWith('Etc/');
-  const isSiteIn = (country: string) => (isPlace ? listCountryZones(country).includes(zone) : currency.startsWith(country));
+  const isGeographicZone = zone.includes('/') && !zone.startsWith('Etc/');
+  const isSiteIn = (country: string) => (isGeographicZone ? listCountryZones(country).includes(zone) : currency.startsWith(country));
   return LETTER_COUNTRIES.some(isSiteIn) ? 'letter' : 'a4';
 }
 

@@ -40,7 +40,7 @@ export const reserveSchema = z.strictObject({
 export type Reserve = z.infer<typeof reserveSchema>;
 
 /** What has been printed for a sale. Both arrays have one element per ticket, in the order of the sale's items. */
-export const printMarksSchema = z.strictObject({
+export const salePrintStateSchema = z.strictObject({
   /** How many times each ticket has been claimed for printing. */
   claims: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY),
   /** Whether each ticket has been confirmed as issued. */
@@ -48,7 +48,7 @@ export const printMarksSchema = z.strictObject({
   /** How many times the receipt has been claimed for printing. */
   receipts: z.int().min(0),
 });
-export type PrintMarks = z.infer<typeof printMarksSchema>;
+export type SalePrintState = z.infer<typeof salePrintStateSchema>;
 
 /** A sale that a kiosk made offline, from its reserve. */
 export const reserveSaleSchema = z.strictObject({
@@ -76,7 +76,7 @@ export const reserveSaleSchema = z.strictObject({
     .min(1)
     .max(MAX_ITEMS_PER_BUY),
   /** What the selling kiosk has printed for this sale. */
-  marks: printMarksSchema,
+  marks: salePrintStateSchema,
   /**
    * Set if the kiosk first sent the request to the leader, gave up waiting, and then sold offline. If the first attempt was committed after
    * all, its sale is cancelled when this one is reported.

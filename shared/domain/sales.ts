@@ -20,10 +20,10 @@ export interface Admission {
 }
 
 /** When, where and by whom a ticket was refunded, cancelled or replaced. */
-export type Stamp = Omit<Admission, 'manual'>;
+export type AuditStamp = Omit<Admission, 'manual'>;
 
 /** Records that a ticket was replaced, which gave it a new code. */
-export interface ReplacementView extends Stamp {
+export interface ReplacementView extends AuditStamp {
   readonly event: string;
   readonly number: number;
   /** The copy number of the first print with the new code, which is marked REPLACEMENT. Prints with lower numbers have an old code. */
@@ -47,6 +47,6 @@ export function isReplacementPrint(
 }
 
 /** Returns the items together with a flat list of their ticket numbers. */
-export function withTickets(items: readonly SoldItem[]) {
+export function withTicketNumbers(items: readonly SoldItem[]) {
   return { tickets: items.flatMap(({ tickets }) => tickets), items };
 }

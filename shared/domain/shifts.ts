@@ -2,9 +2,9 @@ import type { KioskId, Slot } from '../ballot';
 
 /** The payment kinds that have a row in a shift's report. The tickets of a split payment are counted under `cash`. */
 export const SHIFT_PAYMENT_KINDS = ['cash', 'card', 'free'] as const;
-export type SumsByKind = Readonly<Record<(typeof SHIFT_PAYMENT_KINDS)[number], Sums>>;
+export type TotalsByPaymentKind = Readonly<Record<(typeof SHIFT_PAYMENT_KINDS)[number], PaymentTotals>>;
 
-export interface Sums {
+export interface PaymentTotals {
   readonly sales: number;
   readonly tickets: number;
   readonly cents: number;
@@ -13,9 +13,9 @@ export interface Sums {
 /** The totals of a shift. Amounts are in cents. */
 export interface ShiftTotals {
   /** The sales of this shift, before cash rounding. */
-  readonly sold: SumsByKind;
+  readonly sold: TotalsByPaymentKind;
   /** The refunds made in this shift, including refunds of sales from other shifts. */
-  readonly back: SumsByKind;
+  readonly back: TotalsByPaymentKind;
   readonly cashIn: number;
   readonly cashOut: number;
   /** The net amount that cash rounding added to the drawer. It may be negative. */
@@ -46,9 +46,9 @@ export interface ShiftView {
     /** The counted cash minus the expected cash. It is negative if money is missing. */
     readonly difference: number;
     /** Sales that are included in the totals but were cancelled after the shift was closed, or null if there are none. */
-    readonly cancelledSince: SumsByKind | null;
+    readonly cancelledSince: TotalsByPaymentKind | null;
     /** Offline sales that were reported after the shift was closed, and so are not in the totals. It is absent if there are none. */
-    readonly reportedSince?: SumsByKind;
+    readonly reportedSince?: TotalsByPaymentKind;
   } | null;
 }
 

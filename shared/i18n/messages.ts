@@ -5,7 +5,7 @@ export { type LocalizedMessage, type MessageCode, toEnglish };
 
 export const MESSAGE_CODES = Object.keys(errors) as readonly MessageCode[];
 
-export type Values<C extends MessageCode> = Parameters<(typeof errors)[C]>;
+export type MessageValues<C extends MessageCode> = Parameters<(typeof errors)[C]>;
 
 /** The two fields in which a response carries a message. */
 export interface MessageFields {
@@ -16,12 +16,12 @@ export interface MessageFields {
 }
 
 /** Creates a message, for example `localized('sold_out', event.name)`. */
-export function localized<C extends MessageCode>(code: C, ...values: Values<C>): LocalizedMessage {
+export function localized<C extends MessageCode>(code: C, ...values: MessageValues<C>): LocalizedMessage {
   return { code, values };
 }
 
 /** Creates a message and returns it as response fields, for example `{ ok: false, ...messageFields('drawer_short') }`. */
-export function messageFields<C extends MessageCode>(code: C, ...values: Values<C>): MessageFields {
+export function messageFields<C extends MessageCode>(code: C, ...values: MessageValues<C>): MessageFields {
   return toMessageFields(localized(code, ...values));
 }
 
@@ -38,7 +38,7 @@ export class AppError extends Error {
   }
 }
 
-export function appError<C extends MessageCode>(code: C, ...values: Values<C>): AppError {
+export function appError<C extends MessageCode>(code: C, ...values: MessageValues<C>): AppError {
   return new AppError(localized(code, ...values));
 }
 

@@ -1,7 +1,7 @@
 // Builds the lines that the on-screen and printed shift reports share. This file must not import schemas, because the page loads it.
 
 import type { KioskView, SaleView } from '../api/service';
-import { type BlindShiftReport, SHIFT_PAYMENT_KINDS, type ShiftReport, type ShiftView, type SumsByKind } from '../domain/shifts';
+import { type BlindShiftReport, SHIFT_PAYMENT_KINDS, type ShiftReport, type ShiftView, type TotalsByPaymentKind } from '../domain/shifts';
 import { computeTakings } from '../domain/takings';
 import { mayBeSellingOffline } from '../readiness/members';
 import type { Catalogue } from './catalogue';
@@ -38,7 +38,7 @@ export function listCashFlow({ float, totals }: ShiftView, { shift: texts }: Cat
 export function listChangesSinceClosing({ expected, closed }: ShiftView, { shift, reserve, payment }: Catalogue): readonly ReportLine[] {
   if (closed === null) return [];
   const { cancelledSince: cancelled, reportedSince: reported } = closed;
-  const listSums = (sums: SumsByKind, label: (sales: number, kind: string) => string, sign: 1 | -1) =>
+  const listSums = (sums: TotalsByPaymentKind, label: (sales: number, kind: string) => string, sign: 1 | -1) =>
     SHIFT_PAYMENT_KINDS.filter((kind) => sums[kind].sales > 0).map((kind) => ({
       label: label(sums[kind].sales, payment.kinds[kind]),
       cents: sign * sums[kind].cents || 0,

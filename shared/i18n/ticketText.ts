@@ -27,7 +27,7 @@ export const PRINT_KIND_NAMES: PrintKindNames = {
 };
 
 /** Summarizes the pages of a print job, for example "originals" or "1 replacement, 2 copies". See `PrintResult` for the fields. */
-export function formatPrints(
+export function formatPrintKinds(
   { copies, replacements = 0 }: { readonly copies: readonly number[]; readonly replacements?: number },
   names = PRINT_KIND_NAMES,
 ): string {

@@ -10,7 +10,7 @@ import { formatAge } from '../i18n/age';
 import type { Catalogue } from '../i18n/catalogue';
 import { isCaughtUp, isMember, isOnline } from './members';
 
-export type Texts = Pick<Catalogue, 'ready' | 'print' | 'locale' | 'notSelling'>;
+export type ReadinessTexts = Pick<Catalogue, 'ready' | 'print' | 'locale' | 'notSelling'>;
 
 /** The parts of a kiosk's view that the checks need. */
 export type SiteFacts = Pick<KioskView, 'kiosk' | 'kiosks' | 'why' | 'reserves' | 'pending'>;
@@ -42,19 +42,19 @@ export const KIOSK_CHECKS = {
   printer: withReport(({ printer }, _facts, texts) => checkPrinter(printer, texts)),
   reserve: withReport(checkReserve),
   backup: withReport(checkBackup),
-} satisfies Record<string, (facts: KioskFacts, texts: Texts) => Finding | null>;
+} satisfies Record<string, (facts: KioskFacts, texts: ReadinessTexts) => Finding | null>;
 
 export type CheckName = keyof typeof KIOSK_CHECKS;
 
 /** Checks a kiosk's clock. `offsetMs` is how far it is ahead of the other kiosks' clocks, and is negative if it is behind. */
-export function checkClock(offsetMs: number, { ready: { clock } }: Texts): Finding {
+export function checkClock(offsetMs: number, { ready: { clock } }: ReadinessTexts): Finding {
   if (Math.abs(offsetMs) <= SKEW_WARNING_MS) return good(clock.good);
   const what = (offsetMs > 0 ? clock.ahead : clock.behind)(formatMs(offsetMs));
   return (Math.abs(offsetMs) > SKEW_BAD_MS ? bad : warning)(what, clock.remedy);
 }
 
 /** Checks a kiosk's free disk space, in MB. `silent` means that the disk does not respond. */
-export function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }: Texts): Finding {
+export function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }: ReadinessTexts): Finding {
   if (freeMb === 'silent') return bad(disk.unresponsive, disk.unresponsiveRemedy);
   const what = disk.free(freeMb < MB_PER_GB ? `${freeMb} MB` : `${(freeMb / MB_PER_GB).toLocaleString(locale)} GB`);
   if (freeMb >= SPACE_WARNING_MB) return good(what);
@@ -62,7 +62,7 @@ export function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }
 }
 
 /** Checks a kiosk's printer. `printer` is null if the kiosk has no window. */
-export function checkPrinter(printer: PrinterSummary | null, { ready, print }: Texts): Finding {
+export function checkPrinter(printer: PrinterSummary | null, { ready, print }: ReadinessTexts): Finding {
   if (printer === null) return notApplicable(ready.printer.noWindow);
   const { label, state } = printer;
   if (label === null) return warning(ready.printer.folder, ready.printer.folderRemedy);
@@ -71,7 +71,7 @@ export function checkPrinter(printer: PrinterSummary | null, { ready, print }: T
 }
 
 /** Checks that this kiosk can sell as part of a majority. */
-export function checkSales({ kiosk, kiosks, why }: SiteFacts, { ready: { sales }, notSelling }: Texts): Finding {
+export function checkSales({ kiosk, kiosks, why }: SiteFacts, { ready: { sales }, notSelling }: ReadinessTexts): Finding {
   const members = kiosks.filter(isMember);
   if (why === null) return good(sales.good(members.filter(isOnline).length, members.length));
   return bad(sales.stopped, 'said' in why ? notSelling(why, kiosk.id) : sales.remedy);
@@ -81,11 +81,11 @@ export function checkSales({ kiosk, kiosks, why }: SiteFacts, { ready: { sales }
  * Checks that at least one member has a recent backup that is not on its own disk. One is enough, because every backup contains the sales
  * of the whole site.
  */
-export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { backup } }: Texts): Finding {
+export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { backup } }: ReadinessTexts): Finding {
   const newest = findNewestBackup(kiosks, now);
   // Status reports from other kiosks are not persisted. After a restart, we know nothing about a kiosk's backups until it reports again.
   const unheard = kiosks.filter((kiosk) => isMember(kiosk) && kiosk.stolen === null && !isOnline(kiosk) && kiosk.report === null);
-  if (newest === null && unheard.length > 0) return warning(backup.unknown(listIds(unheard)), backup.unknownRemedy);
+  if (newest === null && unheard.length > 0) return warning(backup.unknown(formatIds(unheard)), backup.unknownRemedy);
   if (newest === null) return warning(backup.noneInSite, backup.siteRemedy);
   const what = backup.newest(formatMs(newest.ageMs), newest.kiosk);
   if (newest.ageMs >= BACKUP_STALE_MS) return warning(what, backup.remedy);
@@ -112,7 +112,7 @@ function findBackupAge({ backup, clockOffMs }: KioskReport, now: number): number
   return lastGoodAt === null ? null : Math.abs(now + clockOffMs - lastGoodAt);
 }
 
-function checkLinks({ site, kiosk }: KioskFacts, { ready: { links } }: Texts): Finding {
+function checkLinks({ site, kiosk }: KioskFacts, { ready: { links } }: ReadinessTexts): Finding {
   if (kiosk.stolen !== null && isMember(kiosk)) return bad(links.stolen, links.stolenRemedy);
   if (!isOnline(kiosk))
     return bad(kiosk.heardMs === null ? links.neverSeen : links.unreachable(formatMs(kiosk.heardMs)), links.unreachableRemedy);
@@ -123,20 +123,24 @@ function checkLinks({ site, kiosk }: KioskFacts, { ready: { links } }: Texts): F
   // Check only the links to running kiosks. A kiosk that is switched off is reported once, not as a missing link at every other kiosk.
   const running = others.filter(({ id }) => site.kiosks.some((other) => other.reaches?.includes(id)));
   const missing = running.filter(({ id }) => kiosk.reaches?.includes(id) === false);
-  if (missing.length > 0) return warning(links.missing(listIds(missing)), links.missingRemedy);
+  if (missing.length > 0) return warning(links.missing(formatIds(missing)), links.missingRemedy);
   if (running.length === 0) return bad(links.none, links.missingRemedy);
   if (!isCaughtUp(kiosk)) return warning(links.behind, links.behindRemedy);
   if (kiosk.report?.isSelling === false && site.why === null) return bad(links.notSelling, links.notSellingRemedy);
-  return good(links.good(listIds(running)));
+  return good(links.good(formatIds(running)));
 }
 
-function checkVersion({ version }: KioskReport, { site }: KioskFacts, { ready }: Texts): Finding {
+function checkVersion({ version }: KioskReport, { site }: KioskFacts, { ready }: ReadinessTexts): Finding {
   const versions = site.kiosks.filter(isMember).flatMap(({ report }) => report?.version ?? []);
   const newest = [version, ...versions].sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0]!;
   return version === newest ? good(version) : warning(ready.version.older(version, newest), ready.version.remedy);
 }
 
-function checkReserve({ expectsReserve, unreported }: KioskReport, { site, kiosk }: KioskFacts, { ready: { reserve } }: Texts): Finding {
+function checkReserve(
+  { expectsReserve, unreported }: KioskReport,
+  { site, kiosk }: KioskFacts,
+  { ready: { reserve } }: ReadinessTexts,
+): Finding {
   const reserves = site.reserves.filter((held) => held.kiosk === kiosk.id);
   if (reserves.some(({ state }) => state === 'lost')) return warning(reserve.lost, reserve.lostRemedy);
   if (unreported > 0) return warning(reserve.unreported(unreported), reserve.unreportedRemedy);
@@ -145,7 +149,7 @@ function checkReserve({ expectsReserve, unreported }: KioskReport, { site, kiosk
   return expectsReserve ? warning(reserve.missing, reserve.missingRemedy) : notApplicable(reserve.none);
 }
 
-function checkBackup(report: KioskReport, { now }: KioskFacts, { ready: { backup } }: Texts): Finding {
+function checkBackup(report: KioskReport, { now }: KioskFacts, { ready: { backup } }: ReadinessTexts): Finding {
   if (report.backup === null) return notApplicable(backup.notHere);
   const ageMs = findBackupAge(report, now);
   const what = ageMs === null ? backup.never : backup.age(formatMs(ageMs));
@@ -154,11 +158,11 @@ function checkBackup(report: KioskReport, { now }: KioskFacts, { ready: { backup
   return report.backup.isOnOwnDisk ? warning(what, backup.ownDiskRemedy) : good(what);
 }
 
-function withReport(check: (report: KioskReport, facts: KioskFacts, texts: Texts) => Finding | null) {
-  return (facts: KioskFacts, texts: Texts) => (facts.kiosk.report === null ? null : check(facts.kiosk.report, facts, texts));
+function withReport(check: (report: KioskReport, facts: KioskFacts, texts: ReadinessTexts) => Finding | null) {
+  return (facts: KioskFacts, texts: ReadinessTexts) => (facts.kiosk.report === null ? null : check(facts.kiosk.report, facts, texts));
 }
 
-function listIds(kiosks: readonly KioskSummary[]): string {
+function formatIds(kiosks: readonly KioskSummary[]): string {
   return kiosks.map(({ id }) => id).join(', ');
 }
 

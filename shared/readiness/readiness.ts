@@ -1,10 +1,10 @@
 import type { KioskSummary } from '../api/service';
 import type { Check, Finding } from '../domain/findings';
-import { type CheckName, checkSales, checkSiteBackup, KIOSK_CHECKS, type SiteFacts, type Texts } from './checks';
+import { type CheckName, checkSales, checkSiteBackup, KIOSK_CHECKS, type ReadinessTexts, type SiteFacts } from './checks';
 import { isMember, isOnline } from './members';
-import { assessSwitchOff, type SwitchOff } from './switchOff';
+import { assessSwitchOff, type SwitchOffVerdict } from './switchOff';
 
-const WORST_FIRST = ['bad', 'warning', 'good'] as const;
+const STATES_WORST_FIRST = ['bad', 'warning', 'good'] as const;
 
 export interface KioskReadiness {
   readonly kiosk: KioskSummary;
@@ -14,7 +14,7 @@ export interface KioskReadiness {
    * fault.
    */
   readonly checks: readonly (Check<CheckName> & { readonly isLastKnown: boolean })[];
-  readonly switchOff: { readonly kind: SwitchOff['kind']; readonly text: string };
+  readonly switchOff: { readonly kind: SwitchOffVerdict['kind']; readonly text: string };
 }
 
 export interface Readiness {
@@ -27,14 +27,15 @@ export interface Readiness {
 }
 
 /** Runs all readiness checks against one kiosk's view of the site. `now` is the site's time, in ms since 1970. */
-export function assessReadiness(site: SiteFacts, now: number, texts: Texts): Readiness {
+export function assessReadiness(site: SiteFacts, now: number, texts: ReadinessTexts): Readiness {
   const siteChecks = [
     { name: 'sales', ...checkSales(site, texts) },
     { name: 'backups', ...checkSiteBackup(site, now, texts) },
   ] as const;
   const kiosks = site.kiosks.filter((kiosk) => isMember(kiosk) || isOnline(kiosk)).map((kiosk) => assessKiosk(site, kiosk, now, texts));
   kiosks.sort(
-    (a, b) => WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state) || Number(isOnline(a.kiosk)) - Number(isOnline(b.kiosk)),
+    (a, b) =>
+      STATES_WORST_FIRST.indexOf(a.state) - STATES_WORST_FIRST.indexOf(b.state) || Number(isOnline(a.kiosk)) - Number(isOnline(b.kiosk)),
   );
   const kioskChecks = kiosks.flatMap(({ checks }) => checks.filter(({ isLastKnown }) => !isLastKnown));
   // The site-wide backup check and a kiosk's own backup check can report the same fault. Count it only once.
@@ -44,7 +45,7 @@ export function assessReadiness(site: SiteFacts, now: number, texts: Texts): Rea
 }
 
 /** Returns the check results for this kiosk and for the site as a whole in one list, for the `doctor` command. */
-export function listOwnChecks(facts: SiteFacts, now: number, texts: Texts): readonly Check[] {
+export function listLocalChecks(facts: SiteFacts, now: number, texts: ReadinessTexts): readonly Check[] {
   const { site, kiosks } = assessReadiness(facts, now, texts);
   const { checks, switchOff } = kiosks.find(({ kiosk }) => kiosk.self)!;
   const advice = switchOff.kind === 'yes' ? texts.ready.canSwitchOff : texts.ready.keepOn;
@@ -55,17 +56,17 @@ export function listOwnChecks(facts: SiteFacts, now: number, texts: Texts): read
   ];
 }
 
-function assessKiosk(site: SiteFacts, kiosk: KioskSummary, now: number, texts: Texts): KioskReadiness {
+function assessKiosk(site: SiteFacts, kiosk: KioskSummary, now: number, texts: ReadinessTexts): KioskReadiness {
   const checks = (Object.keys(KIOSK_CHECKS) as CheckName[]).flatMap((name) => {
     const finding = KIOSK_CHECKS[name]({ site, kiosk, now }, texts);
     return finding === null ? [] : [{ name, ...finding, isLastKnown: name !== 'links' && !isOnline(kiosk) }];
   });
   const switchOff = assessSwitchOff(site, kiosk);
   const reasons = texts.ready.switchOff;
-  const text = 'awaited' in switchOff ? reasons[switchOff.kind](switchOff.awaited.join(', ')) : reasons[switchOff.kind];
+  const text = 'blockingKiosks' in switchOff ? reasons[switchOff.kind](switchOff.blockingKiosks.join(', ')) : reasons[switchOff.kind];
   return { kiosk, state: findWorstState(checks), checks, switchOff: { kind: switchOff.kind, text } };
 }
 
 function findWorstState(findings: readonly Finding[]): Finding['state'] {
-  return WORST_FIRST.find((state) => findings.some((finding) => finding.state === state)) ?? 'good';
+  return STATES_WORST_FIRST.find((state) => findings.some((finding) => finding.state === state)) ?? 'good';
 }

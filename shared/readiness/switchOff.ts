@@ -10,18 +10,18 @@ const DISK_FULL_MB = 20;
  * Whether a kiosk can safely be switched off or updated now (`yes`), or else the reason why not. If several reasons apply, the
  * longest-lasting one is given.
  */
-export type SwitchOff =
+export type SwitchOffVerdict =
   | { readonly kind: 'yes' | 'unreachable' | 'onlyKiosk' | 'twoKiosks' | 'changing' | 'onlyHistory' | 'unreported' | 'weakLinks' }
-  /** The remaining members could not form a majority. `awaited` lists the members that can't vote now. */
-  | { readonly kind: 'majority'; readonly awaited: readonly KioskId[] }
-  /** Without this kiosk, a wrong clock would determine the site's time. `awaited` lists the members whose clocks must be corrected. */
-  | { readonly kind: 'wrongClock'; readonly awaited: readonly KioskId[] };
+  /** The remaining members could not form a majority. `blockingKiosks` lists the members that can't vote now. */
+  | { readonly kind: 'majority'; readonly blockingKiosks: readonly KioskId[] }
+  /** Without this kiosk, a wrong clock would determine the site's time. `blockingKiosks` lists the members with wrong clocks. */
+  | { readonly kind: 'wrongClock'; readonly blockingKiosks: readonly KioskId[] };
 
 /**
  * Decides whether the site would keep selling, and keep all its data, if `kiosk` were switched off. The answer assumes that no other kiosk
  * is switched off at the same time.
  */
-export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 'pending'>, kiosk: KioskSummary): SwitchOff {
+export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 'pending'>, kiosk: KioskSummary): SwitchOffVerdict {
   // An unreachable kiosk may still be running and selling from its reserve, so it is not known to be safe to switch off.
   if (!isOnline(kiosk)) return { kind: 'unreachable' };
   const members = kiosks.filter(isMember);
@@ -31,16 +31,17 @@ export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 
     if (members.length <= 2) return { kind: members.length === 1 ? 'onlyKiosk' : 'twoKiosks' };
     const majority = Math.floor(members.length / 2) + 1;
     const voters = others.filter(canVote);
-    if (voters.length < majority) return { kind: 'majority', awaited: others.filter((other) => !canVote(other)).map(({ id }) => id) };
+    if (voters.length < majority)
+      return { kind: 'majority', blockingKiosks: others.filter((other) => !canVote(other)).map(({ id }) => id) };
     // At least one remaining voter must be able to lead. A leader needs direct links to a majority, counting itself.
     const canLead = (leader: KioskSummary) => voters.filter((voter) => voter === leader || areLinked(leader, voter)).length >= majority;
     if (!voters.some(canLead)) return { kind: 'weakLinks' };
     // The site's time is the median of the running members' clocks (the earlier one, if there are two). Switching a kiosk off can therefore
     // make a wrong clock the median. A clock with a dead battery is years behind, which would stop all kiosks from selling.
     const running = others.filter((other) => isOnline(other) && other.standing !== 'lost');
-    const byClock = running.toSorted((a, b) => clockOffMs(a) - clockOffMs(b));
+    const byClock = running.toSorted((a, b) => getClockOffsetMs(a) - getClockOffsetMs(b));
     if (hasWrongClock(byClock[(byClock.length - 1) >> 1]!))
-      return { kind: 'wrongClock', awaited: running.filter(hasWrongClock).map(({ id }) => id) };
+      return { kind: 'wrongClock', blockingKiosks: running.filter(hasWrongClock).map(({ id }) => id) };
   }
   // Wait for a membership change to finish, because the old and the new members may need different majorities.
   if (pending.some(({ op }) => op === 'change') || kiosks.some(isChanging)) return { kind: 'changing' };
@@ -63,12 +64,12 @@ function hasWholeLog(kiosk: KioskSummary): boolean {
   return isOnline(kiosk) && isCaughtUp(kiosk) && kiosk.report?.hasHistory === true;
 }
 
-function clockOffMs({ report }: KioskSummary): number {
+function getClockOffsetMs({ report }: KioskSummary): number {
   return report?.clockOffMs ?? 0;
 }
 
 function hasWrongClock(kiosk: KioskSummary): boolean {
-  return Math.abs(clockOffMs(kiosk)) > SKEW_BAD_MS;
+  return Math.abs(getClockOffsetMs(kiosk)) > SKEW_BAD_MS;
 }
 
 function areLinked(a: KioskSummary, b: KioskSummary): boolean {

@@ -4,9 +4,9 @@ import type { AdmitCommand, AdmitRequest, GateQuery } from '../../../shared/comm
 import { formatStart } from '../../../shared/commands/event';
 import type { VerifyRequest, VerifyResponse } from '../../../shared/commands/verify';
 import { OPERATOR } from '../../../shared/domain/clerks';
-import type { CodeCheck, TicketCode } from '../../../shared/domain/codes';
-import { dayRange } from '../../../shared/domain/day';
-import type { Gate } from '../../../shared/domain/eventTimes';
+import type { CodeCheckResult, TicketCode } from '../../../shared/domain/codes';
+import { getDayRange } from '../../../shared/domain/day';
+import type { GateScope } from '../../../shared/domain/eventTimes';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { currentLocality } from '../../status/status';
 import { deriveReserveId, hasUnknownSecret, parseSaleSlot } from '../../tickets';
@@ -72,7 +72,7 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
 }
 
 /** Identifies the request's ticket, either by decoding its code or by looking up its printed number. */
-async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDeps): Promise<CodeCheck> {
+async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDeps): Promise<CodeCheckResult> {
   const { code = '', ticket } = request;
   return ticket === undefined
     ? readCodeAtGate(code, deps.files, deps.engine.tickets)
@@ -89,8 +89,8 @@ function readGateState(request: Pick<GateQuery, 'gate'>, deps: HandlerDeps): Gat
   return { tickets, ledger: escrow.ledger, gate: resolveGate(request, deps), at: siteTime };
 }
 
-function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: HandlerDeps): Gate {
-  return gate ?? dayRange(deps.engine.siteTime, currentLocality(deps).timeZone, 0);
+function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: HandlerDeps): GateScope {
+  return gate ?? getDayRange(deps.engine.siteTime, currentLocality(deps).timeZone, 0);
 }
 
 /**

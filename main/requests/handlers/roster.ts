@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { Response } from '../../../shared/api/responses';
 import type { KioskId } from '../../../shared/ballot';
 import type { EnrolCommand } from '../../../shared/commands/enrol';
-import { BUY_TIMEOUT_MS } from '../../../shared/commands/fields';
+import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../shared/commands/fields';
 import type { StolenCommand } from '../../../shared/commands/stolen';
 import { KIOSK_ID_MAX } from '../../../shared/constants';
 import type { Enrolment } from '../../../shared/domain/enrolment';
@@ -55,7 +55,7 @@ export async function enrolKiosk(
       ...(approver === undefined ? {} : { approver }),
       enrolment: signEnrolment(files.site.uid, { kiosk, link, signing, by: self.id }, files.keys.signing),
     };
-    const outcome = engine.tickets.isTooNew(command) ? null : await driver.request(command, BUY_TIMEOUT_MS);
+    const outcome = engine.tickets.isTooNew(command) ? null : await driver.request(command, DEFAULT_REQUEST_TIMEOUT_MS);
     if (outcome?.kind !== 'applied') return { ok: false, why: localized('enrol_no_majority') };
     const { result } = outcome;
     if (result.ok) {

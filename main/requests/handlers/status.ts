@@ -2,7 +2,7 @@ import type { StatusRequest, StatusResponse } from '../../../shared/commands/sta
 import { pickLocality } from '../../../shared/domain/site';
 import * as texts from '../../../shared/i18n/en';
 import { toEnglish } from '../../../shared/i18n/messages';
-import { listOwnChecks } from '../../../shared/readiness/readiness';
+import { listLocalChecks } from '../../../shared/readiness/readiness';
 import type { HandlerDeps } from './handler';
 
 /** Returns this kiosk's local view of its status. It contacts no other kiosk, so it also works without a majority. */
@@ -33,6 +33,6 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     warnings: warnings.map(toEnglish),
     ...(reserves.length === 0 ? {} : { reserves }),
     ...(reserve === null ? {} : { reserve }),
-    ...(request.checks ? { checks: listOwnChecks(view, Date.now() - view.clockOffMs, texts) } : {}),
+    ...(request.checks ? { checks: listLocalChecks(view, Date.now() - view.clockOffMs, texts) } : {}),
   };
 }

@@ -1,8 +1,8 @@
 import type { Slot } from '../../../shared/ballot';
 import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
-import { COUNTER_VERSION, MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/constants';
+import { BOX_OFFICE_VERSION, MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { TicketCode } from '../../../shared/domain/codes';
-import { isAdmittedAt } from '../../../shared/domain/eventTimes';
+import { gateAcceptsEvent } from '../../../shared/domain/eventTimes';
 import type { Note } from '../../../shared/domain/reserves';
 import type { AdmissionState, LastAdmission, TicketKey } from '../admissions';
 import type { Pool } from '../pool';
@@ -224,7 +224,7 @@ function checkEntry(state: State, ticket: FoundTicket<AdmissionState>, { event, 
   if (reversalRefusal !== null) return reversalRefusal;
   const { spec, cancelled } = pool;
   if (cancelled) return refuse('admit', 'cancelled', 'event_cancelled', spec.name);
-  if (!isAdmittedAt(gate, spec, at)) return { ...refuse('admit', 'wrong_event', 'wrong_event', spec.name), event };
+  if (!gateAcceptsEvent(gate, spec, at)) return { ...refuse('admit', 'wrong_event', 'wrong_event', spec.name), event };
   if (last?.presence === 'out' && spec.reentry === true) return null;
   const firstAdmission = (last ?? (pool.isSoldTwice(number) ? findDuplicateAdmission(state, event, number) : null))?.admission;
   if (firstAdmission === undefined) return null;
@@ -256,5 +256,5 @@ export function findCategoryToCheck(
   { pool, categoryIndex }: Pick<SaleItem, 'pool' | 'categoryIndex'>,
 ): string | null {
   const { name, checkId } = pool.spec.categories[categoryIndex]!;
-  return (commandsVersion < COUNTER_VERSION ? pool.hasLegacyIdCheck(categoryIndex) : checkId) ? name : null;
+  return (commandsVersion < BOX_OFFICE_VERSION ? pool.hasLegacyIdCheck(categoryIndex) : checkId) ? name : null;
 }

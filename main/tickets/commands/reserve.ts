@@ -4,7 +4,7 @@ import type { LendCommand } from '../../../shared/commands/lend';
 import type { OfflineSalesReport, SettleCommand } from '../../../shared/commands/settle';
 import type { WriteOffCommand } from '../../../shared/commands/writeOff';
 import { OFFLINE_VERSION } from '../../../shared/constants';
-import { salesEndTime } from '../../../shared/domain/eventTimes';
+import { getSalesEndTime } from '../../../shared/domain/eventTimes';
 import { type Note, type ReserveSale, toBuyItems } from '../../../shared/domain/reserves';
 import type { Pool } from '../pool';
 import { refuse } from '../refusals';
@@ -211,7 +211,7 @@ function describeChanges({ shifts, clerks, commandsVersion }: State, record: Sal
   if (commandsVersion < OFFLINE_VERSION) return notes;
   for (const pool of new Set(items.map((item) => item.pool))) {
     const event = pool.spec.id;
-    const wasClosed = pool.ended ? record.at >= (salesEndTime(pool.spec) ?? 0) : !pool.open && !pool.cancelled;
+    const wasClosed = pool.ended ? record.at >= (getSalesEndTime(pool.spec) ?? 0) : !pool.open && !pool.cancelled;
     if (wasClosed) notes.push({ kind: 'event_closed', sale, event });
     if (items.some((item) => item.pool === pool && pool.exceedsQuota(item.categoryIndex)))
       notes.push({ kind: 'quota_exceeded', sale, event });

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { Command } from '../../../shared/commands';
-import type { AppliedReason, CommandResult } from '../../../shared/commands/results';
+import type { AppliedRefusalReason, CommandResult } from '../../../shared/commands/results';
 import type { OfflineSalesReport } from '../../../shared/commands/settle';
-import { COUNTER_VERSION, OFFLINE_VERSION, UNDO_WINDOW_MS } from '../../../shared/constants';
+import { BOX_OFFICE_VERSION, OFFLINE_VERSION, UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { Payment, PaymentDetails } from '../../../shared/domain/payment';
 import type { ReserveSale, TicketNumbers } from '../../../shared/domain/reserves';
 import type { SoldItem } from '../../../shared/domain/sales';
@@ -17,7 +17,7 @@ import { ModelEvent } from './modelEvent';
 type CommandOf<Op extends Command['op']> = Extract<Command, { op: Op }>;
 
 /** The fields that a result must have. The real result has more, such as the text of a refusal. */
-export type ExpectedResult = ({ readonly ok: true } | { readonly ok: false; readonly reason: AppliedReason }) &
+export type ExpectedResult = ({ readonly ok: true } | { readonly ok: false; readonly reason: AppliedRefusalReason }) &
   Readonly<Record<string, unknown>>;
 
 /** Where a command is in the log: its slot, and its index in the batch, counting from 1. */
@@ -126,7 +126,7 @@ export class Model {
    * @throws Violation at the first difference
    */
   check(slot: number, value: Value, results: readonly CommandResult[]): void {
-    if (this.version < COUNTER_VERSION) for (const event of this.events.values()) event.checkLaterCategories();
+    if (this.version < BOX_OFFICE_VERSION) for (const event of this.events.values()) event.checkLaterCategories();
     if (value.kind === 'founding' || value.kind === 'version') this.version = Math.max(this.version, value.version ?? 1);
     if ('members' in value && (value.kind !== 'configuration' || slot >= this.changesFrom)) {
       this.members = new Map(value.members.map(({ kiosk, incarnation }) => [kiosk, incarnation]));
@@ -727,7 +727,7 @@ function sum<T>(list: readonly T[], toAmount: (element: T) => number): number {
   return list.reduce((total, element) => total + toAmount(element), 0);
 }
 
-function refuse(reason: AppliedReason): ExpectedResult {
+function refuse(reason: AppliedRefusalReason): ExpectedResult {
   return { ok: false, reason };
 }
 

@@ -1,5 +1,5 @@
 import type { EventAction } from '../../../shared/commands/event';
-import type { AppliedReason } from '../../../shared/commands/results';
+import type { AppliedRefusalReason } from '../../../shared/commands/results';
 import type { EventSpec } from '../../../shared/domain/site';
 
 interface ModelCategory {
@@ -80,7 +80,7 @@ export class ModelEvent {
   }
 
   /** Applies a manager's action. Returns the reason if it is refused, and otherwise null. */
-  manage(action: Exclude<EventAction, { kind: 'create' }>, now: number): AppliedReason | null {
+  manage(action: Exclude<EventAction, { kind: 'create' }>, now: number): AppliedRefusalReason | null {
     if (action.kind === 'change') return this.change(action, now);
     if (this.status === 'cancelled') return action.kind === 'open' ? 'not_allowed' : null;
     this.status = ({ open: 'open', close: 'closed', cancel: 'cancelled' } as const)[action.kind];
@@ -106,7 +106,7 @@ export class ModelEvent {
     this.lowest = 1;
   }
 
-  private change(action: Extract<EventAction, { kind: 'change' }>, now: number): AppliedReason | null {
+  private change(action: Extract<EventAction, { kind: 'change' }>, now: number): AppliedRefusalReason | null {
     const { capacity = this.capacity, reentry = this.reentry, prices = [], quotas = [], idChecks, salesEnd } = action;
     if ([...prices, ...quotas].some(({ category }) => !this.categories.has(category))) return 'unknown_category';
     if (idChecks?.some((id) => !this.categories.has(id))) return 'unknown_category';

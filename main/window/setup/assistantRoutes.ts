@@ -3,7 +3,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { type AssistantState, type MachineChoices, machineChoicesSchema, newSiteSchema } from '../../../shared/api/assistant';
 import { MAX_CAPACITY } from '../../../shared/constants';
-import { chooseSheet, SHEETS, type Sheet } from '../../../shared/domain/paper';
+import { chooseSheet, SHEET_FORMATS, type Sheet } from '../../../shared/domain/paper';
 import { listPinnedEnrolments, nameIdSchema } from '../../../shared/domain/site';
 import { AppError, appError } from '../../../shared/i18n/messages';
 import { findBackups, findBackupsIn } from '../../operator/findBackups';
@@ -92,7 +92,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       ...((await drivers.system.spooler.printers()) ?? []),
     ]),
     ...createReceiptPrinterRoutes(drivers, 'anyone', 'anyone'),
-    testPrint: route('anyone', choices.extend({ sheet: z.enum(SHEETS) }), async ({ printer, paper, sheet, language }) => {
+    testPrint: route('anyone', choices.extend({ sheet: z.enum(SHEET_FORMATS) }), async ({ printer, paper, sheet, language }) => {
       if (printer !== null) await printPage(drivers, printer, layOutTestPage(language), { paper, sheet, language });
     }),
 

@@ -2,12 +2,12 @@
 
 import { formatPlainAmount } from '../../domain/money';
 import type { Catalogue } from '../catalogue';
-import type { Time } from '../en/errors';
+import type { ZonedTime } from '../en/errors';
 import type { FileOperation, LocalizedMessage, NotDone, NotSelling } from '../messages';
 
-const formatTime = ({ at, timeZone }: Time) => new Date(at).toLocaleTimeString('de-DE', { timeZone });
+const formatTime = ({ at, timeZone }: ZonedTime) => new Date(at).toLocaleTimeString('de-DE', { timeZone });
 
-function holders(kiosks: readonly number[], n: number): string {
+function describeHolders(kiosks: readonly number[], n: number): string {
   return kiosks.length === 1
     ? `Kiosk ${kiosks[0]} hat noch ${n} und ist getrennt`
     : `die Kioske ${kiosks.join(', ')} haben noch ${n} und sind getrennt`;
@@ -92,9 +92,9 @@ export function notSelling(cause: NotSelling, kiosk: number): string {
 
 export const errors: Catalogue['errors'] = {
   lent: () => 'zuerst müssen Vorräte zurückkommen; der Kiosk versucht es von selbst erneut',
-  sold_out_but_lent: (name, kiosks, n) => `${name} ist ausverkauft; ${holders(kiosks, n)}`,
+  sold_out_but_lent: (name, kiosks, n) => `${name} ist ausverkauft; ${describeHolders(kiosks, n)}`,
   not_enough_but_lent: (name, remaining, kiosks, n) =>
-    `nur noch ${remaining} Tickets für ${name} (${holders(kiosks, n)}); wählen Sie weniger`,
+    `nur noch ${remaining} Tickets für ${name} (${describeHolders(kiosks, n)}); wählen Sie weniger`,
   below_lent: (smallest, name) =>
     `${name} braucht mindestens ${smallest} Tickets für Verkäufe, Reservierungen und die Vorräte getrennter Kioske; verbinden Sie diese wieder, oder schreiben Sie ihre Vorräte ab`,
   none_left_here: (name) =>

@@ -2,7 +2,7 @@
 
 import { MAX_RESERVE_PER_EVENT } from '../../constants';
 import type { Catalogue } from '../catalogue';
-import { ticketCount } from './plurals';
+import { formatTicketCount } from './plurals';
 
 export const events: Catalogue['events'] = {
   title: 'Veranstaltungen',
@@ -19,7 +19,7 @@ export const events: Catalogue['events'] = {
   cancelEvent: 'Veranstaltung absagen',
   cancelTitle: (name) => `${name} absagen?`,
   cancelText: (n) =>
-    `Der Verkauf endet, und verkaufte Tickets berechtigen nicht mehr zum Einlass. Bisher ${ticketCount(n)} verkauft. Das lässt sich nicht rückgängig machen.`,
+    `Der Verkauf endet, und verkaufte Tickets berechtigen nicht mehr zum Einlass. Bisher ${formatTicketCount(n)} verkauft. Das lässt sich nicht rückgängig machen.`,
   keep: 'Nicht absagen',
   close: 'Verkauf stoppen',
   open: 'Öffnen',
@@ -47,7 +47,8 @@ export const events: Catalogue['events'] = {
     cancelled: 'Abgesagt',
   },
   capacity: 'Tickets insgesamt',
-  capacityHint: (sold, held) => `Mindestens ${sold + held}: ${ticketCount(sold)} verkauft${held === 0 ? '' : ` und ${held} reserviert`}.`,
+  capacityHint: (sold, held) =>
+    `Mindestens ${sold + held}: ${formatTicketCount(sold)} verkauft${held === 0 ? '' : ` und ${held} reserviert`}.`,
   reentry: 'Wiedereinlass erlauben',
   categories: (currency) => `Kategorien, Preise in ${currency} und Kontingente`,
   category: 'Kategorie',
@@ -96,8 +97,8 @@ export const calendar: Catalogue['calendar'] = {
   venues: { away: 'Auswärts', elsewhere: 'Anderer Ort' },
   listedAs: (name) => `Schon vorhanden als „${name}“. Name, Tickets und Preise bleiben.`,
   similar: (name, start) => `Vielleicht dasselbe wie „${name}“ (${start}).`,
-  movedFrom: (start, sold) => `Bisher ${start}.${sold === 0 ? '' : ` ${ticketCount(sold)} verkauft.`}`,
-  notCancelled: (sold) => `Hier nicht abgesagt, ${ticketCount(sold)} verkauft. Zum Absagen die Veranstaltung bearbeiten.`,
+  movedFrom: (start, sold) => `Bisher ${start}.${sold === 0 ? '' : ` ${formatTicketCount(sold)} verkauft.`}`,
+  notCancelled: (sold) => `Hier nicht abgesagt, ${formatTicketCount(sold)} verkauft. Zum Absagen die Veranstaltung bearbeiten.`,
   notHomeGame: 'Importiert, aber kein Heimspiel laut Kalender. Findet es nicht hier statt, den Verkauf stoppen.',
   pastOmitted: (n) => `Ausgelassene vergangene Termine: ${n}.`,
   unreadable: (names) => `Ausgelassen, weil Name, Datum oder Zeitzone nicht lesbar ist: ${names}.`,
@@ -112,7 +113,7 @@ export const calendar: Catalogue['calendar'] = {
   templateHint:
     'Die neuen Veranstaltungen erhalten diese Tickets und Preise und sind sofort im Verkauf. Jede lässt sich später bearbeiten.',
   soldWarning: (n) =>
-    `${ticketCount(n)} für den alten Termin verkauft. Verkaufte Tickets bleiben gültig, aber die Gäste müssen informiert werden.`,
+    `${formatTicketCount(n)} für den alten Termin verkauft. Verkaufte Tickets bleiben gültig, aber die Gäste müssen informiert werden.`,
   confirm: 'Importieren',
   progress: (n, total) => `Import läuft: ${n} von ${total} erledigt …`,
   stopped: (n, total) => `Der Import wurde nach ${n} von ${total} abgebrochen. Ein neuer Import ergänzt den Rest.`,

@@ -3,7 +3,7 @@
 import { UNPRINTED_LISTED_MAX } from '../../constants';
 import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
-import { ticketCount } from './plurals';
+import { formatTicketCount } from './plurals';
 
 export const common: Catalogue['common'] = {
   cancel: 'Abbrechen',
@@ -26,7 +26,7 @@ export const common: Catalogue['common'] = {
   reason: 'Grund',
   wait: 'Einen Moment …',
   kiosk: (id) => `Kiosk ${id}`,
-  tickets: ticketCount,
+  tickets: formatTicketCount,
 };
 
 export const nav: Catalogue['nav'] = {
@@ -109,11 +109,11 @@ export const openSales: Catalogue['openSales'] = {
   title: 'Meldungen',
   checking: (n) => (n === 1 ? '1 Vorgang wird geprüft' : `${n} Vorgänge werden geprüft`),
   finished: (n) => (n === 1 ? '1 Vorgang ist geklärt' : `${n} Vorgänge sind geklärt`),
-  unprinted: (n) => (n === 1 ? '1 Verkauf ist nicht gedruckt' : `${unprintedCount(n)} Verkäufe sind nicht gedruckt`),
+  unprinted: (n) => (n === 1 ? '1 Verkauf ist nicht gedruckt' : `${formatUnprintedCount(n)} Verkäufe sind nicht gedruckt`),
   elsewhere: (n) =>
     n === 1
       ? '1 Verkauf eines getrennten Kiosks ist nicht gedruckt'
-      : `${unprintedCount(n)} Verkäufe getrennter Kioske sind nicht gedruckt`,
+      : `${formatUnprintedCount(n)} Verkäufe getrennter Kioske sind nicht gedruckt`,
   elsewhereTitle: 'An getrennten Kiosken verkauft und nicht gedruckt',
   view: 'Ansehen',
   none: 'Alles erledigt: nichts ist offen, und alle Tickets sind gedruckt.',
@@ -211,6 +211,6 @@ export const menu: Catalogue['menu'] = {
 };
 
 /** The list of unprinted sales is capped, so a full list is reported as "at least". */
-function unprintedCount(n: number): string {
+function formatUnprintedCount(n: number): string {
   return n < UNPRINTED_LISTED_MAX ? `${n}` : `Mindestens ${n}`;
 }

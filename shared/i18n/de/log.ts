@@ -2,7 +2,7 @@
 
 import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
-import { ticketCount } from './plurals';
+import { formatTicketCount } from './plurals';
 
 /** Turns a membership change in command syntax, such as `add 4`, into a readable phrase. */
 function describeChange(change: string): string {
@@ -117,7 +117,7 @@ export const commands: Catalogue['commands'] = {
   undone: (sale) => `Verkauf ${sale} storniert`,
   freed: (numbers) => `${numbers} wieder frei`,
   refund: (sale) => `Verkauf ${sale} erstatten`,
-  refundPart: (n, sale) => `${ticketCount(n)} von Verkauf ${sale} erstatten`,
+  refundPart: (n, sale) => `${formatTicketCount(n)} von Verkauf ${sale} erstatten`,
   refunded: (numbers) => `${numbers} erstattet`,
   replace: (sale) => `Tickets von Verkauf ${sale} ersetzen`,
   replaced: (tickets) => `${tickets} ersetzt`,

@@ -1,2 +1,2 @@
-export const ticketCount = (n: number) => `${n} ${n === 1 ? 'Ticket' : 'Tickets'}`;
-export const saleCount = (n: number) => `${n} ${n === 1 ? 'Verkauf' : 'Verkäufe'}`;
+export const formatTicketCount = (n: number) => `${n} ${n === 1 ? 'Ticket' : 'Tickets'}`;
+export const formatSaleCount = (n: number) => `${n} ${n === 1 ? 'Verkauf' : 'Verkäufe'}`;

@@ -2,11 +2,11 @@
 
 import type { Catalogue } from '../catalogue';
 import { systemMessage } from './errors';
-import { ticketCount } from './plurals';
+import { formatTicketCount } from './plurals';
 
 export const print: Catalogue['print'] = {
   title: 'Tickets drucken',
-  sale: (id, n, refunded = 0) => `Verkauf ${id} · ${ticketCount(n)}${refunded === 0 ? '' : ` · ${refunded} erstattet`}`,
+  sale: (id, n, refunded = 0) => `Verkauf ${id} · ${formatTicketCount(n)}${refunded === 0 ? '' : ` · ${refunded} erstattet`}`,
   preview: (number) => `Ticket ${number}`,
   choose: (number, selected) => `Ticket ${number}: ${selected ? 'gewählt' : 'nicht gewählt'}`,
   previews: 'Ticketvorschau',
@@ -25,7 +25,7 @@ export const print: Catalogue['print'] = {
   originalsLost:
     'Dieser Kiosk weiß nicht mehr, ob er die Originale gedruckt hat. Er druckt gekennzeichnete Kopien, die ebenso gültig sind.',
   someCopies: 'Einige dieser Tickets wurden schon ausgestellt und werden als Kopien gekennzeichnet.',
-  checkTickets: (n, printer) => `${ticketCount(n)} an ${printer} gesendet. Wurde alles gedruckt? Das System meldet es nicht.`,
+  checkTickets: (n, printer) => `${formatTicketCount(n)} an ${printer} gesendet. Wurde alles gedruckt? Das System meldet es nicht.`,
   checkReceipt: (printer) => `Beleg an ${printer} gesendet. Wurde er gedruckt? Das System meldet es nicht.`,
   allPrinted: 'Alles gedruckt',
   loading: 'Tickets werden geladen …',
@@ -38,7 +38,7 @@ export const print: Catalogue['print'] = {
   jobTickets: (numbers, n) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
   copy: (n) => `KOPIE ${n}`,
   kioskUnreachable: 'Kiosk nicht erreichbar',
-  progresses: {
+  progressLabels: {
     printed: 'Gedruckt',
     sent: 'An Drucker gesendet',
     savedPdf: 'Als PDF gespeichert',
@@ -52,7 +52,7 @@ export const print: Catalogue['print'] = {
   sent: (what, printer) => `An den Drucker gesendet: ${what} · ${printer}`,
   printedCount: (done, total, printer) => `${done} von ${total} auf ${printer} gedruckt`,
   sentCount: (done, total, printer) => `${done} von ${total} an ${printer} gesendet`,
-  selectedCount: (n, total) => `${n} von ${ticketCount(total)} gewählt`,
+  selectedCount: (n, total) => `${n} von ${formatTicketCount(total)} gewählt`,
   selectHint: 'Zum Wählen oder Abwählen ein Ticket antippen.',
   waitingCount: (n, total) => `${n} von ${total} noch nicht gedruckt`,
   waiting: 'Wartet',

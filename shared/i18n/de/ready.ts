@@ -1,7 +1,7 @@
 // Texts for "Ready for tonight?".
 
 import type { Catalogue } from '../catalogue';
-import { ticketCount } from './plurals';
+import { formatTicketCount } from './plurals';
 
 export const ready: Catalogue['ready'] = {
   title: 'Bereit für heute Abend?',
@@ -77,7 +77,7 @@ export const ready: Catalogue['ready'] = {
     setUp: 'Drucker einrichten',
   },
   reserve: {
-    holds: (n) => `${ticketCount(n)} für den Verkauf ohne Netz`,
+    holds: (n) => `${formatTicketCount(n)} für den Verkauf ohne Netz`,
     none: 'Für die laufenden Verkäufe nicht vorgesehen',
     missing: 'Noch keine Tickets für den Verkauf ohne Netz',
     missingRemedy: 'Lassen Sie ihn eingeschaltet und verbunden. Er erhält sie von selbst.',

@@ -1,7 +1,7 @@
 // Texts for what happens to a sale afterwards: finding it, refunding it, and checking its tickets at the gate.
 
 import type { Catalogue } from '../catalogue';
-import { ticketCount } from './plurals';
+import { formatTicketCount } from './plurals';
 
 export const sales: Catalogue['sales'] = {
   editPayment: 'Zahlung korrigieren',
@@ -41,7 +41,7 @@ export const sales: Catalogue['sales'] = {
 export const refunds: Catalogue['refunds'] = {
   title: 'Noch zu erstatten',
   left: (sales, n, amount) =>
-    `Abgesagt: noch ${sales === 1 ? '1 Verkauf' : `${sales} Verkäufe`} mit ${ticketCount(n)} zu erstatten, ${amount}.`,
+    `Abgesagt: noch ${sales === 1 ? '1 Verkauf' : `${sales} Verkäufe`} mit ${formatTicketCount(n)} zu erstatten, ${amount}.`,
   cash: (amount) => `Davon ${amount} in bar.`,
   none: 'Es ist nichts mehr zu erstatten.',
   reason: 'Veranstaltung abgesagt',
@@ -76,7 +76,7 @@ export const voiding: Catalogue['voiding'] = {
   chooseReason: 'Grund wählen',
   keep: 'Nicht erstatten',
   confirm: 'Verkauf erstatten',
-  confirmPartial: (n) => `${ticketCount(n)} erstatten`,
+  confirmPartial: (n) => `${formatTicketCount(n)} erstatten`,
 };
 
 export const replacing: Catalogue['replacing'] = {
@@ -85,7 +85,7 @@ export const replacing: Catalogue['replacing'] = {
   title: (sale) => `Tickets von Verkauf ${sale} ersetzen?`,
   text: 'Jedes gewählte Ticket wird mit einem neuen Code gedruckt, und der Einlass weist das alte samt Kopien ab. Prüfen Sie, ob die Person es gekauft hat. Für ein beschädigtes Ticket genügt Drucken.',
   tickets: 'Verlorene oder gestohlene Tickets',
-  confirm: (n) => `${ticketCount(n)} ersetzen und drucken`,
+  confirm: (n) => `${formatTicketCount(n)} ersetzen und drucken`,
   done: (numbers, n) => (n === 1 ? `Ticket ${numbers} hat einen neuen Code.` : `Tickets ${numbers} haben neue Codes.`),
   replacement: 'Ersatz',
   unprinted: 'Ein Ticket dieses Verkaufs wurde ersetzt. Drucken Sie, was fehlt, denn der alte Code gilt nicht mehr.',

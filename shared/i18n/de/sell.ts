@@ -2,7 +2,7 @@
 
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../constants';
 import type { Catalogue } from '../catalogue';
-import { saleCount, ticketCount } from './plurals';
+import { formatSaleCount, formatTicketCount } from './plurals';
 
 export const sell: Catalogue['sell'] = {
   title: 'Tickets verkaufen',
@@ -135,7 +135,7 @@ export const holds: Catalogue['holds'] = {
   matches: (n) => `${n} Treffer`,
   noMatch: (search) => `Keine Reservierung für „${search}“`,
   noMatchHint: 'Einen Teil des Namens versuchen. Abgelaufene Reservierungen stehen nicht mehr in der Liste.',
-  total: (n) => `${ticketCount(n)} reserviert`,
+  total: (n) => `${formatTicketCount(n)} reserviert`,
   cart: (name) => `Reserviert für ${name}`,
   count: (n) => `${n} reserviert`,
 };
@@ -144,7 +144,7 @@ export const reserve: Catalogue['reserve'] = {
   cutOff: (n) => `Getrennt: hier noch ${n} ${n === 1 ? 'Ticket' : 'Tickets'}`,
   cutOffNoReserve: 'Getrennt: dafür kein Vorrat',
   cutOffGate: 'Getrennt: Scannen möglich',
-  toReport: (n) => `${saleCount(n)} noch nicht gemeldet`,
+  toReport: (n) => `${formatSaleCount(n)} noch nicht gemeldet`,
   working: 'Betrieb ohne Netz',
   workingText: 'Verkäufe aus dem Vorrat und Scans werden gemeldet, sobald das Netzwerk wieder da ist.',
   usedUp: 'Der Vorrat ist aufgebraucht',
@@ -160,9 +160,9 @@ export const reserve: Catalogue['reserve'] = {
   checking: 'Das Netzwerk fiel während dieses Verkaufs aus. Geben Sie keine Tickets aus. Brechen Sie ihn ab, um weiterzuverkaufen.',
   cancelled: 'Der Abbruch ist gespeichert.',
   notNow: 'Das ist zurzeit nicht möglich: Dieser Kiosk ist getrennt. Versuchen Sie es erneut, wenn das Netzwerk wieder da ist.',
-  unprintable: (n) => `${saleCount(n)} hier zurzeit nicht druckbar`,
+  unprintable: (n) => `${formatSaleCount(n)} hier zurzeit nicht druckbar`,
   unprintableText: 'Verkäufe anderer Kioske werden gedruckt, sobald das Netzwerk wieder da ist.',
-  reported: (n) => `${saleCount(n)} gemeldet`,
+  reported: (n) => `${formatSaleCount(n)} gemeldet`,
   moreSales: (n) => `Das gilt auch für ${n === 1 ? 'einen weiteren Verkauf' : `${n} weitere Verkäufe`}.`,
   alarm: 'Schichtleitung informieren',
   unreported: 'Noch nicht gemeldet',
@@ -175,12 +175,12 @@ export const reserve: Catalogue['reserve'] = {
   offline: 'ohne Netz',
   shift: 'Schicht ohne Netz geöffnet',
   hasReserve: 'Hat einen Offline-Vorrat',
-  notInReport: (n) => `Dieser Kiosk hat ${saleCount(n)} noch nicht gemeldet. Der Bericht zählt nur gemeldete Verkäufe.`,
+  notInReport: (n) => `Dieser Kiosk hat ${formatSaleCount(n)} noch nicht gemeldet. Der Bericht zählt nur gemeldete Verkäufe.`,
   cashNotInReport: (amount) => `In der Kasse sollten ${amount} mehr Bargeld sein als angezeigt.`,
   countUncertain: (kiosk) =>
     `Der Betrag weicht ab, aber Kiosk ${kiosk} ist getrennt und hat vielleicht mehr verkauft. Schließen Sie möglichst später.`,
   holderUnreachable: (kiosk) => `Kiosk ${kiosk} ist nicht erreichbar. Im Bericht fehlt, was er seither aus seinem Vorrat verkauft hat.`,
-  reportedSince: (n, kind) => `${saleCount(n)} seither gemeldet, ${kind}`,
+  reportedSince: (n, kind) => `${formatSaleCount(n)} seither gemeldet, ${kind}`,
   expectedWith: 'Sollbestand mit Nachträgen',
   differenceWith: 'Differenz mit Nachträgen',
   corrected: 'Berichtigte Differenz',

@@ -34,16 +34,16 @@ export type NotSelling =
   | { readonly kind: 'electing'; readonly reached: number; readonly members: number };
 
 /** A time in ms since 1970, and the time zone in which to show it. */
-export type Time = { readonly at: number; readonly timeZone: string };
+export type ZonedTime = { readonly at: number; readonly timeZone: string };
 
-const formatTime = ({ at, timeZone }: Time) => new Date(at).toLocaleTimeString('en-US', { timeZone });
+const formatTime = ({ at, timeZone }: ZonedTime) => new Date(at).toLocaleTimeString('en-US', { timeZone });
 
 /** Joins names with commas. `more` is the number of names that are left out. */
 function joinNames(names: readonly string[], more: number): string {
   return more <= 0 ? names.join(', ') : `${names.join(', ')} and ${more} more`;
 }
 
-function holders(kiosks: readonly number[], n: number): string {
+function describeHolders(kiosks: readonly number[], n: number): string {
   return kiosks.length === 1 ? `kiosk ${kiosks[0]} holds ${n} and is cut off` : `kiosks ${kiosks.join(', ')} hold ${n} and are cut off`;
 }
 
@@ -114,9 +114,9 @@ const PERMITTED_ACTIONS = {
 export const errors = {
   // Messages about reserves and offline sales.
   lent: () => 'reserves have to come back first; the kiosk tries again by itself',
-  sold_out_but_lent: (name: string, kiosks: readonly number[], n: number) => `${name} is sold out; ${holders(kiosks, n)}`,
+  sold_out_but_lent: (name: string, kiosks: readonly number[], n: number) => `${name} is sold out; ${describeHolders(kiosks, n)}`,
   not_enough_but_lent: (name: string, remaining: number, kiosks: readonly number[], n: number) =>
-    `only ${remaining} of ${name} left (${holders(kiosks, n)}); choose fewer`,
+    `only ${remaining} of ${name} left (${describeHolders(kiosks, n)}); choose fewer`,
   below_lent: (smallest: number, name: string) =>
     `${name} needs at least ${smallest} tickets for what is sold, held or in the reserves of kiosks that are cut off; reconnect them, or write their reserves off`,
   none_left_here: (name: string) => `this kiosk is cut off and has no tickets of ${name} left; send the customer to another kiosk`,
@@ -167,9 +167,17 @@ export const errors = {
   note_event_closed: (sale: string, event: string) => `sales for ${event} were closed meanwhile; sale ${sale} is valid all the same`,
   note_quota_exceeded: (sale: string, event: string) => `a quota for ${event} was set meanwhile; sale ${sale} exceeds it, and is valid`,
   note_clerk_disabled: (sale: string) => `the clerk of sale ${sale} was disabled meanwhile; the sale is valid`,
-  note_admitted_twice: (number: number, event: string, sale: string, first: number, firstAt: Time, second: number, secondAt: Time) =>
+  note_admitted_twice: (
+    number: number,
+    event: string,
+    sale: string,
+    first: number,
+    firstAt: ZonedTime,
+    second: number,
+    secondAt: ZonedTime,
+  ) =>
     `ticket ${number} of ${event} (sale ${sale}) was admitted twice while a gate was offline: at kiosk ${first} at ${formatTime(firstAt)}, and at kiosk ${second} at ${formatTime(secondAt)}`,
-  note_admitted_invalid: (number: number, event: string, sale: string, kiosk: number, at: Time) =>
+  note_admitted_invalid: (number: number, event: string, sale: string, kiosk: number, at: ZonedTime) =>
     `ticket ${number} of ${event} (sale ${sale}) is refunded, replaced or not valid, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline`,
   note_event_lost: (sale: string, event: string) =>
     `sale ${sale} is for ${event}, which a recovery has lost; create the event again, then import the ledger`,

@@ -1,7 +1,7 @@
 // Texts for managing events.
 
 import { MAX_RESERVE_PER_EVENT } from '../../constants';
-import { ticketCount } from './plurals';
+import { formatTicketCount } from './plurals';
 
 export const events = {
   title: 'Events',
@@ -18,7 +18,7 @@ export const events = {
   cancelEvent: 'Call off this event',
   cancelTitle: (name: string) => `Call off ${name}?`,
   cancelText: (n: number) =>
-    `Sales stop, and sold tickets are no longer valid for entry. ${ticketCount(n)} sold so far. This can’t be undone.`,
+    `Sales stop, and sold tickets are no longer valid for entry. ${formatTicketCount(n)} sold so far. This can’t be undone.`,
   keep: 'Keep event',
   close: 'Stop sales',
   open: 'Open',
@@ -47,7 +47,7 @@ export const events = {
   },
   capacity: 'Total tickets',
   capacityHint: (sold: number, held: number) =>
-    `At least ${sold + held}: ${ticketCount(sold)} sold${held === 0 ? '' : ` and ${held} held`}.`,
+    `At least ${sold + held}: ${formatTicketCount(sold)} sold${held === 0 ? '' : ` and ${held} held`}.`,
   reentry: 'Allow re-entry',
   categories: (currency: string) => `Categories, prices in ${currency}, and quotas`,
   category: 'Category',
@@ -95,8 +95,8 @@ export const calendar = {
   venues: { away: 'Away', elsewhere: 'Other place' },
   listedAs: (name: string) => `Already here as “${name}”. It keeps its name, tickets and prices.`,
   similar: (name: string, start: string) => `May be the same as “${name}” (${start}).`,
-  movedFrom: (start: string, sold: number) => `Moved from ${start}.${sold === 0 ? '' : ` ${ticketCount(sold)} sold.`}`,
-  notCancelled: (sold: number) => `Not cancelled here, with ${ticketCount(sold)} sold. To cancel it, use Edit under Events.`,
+  movedFrom: (start: string, sold: number) => `Moved from ${start}.${sold === 0 ? '' : ` ${formatTicketCount(sold)} sold.`}`,
+  notCancelled: (sold: number) => `Not cancelled here, with ${formatTicketCount(sold)} sold. To cancel it, use Edit under Events.`,
   notHomeGame: 'Imported, but not listed as a home game. If it is not played here, stop its sales.',
   pastOmitted: (n: number) => `Past events left out: ${n}.`,
   unreadable: (names: string) => `Left out because the name, date or time zone can’t be read: ${names}.`,
@@ -109,7 +109,7 @@ export const calendar = {
   },
   noChanges: 'no changes',
   templateHint: 'The new events get these tickets and prices, and go on sale at once. You can edit each of them later.',
-  soldWarning: (n: number) => `${ticketCount(n)} sold for the old time. Sold tickets stay valid, but their holders need to be told.`,
+  soldWarning: (n: number) => `${formatTicketCount(n)} sold for the old time. Sold tickets stay valid, but their holders need to be told.`,
   confirm: 'Import',
   progress: (n: number, total: number) => `Importing: ${n} of ${total} done …`,
   stopped: (n: number, total: number) => `The import stopped after ${n} of ${total}. Import again to add the rest.`,

@@ -2,7 +2,7 @@
 
 import { UNPRINTED_LISTED_MAX } from '../../constants';
 import { formatAge } from '../age';
-import { ticketCount } from './plurals';
+import { formatTicketCount } from './plurals';
 
 export const common = {
   cancel: 'Cancel',
@@ -25,7 +25,7 @@ export const common = {
   reason: 'Reason',
   wait: 'One moment …',
   kiosk: (id: number) => `Kiosk ${id}`,
-  tickets: ticketCount,
+  tickets: formatTicketCount,
 };
 
 export const nav = {
@@ -102,9 +102,11 @@ export const openSales = {
   title: 'Messages',
   checking: (n: number) => (n === 1 ? '1 action is being checked' : `${n} actions are being checked`),
   finished: (n: number) => (n === 1 ? '1 delayed action has finished' : `${n} delayed actions have finished`),
-  unprinted: (n: number) => (n === 1 ? '1 sale is not printed' : `${unprintedCount(n)} sales are not printed`),
+  unprinted: (n: number) => (n === 1 ? '1 sale is not printed' : `${formatUnprintedCount(n)} sales are not printed`),
   elsewhere: (n: number) =>
-    n === 1 ? '1 sale from an unreachable kiosk is not printed' : `${unprintedCount(n)} sales from unreachable kiosks are not printed`,
+    n === 1
+      ? '1 sale from an unreachable kiosk is not printed'
+      : `${formatUnprintedCount(n)} sales from unreachable kiosks are not printed`,
   elsewhereTitle: 'Sold at unreachable kiosks, not printed',
   view: 'View',
   none: 'All done: nothing is pending, and no ticket is waiting to be printed.',
@@ -197,6 +199,6 @@ export const menu = {
 };
 
 /** The list of unprinted sales is capped, so a full list is reported as "at least". */
-function unprintedCount(n: number): string {
+function formatUnprintedCount(n: number): string {
   return n < UNPRINTED_LISTED_MAX ? `${n}` : `At least ${n}`;
 }

@@ -2,7 +2,7 @@
 
 import { formatAge } from '../age';
 import { PRINT_KIND_NAMES } from '../ticketText';
-import { ticketCount } from './plurals';
+import { formatTicketCount } from './plurals';
 
 /** Turns a membership change in command syntax, such as `add 4`, into a readable phrase. */
 function describeChange(change: string): string {
@@ -118,7 +118,7 @@ export const commands = {
   undone: (sale: string) => `sale ${sale} undone`,
   freed: (numbers: string) => `${numbers} back in the pool`,
   refund: (sale: string) => `Refund sale ${sale}`,
-  refundPart: (n: number, sale: string) => `Refund ${ticketCount(n)} of sale ${sale}`,
+  refundPart: (n: number, sale: string) => `Refund ${formatTicketCount(n)} of sale ${sale}`,
   refunded: (numbers: string) => `${numbers} refunded`,
   replace: (sale: string) => `Replace tickets of sale ${sale}`,
   replaced: (tickets: string) => `${tickets} replaced`,

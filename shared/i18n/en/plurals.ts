@@ -1,2 +1,2 @@
-export const ticketCount = (n: number) => `${n} ${n === 1 ? 'ticket' : 'tickets'}`;
-export const saleCount = (n: number) => `${n} ${n === 1 ? 'sale' : 'sales'}`;
+export const formatTicketCount = (n: number) => `${n} ${n === 1 ? 'ticket' : 'tickets'}`;
+export const formatSaleCount = (n: number) => `${n} ${n === 1 ? 'sale' : 'sales'}`;

@@ -1,10 +1,10 @@
 // Texts for printing, on the screen and on paper.
 
-import { ticketCount } from './plurals';
+import { formatTicketCount } from './plurals';
 
 export const print = {
   title: 'Print tickets',
-  sale: (id: string, n: number, refunded = 0) => `Sale ${id} · ${ticketCount(n)}${refunded === 0 ? '' : ` · ${refunded} refunded`}`,
+  sale: (id: string, n: number, refunded = 0) => `Sale ${id} · ${formatTicketCount(n)}${refunded === 0 ? '' : ` · ${refunded} refunded`}`,
   preview: (number: number) => `Ticket ${number}`,
   choose: (number: number, selected: boolean) => `Ticket ${number}: ${selected ? 'selected' : 'not selected'}`,
   previews: 'Ticket preview',
@@ -23,7 +23,7 @@ export const print = {
   originalsLost: 'This kiosk no longer knows whether it printed the originals. It prints marked copies, which are just as valid.',
   someCopies: 'Some of these tickets were already issued. Those will be marked as copies.',
   checkTickets: (n: number, printer: string) =>
-    `${ticketCount(n)} went to ${printer}. Did all of them come out? This system does not report it.`,
+    `${formatTicketCount(n)} went to ${printer}. Did all of them come out? This system does not report it.`,
   checkReceipt: (printer: string) => `The receipt went to ${printer}. Did it come out? This system does not report it.`,
   allPrinted: 'All came out',
   loading: 'Loading the tickets …',
@@ -37,7 +37,7 @@ export const print = {
   copy: (n: number) => `COPY ${n}`,
   kioskUnreachable: 'Its kiosk can’t be reached',
   /** "Printed" is used only after a printer or a clerk has confirmed the page. */
-  progresses: {
+  progressLabels: {
     printed: 'Printed',
     sent: 'Sent to the printer',
     savedPdf: 'Saved as PDF',
@@ -51,7 +51,7 @@ export const print = {
   sent: (what: string, printer: string) => `Sent to the printer: ${what} · ${printer}`,
   printedCount: (done: number, total: number, printer: string) => `${done} of ${total} printed by ${printer}`,
   sentCount: (done: number, total: number, printer: string) => `${done} of ${total} sent to ${printer}`,
-  selectedCount: (n: number, total: number) => `${n} of ${ticketCount(total)} selected`,
+  selectedCount: (n: number, total: number) => `${n} of ${formatTicketCount(total)} selected`,
   selectHint: 'Tap a ticket to change that.',
   waitingCount: (n: number, total: number) => `${n} of ${total} not printed yet`,
   waiting: 'Waiting',

@@ -1,6 +1,6 @@
 // Texts for the "Ready for tonight?" screen. The `doctor` command prints these English texts too.
 
-import { ticketCount } from './plurals';
+import { formatTicketCount } from './plurals';
 
 export const ready = {
   title: 'Ready for tonight?',
@@ -74,7 +74,7 @@ export const ready = {
     setUp: 'Set up the printer',
   },
   reserve: {
-    holds: (n: number) => `${ticketCount(n)} to sell if it is cut off`,
+    holds: (n: number) => `${formatTicketCount(n)} to sell if it is cut off`,
     none: 'Not used for the events on sale',
     missing: 'None yet, so it can’t sell if it is cut off',
     missingRemedy: 'Leave it on and linked. It gets a reserve by itself.',

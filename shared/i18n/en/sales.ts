@@ -1,6 +1,6 @@
 // Texts for what happens to a sale afterwards: finding it, refunding it, and checking its tickets at the gate.
 
-import { ticketCount } from './plurals';
+import { formatTicketCount } from './plurals';
 
 export const sales = {
   editPayment: 'Edit payment',
@@ -41,7 +41,7 @@ export const sales = {
 export const refunds = {
   title: 'Left to refund',
   left: (sales: number, n: number, amount: string) =>
-    `Cancelled events: ${sales === 1 ? '1 sale' : `${sales} sales`} with ${ticketCount(n)} left to refund, ${amount}.`,
+    `Cancelled events: ${sales === 1 ? '1 sale' : `${sales} sales`} with ${formatTicketCount(n)} left to refund, ${amount}.`,
   cash: (amount: string) => `${amount} of it in cash.`,
   none: 'Nothing is left to refund.',
   reason: 'Event cancelled',
@@ -76,7 +76,7 @@ export const voiding = {
   chooseReason: 'Choose a reason',
   keep: 'Keep the sale',
   confirm: 'Refund the sale',
-  confirmPartial: (n: number) => `Refund ${ticketCount(n)}`,
+  confirmPartial: (n: number) => `Refund ${formatTicketCount(n)}`,
 };
 
 export const replacing = {
@@ -85,7 +85,7 @@ export const replacing = {
   title: (sale: string) => `Replace tickets of sale ${sale}?`,
   text: 'Each chosen ticket is printed with a new code, and the gate refuses the old one and its copies. Make sure that this is the buyer. For a damaged ticket, Print is enough.',
   tickets: 'Lost or stolen tickets',
-  confirm: (n: number) => `Replace and print ${ticketCount(n)}`,
+  confirm: (n: number) => `Replace and print ${formatTicketCount(n)}`,
   done: (numbers: string, n: number) => (n === 1 ? `Ticket ${numbers} has a new code.` : `Tickets ${numbers} have new codes.`),
   replacement: 'Replacement',
   unprinted: 'A ticket of this sale was replaced. Print what is missing, because the old code no longer works.',

@@ -1,7 +1,7 @@
 // Texts for selling: the Sell screen, payment, holds, and selling from a reserve while offline.
 
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../constants';
-import { saleCount, ticketCount } from './plurals';
+import { formatSaleCount, formatTicketCount } from './plurals';
 
 export const sell = {
   title: 'Sell tickets',
@@ -136,7 +136,7 @@ export const holds = {
   matches: (n: number) => (n === 1 ? '1 match' : `${n} matches`),
   noMatch: (search: string) => `No hold for “${search}”`,
   noMatchHint: 'Try a part of the name. A hold that has expired is no longer listed.',
-  total: (n: number) => `${ticketCount(n)} held`,
+  total: (n: number) => `${formatTicketCount(n)} held`,
   cart: (name: string) => `Held for ${name}`,
   count: (n: string) => `${n} held`,
 };
@@ -146,7 +146,7 @@ export const reserve = {
   cutOff: (n: number) => `Cut off: ${n} ${n === 1 ? 'ticket' : 'tickets'} left here`,
   cutOffNoReserve: 'Cut off: no reserve for this event',
   cutOffGate: 'Cut off: scanning works',
-  toReport: (n: number) => `${saleCount(n)} not yet reported`,
+  toReport: (n: number) => `${formatSaleCount(n)} not yet reported`,
   working: 'Working offline',
   workingText: 'Sales from the reserve and scans are reported when the network is back.',
   usedUp: 'The reserve is used up',
@@ -162,9 +162,9 @@ export const reserve = {
   checking: 'The network failed during this sale. Don’t hand out any tickets. Cancel it to serve the next customer.',
   cancelled: 'The cancellation is saved.',
   notNow: 'This is not possible now: this kiosk is cut off. Try again when the network is back.',
-  unprintable: (n: number) => `${saleCount(n)} can’t be printed here now`,
+  unprintable: (n: number) => `${formatSaleCount(n)} can’t be printed here now`,
   unprintableText: 'Sales from other kiosks will print when the network is back.',
-  reported: (n: number) => `${saleCount(n)} reported`,
+  reported: (n: number) => `${formatSaleCount(n)} reported`,
   moreSales: (n: number) => `The same goes for ${n === 1 ? 'one more sale' : `${n} more sales`}.`,
   alarm: 'Tell a manager',
   unreported: 'Not yet reported',
@@ -177,11 +177,11 @@ export const reserve = {
   offline: 'offline',
   shift: 'Shift opened offline',
   hasReserve: 'Has an offline reserve',
-  notInReport: (n: number) => `This kiosk has not yet reported ${saleCount(n)}. This report only counts reported sales.`,
+  notInReport: (n: number) => `This kiosk has not yet reported ${formatSaleCount(n)}. This report only counts reported sales.`,
   cashNotInReport: (amount: string) => `The drawer should hold ${amount} more in cash than shown.`,
   holderUnreachable: (kiosk: number) => `Kiosk ${kiosk} can’t be reached. This report lacks what it has sold from its reserve since.`,
   countUncertain: (kiosk: number) => `The count differs, but kiosk ${kiosk} is cut off and may have sold more. If you can, close later.`,
-  reportedSince: (n: number, kind: string) => `${saleCount(n)} reported since, ${kind}`,
+  reportedSince: (n: number, kind: string) => `${formatSaleCount(n)} reported since, ${kind}`,
   expectedWith: 'Expected after these changes',
   differenceWith: 'Difference after these changes',
   corrected: 'Corrected difference',

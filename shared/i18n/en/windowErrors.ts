@@ -11,19 +11,19 @@ import {
   type NotSelling,
 } from './errors';
 
-type Texts = { readonly [C in MessageCode]: (...values: Parameters<(typeof clientErrors)[C]>) => string };
+type MessageFormatters = { readonly [C in MessageCode]: (...values: Parameters<(typeof clientErrors)[C]>) => string };
 
-const amount = (cents: number, currency: string) => `${formatPlainAmount(cents, currency)} ${currency}`;
+const formatAmount = (cents: number, currency: string) => `${formatPlainAmount(cents, currency)} ${currency}`;
 
-export const errors: Texts = {
+export const errors: MessageFormatters = {
   ...clientErrors,
   price_changed: (total, expected, currency) =>
-    `prices have changed: the total is ${amount(total, currency)} now, not ${amount(expected, currency)}; tell the customer and sell again`,
+    `prices have changed: the total is ${formatAmount(total, currency)} now, not ${formatAmount(expected, currency)}; tell the customer and sell again`,
   not_paid: (total, given, currency) =>
-    `the total is ${amount(total, currency)}, but only ${amount(given, currency)} was given: ${amount(total - given, currency)} is missing`,
-  not_free: (total, currency) => `the total is ${amount(total, currency)}, so it is not free; choose cash or card`,
+    `the total is ${formatAmount(total, currency)}, but only ${formatAmount(given, currency)} was given: ${formatAmount(total - given, currency)} is missing`,
+  not_free: (total, currency) => `the total is ${formatAmount(total, currency)}, so it is not free; choose cash or card`,
   part_unfit: (total, cash, currency) =>
-    `the total is ${amount(total, currency)}, so ${amount(cash, currency)} can't be the cash part; choose a smaller amount that can be paid in notes and coins`,
+    `the total is ${formatAmount(total, currency)}, so ${formatAmount(cash, currency)} can't be the cash part; choose a smaller amount that can be paid in notes and coins`,
   unknown_reserve: (reserve) => `there is no open reserve ${reserve}; the reserves are listed under Kiosks`,
   write_off_asks: (event, first, last) =>
     `the last ticket number of ${event} that this kiosk sold is needed; enter a number from ${first} to ${last}, or 0 if it sold none`,
