@@ -31,7 +31,7 @@ import {
   signOut,
   typeAmount,
 } from './helpers/clerk';
-import { auditScreen } from './helpers/looks';
+import { auditScreen, expectCleanLayout } from './helpers/looks';
 import { readColours, readText, whyNoPdfTools } from './helpers/paper';
 
 test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
@@ -481,6 +481,8 @@ test('events are created, changed and closed, but never reduced below the sold t
   await press(page, 'Cancel');
   const awayGame = buildGame('b', 'Soccer at Reno', ':20900110T190000');
   await chooseCalendar(buildGame('a', 'Soccer vs Davis', ';VALUE=DATE:20900109'), awayGame);
+  await expect(dialog.locator('.game').first()).toHaveCSS('display', 'flex');
+  await expectCleanLayout(page, 'the games to import');
   await press(page, 'Continue');
   await dialog.getByLabel('Total tickets').fill('40');
   await press(page, 'Import');

@@ -20,7 +20,7 @@ export function GameRow({ game, timeZone, checked, onChecked }: GameRowProps) {
   const existingName = status === 'new' ? undefined : game.event?.name;
   return (
     <li>
-      <label className={`check game ${canImport(game) ? '' : 'game-fixed'}`}>
+      <label className={`check control flex-row game ${canImport(game) ? '' : 'game-fixed'}`}>
         <input type="checkbox" checked={checked} disabled={!canImport(game)} onChange={({ target }) => onChecked(target.checked)} />
         <span className="row-text">
           <strong>{entry.name}</strong>
