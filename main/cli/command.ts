@@ -3,7 +3,7 @@ import { toolCommand } from '../site/remedies';
 
 /** Output, error handling and exit statuses that all command-line programs share. */
 
-/** The exit status if the work was not done, or a check did not pass. */
+/** The exit status if a command or a check fails. */
 export const FAILURE_STATUS = 1;
 export const USAGE_STATUS = 2;
 

@@ -13,7 +13,7 @@ export interface KioskArguments {
   readonly sitePath: string;
   /** The kiosk's data folder, or null to use the default. */
   readonly dataPath: string | null;
-  /** Whether to quarantine the existing data and join the site as a new kiosk. */
+  /** Whether to quarantine the existing data and join the site as a new incarnation. */
   readonly rejoin: boolean;
   /** The address at which metrics are served, or null to serve none. */
   readonly metrics: MetricsAddress | null;

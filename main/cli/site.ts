@@ -60,7 +60,8 @@ export function define(site: Command): void {
         'whoever has them can act as that kiosk.',
     )
     .helpCommand(true)
-    // Without a subcommand, `site` shows its help and succeeds. This setting comes after the subcommands, so that they don't inherit it.
+    // Without a subcommand, `site` shows its help and succeeds. `allowExcessArguments` is called after the subcommands are defined, so that
+    // they don't inherit it.
     .allowExcessArguments()
     .action(() => {
       if (site.args.length > 0) throw new UsageError(`there is no command "${site.args[0]}"`);

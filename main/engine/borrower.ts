@@ -22,7 +22,7 @@ export class Borrower {
   isStopping = false;
   /** The automatic command (such as `lend` or `settle`) that is in flight, and the fair shares at the time it was proposed. */
   private inFlight: { readonly command: Command; readonly shares: string } | null = null;
-  /** The last reserve that was borrowed since startup, and this kiosk's fair shares (its target reserve sizes) when it asked for it. */
+  /** The last reserve borrowed since startup, and this kiosk's fair shares (target reserve sizes) at the time of the request. */
   private lastLoan: { readonly reserve: string | null; readonly shares: string } | null = null;
   private commandCount = 0;
   private readonly ledger: Ledger;
@@ -49,8 +49,8 @@ export class Borrower {
     this.inFlight = null;
     if (result.ok && result.op === 'lend') {
       this.lastLoan = { reserve: result.reserve, shares };
-      // If the ledger has lost records, write `resumed` to mark it as complete from this slot on. The loss happened in an earlier run,
-      // before this `lend` was proposed, so no lost record can refer to this slot or a later one.
+      // If the ledger has lost records, write `resumed` to mark the ledger as complete from this slot on. The records were lost in an
+      // earlier run, before this `lend` was proposed, so none of them can refer to this slot or a later one.
       if (this.ledger.mustResume) this.writer.write({ t: 'resumed', reserve: result.reserve ?? `${result.slot}.1` });
     }
     if (command.op !== 'settle' || !result.ok || result.op !== 'settle' || result.sales.length + result.notes.length === 0) return;
@@ -149,7 +149,7 @@ export class Borrower {
     return { op: 'settle', reserve, incarnation: this.deps.config.self.incarnation, sales, last: isLast };
   }
 
-  /** Reports whether the unsold numbers of a reserve may be returned. */
+  /** Reports whether a reserve's unsold tickets may be returned to the pool. */
   private mayReturnUnsold({ id, items }: Reserve): boolean {
     const { rules } = this.deps;
     if (!this.ledger.isClosed(id)) return false;

@@ -66,7 +66,7 @@ export class Engine {
   /** Messages that may be sent only once their journal records are durable. */
   private heldMessages: Envelope<Shop>[] = [];
   private durableLsn: Lsn = 0;
-  /** The snapshot being saved. If `installs` is true, it comes from another kiosk and will replace the application. */
+  /** The snapshot being saved. If `installs` is true, it comes from another kiosk and will replace the application's state. */
   private activeSave: { readonly snapshot: Snapshot; readonly installs: boolean } | null = null;
   private snapshotToInstall: Snapshot | null = null;
   private snapshotSlot: Slot;

@@ -43,7 +43,7 @@ export class Escrow {
   private isUpkeepDue = false;
   /** The slot of this kiosk's latest sale since the last tick, or 0 if there was none. */
   private lastSaleSlot: Slot = 0;
-  /** The value that `lastSaleSlot` had at the last tick. */
+  /** The value of `lastSaleSlot` at the last tick. The next tick saves the commit index up to this slot. */
   private lastSaleSlotAtTick: Slot = 0;
 
   constructor(

@@ -15,7 +15,7 @@ export const MIN_ESTABLISHED_MS = 10_000;
 interface LogUsage {
   /** When the site started selling from this log; null if it has not started. */
   readonly sellingSince: number | null;
-  /** The time of the log's last command before the kiosk started, or null if there was none. */
+  /** The time of the last command logged before the kiosk started, or null if there was none. */
   readonly lastCommandAt: number | null;
 }
 

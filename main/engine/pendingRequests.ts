@@ -76,7 +76,7 @@ export class PendingRequests {
     return false;
   }
 
-  /** Whether a client waits for a chosen membership change to come into force. */
+  /** Whether a client is waiting for a chosen membership change to take effect. */
   get awaitsMembershipChange(): boolean {
     return this.chosenChanges.size > 0;
   }
@@ -223,7 +223,7 @@ export class PendingRequests {
 
   /**
    * Reports whether it is safe to tell the client that its command had no effect. It is not safe if the command is in flight or already has
-   * a result, as a membership change does between being chosen and taking effect.
+   * a result. For example, a membership change has a result once it is chosen, although it takes effect later.
    */
   private mayRefuse(command: Command): boolean {
     return this.deps.rules.mayRefuse(this.inFlight.has(command.requestId)) && this.results.findResult(command) === null;

@@ -92,7 +92,7 @@ export class Recalls {
       // Stop retrying if the command has meanwhile been cancelled, or sold from this kiosk's own reserve.
       if (tickets().knownResult(recall.command) !== null || this.ledger.findByRequest(id) !== undefined) this.forget(id);
       else if (replica.canPropose) this.retryIfDue(recall);
-      // Reserves can't be returned while there is no leader, so that time does not count towards the timeout. Restart it.
+      // Restart the timeout while there is no leader, because reserves can't be returned without one.
       else recall.startedAt = this.deps.now();
     }
   }

@@ -16,7 +16,7 @@ export interface EngineRules extends Rules {
   mayReturnLostReserve(isEmpty: boolean): boolean;
   /** An offline kiosk may print a sale's tickets only if it owns the sale. */
   mayPrintOffline(isOwner: boolean): boolean;
-  /** A kiosk may act as the owner of a sale only if its ledger can't have lost any record of printing that sale. */
+  /** A kiosk may act as the owner of a sale only if its ledger is known to have all of the sale's print records. */
   mayActAsOwner(isComplete: boolean): boolean;
   /** The owner of a sale may cancel it only if its ledger shows no attempt to print that sale. */
   mayCancel(isClaimed: boolean): boolean;

@@ -239,8 +239,8 @@ export class Seller {
   /** Serves a command offline if it has waited long enough. Returns false if it goes on waiting for a leader. */
   private serveIfDue({ command, since }: TimedCommand<BuyCommand | OfflineCommand>): boolean {
     const { tickets, now } = this.deps;
-    // If the ledger has an unreported command for the same ticket, sale or cash drawer, serve this command at once. If it waited and a
-    // leader came back, the log could apply the two commands in the wrong order.
+    // If the ledger has an unreported command for the same ticket, sale or cash drawer, serve this command at once. Otherwise a leader
+    // could come back during the wait, and the log could apply the two commands in the wrong order.
     const isDue =
       Math.max(this.leaderlessMs, now() - since) >= OFFLINE_AFTER_MS || (command.op !== 'buy' && this.ledger.mustExecuteLocally(command));
     if (!isDue || !this.isCutOff) return false;
@@ -307,8 +307,8 @@ export class Seller {
     const offlineSale = ledger.findByRequest(target);
     const loggedSale =
       offlineSale === undefined ? deps.tickets().sales.findByRequest(target) : deps.tickets().sales.findReported(offlineSale);
-    // A cancel identifies its sale by request id. That does not work for an offline sale that can't be reported because no leader is
-    // reachable, or for one that was logged under a different request id.
+    // A cancel finds its sale in the log by request id. That fails for an offline sale in two cases: the sale is not in the log yet and no
+    // leader is reachable, or the sale was logged under a different request id.
     if (offlineSale !== undefined && (loggedSale === null ? !deps.replica.canPropose : loggedSale.requestId !== target))
       return refuse('cancel', 'not_allowed', 'sold_alone', offlineSale.sale);
     const id = offlineSale?.sale ?? (loggedSale === null ? '' : formatSaleId(loggedSale));
@@ -318,8 +318,8 @@ export class Seller {
   }
 
   /**
-   * Adds this kiosk's incarnation to a command, which identifies it as coming from the sale's owner. The command is returned unchanged if
-   * the ledger may have lost records of printing that sale.
+   * Adds this kiosk's incarnation to a command, to show that it comes from the sale's owner. Returns the command unchanged if the ledger
+   * may have lost any of the sale's print records.
    */
   private asOwner<C extends Command>(command: C, sale: string): C {
     const { config, rules } = this.deps;

@@ -26,7 +26,7 @@ const REEVALUATE_INTERVAL_MS = 100;
 export class SplitBrainGuard {
   /** The reason, other than the network, why this kiosk must not sell; null if there is none. The engine sets it on a failure. */
   problem: LocalizedMessage | null = null;
-  /** The time of the log's last command before this kiosk started, in ms since 1970; null if unknown. */
+  /** The time of the last command logged before this kiosk started, in ms since 1970; null if unknown. */
   lastCommandAt: number | null;
   private readonly otherLogs = new OtherLogs();
   /** Whether the replica is suspended, because the site sells from another log. */
@@ -43,8 +43,8 @@ export class SplitBrainGuard {
   /** When the site started selling from this log; null if it has not been seen selling since startup, system sleep or a recovery. */
   private sellingSince: Millis | null = null;
   /**
-   * When this kiosk first saw each recovery, keyed by the recovered incarnation. A recovery can't be later than this, even if a wrong wall
-   * clock says so.
+   * When this kiosk first saw each recovery, keyed by the recovered incarnation. This is an upper bound on the time of the recovery, whose
+   * own timestamp may come from a wrong wall clock.
    */
   private readonly seenAt = new Map<Incarnation, Millis>();
 

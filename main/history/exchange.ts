@@ -6,8 +6,8 @@ import { ChunkSizer } from '../paxos';
 import type { History } from './history';
 
 /**
- * Fetches missing log entries from other kiosks, and serves their requests in turn. The archive can lack entries after a snapshot was
- * installed or a file was damaged. Only one page is in flight in each direction, so that sales are not delayed.
+ * Fetches missing log entries from other kiosks, and serves entries to them. The archive can lack entries after a snapshot was installed or
+ * a file was damaged. Only one page is in flight in each direction, so that sales are not delayed.
  */
 export class HistoryExchange {
   private request: { readonly kiosk: KioskId; readonly to: number; readonly at: number } | null = null;
@@ -62,7 +62,7 @@ export class HistoryExchange {
       const page = await this.history.readPage(slot, bytes);
       if (page !== null) this.links.send(to, page);
     } catch (error) {
-      // A read error must not stop this kiosk. The requester will retry, here or at another kiosk.
+      // A read error must not stop this kiosk. The requester will ask again, or try another kiosk.
       this.log(`can't read the history up to slot ${slot} for kiosk ${to}: ${(error as Error).message}`);
     } finally {
       this.isSending = false;

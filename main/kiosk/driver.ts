@@ -140,7 +140,7 @@ export class Driver {
 
   /**
    * Batches the requests that arrive in one turn of the event loop, so that they share a log slot. A slot has about as much overhead as ten
-   * commands. If several requests arrived in this turn, it waits one more turn for others. A single request is not delayed further.
+   * commands. If several requests arrived in this turn, the driver waits another turn for more. A single request is not delayed further.
    */
   private collectBatch(previousLength: number): void {
     setImmediate(() => {

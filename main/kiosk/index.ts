@@ -373,8 +373,8 @@ class Kiosk implements DriverListener {
   }
 
   /**
-   * Runs the periodic tasks. It sends this kiosk's status report and rereads the site's files if they have changed, starts a backup if one
-   * is due, and closes links that are no longer allowed.
+   * Sends this kiosk's status report if it has changed, starts a backup if one is due, reloads any changed site files, and closes links
+   * that are no longer allowed.
    */
   private async runPeriodicTasks(): Promise<void> {
     this.status.announce();

@@ -1,4 +1,4 @@
-/** How often new warnings are logged and missing history is requested. */
+/** How often the kiosk logs new warnings and requests missing history. */
 export const HOUSEKEEPING_INTERVAL_MS = 500;
 /** A snapshot is taken after this many slots or `SNAPSHOT_COMMANDS` commands. That limits how much a restart has to replay. */
 export const SNAPSHOT_SLOTS = 4_096;

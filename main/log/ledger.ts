@@ -40,8 +40,8 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
    */
   z.strictObject({ t: z.literal('lost') }),
   /**
-   * Ends the effect of a `lost` record. `reserve` is the first reserve that was borrowed after the loss, and the ledger is complete from
-   * the slot of that loan on.
+   * Ends the effect of a `lost` record. `reserve` is the first reserve borrowed after the loss. The ledger is complete starting at the slot
+   * in which that reserve was lent.
    */
   z.strictObject({ t: z.literal('resumed'), reserve: reserveIdSchema }),
 ]);

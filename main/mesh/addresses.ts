@@ -23,7 +23,7 @@ export class AddressBook {
   private readonly unverifiedAddresses = new Map<KioskId, readonly PeerAddress[]>();
   private siteKiosks: readonly KioskSpec[] = [];
 
-  /** @param onChange called after an address was added or has become a kiosk's newest */
+  /** @param onChange called when an address is added, or when a known address becomes a kiosk's newest */
   constructor(
     site: SiteFile,
     private readonly self: KioskId,
@@ -109,7 +109,7 @@ export function formatAddress({ host, port }: Address): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
-/** Returns this machine's IPv4 addresses, except loopback. The list is empty if it has no network. */
+/** Returns this machine's IPv4 addresses, except loopback. The list is empty if the machine has no network. */
 export function listLocalIpAddresses(): readonly string[] {
   const entries = Object.values(os.networkInterfaces()).flat();
   return entries.flatMap((entry) => (entry?.family === 'IPv4' && !entry.internal ? [entry.address] : []));

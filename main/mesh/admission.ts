@@ -42,7 +42,7 @@ export function checkKey({ keyring, acceptsVouched, onLostKey }: KeyOptions, pee
   return { ok: true, kiosk, refusal: { message } };
 }
 
-/** Returns the reason why a peer's key may not link now, or null if it may. */
+/** Returns why a peer with this key may not link now, or null if it may. */
 export function findKeyRefusal(check: KeyCheck): LinkRefusal | null {
   return check.ok ? check.refusal : check;
 }

@@ -68,7 +68,7 @@ export class Dialer {
     this.dialAfter(this.options.hello.kiosk < this.peer.kiosk ? 0 : HIGHER_ID_DELAY_MS);
   }
 
-  /** Stops dialling once there is a link. If that link is this dialer's own socket, the mesh takes it over and it stays open. */
+  /** Stops dialling once there is a link. If the link uses this dialer's socket, the socket stays open and the mesh takes it over. */
   onLinked(socket: LinkSocket): void {
     if (this.activeSocket === socket) {
       this.activeSocket = null;

@@ -36,7 +36,7 @@ export interface LinksDeps {
   readonly engine: Engine;
   readonly driver: Driver;
   readonly feed: ViewFeed;
-  /** Called after each TLS handshake with a lost kiosk, which is one that belonged to the site before it was restored from a backup. */
+  /** Called after each TLS handshake with a lost kiosk (one that predates a restore from backup). */
   readonly onLostKiosk: () => void;
   readonly log: (line: string) => void;
 }

@@ -101,12 +101,12 @@ export class Listener {
     if (error === null) {
       this.listenError = null;
       this.boundPort = (this.tcpServer.address() as AddressInfo).port;
-      // From now on, errors come only from accepting a connection, such as too many open files. Just log them, because the peer will
-      // redial.
+      // From now on, the only errors are failures to accept a connection, for example because too many files are open. Just log them,
+      // because the peer will redial.
       this.tcpServer.on('error', (acceptError) => this.callbacks.onRefused(`can't accept a link: ${acceptError.message}`));
       return;
     }
-    // A process that is exiting may hold the port a little longer, so retry. Any other error is a configuration error.
+    // Retry if the port is in use, because an exiting process may still hold it. Any other error is a configuration error.
     if (error.code !== 'EADDRINUSE') throw new Error(listenErrorMessage(port, error));
     this.listenError = localized('port_taken', port);
     this.callbacks.onRefused(toEnglish(this.listenError));
@@ -201,8 +201,8 @@ export class Listener {
     });
     const tlsSocket = socket.request.socket as TLSSocket;
     const key = readPeerKey(tlsSocket);
-    // A peer can leave this connection pending for a while before choosing it as the link. If the peer is marked as stolen meanwhile, the
-    // mesh does not close pending connections, so check the key again before acting on anything that the peer sends.
+    // A peer can leave this connection pending for a while before choosing it as the link, and may be marked as stolen meanwhile. The mesh
+    // does not close pending connections, so check the key again before acting on anything that the peer sends.
     const ifStillTrusted = (act: (value: unknown) => void) => (value?: unknown) => {
       if (findKeyRefusal(checkKey(this.options, key)) === null) act(value);
       else socket.disconnect(true);

@@ -71,7 +71,7 @@ export class Mesh {
     return this.listener.port;
   }
 
-  /** Explains why links are missing, if the port is in use or a peer's host name can't be resolved. Otherwise it is null. */
+  /** The reason why links are missing: the port is in use, or a peer's host name can't be resolved. Null if neither applies. */
   get linkError(): LocalizedMessage | null {
     if (this.listener.linkError !== null) return this.listener.linkError;
     for (const [kiosk, dialers] of this.dialers) {

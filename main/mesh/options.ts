@@ -48,7 +48,7 @@ export interface MeshOptions {
   acceptsVouched(kiosk: KioskId): boolean;
   /** Called when `acceptsVouched` has refused a kiosk, so that the operator can see that kiosk and add it. */
   onUnlisted(hello: Hello): void;
-  /** Called whenever a kiosk that was marked as lost when the site was restored completes a TLS handshake with this kiosk. */
+  /** Called after each TLS handshake with a lost kiosk (one that predates a restore from backup). */
   onLostKey(kiosk: KioskId): void;
   readonly onPairing: PairingHandler;
   /** Called when a peer reports that this kiosk was removed from the site at `slot`. */
