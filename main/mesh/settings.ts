@@ -29,8 +29,8 @@ export const RECONNECT_JITTER = 0.5;
 /** The delay before redialling after either side has refused the link. */
 export const REFUSED_RETRY_MS = 2_000;
 /**
- * A peer that hangs up right after the TLS handshake is logged only after doing so this many times in a row. A single hang-up may be a
- * crash, whereas a peer that rejects our key hangs up every time.
+ * How many times in a row a peer must hang up right after the TLS handshake before this is logged. A single hang-up may be a crash, whereas
+ * a peer that rejects our key hangs up every time.
  */
 export const HANG_UPS_BEFORE_LOG = 3;
 /** `close` waits at most this long for an unresponsive peer. The `ws` library alone would wait 30 s. */

@@ -4,7 +4,7 @@ import { Agent } from 'node:https';
 import tls, { type TLSSocket } from 'node:tls';
 import { type PeerKey, readPeerKey } from '../site/peerKey';
 
-/** The ALPN protocol of a machine that wants to join the site. It uses the same port as the links. */
+/** The ALPN protocol that a machine requests in order to join the site. Pairing uses the same port as the links. */
 export const PAIRING_PROTOCOL = 'quorum-kiosk-pairing';
 
 /** A machine's TLS credentials: its private link key, and the self-signed certificate of that key in PEM. */
@@ -17,7 +17,7 @@ export interface TlsTarget {
   readonly host: string;
   readonly port: number;
   readonly keys: LinkKeys;
-  /** The ALPN protocol. Without one, the kiosk expects HTTP. */
+  /** The ALPN protocol to request. If it is omitted, the remote kiosk expects HTTP. */
   readonly protocol?: typeof PAIRING_PROTOCOL;
   /** Aborting this signal destroys the socket, during the handshake or after it. */
   readonly signal: AbortSignal;

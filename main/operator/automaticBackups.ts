@@ -19,7 +19,7 @@ export const START_DELAY_MS = MINUTE_MS / 2;
 const BACKUP_TIMEOUT_MS = 30 * MINUTE_MS;
 /** The time limit for the test write before each backup. The test detects a hung drive without waiting for `BACKUP_TIMEOUT_MS`. */
 const PROBE_TIMEOUT_MS = MINUTE_MS;
-/** The time limit for the jobs that a manager is waiting for. */
+/** The time limit for interactive jobs, where a manager is waiting for the result. */
 const INTERACTIVE_TIMEOUT_MS = 20_000;
 /**
  * The delay before a failed backup is retried. It is long, because an attempt reads the whole history. A missing USB stick is retried

@@ -75,7 +75,7 @@ export function describeTargetError(error: unknown): LocalizedMessage {
   return localized('backup_target_unwritable', code);
 }
 
-/** Yields all entries of a data folder's history, and then throws a HistoryError if any are missing. */
+/** Yields the entries of a data folder's history. After the last one, it throws a HistoryError if the history is incomplete. */
 async function* readFullHistory(data: string): AsyncGenerator<AppliedEntry> {
   // The history must reach the snapshot's slot. Read the snapshot first, because a running kiosk may write a newer one meanwhile.
   const snapshot = await new SnapshotFolder(data).readLatestManifest();

@@ -29,7 +29,10 @@ const FORMAT = 3;
 export const BACKUP_EXTENSION = '.backup';
 /** The subfolder that holds the automatic backups, inside the drive or folder that a manager has chosen. */
 export const BACKUPS_FOLDER = 'quorum-kiosk-backups';
-/** A prefix of the signed message, for domain separation. The same key signs tickets, and a signature must never be valid for both. */
+/**
+ * A domain-separation prefix for the signed message. The same key signs tickets, so a signature must never be valid for both a backup and a
+ * ticket.
+ */
 const SIGNATURE_CONTEXT = 'quorum-kiosk export 1';
 
 const headerSchema = z.object({
@@ -37,7 +40,7 @@ const headerSchema = z.object({
   format: z.int(),
   site: z.string(),
   uid: z.string(),
-  /** The kiosk that wrote the backup, and its version of the app. */
+  /** The id and app version of the kiosk that wrote the backup. */
   kiosk: kioskIdSchema,
   version: z.string(),
   /** When the backup was written, in ms since 1970 by that kiosk's clock. */

@@ -74,7 +74,7 @@ export interface BackupParams {
 }
 
 export interface BackupOutcome {
-  /** The new backup, or why there is none. */
+  /** The new backup, or the error that prevented it. */
   readonly made: Result<VerifiedBackup>;
   /** The paths of the earlier backups that were deleted. */
   readonly removed: readonly string[];

@@ -34,15 +34,15 @@ export interface RestoreResult extends Pick<AuditResult, 'offline' | 'notes'> {
   /** The slot of the recovery entry that starts this generation. */
   readonly slot: number;
   /**
-   * The ticket numbers of each event that are withheld from sale, because lost kiosks may have sold them. All numbers up to `upTo` are
-   * withheld. So are the next `inReserves` numbers, which is the most that the kiosks' offline reserves could have held.
+   * For each event, the ticket numbers that are withheld because lost kiosks may have sold them: all numbers up to `upTo`, plus the next
+   * `inReserves`. `inReserves` is the maximum number of tickets that the kiosks' offline reserves could have held.
    */
   readonly heldBack: readonly { readonly event: string; readonly upTo: number; readonly inReserves: number }[];
 }
 
 /**
- * Verifies a backup and creates a new data folder from it, for a kiosk that still has its keys. It writes nothing if the folder is in use
- * or the backup is not verified.
+ * Verifies a backup and creates a new data folder from it, for a kiosk that still has its keys. Nothing is written if the folder is in use
+ * or verification fails.
  */
 export async function restore(
   { spec, data }: KioskLocation,

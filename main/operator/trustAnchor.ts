@@ -119,9 +119,9 @@ export function checkSignature(header: BackupHeader, trailer: BackupTrailer, anc
   const signer = traceSigner(keyring, header.kiosk);
   const pins = anchor.keyring.enrolments.map(({ kiosk }) => kiosk);
   const pinIndex = signer.chain.findIndex((kiosk) => pins.includes(kiosk));
-  // A thief can sign with a stolen key, and can use it to enrol more kiosks. So follow the chain from the signer to the first kiosk that
-  // the anchor knows (a pinned kiosk), and reject the backup if any kiosk on the way is stolen, including both ends. A stolen kiosk further
-  // up does not matter, because the pinned kiosk was enrolled before the theft was reported.
+  // A thief can use a stolen key to sign backups and to enrol more kiosks. So follow the chain from the signer to the first pinned kiosk
+  // (one that the anchor knows), and reject the backup if any of these kiosks, including the first and last, is stolen. A stolen kiosk
+  // further up the chain does not matter, because the pinned kiosk was enrolled before the theft was reported.
   const stolenKiosk = (pinIndex < 0 ? [header.kiosk] : signer.chain.slice(0, pinIndex + 1)).find((kiosk) => stolen.includes(kiosk));
   if (stolenKiosk !== undefined)
     return fail(`kiosk ${stolenKiosk} was STOLEN, so the thief may have made this backup: use one of another kiosk`, signer);

@@ -57,9 +57,8 @@ export function listAddresses({ self, files, links }: Pick<HandlerDeps, 'self' |
 }
 
 /**
- * Returns the name that a joiner has asked for, with a number appended if a member already has that name. Names must not collide by
- * accident, because the window takes a duplicate name to mean that the newer kiosk replaces the older one, and offers to retire the older
- * one.
+ * Returns the joiner's requested name, with a number appended if a member already has that name. Accidental duplicates must be avoided,
+ * because the UI treats a new kiosk with an existing name as a replacement, and offers to retire the old kiosk.
  */
 function chooseName(wanted: string | null, members: readonly { readonly name: string }[]): string | null {
   if (wanted === null) return null;

@@ -40,8 +40,8 @@ interface Invitation {
   readonly code: Uint8Array;
   readonly enrol: EnrolHandler;
   /**
-   * When the invitation expires, by the monotonic clock. `view` checks the wall clock too, because the monotonic clock stops while the
-   * machine sleeps, whereas the wall clock can be set back.
+   * When the invitation expires, by the monotonic clock. `view` also checks the wall clock, because neither clock is enough alone: the
+   * monotonic clock stops while the machine sleeps, and the wall clock can be set back.
    */
   readonly deadline: number;
   view: InvitationView;
@@ -86,8 +86,8 @@ export class Inviter {
   async serve(socket: TLSSocket, { link }: PeerKey, onAuthenticated: () => void): Promise<void> {
     const { invitation } = this;
     const address = peerAddress(socket);
-    // Besides requiring an open invitation, check that the peer's address can be stored as a host in the replicated log. A link-local
-    // address with an interface suffix, such as `fe80::1%eth0`, can't.
+    // The peer's address must be a valid host, because it will be stored in the replicated log. This rules out link-local addresses with an
+    // interface suffix, such as `fe80::1%eth0`.
     if (invitation === null || !this.isOpen(invitation) || !hostSchema.safeParse(address).success) return void socket.destroy();
     const channel = new Channel(socket);
     const request = await this.authenticate(channel, invitation, address, onAuthenticated);

@@ -119,7 +119,7 @@ async function findInviter(code: Uint8Array, keys: LinkKeys): Promise<Authentica
     if (codes.includes('join_code_wrong')) throw appError('join_code_wrong');
     throw appError(codes.includes('join_not_invited') ? 'join_nobody_invites' : 'join_nobody_found');
   });
-  // Close all other connections that succeed. A kiosk with several addresses may answer more than once.
+  // Close any further connections that succeed, because a kiosk with several addresses may answer more than once.
   for (const attempt of attempts) attempt.then((other) => other === inviter || other.channel.socket.destroy()).catch(() => undefined);
   return inviter;
 }

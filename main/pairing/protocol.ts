@@ -101,7 +101,7 @@ export class Channel {
    * @throws if the connection is already closed
    */
   constructor(readonly socket: TLSSocket) {
-    // An error closes the socket, which `read` reports.
+    // Close the socket on an error. `read` then returns null.
     socket.on('error', () => socket.destroy());
     this.exporter = socket.exportKeyingMaterial(EXPORTER_BYTES, EXPORTER_LABEL, Buffer.alloc(0));
     this.chunks = socket[Symbol.asyncIterator]();

@@ -8,8 +8,8 @@ import { type Millis, PROPOSE_LAG_SLOTS } from './timing';
 import type { Identity } from './values';
 
 /**
- * Fetches committed entries that this node has missed, or for which it holds a value from another ballot. They arrive in pages, and any
- * node can supply them. A node that keeps up with the leader commits through `Replica.onCommit` instead.
+ * Fetches committed entries for slots that this node has missed, or in which it accepted a value from another ballot. The entries arrive in
+ * pages, and any node can supply them. A node that keeps up with the leader commits through `Replica.onCommit` instead.
  */
 export class CatchUp {
   /** The page request in flight. There is at most one. */
@@ -25,7 +25,7 @@ export class CatchUp {
     this.sizer = new ChunkSizer(core.config.pageBytes);
   }
 
-  /** Requests the entries above the commit index from a peer, unless a response or a snapshot is still expected. */
+  /** Asks a peer for the entries above the commit index, unless this node is still waiting for a page or a snapshot. */
   requestPage(kiosk: KioskId): void {
     const { request, core } = this;
     if (this.snapshots.isBusy) return;

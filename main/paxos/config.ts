@@ -6,7 +6,7 @@ import type { App, Bootstrap, ConfigurationEntry, Member, RequestId } from './va
 export interface ReplicaConfig<A extends App = App> {
   /** This node, as it would appear in a configuration. */
   readonly self: Member;
-  /** The nodes that bootstrap the cluster. The list must be the same at all of them. It is ignored once slot 1 is known. */
+  /** The nodes that bootstrap the cluster. They must all be given the same list. It is ignored once slot 1 is known. */
   readonly initialMembers: readonly KioskId[];
   /**
    * The number of the first heartbeat round. This run's round numbers must differ from those of every earlier run of this node. Otherwise a
@@ -20,7 +20,7 @@ export interface ReplicaConfig<A extends App = App> {
   readonly uid?: string;
   /** Must be false if this node has lost its data: it may then join the cluster, but not bootstrap it again. The default is true. */
   readonly mayBootstrap?: boolean;
-  /** Returns the wall clock in milliseconds since 1970. It may be wrong and may jump. By default it stands still at 0. */
+  /** Returns the wall-clock time in milliseconds since 1970. The clock may be wrong and may jump. The default always returns 0. */
   readonly clock?: () => number;
 
   /**
@@ -40,7 +40,7 @@ export interface ReplicaConfig<A extends App = App> {
   /** Returns the log's current command version, as set by the last applied `version` or bootstrap entry. The default is 1. */
   readonly logVersion?: () => number;
 
-  /** Adds the application's data to the bootstrap entry. The result must be equal at all initial members. */
+  /** Adds the application's data to the bootstrap entry. All initial members must produce the same result. */
   readonly completeBootstrap?: (entry: Bootstrap) => A['bootstrap'];
   /**
    * Returns the next time at which the application's state changes by itself, in milliseconds since 1970, or null (the default). When that

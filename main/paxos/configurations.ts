@@ -84,7 +84,7 @@ export function toMembershipEntry(
  */
 export interface LogId {
   readonly generation: number;
-  /** The slot and the node of the recovery that started this generation. It is empty in generation 1. */
+  /** Identifies the recovery that started this generation, by its slot and node. The string is empty in generation 1. */
   readonly recovery: string;
 }
 

@@ -47,7 +47,8 @@ export class Core {
    */
   savedCommitIndex: Slot;
   /**
-   * The commit index stored in this run's latest `accept` record. Once that record is on disk, a restart applies the log at least this far.
+   * The commit index in the latest `accept` record written since startup. Once that record is on disk, the node can replay the log at least
+   * this far after a restart.
    */
   commitIndexInLastVote: Slot = 0;
   /** The commands from local clients that may still take effect, and whose outcome is not yet known. They survive a restart. */
@@ -64,9 +65,9 @@ export class Core {
   installing = false;
   /** The id of the log that this node has started to fetch. The node must not switch to another fork of the log; see `follow`. */
   private followedLog: LogId | null;
-  /** The promise and the last slot that were on disk when this run started. */
+  /** The promised ballot and the last slot that were on disk at startup. */
   readonly atStartup: { readonly ballot: Ballot; readonly slot: Slot };
-  /** The highest slot in which this run has voted. */
+  /** The highest slot in which this node has voted since startup. */
   lastVotedSlot: Slot = 0;
   private highestPromise: Ballot;
   private highestRound: number;
@@ -104,7 +105,7 @@ export class Core {
     this.write({ t: 'promise', ballot });
   }
 
-  /** Raises the promise in memory only. The caller must have journaled a record that implies it. */
+  /** Raises the promised ballot in memory only. The caller must already have journaled a record that implies this promise. */
   raisePromise(ballot: Ballot): void {
     if (compareBallots(ballot, this.highestPromise) > 0) this.highestPromise = ballot;
     this.observeRound(ballot);
@@ -242,8 +243,8 @@ export class Log {
   }
 
   /**
-   * Stores an accepted or learned entry. A slot that is compacted or chosen stays as it is.
-   * @throws InvariantError if the value differs from the chosen one, or from another one of the same ballot
+   * Stores an accepted or learned entry. A compacted or chosen slot is left unchanged.
+   * @throws InvariantError if the slot already holds a different value that is chosen or has the same ballot
    */
   put(slot: Slot, ballot: Ballot, value: Value): void {
     if (slot <= this.baseSlot) return;

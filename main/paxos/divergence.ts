@@ -14,7 +14,7 @@ const HASHES_KEPT = 256;
 export type Verdict =
   /** A majority agrees on another state, so this node is wrong and must stop. */
   | { readonly kind: 'wrong'; readonly own: StateHash }
-  /** Neither state has a majority yet. The node is suspended until more members report, or those in `by` disconnect. */
+  /** Neither state has a majority yet. The node is suspended until more members report their hashes or the peers in `by` disconnect. */
   | { readonly kind: 'disputed'; readonly by: readonly KioskId[] };
 
 interface PeerHash {

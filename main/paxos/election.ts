@@ -39,7 +39,7 @@ export interface Neighbour {
   lastRound: number;
   /** When the peer last sent a status, a Prepare or an Accept. */
   heardAt: Millis;
-  /** The estimate of the peer's round-trip time, which is kept when the link is reopened. */
+  /** The peer's estimated round-trip time. The estimate survives reconnects. */
   readonly roundTrip: RoundTrip;
   /** The peer's wall clock minus this node's monotonic clock, or null before its first response. */
   clockOffsetMs: number | null;
@@ -71,7 +71,7 @@ export class Election {
   private tickAt: Millis = Number.POSITIVE_INFINITY;
   /** The total time for which this node's process has stalled, for example on a busy machine. Stalls are left out of round-trip times. */
   private stalledMs: Millis = 0;
-  /** When there was last activity, such as a command, at any node of the cluster. It determines whether the cluster is idle. */
+  /** The time of the most recent activity, such as a command, anywhere in the cluster. `isIdle` is based on it. */
   private activeAt: Millis | null = null;
   /** The number of consecutive failed campaigns, and the earliest time for the next one. */
   private failedCampaigns = 0;
@@ -182,8 +182,8 @@ export class Election {
   }
 
   /**
-   * Records activity at the given time. If that ends an idle period, heartbeats return to their normal rate and timeouts become shorter.
-   * The timeouts of reachable peers are then restarted, or those peers would suddenly look unreachable.
+   * Records activity at the given time. If the cluster was idle, heartbeats return to their normal rate and timeouts become shorter. The
+   * timers of reachable peers are then reset, so that the shorter timeouts don't expire immediately.
    */
   onActivity(at: Millis = this.core.now): void {
     const { isIdle: wasIdle } = this;
@@ -197,8 +197,8 @@ export class Election {
   }
 
   /**
-   * Reports whether the peer is suspected to have failed, and so no longer counts as leader. This timeout is a little shorter than the one
-   * in `reaches`.
+   * Reports whether the peer is suspected to have failed, in which case it no longer counts as leader. The timeout used here is a little
+   * shorter than the one in `reaches`.
    */
   private isSuspected(neighbour: Neighbour): boolean {
     return this.core.now - neighbour.reachedAt > this.electionTimeoutMs(neighbour);
@@ -216,7 +216,7 @@ export class Election {
     return 2 * neighbour.roundTrip.timeoutMs + REACHABILITY_TIMEOUT_INTERVALS * this.heartbeatIntervalMs(neighbour);
   }
 
-  /** Returns the time within which a peer almost always responds. Without an argument, it returns the slowest peer's time. */
+  /** Returns an estimated upper bound on a peer's response time. Without an argument, it returns the bound for the slowest peer. */
   responseMs(kiosk?: KioskId): Millis {
     const neighbours = kiosk === undefined ? this.neighbours.values() : [this.neighbours.get(kiosk)];
     let longestMs = 0;
@@ -298,7 +298,7 @@ export class Election {
 
   /**
    * Starts a heartbeat round and returns its number. A response to this round proves that the peer was reachable after the round began.
-   * @param isRoutine true for a periodic round, which skips the peers on slow links that were pinged recently
+   * @param isRoutine true for a periodic round, which skips a peer if its link is slow and it was pinged recently
    */
   startRound(isRoutine = false): number {
     this.round += 1;
@@ -360,8 +360,8 @@ export class Election {
   }
 
   /**
-   * Records that the sender of a Prepare or an Accept is the leader or candidate of the promised ballot. Otherwise this node might campaign
-   * against the sender before its next heartbeat arrives.
+   * Records that the sender of a Prepare or an Accept is the leader or candidate of the promised ballot. Without this record, this node
+   * might start an election before the sender's next heartbeat arrives.
    */
   onClaim(from: Identity): void {
     const neighbour = this.findLinkedNeighbour(from);

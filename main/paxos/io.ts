@@ -66,7 +66,7 @@ export type Input<A extends App = App> =
   | ({ readonly type: 'recover' } & Omit<A['recovery'], Exclude<keyof Recovery, 'at'>>)
   /** Signals that commands are likely to arrive soon. If the cluster was idle, heartbeats return to their normal rate. */
   | { readonly type: 'activity' }
-  /** The machine is about to sleep or has just woken up. The replica forgets which peers it reached, and so stops leading. */
+  /** The machine is about to sleep or has just woken up. The replica treats all peers as unreachable, so a leader steps down. */
   | { readonly type: 'slept' }
   /**
    * Suspends or resumes the replica. A suspended replica only exchanges heartbeats. Use it if a recovery may have superseded this node's
@@ -88,7 +88,7 @@ export interface Ready<A extends App = App> {
   readonly committed: readonly Entry<A>[];
   /** Confirmed reads. Each may be served once the slot `index` is applied. */
   readonly reads: readonly { readonly id: RequestId; readonly index: Slot }[];
-  /** Commands that have just left this node or entered its log. From now on their clients must not be told that they failed. */
+  /** Commands that have just been sent or appended to this node's log. They may take effect, so they must not be reported as failed. */
   readonly inFlight: readonly RequestId[];
   /** A snapshot from a peer. Write it to disk, restore the application from it, and report `installed`. */
   readonly install: Snapshot<A> | null;
@@ -109,11 +109,11 @@ export interface WriteRequest<A extends App = App> {
 export interface Envelope<A extends App = App> {
   readonly to: KioskId;
   readonly message: Message<A>;
-  /** The message may be sent once all records up to this one are on disk. With 0 it may be sent at once. */
+  /** The message may be sent once all journal records up to this LSN are on disk. 0 means that it may be sent immediately. */
   readonly after: Lsn;
 }
 
-/** Evidence of lost votes: `peer` has seen this node vote in a higher ballot or slot than any that is stored on this node's disk. */
+/** Evidence of lost votes: `peer` has seen this node vote in a higher ballot or slot than this node's disk shows. */
 export interface Amnesia {
   readonly peer: KioskId;
   readonly observed: { readonly ballot: Ballot; readonly slot: Slot };

@@ -32,7 +32,7 @@ interface Proposal {
 interface InFlight {
   readonly value: Value;
   readonly acks: Set<VoterKey>;
-  /** The sequence number of the journal record in which the leader itself accepts the value. It counts as a vote once it is on disk. */
+  /** The sequence number of the leader's own `accept` record. The leader's vote counts once that record is on disk. */
   readonly ownLsn: Lsn;
   sentAt: Millis;
 }
@@ -181,7 +181,7 @@ export class Leadership {
     if (isSameBallot(message.ballot, this.ballot) && message.slot + 1 >= this.barrierSlot) this.barrierAcks.add(voterKey(from));
   }
 
-  /** Counts those of this node's own votes that have reached the disk. */
+  /** Counts this node's own promise and votes once they are on disk. */
   onDurable(): void {
     const self = voterKey(this.core.config.self);
     if (this.isOwnVoteValid(this.promiseLsn) && !this.promises.has(self)) {
@@ -198,8 +198,8 @@ export class Leadership {
   }
 
   /**
-   * Discards a disconnected peer's promise if it is not usable yet. Such a promise still lacks pages, or needs this node to fetch committed
-   * entries first, and the peer can no longer supply either.
+   * Discards a disconnected peer's promise if it is not usable yet. A promise is unusable while pages are missing, or while this node still
+   * has to fetch committed entries. A disconnected peer can supply neither.
    */
   onDisconnected(kiosk: KioskId): void {
     for (const [voter, promise] of this.promises) {
@@ -395,7 +395,7 @@ export class Leadership {
     return this.barrierSlot === configuration.from && this.core.rules.quorum(configuration.members, this.barrierAcks);
   }
 
-  /** Whether this leader is no longer a member and may now hand over. That is the case once the new members have passed the barrier. */
+  /** Whether this leader has been removed and may now hand over. It may do so once the new members have passed the barrier. */
   get isRemovalComplete(): boolean {
     const configuration = this.core.log.configurations.governing(this.core.log.commitIndex + 1);
     if (configuration === null || isMember(configuration.members, this.core.config.self)) return false;

@@ -32,7 +32,7 @@ const statusSchema = z.object({
   /** The node's commit index. */
   chosen: slotSchema,
   applied: slotSchema,
-  /** The newest version of the command set that the node's log may contain. */
+  /** The current command version of the node's log. */
   version: z.int().min(0),
   /** The oldest slot in the node's archive of applied entries. */
   firstSlot: slotSchema,

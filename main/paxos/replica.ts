@@ -108,7 +108,7 @@ export class Replica<A extends App = App> {
       for (const command of commandsIn(stored.value)) {
         this.routing.onCommitted(command.requestId);
         this.work.onCommitted(command);
-        // Stop resending the request that this command cancels. Its outcome is now decided, whether or not the cancellation succeeded.
+        // Stop resending the request that this command cancels. That request's outcome is final, even if the cancellation failed.
         const cancelledId = this.core.config.cancels(command);
         if (cancelledId !== null) this.routing.onCommitted(cancelledId);
       }
@@ -334,7 +334,7 @@ export class Replica<A extends App = App> {
     this.core.disputedBy = verdict?.kind === 'disputed' ? verdict.by : [];
     if (this.core.isSuspended) this.stepDown();
     const hasHealthyLeader = this.election.hasHealthyLeader();
-    // Tell the peers at once that this node has lost its leader, because they do not campaign while it reports a healthy one.
+    // Tell the peers at once that this node has lost its leader. They won't campaign as long as this node reports a healthy leader.
     if (this.hadHealthyLeader && !hasHealthyLeader) this.election.broadcastStatus();
     this.hadHealthyLeader = hasHealthyLeader;
   }
@@ -528,8 +528,8 @@ export class Replica<A extends App = App> {
   }
 
   /**
-   * If the given node or incarnation has been removed from the cluster, returns the first slot in which it is no longer a member. Otherwise
-   * returns null. It also returns null until that slot is committed, because the node's vote may still be needed.
+   * Returns the first slot in which a removed node or incarnation is no longer a member, or null if it has not been removed. The result
+   * stays null until that slot is committed, because the node's vote may still be needed.
    */
   fencedFrom(identity: Identity): Slot | null {
     const { configurations, commitIndex } = this.core.log;

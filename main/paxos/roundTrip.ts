@@ -29,10 +29,10 @@ export class RoundTrip {
   }
 
   /**
-   * Records a response.
-   * @param startedAt when the heartbeat round that this response answers was started
+   * Records a response to a heartbeat.
+   * @param startedAt the start time of the heartbeat round
    * @param stalledMs how long this node itself has stalled since then
-   * @param gapMs a silence that is longer than this counts as a gap
+   * @param gapMs the threshold above which a silence counts as a gap
    */
   onResponse(now: Millis, startedAt: Millis, stalledMs: Millis, gapMs: Millis): void {
     if (now - this.respondedAt > gapMs) {
@@ -45,7 +45,7 @@ export class RoundTrip {
     const wasHeldUp = this.estimateBeforeGap !== null && startedAt <= this.gapEndedAt;
     const isLate = wasHeldUp && ms > gapMs;
     if (!isLate) this.gapCount = 0;
-    // After SLOW_LINK_GAP_COUNT gaps in a row, the link really has become slow, and late responses count.
+    // After SLOW_LINK_GAP_COUNT gaps in a row, assume that the link is really slow, and include late responses in the estimate.
     else if (this.gapCount < SLOW_LINK_GAP_COUNT) return;
     // If several responses were held up by the same gap, only the newest enters the estimate, because it was delayed the least.
     this.estimate = smooth(wasHeldUp ? this.estimateBeforeGap : this.estimate, ms);

@@ -144,7 +144,7 @@ export class Routing {
     else out.writeLater(record);
   }
 
-  /** Reports whether a command is resent automatically after a restart. Only cancellations and requests to add a member are. */
+  /** Reports whether a command is resent automatically after a restart. This applies only to cancellations and requests to add a member. */
   private resumesAfterRestart(command: Command): boolean {
     return this.core.config.cancels(command) !== null || (isChange(command) && command.change.kind === 'add');
   }
@@ -209,8 +209,8 @@ export class Routing {
   /** Returns the commands that are new or whose retry is due, and marks them as sent. */
   private takeDueCommands(): readonly QueuedCommand[] {
     const { now } = this.core;
-    // A node that is far behind does not send new commands, because it would not see their results for a long time. As long as a command is
-    // unsent, it can be withdrawn and its client told that nothing was done.
+    // A node that is far behind does not send new commands, because it would not see their results for a long time. An unsent command can
+    // still be withdrawn, and the client can then be told that it had no effect.
     const isBehind = this.catchUp.lag > 0;
     const maySend = (queued: QueuedCommand) =>
       (!isBehind || queued.inFlight || this.resumesAfterRestart(queued.command)) && this.ensureJournaled(queued);

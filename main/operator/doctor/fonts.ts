@@ -3,7 +3,7 @@ import type { SiteFile } from '../../../shared/domain/site';
 import { runCommand } from '../../childProcess';
 import { goodCheck, warningCheck } from './checks';
 
-/** The maximum number of characters to check. Each check starts a process, and this many are enough to detect an unsupported script. */
+/** The maximum number of characters to check. Each check starts a process, and a sample is enough to detect an unsupported script. */
 const LETTERS_MAX = 64;
 /** Characters below this code point (Latin, Greek and Cyrillic) are not checked, because every font has them. */
 const COMMON_SCRIPTS_END = 0x530;
@@ -29,7 +29,7 @@ export async function checkFonts(
   isAvailable: HasGlyph = hasGlyph,
   platform: NodeJS.Platform = process.platform,
 ): Promise<readonly Check[]> {
-  // Only Linux is checked, because other systems ship fonts for everything that can be typed on them.
+  // Only Linux is checked, because other systems ship fonts for all their input languages.
   if (platform !== 'linux') return [];
   const letters = collectLetters(site);
   const availability = await Promise.all(letters.map(isAvailable));
