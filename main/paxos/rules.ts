@@ -5,7 +5,7 @@ import type { Member, Value } from './values';
 /** The leader's record of one acceptor's promise, which may arrive in several pages. */
 export interface PromiseState {
   readonly voter: VoterKey;
-  /** Whether all pages of its accepted entries have arrived. */
+  /** Whether all pages of the acceptor's promise have arrived. */
   readonly complete: boolean;
   /** The acceptor's commit index. Its promise omits the entries up to here. */
   readonly commitIndex: Slot;
@@ -16,7 +16,7 @@ export interface PromiseState {
  * check that the simulator detects it. Production code always uses RULES.
  */
 export const RULES = {
-  /** An acceptor never promises or accepts in a ballot below its promise (P1a in Lamport, "Paxos Made Simple"). */
+  /** An acceptor never promises or accepts a ballot below the one it has promised (P1a in Lamport, "Paxos Made Simple"). */
   mayVote: (promised: Ballot, ballot: Ballot): boolean => compare(ballot, promised) >= 0,
   /** A leader's own vote counts only once it is on disk, like any other. */
   ownVoteCounts: (durable: boolean): boolean => durable,
@@ -38,10 +38,12 @@ export const RULES = {
   /** Of two values that were accepted for one slot, `b` replaces `a` if its ballot is higher (P2c in "Paxos Made Simple"). */
   replaces: (a: { readonly ballot: Ballot }, b: { readonly ballot: Ballot }): boolean => compare(a.ballot, b.ballot) < 0,
   /**
-   * A new leader must propose the value that it found in phase 1, because it may have been chosen. If it found none, it proposes a no-op.
+   * A new leader must propose the value found in phase 1, because that value may have been chosen. If there is none, it proposes a no-op.
    */
   valueToRepropose: (adopted: Value | undefined, noOp: Value): Value => adopted ?? noOp,
-  /** A slot is decided by the configuration that governs it, which need not be the newest. There is none before the bootstrap. */
+  /**
+   * Each slot is decided by the configuration in force for that slot, which need not be the newest. Before the bootstrap, there is none.
+   */
   electorate: (configurations: Configurations, slot: Slot): readonly Member[] | null => configurations.governing(slot)?.members ?? null,
   /** A quorum is a majority of the members. */
   quorum: (members: readonly Member[], voters: ReadonlySet<VoterKey>): boolean => isMajority(members, voters),

@@ -38,14 +38,14 @@ export const ELECTION_TIMEOUT_INTERVALS = 2;
 /** The longest round-trip time that is accepted. A heartbeat response that takes longer is ignored. */
 export const ROUND_TRIP_MAX_MS: Millis = 5_000;
 /**
- * After a peer has fallen silent this many times in a row, its link counts as slow, and its late responses enter the round-trip estimate.
- * Fewer silences are treated as outages and ignored; see `RoundTrip`.
+ * After this many gaps in a row in a peer's responses, the link counts as slow, and late responses are included in the round-trip estimate.
+ * Until then, each gap is treated as an outage and ignored; see `RoundTrip`.
  */
 export const SLOW_LINK_GAP_COUNT = 3;
 /** If two ticks are more than this many intervals apart, this node itself has stalled, and does not blame its peers for being silent. */
 export const STALL_TICKS = 2;
 /**
- * How many times in a row a stall of this node may extend a peer's timeout. Without a limit, a node that keeps stalling
+ * How many times in a row this node may extend a peer's timeout to make up for its own stalls. Without a limit, a node that keeps stalling
  * would never replace a dead leader.
  */
 export const TIMEOUT_EXTENSIONS_MAX = 3;
@@ -68,11 +68,11 @@ export const SNAPSHOT_PINNED_MS: Millis = 10 * 60_000;
 export const SAVE_VOTES_INTERVAL_MS: Millis = 1_000;
 /** A leader hands leadership over to another member if a journal write takes longer than this. */
 export const SLOW_DISK_MS: Millis = 1_000;
-/** A leader abandons a transfer of leadership if the target has not taken over after this long, plus two response times. */
+/** A leader abandons a transfer of leadership if the target has not taken over within this time plus twice the usual response time. */
 export const HAND_OVER_TIMEOUT_MS: Millis = 300;
-/** A campaign fails if phase 1 is not complete after this long, plus four response times. */
+/** A campaign fails if phase 1 does not complete within this time plus four times the usual response time. */
 export const CAMPAIGN_TIMEOUT_MS: Millis = 1_500;
-/** After a failed campaign, a node waits for a random time up to this. The limit doubles with each failure, up to the maximum. */
+/** The initial limit of the random backoff after a failed campaign. The limit doubles with each failure, up to `BACK_OFF_MAX_MS`. */
 export const BACK_OFF_MS: Millis = 250;
 export const BACK_OFF_MAX_MS: Millis = 4_000;
 /** A node can become a member once it is at most this many slots behind the leader. */

@@ -16,7 +16,7 @@ export interface ReplicaView<A extends App = App> {
   /** The leader that this node follows, which may be itself, or null. */
   readonly leader: KioskId | null;
   readonly canPropose: boolean;
-  /** Whether this node reaches a majority of the members, counting itself. */
+  /** Whether this node can reach a majority of the members, counting itself. */
   readonly majority: boolean;
   readonly connected: readonly KioskId[];
   readonly commitIndex: Slot;
@@ -32,9 +32,7 @@ export interface ReplicaView<A extends App = App> {
   readonly recovery: string;
   /** The slot from which this incarnation is no longer a member, or null. */
   readonly removedFrom: Slot | null;
-  /**
-   * Whether this node has lost its data, so that the configuration lists an earlier incarnation of it. It can vote again after `readmit`.
-   */
+  /** Whether this node has lost its data, and the configuration still lists its old incarnation. It can vote again after `readmit`. */
   readonly lostData: boolean;
   /** How long the oldest unsynced journal record has been waiting. */
   readonly diskMs: Millis;
@@ -44,7 +42,7 @@ export interface ReplicaView<A extends App = App> {
   readonly disputedBy: readonly KioskId[];
   /** The progress of catching up, counted in snapshot parts or in slots. It is null unless this node is far behind. */
   readonly fetching: Progress | null;
-  /** The commands of local clients that may take effect but have no known outcome, oldest first. */
+  /** Local clients' commands whose outcome is not known yet, oldest first. They may still take effect. */
   readonly pending: readonly A['command'][];
   /** What the bootstrap is waiting for, or null once slot 1 is known. */
   readonly bootstrap: BootstrapStatus<A> | null;

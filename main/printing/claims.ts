@@ -28,7 +28,8 @@ export class Claims {
   ) {}
 
   /**
-   * Whether a claim is waiting for its response, which blocks new claims. Claims that can't be sent while the kiosk is offline are ignored.
+   * Whether a claim is waiting for its response, which blocks new claims. While the kiosk is offline, claims that need the network don't
+   * count.
    */
   get isWaiting(): boolean {
     return this.nextClaim !== undefined;

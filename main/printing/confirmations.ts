@@ -4,7 +4,7 @@ import { SerialQueue } from '../serialQueue';
 import { needsNetwork, type QueueDeps } from './deps';
 import { findTicketStatus, hasOldCode, type Jobs, toTicketRef } from './jobs';
 
-/** How long a printed ticket waits for the rest of its sale to print, so that they can all be confirmed in one request. */
+/** How long a confirmation is delayed while the rest of the sale prints, so that one request can confirm all its tickets. */
 const CONFIRM_BATCH_MS = 2_000;
 /** The delay before a confirmation that has failed is sent again. */
 export const CONFIRM_RETRY_MS = 2_000;

@@ -116,7 +116,7 @@ async function post(address: Address, path: string, body: Buffer, timeoutMs: num
   let wasSent = false;
   const headers = { Host: 'localhost', 'Content-Type': 'application/ipp', 'Content-Length': body.length };
   const request = http.request({ ...address, method: 'POST', path, headers, agent: false });
-  // Errors can be ignored here, because an error that occurs after the response has begun is also reported by the response stream.
+  // This listener only prevents an unhandled error. `readResponse` sees every error, through either the request or the response stream.
   request.on('error', () => {});
   request.on('socket', (socket) => {
     const onConnect = () => {

@@ -184,12 +184,12 @@ export function isVoid(sale: SaleView, ticket: PrintJob['tickets'][number]): boo
   return findTicketStatus(sale, ticket)?.void !== false || hasOldCode(sale, ticket);
 }
 
-/** Reports whether a job's ticket was claimed before the ticket was replaced, so that its code is no longer valid. */
+/** Reports whether a job's ticket was replaced after the job claimed it, in which case the job has an outdated code. */
 export function hasOldCode(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
   return ticket.copy !== null && findReplacements(sale, ticket).some(({ copy }) => ticket.copy! < copy);
 }
 
-/** Reports whether a failed job no longer needs this ticket: it is void, or a later claim has printed it. */
+/** Reports whether a failed job no longer needs to print this ticket, because the ticket is void or was printed under a later claim. */
 export function isObsolete(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
   const status = findTicketStatus(sale, ticket);
   return status === null || isVoid(sale, ticket) || (status.confirmed && status.claims > (ticket.copy ?? -1) + 1);

@@ -11,7 +11,7 @@ import type { Spooler } from './spooler';
 const IN_FLIGHT_MAX: Readonly<Record<PrinterState, number>> = {
   ready: 4,
   untold: 4,
-  // One page is still sent in these states, because the state may be stale and CUPS refreshes it only when it gets another page.
+  // Allow one page even in these states. The state may be stale, and CUPS refreshes it only when another page is submitted.
   out_of_paper: 1,
   cover_open: 1,
   faulty: 1,

@@ -29,7 +29,7 @@ const IDLE_POLL_MS = 5_000;
 /** The number of tickets per job, so that each job is one page. A job for the PDF folder holds the whole order instead. */
 const TICKETS_PER_JOB: Readonly<Record<Paper, number>> = { roll80: 1, roll58: 1, sheet: 4 };
 const DONE_JOBS_LISTED = 20;
-/** The view lists every job of this many recent print orders, because a clerk may be watching their progress. */
+/** How many recent print orders have all their jobs listed in the view. A clerk may be watching their progress. */
 const RECENT_ORDERS_LISTED = 10;
 /** The number of sales whose waiting jobs are checked in one round. If there are more, later rounds continue with the rest. */
 const SALES_PER_ROUND = 50;
@@ -250,7 +250,7 @@ export class PrintQueue {
     return isBusy ? BUSY_POLL_MS : this.confirmations.hasPending ? CONFIRM_RETRY_MS : IDLE_POLL_MS;
   }
 
-  /** Asks the spooler for the state of the jobs that were submitted to it. If it does not respond, it is not asked again in this round. */
+  /** Asks the spooler for the state of the submitted jobs. A spooler that does not respond is not asked again in this round. */
   private async pollSpooler(spooledJobs: readonly PrintJob[]): Promise<void> {
     for (const printer of new Set(spooledJobs.map((job) => job.printer))) {
       const printerJobs = spooledJobs.filter((job) => job.printer === printer);
@@ -325,7 +325,7 @@ export class PrintQueue {
     }
   }
 
-  /** Returns the queued jobs that are not known to be waiting for a majority. */
+  /** Returns the queued jobs, except those marked as waiting for a majority. */
   private unblockedJobs(): readonly PrintJob[] {
     return this.jobs.getIndex('unblocked', ({ state, reason }) => state === 'queued' && reason === null).list();
   }

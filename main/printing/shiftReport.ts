@@ -17,7 +17,7 @@ import {
 import { findClerkName, formatAmount, formatDateAndTime, formatSeller, type PrintContext } from './format';
 import { type Block, BOLD, gap, paragraph, row, rule, type Slip, stack } from './slip';
 
-/** The state of the kiosk at the time when a report's figures were read. */
+/** The state of the kiosk when a report's figures were read. */
 interface KioskSnapshot {
   /** The time, in ms since 1970. */
   readonly printedAt: number;

@@ -128,9 +128,9 @@ export class PrintQueueStore {
 }
 
 /**
- * Reports whether a saved job must be dropped when a later update to it may have been lost. This applies to a job that holds a print claim
- * and appears to be unprinted. The queue would release its claim, so if the page had in fact been printed, the next print would be a second
- * original.
+ * Reports whether a saved job must be dropped if a later update to it may have been lost. That is the case if the job holds a print claim
+ * and appears to be unprinted, because the queue would release the claim. If the page had in fact been printed, the next print would then
+ * be a second original.
  */
 function isUnsafeIfStale(job: PrintJob): boolean {
   return (job.state === 'rendering' || job.state === 'failed') && isClaimed(job);

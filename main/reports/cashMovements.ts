@@ -15,7 +15,7 @@ export class CashMovements {
 
   constructor(private readonly history: Pick<History, 'range'>) {}
 
-  /** Returns the report of a shift, which lists its movements. `applied` is the last slot that `view` includes. */
+  /** Builds a shift's report, including its cash movements. `applied` is the last slot that `view` includes. */
   async toReport(view: ShiftView, applied: Slot): Promise<ShiftReport> {
     const { shift, totals } = view;
     const lastSlot = view.closed?.slot ?? applied;

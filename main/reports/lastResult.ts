@@ -1,6 +1,9 @@
 import type { Tickets } from '../tickets';
 
-/** Caches the result of the last query. An open screen repeats its query after each sale, which would otherwise reread all sales. */
+/**
+ * Caches the result of the last query. An open screen repeats its query after each sale, and without the cache each query would reread all
+ * sales.
+ */
 export class LastResultCache<T> {
   private readonly cache = new WeakMap<Tickets, { readonly key: string; readonly value: T }>();
 

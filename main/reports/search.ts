@@ -44,8 +44,8 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
     return scanned === null || page.sales.length === 0 ? page : { ...page, scanned };
   }
   const matcher = new SaleMatcher({ ...filters, event: eventIndex, ...(text === '' ? {} : { ticket: Number(text) }) });
-  // The cached gaps (ranges of rows without a match) must be discarded after a refund or a corrected payment, so these counters are part of
-  // the cache key. No other change can make an old row start to match.
+  // Only a refund or a corrected payment can make an old row start to match. The cache key includes a counter for each, so that either one
+  // invalidates the cached gaps (ranges of rows without a match).
   const changeCounters = [filters.status && tickets.reversals.count, filters.payment && tickets.sales.corrections];
   const gaps = emptyRangeCache.get(tickets, [text, event, filters, changeCounters], () => new Map());
   const matches: SaleView[] = [];

@@ -22,7 +22,7 @@ import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, ref
 
 export const RETRY_MS = 500;
 const RUN_ID_BYTES = 6;
-/** How often a request that arrives during startup checks whether the kiosk has read its log. */
+/** The polling interval for a request that arrives during startup and waits for the kiosk to read its log. */
 const STARTUP_POLL_MS = 100;
 
 /** Refusals that come from this kiosk rather than from the log. They are not final, because an earlier attempt may still succeed. */
@@ -151,7 +151,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     const command = action.command!;
     for (let response = firstResponse; ; ) {
       const cancellation = this.findCancellation(command.requestId);
-      // A successful cancellation undoes the sale even if it has just succeeded. Discard the earlier response, and ask the log again.
+      // A successful cancellation undoes the sale, even if the last attempt succeeded. Discard its response, and ask the log again.
       if (cancellation !== undefined && (await cancellation.outcome).ok) response = null;
       if (response !== null && isFinal(response)) return response;
       const pause = new Promise((resolve) => setTimeout(resolve, RETRY_MS).unref());
@@ -163,7 +163,9 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     }
   }
 
-  /** Makes one attempt, and never throws. An error after the command was saved counts as a timeout, because it may have been sent. */
+  /**
+   * Makes one attempt, and never throws. Once the command is saved, an error counts as a timeout, because the command may have been sent.
+   */
   private async tryOnce(id: RequestId, action: Action, attempt: () => Promise<Response>): Promise<Response> {
     try {
       return await attempt();
@@ -320,7 +322,7 @@ export function resultToResponse(op: Exclude<Command['op'], 'change'>, requestId
   )
     return refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
   if (result.ok && result.op === 'buy') {
-    // List the fields, because copying them with a rest pattern measurably slows down a sale.
+    // List the fields explicitly, because copying them with a rest pattern measurably slows down a sale.
     const { sale, items, total, payment, shift, remaining, slot, voided, unreported } = result;
     const event = items[0]!.event;
     const tickets = items.length === 1 ? items[0]!.tickets : items.flatMap((item) => item.tickets);

@@ -5,7 +5,7 @@ import type { PinHash } from '../../shared/domain/clerks';
 const LOG2_COST = 14;
 const SALT_BYTES = 16;
 const KEY_BYTES = 32;
-/** This many wrong PINs in a row cause no delay, to allow for typos. */
+/** How many wrong PINs in a row are tolerated without a delay, to allow for typos. */
 const FREE_ATTEMPTS = 3;
 /** The first delay once the free attempts are used up. It doubles with each further failure, up to the maximum. */
 const INITIAL_BACKOFF_MS = 5_000;

@@ -50,8 +50,8 @@ const SECRET_LIMIT = 2 ** 32;
 const SEED_BYTES = 16;
 
 /**
- * Takes the requests of the page and of the command-line client, checks whether they are allowed, and turns them into commands. Reads
- * and requests that take several steps have their own files in `handlers/`.
+ * Takes the requests of the page and of the command-line client, checks whether they are allowed, and turns them into commands. Read-only
+ * requests and multi-step requests have their own files in `handlers/`.
  */
 export class Requests implements KioskService {
   readonly actions: Outbox;
@@ -111,8 +111,8 @@ export class Requests implements KioskService {
   }
 
   /**
-   * Returns the command with this request id if its outcome is still unknown, and otherwise null. If the command is only a retry of a sale
-   * that has already completed, it also returns null.
+   * Returns the command with this request id if its outcome is still unknown. Returns null if the outcome is known, or if the command is
+   * only a retry of a completed sale.
    */
   findOpenCommand(id: string): Command | null {
     const { engine } = this.deps;

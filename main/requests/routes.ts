@@ -203,7 +203,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     if (sale === null) throw appError('not_committed', id);
     return sale;
   };
-  /** Returns the access rule for a print: sellers may print originals, but a copy needs the reprint permission. */
+  /** Returns the access rule for a print request. Sellers may print originals, but a copy needs the `reprint` permission. */
   const getPrintAccess = (id: string, tickets: readonly TicketRef[] | undefined, receipt = false): Access => {
     const { items = [], receipts = 0 } = service.sale(id) ?? {};
     const claimedTickets = items.flatMap(({ event, tickets: numbers, printed }) =>
@@ -363,7 +363,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       },
       z.strictObject({ id: z.string().max(60), decision: z.enum(PRINT_DECISIONS) }),
       async ({ id, decision }) => {
-        // Generate a copy of a report from scratch, because this clerk may not be allowed to see everything that was on the original.
+        // To copy a report, generate it again, because this clerk may not be allowed to see everything that was on the original.
         const report = decision === 'copy' ? queue.find(id)?.report : undefined;
         await (report === undefined ? queue.decide(id, decision) : printShiftReport(report.shift));
       },

@@ -39,7 +39,7 @@ const OPERATOR_VIEW: ClerkView = { id: OPERATOR, name: 'Operator', permissions: 
 /** A request that has passed authorization, and is executed in the name of the signed-in clerk. */
 interface AuthorizedRequest {
   readonly request: Request;
-  /** The manager whose PIN allowed it. */
+  /** The manager who approved the request by entering their PIN. */
   readonly approver?: string;
 }
 
@@ -118,8 +118,8 @@ export class ClerkSession {
     if (permission === 'operator')
       return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
     if (needsFreshPin(request, permission, this.clerks) && !this.deps.demo) {
-      // A manager must enter the old PIN in order to change it. That command needs no particular permission, so check the approval against
-      // one of the manager permissions that this clerk has.
+      // A manager who changes their own PIN must enter the old one. Changing one's own PIN needs no particular permission, so check the
+      // approval against one of this clerk's manager permissions.
       const needs = permission === 'clerk' ? (MANAGER_PERMISSIONS.find((own) => clerk.permissions.includes(own)) ?? 'kiosks') : permission;
       if (approval !== null) return this.checkApproval(clerkRequest, needs, approval);
       return { ...refusal(request, 'not_permitted', messageFields('needs_pin')), needs };
@@ -157,15 +157,15 @@ export class ClerkSession {
   private async isAllowedWithoutClerks(request: Request): Promise<boolean> {
     if (ALWAYS_ALLOWED.has(request.op) || (await this.confirmNoClerks())) return true;
     if (this.clerks.length > 0) return false;
-    // If the site was created in the setup assistant, slot 1 already contains a manager. A kiosk of such a site gets here only if its log
-    // is empty, so `hasLog` can't be used to bypass that manager's PIN.
+    // `hasLog` can't be used to bypass the PIN of a manager who was created in the setup assistant. That manager is in slot 1, so a kiosk
+    // of such a site gets here only while its log is empty.
     const hasLog = this.deps.engine.tickets.applied > 0;
     return NEEDS_MAJORITY.has(request.op) || (hasLog && restoresMajority(request));
   }
 
   /**
-   * Counts a clerk's attempts to pay out more than their drawer holds, and reports whether this pay-out comes after too many of them. Each
-   * refusal reveals something about the expected cash, so a clerk could otherwise defeat the blind count by trying ever smaller amounts.
+   * Counts a clerk's attempts to pay out more than their drawer holds, and reports whether the clerk has reached the limit. Each refusal
+   * reveals something about the expected cash, so without a limit a clerk could defeat the blind count by trying ever smaller amounts.
    */
   private isProbingDrawer(request: Request, { id, permissions }: ClerkView): boolean {
     if (request.op !== 'shift' || request.action.kind !== 'out' || permissions.includes('reports')) return false;
@@ -319,7 +319,7 @@ const MANAGER_PERMISSIONS: readonly Permission[] = ['clerks', 'kiosks'];
 
 /**
  * Reports whether a request needs a PIN even from a manager who is signed in. A passer-by at an unlocked screen must not be able to add or
- * remove a kiosk, redirect the backups, cause tickets to be sold twice, or obtain a manager's PIN.
+ * remove a kiosk, redirect the backups, cause tickets to be sold twice, or give themselves manager access.
  *
  * Every request that needs the `kiosks` permission is covered unless it is exempted here, so new commands are protected by default.
  */

@@ -8,8 +8,8 @@ import { formatSaleId, needsPrinting, type Tickets } from '../tickets';
 const INITIAL_SCAN_SALES_MAX = 20_000;
 
 /**
- * An index of the sales in the log that have unprinted tickets. It is derived from the replicated state, so these sales are offered for
- * printing again after a restart, and at other kiosks if the kiosk that sold them stays offline.
+ * An index of the sales in the log that have unprinted tickets. It is derived from the replicated state, so the sales can be offered for
+ * printing after a restart. Other kiosks can offer them too, if the selling kiosk stays offline.
  */
 export class UnprintedSales {
   /** Maps each kiosk to the row numbers of its sales that were unprinted when last checked, oldest first. */
@@ -31,8 +31,8 @@ export class UnprintedSales {
   }
 
   /**
-   * Returns the newest unprinted sales among `rows`, and removes from `rows` any sales that it finds no longer need printing. If a ticket
-   * of such a sale is replaced later, `catchUp` adds the sale again.
+   * Returns the newest unprinted sales among `rows`. If a visited sale no longer needs printing, it is removed from `rows`. `catchUp` adds
+   * the sale again if one of its tickets is replaced later.
    */
   private findNewest(rows: number[]) {
     const sales = [];

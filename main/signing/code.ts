@@ -36,7 +36,7 @@ export type CodeVerification =
       readonly reason: 'unreadable' | 'other_site' | 'unknown_signer' | 'forged';
       /**
        * The unverified contents of a code from version 0.1.0, if the key that signed it is gone. The caller can still verify the ticket by
-       * comparing its secret with that of the sale in the log.
+       * checking the code's secret against the sale's secret in the log.
        */
       readonly unverified?: SignedTicket;
     } & MessageFields);
@@ -48,8 +48,8 @@ export type CodeVerification =
 const DOMAIN_SEPARATOR = 'quorum-kiosk ticket 3';
 const OLD_DOMAIN_SEPARATOR = 'quorum-kiosk ticket 2';
 /**
- * The number of bytes of the site's hash in a code. They only let the gate tell another site's ticket from a forgery. Security relies on
- * the signature alone.
+ * The length of the site hash in a code. The hash only lets the gate tell another site's ticket from a forgery. Security relies on the
+ * signature alone.
  */
 const SITE_BYTES = 2;
 const SECRET_BYTES = 4;

@@ -17,9 +17,9 @@ const DISCONNECT_TICKS = 24;
 /** The base timeout for a printer to acknowledge a page, in ticks. Two more ticks are added for each band of the page. */
 const ACK_TIMEOUT_TICKS = 12;
 /**
- * Responses to GS r (the paper status query) carry no id, so a late response to an earlier connection could be mistaken for the
- * acknowledgement of a page. A new connection therefore discards these responses, and sends no page until none has arrived for this many
- * ticks.
+ * Responses to GS r (the paper status query) carry no id, so a late response from an earlier connection could be mistaken for the
+ * acknowledgement of a page. A new connection therefore discards these responses, and waits this many ticks after the last one before it
+ * sends a page.
  */
 const SETTLE_TICKS = 2;
 /** How long to wait for the first response to GS r after connecting. After that, pages are sent anyway. */
@@ -119,8 +119,8 @@ export class Connection {
       onChange();
     });
     link.once('close', () => this.close());
-    // Poll before sending the padding, because a printer without paper stops reading and would never reach a later poll. Skip this after an
-    // interrupted page, because the printer could read the poll as part of the unfinished image.
+    // Poll before sending the padding, because a printer without paper stops reading and would never reach a later poll. Skip this poll
+    // after an interrupted page, because the printer could read it as part of the unfinished image.
     if (!isInterrupted) this.write(escpos.QUERY_STATE);
     this.write(escpos.PADDING, escpos.INITIALIZE);
     if (settings.proof === 'status') this.write(escpos.QUERY_PAPER);
@@ -133,7 +133,7 @@ export class Connection {
     if (!this.isSilent)
       return this.fault === undefined ? (this.printer.respondsToPolls ? 'unreachable' : 'untold') : (this.fault ?? 'ready');
     if (this.fault && this.hasBacklog) return this.fault;
-    // A printer that does not report changes by itself falls silent when its paper runs out in the middle of a page.
+    // A printer without automatic status reports stops responding when its paper runs out in the middle of a page.
     return this.inFlight !== null && !this.reportsChanges ? 'faulty' : 'unreachable';
   }
 
@@ -236,8 +236,8 @@ export class Connection {
     const inFlight: PageInFlight = { page, id, expectedAck, ack: 'none', isWritten: false, ticksLeft };
     this.inFlight = inFlight;
     this.hasBacklog = true;
-    // A printer that does not support GS ( H prints it as text. Send it first, so that any stray text lands on the test page and not on the
-    // next ticket.
+    // A printer that does not support GS ( H prints the command as text. Send the command before the image, so that any stray text lands on
+    // the test page and not on the next ticket.
     if (isTest) this.write(escpos.LINE_FEED, escpos.encodeIdQuery(id), escpos.LINE_FEED);
     const firstBandBytes = (FIRST_BAND_ROWS * width) / 8;
     for (let start = 0, end = firstBandBytes; start < dots.length && this.inFlight === inFlight; start = end, end += bandBytes) {

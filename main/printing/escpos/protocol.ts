@@ -13,7 +13,7 @@ export const INITIALIZE = toBytes(0x1b, 0x40, 0x1d, 0x61, 0x0e);
 export const LINE_FEED = toBytes(0x0a);
 /** ESC d moves the end of a page past the tear-off edge of a printer without a cutter. */
 export const FEED_TO_EDGE = toBytes(0x1b, 0x64, 3);
-/** GS V feeds the paper to the cutter and about 2 mm further, so that the last line has a margin, and cuts it. */
+/** GS V feeds the paper about 2 mm past the cutter, so that the last line has a margin, and then cuts the paper. */
 export const CUT = toBytes(0x1d, 0x56, 66, 20);
 /** DLE EOT 2 asks for the printer's state. It is answered immediately, so the response does not show that earlier data has been printed. */
 export const QUERY_STATE = toBytes(0x10, 0x04, 2);
@@ -65,7 +65,7 @@ export class ResponseReader {
   }
 }
 
-/** Maps status bits to a fault. An open cover takes precedence, because many printers then also report an error and no paper. */
+/** Maps status bits to a fault. An open cover takes precedence, because on many printers it also sets the error and paper-out bits. */
 function classifyFault(cover: number, paper: number, error: number): Fault | null {
   return cover ? 'cover_open' : paper ? 'out_of_paper' : error ? 'faulty' : null;
 }

@@ -123,7 +123,7 @@ function addRefusalDetails(plainRefusal: Refusal, { sale, event, number }: Omit<
     case 'cancelled': {
       const reversals = tickets.sale(sale)?.reversals ?? [];
       const reversal = reversals.find(({ items }) => items.some((item) => item.event === event && item.tickets.includes(number)));
-      // Without a reversal, the ticket is invalid because its event was cancelled.
+      // If the ticket has no reversal, it was refused because its event was cancelled.
       if (reversal === undefined) return refusal;
       const { at, slot, kiosk, clerk } = reversal;
       const message = `this ticket of sale ${sale} was refunded, at kiosk ${kiosk} on ${formatTime(at)}; let nobody in with it`;

@@ -39,8 +39,7 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
   const contents = await readLedgerIfRegularFile(file).catch(() => null);
   const ledger = new Ledger(() => engine.tickets, contents?.records ?? []);
   const header = contents?.records.find((record) => record.t === 'begun');
-  // The ledger must come from this site, which its header names. If the header is damaged, accept the ledger if it has a sale from one of
-  // this site's reserves.
+  // The ledger's header must name this site. If the header is damaged, accept the ledger if it has a sale from one of this site's reserves.
   const isFromKnownReserve = ({ sale, kiosk }: ReserveSale) => engine.tickets.reserves.get(deriveReserveId(sale))?.kiosk === kiosk;
   if (contents === null || !(header === undefined ? ledger.unreportedSales().some(isFromKnownReserve) : header.uid === files.site.uid))
     return refuse('bad_request', messageFields('no_ledger', file));
