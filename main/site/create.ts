@@ -31,8 +31,8 @@ export interface CreateOptions {
   readonly timeZone?: string | undefined;
   readonly events: readonly EventSpec[];
   /**
-   * An existing site file to use as a template, or null. The place and the kiosks' names and priorities are copied from it. So are the
-   * currency and the time zone, unless they are given above.
+   * An existing site file to use as a template, or null. It supplies the place, the kiosks' names and priorities, and the defaults for
+   * `currency` and `timeZone`.
    */
   readonly from: SiteFile | null;
 }
@@ -111,8 +111,8 @@ export interface AddOptions {
 }
 
 /**
- * Adds a kiosk to the site file and generates its keys. An existing kiosk signs the enrolment. That kiosk's keys must be in the folder, and
- * must not be marked as stolen.
+ * Adds a kiosk to the site file and generates its keys. The enrolment is signed by an existing kiosk that has its keys in the folder and is
+ * not marked as stolen.
  */
 export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> {
   const { folder, kiosk } = options;

@@ -44,7 +44,7 @@ const STAGING_FOLDER = '_unfinished';
  */
 const INSTALLATION_COPY_FILE = 'installation-copy.json';
 
-/** Reads how this machine was set up. The value is null if it has not been set up, has left its site, or was set up by release 0.1.0. */
+/** Reads installed.json. The value is null if this machine has not been set up, has left its site, or was set up by release 0.1.0. */
 export async function readInstallation(home: string = homeFolder()): Promise<Result<Installation | null>> {
   const saved = await readInstallationFile(home);
   return saved.ok && (saved.value?.version === 1 || saved.value?.left !== undefined) ? { ok: true, value: null } : saved;
@@ -91,7 +91,7 @@ export async function install(
   return installation;
 }
 
-/** Saves how this machine is set up. Changes take effect at the next start. */
+/** Writes installed.json. Changes take effect at the next start. */
 export async function writeInstallation(installation: Installation, home: string = homeFolder()): Promise<void> {
   await writeDurably(installationFile(home), `${JSON.stringify(installation, null, 2)}\n`);
 }

@@ -12,7 +12,7 @@ import { verifyEnrolment } from './keys';
 export const savedKeyringSchema = z.strictObject({
   enrolments: z.array(enrolmentSchema).max(KIOSK_ID_MAX),
   stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
-  /** The kiosks from before the site was restored on a new machine. Their tickets stay valid, but they may never connect again. */
+  /** The kiosks that the site had before it was restored on a new machine. Their tickets stay valid, but they may never connect again. */
   lost: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
 });
 export type SavedKeyring = z.infer<typeof savedKeyringSchema>;
@@ -65,7 +65,7 @@ export class Keyring {
     return this.getPinned(kiosk) ?? this.vouched.get(kiosk);
   }
 
-  /** Returns how far a kiosk's keys are trusted at the moment. */
+  /** Returns the current trust level of a kiosk's keys. */
   trust(kiosk: KioskId): Trust {
     if (this.stolen.has(kiosk)) return 'stolen';
     if (this.lost.has(kiosk)) return 'lost';
@@ -144,7 +144,7 @@ export class Keyring {
     return hasChanged;
   }
 
-  /** Refuses the keys of these kiosks from now on, and returns whether any of them is newly marked. */
+  /** Marks kiosks as stolen, so that their keys are refused from now on. Returns false if all of them were already marked. */
   markStolen(kiosks: readonly KioskId[]): boolean {
     const previousCount = this.stolen.size;
     for (const kiosk of kiosks) this.stolen.add(kiosk);

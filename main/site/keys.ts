@@ -5,7 +5,7 @@ import type { Enrolment } from '../../shared/domain/enrolment';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { toBase32 } from '../signing/base32';
 
-/** The signing key also signs tickets and backups. This prefix keeps a signature of one kind from being valid as another. */
+/** The signing key also signs tickets and backups. This prefix provides domain separation between those uses. */
 const SIGNATURE_CONTEXT = 'quorum-kiosk enrolment 1';
 /** The length of a fingerprint. Finding another key with the same 15 bytes would take 2^120 attempts. */
 const FINGERPRINT_BYTES = 15;
@@ -90,7 +90,7 @@ export function exportKeys({ link, signing }: PrivateKeys): Record<keyof Private
   return { link: toPem(link), signing: toPem(signing) };
 }
 
-/** Reads keys that `exportKeys` has written. @throws if one is not a private key in PEM */
+/** Reads keys that `exportKeys` has written. @throws if either string is not a PEM private key */
 export function importKeys({ link, signing }: Record<keyof PrivateKeys, string>): PrivateKeys {
   return { link: createPrivateKey(link), signing: createPrivateKey(signing) };
 }

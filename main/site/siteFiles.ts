@@ -64,8 +64,8 @@ export class SiteFiles {
   }
 
   /**
-   * Adds enrolments and stolen kiosks to the keyring at once, and resolves when the keyring is saved. A failed write is reported but not
-   * thrown, because the same facts can be learned again from the replicated log.
+   * Immediately adds enrolments and stolen kiosks to the keyring, and resolves when the keyring is saved. A failed write is reported but
+   * not thrown, because the same facts can be learned again from the replicated log.
    */
   learnKeys(enrolments: readonly Enrolment[], stolen: readonly KioskId[]): Promise<void> {
     const { keyring, self } = this.files;

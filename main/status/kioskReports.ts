@@ -23,7 +23,7 @@ export class KioskReports {
 
   constructor(private readonly deps: KioskReportsDeps) {}
 
-  /** Returns a kiosk's latest report, even if it is no longer linked, or null if none has arrived since this kiosk started. */
+  /** Returns the latest report from `kiosk`, even if the link to it is down. Returns null if no report has arrived since startup. */
   get(kiosk: KioskId): KioskReport | null {
     return this.reports.get(kiosk) ?? null;
   }

@@ -20,9 +20,9 @@ import { FOLLOW_UP_VIEW_MS, type ViewFeed } from './viewFeed';
 
 /** The grace period after startup during which the screen shows "starting" instead of reporting missing links. */
 const STARTUP_GRACE_MS = 1_000;
-/** If writing a file other than the journal takes this long, the kiosk warns of it. */
+/** The kiosk shows a warning if a write to any file other than the journal takes this long. */
 const WRITE_STALLED_MS = 5_000;
-/** A link may be missing for this long before the kiosk warns of it. */
+/** How long a link must be down before the kiosk shows a warning. */
 const UNLINKED_WARNING_MS = 10_000;
 const MINUTE_MS = 60_000;
 

@@ -34,7 +34,7 @@ export class ViewFeed {
     if (this.timer === undefined && this.emitter.listenerCount('change') > 0) this.timer = setTimeout(() => this.publish(), this.delayMs);
   }
 
-  /** Schedules an update for a change that the clerk is waiting for. It is published within `delayMs`, which means at once by default. */
+  /** Schedules an update for a change that the clerk is waiting for. The view is published within `delayMs`, or at once by default. */
   changedUrgently(delayMs = 0): void {
     if (this.delayMs > delayMs) {
       clearTimeout(this.timer);

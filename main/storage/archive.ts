@@ -70,8 +70,8 @@ class OpenFile {
   }
 
   /**
-   * Reads the entries in slots [from, to]. If they exceed `maxBytes`, only the first or the last ones are returned, as `end` specifies, but
-   * always at least one.
+   * Reads the entries in slots [from, to]. If they exceed `maxBytes`, returns as many as fit, but at least one.
+   * @param end which end of the range to keep in that case
    */
   read(from: Slot, to: Slot, maxBytes: number, end: 'first' | 'last'): readonly AppliedEntry[] {
     const offsetAt = (slot: Slot) => this.lineOffsets[slot - this.first] ?? this.length;
@@ -183,7 +183,7 @@ export class Archive {
     const last = entries.at(-1)!.slot;
     invariant(last - first + 1 === entries.length, 'inserted history must not have a gap');
     try {
-      // If the new entries come after those in the open file, seal that file, because its next slots will now be in another file.
+      // If the new entries come after those in the open file, seal that file, because the slots that follow it go into a new file.
       if (this.openFile !== null && this.last < first) await this.seal();
       await writeDurably(path.join(this.folder, sealedName({ first, last })), encodeLines(entries.map(encodeEntry)));
     } catch (error) {
@@ -246,7 +246,7 @@ export class Archive {
     await rm(file, { force: true });
   }
 
-  /** Reads a sealed file. If it is damaged, it is renamed and null is returned. A peer then fills the gap. */
+  /** Reads a sealed file. If the file is damaged, renames it and returns null. Its entries are later fetched from a peer. */
   private async readSealed(file: SlotRange): Promise<readonly AppliedEntry[] | null> {
     const filePath = path.join(this.folder, sealedName(file));
     const cached = this.cache.get(filePath);
@@ -284,7 +284,7 @@ function emptyIfLost(error: NodeJS.ErrnoException): Buffer {
   return Buffer.alloc(0);
 }
 
-/** Returns the first entries that fit into `maxBytes`, but at least one. */
+/** Returns as many leading entries as fit into `maxBytes`, but at least one. */
 function takeUpToBytes(entries: readonly AppliedEntry[], maxBytes: number): readonly AppliedEntry[] {
   let totalBytes = 0;
   const end = entries.findIndex((entry, index) => {
@@ -321,8 +321,8 @@ interface ArchiveFile {
 }
 
 /**
- * Reads the archive of a data folder from slot 1. It changes nothing, so the kiosk may be running: a file that is renamed meanwhile is
- * found again, and entries appended after the newest file was read are left out.
+ * Reads the archive of a data folder from slot 1. It only reads, so it is safe to call while the kiosk is running. A file that is renamed
+ * during the read is found under its new name. Entries appended after the newest file was read are left out.
  * @returns the reason why it stopped
  * @throws the system's error
  */

@@ -16,8 +16,8 @@ export interface CollectionOptions<T> {
   /** Matches the names of the JSON files in which older versions stored the values, one per file. The first capture group is the id. */
   readonly oldFiles?: RegExp;
   /**
-   * Reports whether an outdated version of this value would be dangerous to use. If a line of the file is lost, such values on earlier
-   * lines are dropped, because the lost line may have updated them.
+   * Reports whether an outdated version of this value would be dangerous to use. Such a value is dropped if any later line of the file is
+   * lost, because the lost line may have updated it.
    */
   readonly isUnsafeIfStale?: (value: T) => boolean;
   readonly log: (line: string) => void;
@@ -100,7 +100,7 @@ export class Collection<T> {
       if (value === undefined) continue;
       await data.update({ _id: oldFiles!.exec(name)![1]!, value }).finally(() => data.close());
       await rm(oldFile);
-      // Make the deletion durable. If a power cut brought the old file back, it would be imported again over newer values.
+      // Make the deletion durable. If a power cut brought the old file back, it would be imported again and overwrite newer values.
       await syncFolder(folder);
     }
     this.compactAtBytes = 2 * data.bytes + SLACK_BYTES;

@@ -2,7 +2,7 @@ import { AppError, type FileOperation, type LocalizedMessage, localized } from '
 
 export type StorageFault = 'locked' | 'foreign' | 'damaged' | 'newer' | 'io';
 
-/** A storage failure. Its message is one sentence that a clerk can read out on the phone, and names one remedy. */
+/** A storage failure. Its message is a single sentence, including one remedy, that a clerk can read out over the phone. */
 export class StorageError extends AppError {
   override readonly name = 'StorageError';
 

@@ -106,7 +106,7 @@ async function replaceFile(file: string, contents: FileContents, mode: number): 
     await rm(temporaryFile, { force: true }).catch(() => undefined);
     throw error;
   }
-  // Windows can't sync a folder, so sync the file there instead, which also flushes its metadata.
+  // On Windows a folder can't be synced. Sync the file instead, which also flushes its metadata.
   await (process.platform === 'win32' ? retryWhileBusy(() => syncFile(file)) : syncDirectoryEntry(file));
 }
 

@@ -20,7 +20,7 @@ export interface MarkReading {
  * copy and lacks votes. The file is never synced, so after a power cut the mark may be too low, which only weakens the check.
  */
 export class HighWaterMark {
-  /** The newest record number that has not been written yet, or 0 if there is none. */
+  /** The value that is waiting to be written to the mark's file, or 0 if there is none. */
   private pendingMark = 0;
   private pendingWrite: Promise<void> | null = null;
 

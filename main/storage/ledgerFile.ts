@@ -87,7 +87,7 @@ export class LedgerFile {
     return records;
   }
 
-  /** Makes the records durable, and then the counter. Calls must not overlap. @throws StorageError or the system's error */
+  /** Durably appends the records, then durably updates the counter. Calls must not overlap. @throws StorageError or the system's error */
   append(records: readonly LedgerRecord[]): Promise<void> {
     this.pendingAppend = this.write(records);
     return this.pendingAppend;
@@ -117,7 +117,7 @@ export class LedgerFile {
 
   /**
    * Returns the counter, or null if there is none.
-   * @throws the system's error if a counter is expected and can't be read. That may be temporary, so it does not count as damage
+   * @throws the system's error if a counter is expected and can't be read. A read error may be temporary, so it does not count as damage
    */
   private async readCounter(isExpected: boolean): Promise<number | null> {
     let highest: number | null = null;

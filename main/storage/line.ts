@@ -39,7 +39,7 @@ export function encodeLine(payload: string, remainingBytes: number): string {
   return encodeHeader(payload, remainingBytes) + payload;
 }
 
-/** Writes a payload's line and newline at `offset`, and returns the offset of its end. `remainingBytes` is as in `encodeLine`. */
+/** Like `encodeLine`, but writes the line into `bytes` at `offset` and adds a newline. Returns the offset after the newline. */
 export function writeLine(bytes: Buffer, offset: number, payload: string, remainingBytes: number): number {
   bytes.write(encodeHeader(payload, remainingBytes), offset, 'latin1');
   bytes.write(payload, offset + HEADER_BYTES, 'latin1');
@@ -130,7 +130,7 @@ export function scan(bytes: Buffer): ScanResult {
   return { payloads, intactBytes: offset, tail: 'whole' };
 }
 
-/** Reports whether an unreadable header can come from a torn write: it is cut short, or in sectors that were never written. */
+/** Reports whether a torn write can explain an unreadable header: the header is cut short, or lies in sectors that were never written. */
 function isTornHeader(bytes: Buffer, offset: number, groupEnd: number | null): boolean {
   const rest = bytes.subarray(offset);
   if (groupEnd !== null && bytes.length > groupEnd) return false;

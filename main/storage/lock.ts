@@ -7,7 +7,10 @@ import { hashText } from '../hash';
 import { StorageError } from './errors';
 
 export interface Lock {
-  /** Also locks an incarnation, so that a copy of the folder can't vote a second time. @throws StorageError if it is already locked */
+  /**
+   * Also locks the incarnation, so that a copy of the data folder can't be opened on this machine at the same time and vote twice.
+   * @throws StorageError if the incarnation is already locked
+   */
   add(incarnation: Incarnation): Promise<void>;
   release(): Promise<void>;
 }

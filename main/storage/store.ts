@@ -33,7 +33,7 @@ import { type Lock, lockFolder } from './lock';
 import { quarantine, RETIRED_FILE, readRetirementReason, retire } from './quarantine';
 import { SnapshotFolder } from './snapshots';
 
-/** A segment ends after this many records or bytes, whichever comes first, because NeDB keeps the newest segment in memory. */
+/** A new segment is started when either limit is reached. Segments must be small, because NeDB keeps the newest one in memory. */
 const SEGMENT_RECORDS_MAX = 5_000;
 const SEGMENT_BYTES_MAX = 2 * 1024 * 1024;
 const MARKER_FILE = 'journal.exists';
@@ -215,7 +215,7 @@ export class Store {
     await previousSegment.close();
   }
 
-  /** Marks the data as unusable, so that the next start quarantines them and rejoins the site. @throws StorageError */
+  /** Marks the data as unusable. At its next start, the kiosk quarantines the data and rejoins the site. @throws StorageError */
   async retire(reason: string): Promise<void> {
     const { folder } = this.options;
     await retire(folder, reason).catch((error: Error) => {
@@ -261,7 +261,7 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   try {
     return await loadStore(options, lock);
   } catch (error) {
-    // The damaged data may have held a vote, so quarantine them and rejoin as a new incarnation.
+    // The damaged data may have held a vote, so quarantine the folder's contents and rejoin as a new incarnation.
     if (!(error instanceof StorageError) || error.fault !== 'damaged') throw error;
     await retire(folder, error.message);
     return rejoin(options, lock, error.message);
@@ -344,7 +344,7 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
 }
 
 /**
- * Returns `learn` records for the archived entries that the journal does not know to be chosen. The archive can be ahead because it is
+ * Returns `learn` records for the archived entries that the journal has not recorded as chosen. The archive can be ahead because it is
  * written immediately, while the journal may be waiting for a slow disk. Every archived entry was applied, and hence chosen.
  * @param commitIndex the commit index according to the journal and the snapshot
  * @throws StorageError if the archive and the journal contradict each other

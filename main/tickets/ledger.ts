@@ -42,7 +42,7 @@ export class Ledger {
   /** For each reserve, the number of sales made from it, and the highest ticket number sold for each event. */
   private readonly reserveUsage = new Map<string, { sales: number; readonly soldUpTo: Map<string, number> }>();
   private readonly closedReserves = new Set<string>();
-  /** The ledger has all records about reserves and sales from this slot on. Records about earlier ones may have been lost. */
+  /** The slot from which the ledger is complete. Records about reserves and sales from earlier slots may have been lost. */
   private completeFrom = 0;
   /** The ids of the offline sales that have not been seen in the log yet, oldest first. */
   private readonly salesToReport = new Set<string>();
@@ -80,12 +80,12 @@ export class Ledger {
     return this.completeFrom === Number.POSITIVE_INFINITY;
   }
 
-  /** Reports whether nothing more may be sold from a reserve. */
+  /** Reports whether this kiosk must stop selling from a reserve. */
   isClosed(reserve: string): boolean {
     return this.closedReserves.has(reserve) || !this.isComplete(reserve);
   }
 
-  /** Reports whether a reserve may have made sales that this ledger lacks. */
+  /** Reports whether this ledger may be missing sales that were made from a reserve. */
   isLost(reserve: string): boolean {
     return !this.isComplete(reserve) && !this.closedReserves.has(reserve);
   }

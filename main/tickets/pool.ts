@@ -161,7 +161,7 @@ export class Pool {
     return this.spec.capacity + countNumbers(this.gaps);
   }
 
-  /** The last ticket number, in selling order, that is no longer free. If all numbers are free, this is the one that will be sold first. */
+  /** The last ticket number, in selling order, that is no longer free. If all are free, it is the first number to be sold. */
   get lastTaken(): number {
     if (!this.downward) return Math.max(1, this.highestTaken);
     const [first, count] = this.free[0] ?? [1, 0];
@@ -183,7 +183,7 @@ export class Pool {
     return Math.min(this.salesEnd ?? Number.POSITIVE_INFINITY, this.holds.deadline, this.recallEnd);
   }
 
-  /** Handles the deadlines that have passed by `now`, the log's time. This may end a recall, expire holds and close sales. */
+  /** Handles expired deadlines, which may end a recall, release holds and close sales. `now` is the log's time. */
   advance(now: number): void {
     if (now >= this.recallEnd) this.recalled = null;
     this.holds.expire(now);
@@ -260,7 +260,10 @@ export class Pool {
     this.spec = { ...this.spec, categories: [...retained, ...byId.values()] };
   }
 
-  /** Reports whether a category needs an ID check under the rule from before version 5: every category after the first one on sale does. */
+  /**
+   * Reports whether a category needs an ID check under the rule from before version 5. That rule required a check for every category listed
+   * after the first one on sale.
+   */
   hasLegacyIdCheck(categoryIndex: number): boolean {
     return categoryIndex > this.spec.categories.findIndex(({ retired }) => !retired);
   }
@@ -482,7 +485,7 @@ export class Pool {
   }
 }
 
-/** Returns the ranges without the numbers from `first` to `last`. */
+/** Returns a copy of `ranges` with the numbers from `first` to `last` removed. */
 function subtractRange(ranges: readonly Range[], first: number, last: number): Range[] {
   return ranges.flatMap(([start, count]): Range[] => {
     const end = start + count - 1;
@@ -496,7 +499,7 @@ function countNumbers(ranges: readonly Range[]): number {
   return ranges.reduce((sum, [, count]) => sum + count, 0);
 }
 
-/** Groups ascending numbers into ranges. For example, 1, 2, 3 and 7 become [1, 3] and [7, 1]. */
+/** Groups ascending numbers into [first, count] ranges. For example, 1, 2, 3 and 7 become [1, 3] and [7, 1]. */
 export function toRanges(numbers: readonly number[]): Range[] {
   const ranges: [number, number][] = [];
   for (const number of numbers) {
@@ -581,7 +584,7 @@ export class Inventory {
     this.nextDeadline = Math.min(...this.pools.map(({ deadline }) => deadline));
   }
 
-  /** Handles the deadlines of all events that have passed by `now`, the log's time. */
+  /** Handles every pool's expired deadlines. `now` is the log's time. */
   advance(now: number): void {
     if (now < this.nextDeadline) return;
     for (const pool of this.pools) pool.advance(now);

@@ -72,7 +72,7 @@ export function refuseUnknownSale(op: Command['op'], sale: string): Refused {
   return refuse(op, 'unknown_sale', 'unknown_sale', sale);
 }
 
-/** Refuses a command on a ticket that was refunded, although the rest of its sale is valid. */
+/** Refuses a command on a refunded ticket in a partly refunded sale. */
 export function refuseRefunded(op: Command['op'], sale: Sale): Refused {
   return refuse(op, 'already_void', 'ticket_refunded', formatSaleId(sale));
 }

@@ -38,7 +38,7 @@ export function parseSaleSlot(id: string): number {
   return Number.parseInt(id, 10);
 }
 
-/** Returns the sale with no owner and with all tickets marked as claimed, so that any later print is a copy and not an original. */
+/** Returns the sale with its owner removed and all tickets marked as claimed, so that any later print is a copy and not an original. */
 export function markAsPrinted({ own: _, ...sale }: ReserveSale): ReserveSale {
   return { ...sale, marks: { ...sale.marks, claims: sale.marks.claims.map((claims) => Math.max(1, claims)) } };
 }
@@ -76,7 +76,7 @@ export class Reserves {
     return this.current.alarms;
   }
 
-  /** Deletes the alarms about gate scans that are older than ALARM_DURATION_MS. `now` is the log's time. */
+  /** Deletes gate alarms that are older than ALARM_DURATION_MS. `now` is the log's time. */
   advance(now: number): void {
     const isExpired = ({ note, at }: ReservesState['alarms'][number]) => 'scan' in note && now - at >= ALARM_DURATION_MS;
     if (this.alarms.some(isExpired)) this.current.alarms = this.alarms.filter((alarm) => !isExpired(alarm));

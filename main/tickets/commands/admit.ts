@@ -49,7 +49,7 @@ export const admit: CommandHandler<AdmitCommand> = {
       // that the scan raised.
       const wasRefused = action === 'undo' && withdrawAlarm(state, command);
       // Also refuse the undo or check-out if another gate admitted the ticket after this gate went offline. This gate did not know of that
-      // admission, so it can't have meant to end it.
+      // admission, so the command can't refer to it.
       if (wasRefused || (admission !== undefined && admission.slot > command.issued))
         return refuse('admit', 'not_inside', 'not_inside', number, event);
     }
@@ -83,8 +83,8 @@ export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonl
     ? toUnreportedTicket(state, event, number)
     : findTicket(state, isUnknownCode ? { ...scan, secret: secrets.at(-1) } : scan);
   // Replacing a ticket gives it a new code. Ignore earlier scans of its older codes, so that they don't lock out the holder of the new one.
-  // Those scans raise an alarm when they reach the log. A code with an unknown secret is assumed to be the newest, so each such code admits
-  // one person.
+  // Those scans raise an alarm when they reach the log. A code with an unknown secret is assumed to be the newest, so each unknown code
+  // admits one person.
   const isOlderScan = ({ secret }: AdmitCommand) =>
     secret !== undefined && secret !== scan.secret && (isUnknownCode || secrets.slice(0, -1).includes(secret));
   const scans = earlierScans.filter((other) => !isOlderScan(other));
@@ -213,7 +213,7 @@ export function deriveUnreportedKey({ inventory }: State, event: string, number:
   return { sale: 2 ** 31 + inventory.ids.indexOf(event) * MAX_CAPACITY + number, ticketIndex: 0 };
 }
 
-/** Reports whether a gate has admitted this ticket number as part of an offline sale that is not in the log yet. */
+/** Reports whether a gate has admitted a ticket with this number whose offline sale is not in the log yet. */
 export function wasAdmittedUnreported(state: State, event: string, number: number): boolean {
   return state.admissions.find(deriveUnreportedKey(state, event, number)) !== null;
 }

@@ -156,7 +156,7 @@ function chooseRequestId(
   if (earlierSale.status === 'never' || earlierSale.status === 'cancelled')
     return { requestId: fallbackId, notes: [{ kind: 'request_cancelled', sale }] };
   const other = formatSaleId(earlierSale);
-  // The kiosk may have sent the request before it went offline, and then sold from its reserve instead. If the first attempt also made a
+  // The kiosk may have sent the request before it went offline, and then sold from its reserve instead. If the original request also made a
   // sale, cancel that sale here. A separate `cancel` command would not be reliable, because it could expire.
   const wasAbandoned =
     offlineSale.gaveUp &&
