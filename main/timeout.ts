@@ -7,8 +7,8 @@ export class TimeoutError extends Error {
 /**
  * Waits at most `limitMs` milliseconds for a promise, and passes on its result or its error.
  *
- * A timeout does not cancel the work, which may still take effect. The caller releases what the work holds, such as a socket or a page.
- * A result or an error that arrives after the timeout is ignored.
+ * A timeout does not cancel the work, which may still take effect. The caller must release any resources, such as a socket or a page. A
+ * result or an error that arrives after the timeout is ignored.
  *
  * @param what names the work in the error message, for example "the print page"
  * @throws TimeoutError if the promise has not settled in time

@@ -91,7 +91,7 @@ export class Rows {
   /** Returns the chunks for a snapshot, oldest first. Later changes to the table do not affect them (copy on write). */
   freeze(): readonly Uint8Array[] {
     return this.chunks.map((chunk, index) => {
-      // The last chunk still grows, so it is copied. The others are shared.
+      // Copy the last chunk, because rows are still being appended to it. The others are shared with the snapshot.
       if (index === this.chunks.length - 1) return chunk.bytes.slice(0, chunk.usedBytes);
       if (chunk.bytes.length !== chunk.usedBytes) chunk.bytes = chunk.bytes.subarray(0, chunk.usedBytes);
       chunk.shared = true;

@@ -128,7 +128,7 @@ export class Sales {
     this.write(sale, 'live');
   }
 
-  /** Adds an offline sale that a kiosk has reported, including the state of its printing. */
+  /** Adds an offline sale that a kiosk has reported, along with its print state. */
   addReported(reported: NewSale, { claims, confirmed, receipts }: SalePrintState): Sale {
     this.write(reported, 'live');
     const sale = this.read(this.count - 1);
@@ -202,8 +202,8 @@ export class Sales {
   }
 
   /**
-   * Gives a ticket a new secret, and marks it as not printed. It raises the ticket's claim count to at least 1, because a new code must
-   * never be printed as an original. Even if the log has no claim, the sale's owner may have printed the original offline.
+   * Gives a ticket a new secret, and marks it as not printed. The claim count is raised to at least 1, so that the new code is never
+   * printed as an original: the sale's owner may have printed the original offline, without a claim in the log.
    */
   replace({ row, claims, claimsOffset }: Sale, replacement: Omit<Replacement, 'row' | 'copy'>): void {
     const copy = Math.max(1, claims[replacement.ticketIndex]!);

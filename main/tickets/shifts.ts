@@ -30,9 +30,9 @@ export function toTransaction(sale: Pick<NewSale, 'payment' | 'items'>, currency
 type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<NonNullable<ShiftView['closed']>, 'cancelledSince'> };
 
 /**
- * Tracks the shifts and their cash drawers. A clerk has at most one open shift per kiosk, whose totals are updated as sales are applied. A
- * closed shift never changes: later sales are refused, and later cancellations are listed separately. Closing a shift produces a Z report
- * (closing report). Z reports are numbered in the order of closing, without gaps.
+ * Tracks the shifts and their cash drawers. A clerk has at most one open shift per kiosk. An open shift's totals are updated as sales are
+ * applied. A closed shift never changes: later sales are refused, and later cancellations are listed separately. Closing a shift produces a
+ * Z report (closing report). Z reports are numbered in the order of closing, without gaps.
  *
  * A sale need not belong to a shift. If a method is given `null` as the shift, its checks pass and no totals change.
  */

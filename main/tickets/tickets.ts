@@ -250,7 +250,7 @@ export class Tickets implements State {
   /**
    * Applies the entry of the next slot.
    * @returns one result per command
-   * @throws InvariantError on any other slot, or on an entry that no correct log contains
+   * @throws InvariantError if `slot` is not the next slot, or if the entry could not appear in a valid log
    */
   apply(slot: Slot, value: Value): readonly CommandResult[] {
     invariant(slot === this.slot + 1, `slot ${slot} is applied after slot ${this.slot}`);
@@ -267,7 +267,7 @@ export class Tickets implements State {
     return this.findEarlierResult(command) ?? (this.isExpired(command) ? refuseExpired(command) : null);
   }
 
-  /** Reports whether a command needs a newer version than the log allows so far. Some kiosks may not understand such a command. */
+  /** Reports whether a command requires a newer commands version than the log has enabled. Some kiosks may not understand it. */
   isTooNew(command: Command): boolean {
     const { since } = findLoggedDefinition(command.op);
     return since !== undefined && since(command as never) > this.version;
@@ -338,7 +338,7 @@ export class Tickets implements State {
     return { ok: true, items: resolved };
   }
 
-  /** Returns the items of the buy with this id, or null if the log does not have it. */
+  /** Returns the items of the `buy` request with this id, or null if that request is not in the log. */
   findItems(id: RequestId): readonly BuyItem[] | null {
     const sale = this.sales.findByRequest(id);
     if (sale !== null) return sale.status === 'never' ? null : toSoldItems(sale).map(({ event, category, n }) => ({ event, category, n }));

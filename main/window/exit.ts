@@ -25,7 +25,7 @@ export function exitApp(status: number): void {
   }
 }
 
-/** Exits with status 1 and a message on stderr. It shows no dialog, because a dialog would block, ignoring signals, until dismissed. */
+/** Writes a message to stderr and exits with status 1. No dialog is shown, because an open dialog blocks even signal handling. */
 export function exitWithError(message: string): void {
   process.stderr.write(`${message}\n`);
   exitApp(1);

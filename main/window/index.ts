@@ -21,7 +21,7 @@ installFailStop(exitApp);
 /** The Chromium switches that turn off all or part of the page's sandbox. Setting ELECTRON_DISABLE_SANDBOX implies `no-sandbox`. */
 const UNSAFE_SWITCHES = ['no-sandbox', 'no-zygote-sandbox', 'disable-seccomp-filter-sandbox', 'single-process'];
 
-/** Returns the app's own arguments. An unpackaged app also has its path on the command line, which is skipped. */
+/** Returns the app's own arguments. If the app is unpackaged, this skips everything up to and including the app's path. */
 function readAppArguments(): readonly string[] {
   if (!process.defaultApp) return process.argv.slice(1);
   const appPathIndex = process.argv.findIndex((argument, index) => index > 0 && path.resolve(argument) === app.getAppPath());

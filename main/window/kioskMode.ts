@@ -15,8 +15,8 @@ export function isBlockedKey({ key, control, meta, alt }: Pick<Input, 'key' | 'c
 }
 
 /**
- * Puts a window into kiosk mode: full screen, no menu, no keys that leave the page, and no closing. The only way out is to stop the kiosk,
- * which needs a manager's PIN.
+ * Puts a window into kiosk mode: it fills the screen, has no menu, can't be closed, and ignores shortcuts that would leave the page. The
+ * only way out is to stop the kiosk, which requires a manager's PIN.
  */
 export function enterKioskMode(window: BrowserWindow, mayClose: () => boolean): void {
   window.setKiosk(true);

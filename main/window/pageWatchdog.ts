@@ -13,10 +13,10 @@ const RELOAD_INTERVAL_MS = 5_000;
  */
 const FAILED_LAUNCHES_MAX = 6;
 const ERR_ABORTED = -3;
-/** The minimum time between kills of the GPU process. If that process dies several times at shorter intervals, Chromium exits. */
+/** The minimum time between kills of the GPU process. Chromium exits if that process dies several times in quick succession. */
 const GPU_KILL_INTERVAL_MS = 600_000;
 const NETWORK_SERVICE = 'network.mojom.NetworkService';
-/** An animation frame is requested only once per this many pings, because drawing one costs Chromium far more than a ping does. */
+/** The number of pings per requested animation frame. Drawing a frame costs far more than a ping, so most pings don't request one. */
 const PINGS_PER_FRAME = 3;
 /** The GPU process counts as hung after this many pings without the requested frame. */
 const MISSED_FRAMES_MAX = 5;
@@ -55,7 +55,7 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
     }, delayMs);
   };
   contents.on('render-process-gone', (_event, { reason }) => {
-    // Any other kind of crash resets the count, because it shows that Chromium can still launch pages.
+    // Count only consecutive launch failures. Any other crash shows that Chromium can still launch pages.
     failedLaunches = reason === 'launch-failed' ? failedLaunches + 1 : 0;
     if (failedLaunches >= FAILED_LAUNCHES_MAX) throw new Error("Chromium can't start a process for the page");
     reload(`crashed (${reason})`);

@@ -6,7 +6,7 @@ import { app } from './electron';
 
 /**
  * The maximum length of the temporary folder's path, in bytes. Chromium creates a socket in that folder for its lock, and crashes if the
- * socket's path exceeds Linux's limit of 107 bytes. The socket's own name takes up to 46 of them.
+ * socket's path exceeds Linux's limit of 107 bytes. Chromium appends up to 46 bytes to the folder's path.
  */
 const TMPDIR_BYTES_MAX = 61;
 

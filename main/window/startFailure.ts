@@ -16,7 +16,7 @@ export async function showStartFailure(kioskWindow: KioskWindow, { message, said
   if (isInstalled) ipc.serve((await import('./setup/failureRoutes')).createFailureRouter(reason, () => relaunchAfterFailure(kioskWindow)));
   else ipc.serve(async () => ({ ok: false, error: reason }));
   if (kioskWindow.failure === null) {
-    // Reload the page so that it shows the error, because it may already be showing the kiosk's screen.
+    // The page may already be showing the kiosk's screen, so reload it to show the error.
     window.webContents.reload();
     window.once('closed', () => {
       if (kioskWindow.failure !== null) exitApp(0);

@@ -11,11 +11,12 @@ const PLACEMENT_TOLERANCE_PX = 48;
 type TiledWindow = Pick<BrowserWindow, 'getBounds' | 'setBounds' | 'isDestroyed'>;
 
 /**
- * Places a demo window in its tile of the screen, and halves its height when another window opens below it. It stays at half height if that
- * window closes, so that a crashed kiosk can return to its place. A window that the user has moved, resized or maximised is left alone.
+ * Places a demo window in its tile of the screen, and halves its height when another window opens below it. The upper window stays at half
+ * height if the lower one closes, so that a crashed kiosk can return to its place. A window that the user has moved, resized or maximised
+ * is left alone.
  *
- * Each window is a separate process, and the demo can disconnect their network links. A lower window therefore announces itself by writing
- * a pid file to the shared `folder`.
+ * Each window runs in its own process, and the demo can cut the network links between them. A lower window therefore announces itself by
+ * writing a pid file to the shared `folder`.
  */
 export function keepTiled(window: TiledWindow, tile: number, screen: Rectangle, folder: string): void {
   const pidFile = (other: number) => path.join(folder, `window-${other}.pid`);

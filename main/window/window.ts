@@ -43,8 +43,8 @@ export function relaunch(): void {
 }
 
 /**
- * Opens a kiosk's window. It ends the process and resolves with null instead if the kiosk is already open in another process, or if the
- * kiosk has been handed over to systemd.
+ * Opens a kiosk's window. If the kiosk is already open in another process or has been handed over to systemd, this function ends the
+ * process and resolves with null.
  */
 export async function openWindow({ folder, title, kioskMode }: WindowSpec): Promise<KioskWindow | null> {
   // Each kiosk has its own profile and lock.
@@ -104,7 +104,7 @@ function createKioskWindow({ folder, title, kioskMode }: WindowSpec, mayClose: (
   return window;
 }
 
-/** Creates a window for one of the app's pages. It appears once its page is painted, and keeps the page zoomed to fit. */
+/** Creates a window for one of the app's pages. The window stays hidden until the first paint, and zooms the page to fit. */
 export function createAppWindow(options: BrowserWindowConstructorOptions, computeZoom = computeZoomFactor): BrowserWindow {
   const window = new BrowserWindow({
     ...options,

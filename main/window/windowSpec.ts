@@ -41,7 +41,7 @@ export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean)
 
 /**
  * Parses the command line into a map of option values, with the kiosk id under the key `id`. Returns null if the arguments are malformed.
- * `parseKioskArguments` validates them fully later. It is not used here, because loading the commander library would delay the window by 10
+ * Full validation is left to `parseKioskArguments`, because that function loads the commander library, which would delay the window by 10
  * ms.
  */
 function peekArguments(argv: readonly string[]): ReadonlyMap<string, string> | null {

@@ -76,7 +76,7 @@ process.on('unhandledRejection', (error) => {
 const QUEUE_PUBLISH_DELAY_MS = 500;
 
 let runningKiosk: RunningKiosk | undefined;
-/** Routes the page's calls. The main thread holds back all calls until this is set. */
+/** Dispatches calls from the page. The main thread holds back all calls until the router is set. */
 let router: Router;
 
 const functions: KioskThread = {
@@ -85,8 +85,8 @@ const functions: KioskThread = {
     runningKiosk?.onActivity();
     // A page that calls a route may have lost its last result, for example in a reload, so the next update must not be a patch.
     publisher.reset(route);
-    // Publish the view again shortly. This call may return a transient state that is gone before the next regular check for changes. That
-    // check would then see no change and send nothing, leaving the page stuck on the transient state.
+    // This call may return a transient state that is gone before the next regular check for changes. That check would then send nothing and
+    // leave the page stuck on the transient state, so publish the view again after a short delay.
     if (route === 'view') setTimeout(() => void publisher.publish(route), VIEW_INTERVAL_MS);
     return router(route, argument);
   },
@@ -115,7 +115,7 @@ async function start(options: StartOptions): ReturnType<KioskThread['start']> {
       void main.onFolderLocked(folder);
       savedData = await loadSavedData(folder, options.installation);
     },
-    // Serve the first routes early, so that the window can show the kiosk while it is still connecting to the others.
+    // Serve the startup routes now, so that the window can show the kiosk while the kiosk is still connecting to its peers.
     onCreated(kiosk) {
       routes = createStartupRoutes(kiosk, savedData.settings, options.mode);
       router = createRouter(routes, () => kiosk.session.view(), log);

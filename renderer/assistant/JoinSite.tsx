@@ -8,7 +8,7 @@ import { CodeField } from './CodeField';
 import { MachineStep, useMachineSetup } from './MachineStep';
 import { type FlowProps, Step, useSteps } from './Step';
 
-/** The error codes for failing to discover the inviting kiosk. After such an error, the form also asks for that kiosk's address. */
+/** Error codes that mean the inviting kiosk was not found. After such an error, the form also asks for that kiosk's address. */
 const NOT_FOUND_CODES: readonly string[] = ['join_nobody_found', 'join_nobody_invites'];
 
 /**

@@ -7,9 +7,8 @@ import { Button } from '../ui/Button';
 import { Step } from './Step';
 
 /**
- * The last step of creating or restoring a site, which shows the recovery sheet. It has no Back button, because the site already exists.
- * The user may skip printing the sheet, because it is only needed for backups, and the Backups dialog shows it again before the first
- * backup.
+ * Shows the recovery sheet, as the last step of creating or restoring a site. There is no Back button, because the site already exists.
+ * Printing is optional: the sheet is needed only for backups, and the Backups dialog shows it again before the first backup.
  */
 export function RecoverySheetStep({ sheet, choices }: NonNullable<AssistantState['finished']>) {
   const [print, save, start] = [useCall('printInitialRecoverySheet'), useCall('saveInitialRecoverySheet'), useCall('startSelling')];

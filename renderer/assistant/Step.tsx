@@ -9,7 +9,7 @@ import { type DisplayError, ErrorLine } from '../ui/errors';
 /** The props of the setup assistant's three flows: creating, joining and restoring a site. */
 export interface FlowProps {
   readonly template: SiteTemplate | null;
-  /** Returns to the choice between the three flows. */
+  /** Goes back to the menu of flows. */
   readonly onBack: () => void;
   /** Called once the site has been created or restored, to show its recovery sheet. */
   readonly onDone: () => void;

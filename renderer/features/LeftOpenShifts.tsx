@@ -5,7 +5,7 @@ import { isMember } from '../../shared/readiness/members';
 import { routeQuery } from '../api/queries';
 import { messages } from '../messages';
 
-/** How many of the most recent shifts are checked for being still open. */
+/** How many recent shifts to check. */
 const SHIFTS_MAX = 50;
 
 /** Warns the manager about shifts that were left open at a stolen or removed kiosk. */

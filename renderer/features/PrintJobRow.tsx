@@ -41,7 +41,7 @@ export function findPrinterName(name: string | null, printers: readonly PrinterV
   return formatPrinterName(printers.find((printer) => printer.name === name) ?? { name, label });
 }
 
-/** Formats the details of a job's problem. They are a translated message, the spooler's own text, or the error code of a failed PDF. */
+/** Formats a job's error detail, which is a translated message, the spooler's own text, or the error code of a failed PDF. */
 function formatJobDetail({ reason, detail }: PrintJob): string {
   if (detail === null) return '';
   if (typeof detail === 'object') return messages.formatMessage(detail);

@@ -53,7 +53,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
     return eventTickets.length === tickets.length ? 'all' : eventTickets.map(ticketKey);
   });
   const { run, busy, error, setError, dialog } = useAction(onClose);
-  /** The selection that the dialog opened with, unless it came from scans. The first scan replaces it instead of adding to it. */
+  /** The initial selection, or null if it came from scans. The first scan replaces this selection instead of adding to it. */
   const defaultChoice = useRef(scans.length === 0 ? choice : null).current;
   const addScan = async (text: string) => {
     const { scanned } = await call('search', { text, limit: 1 });

@@ -14,8 +14,8 @@ export function isOffline({ reserve, connection }: Omit<View, 'events'>): boolea
 }
 
 /**
- * Returns the events with the stock that this kiosk can sell. While the kiosk is offline, only its reserve counts as stock, and an event is
- * treated as closed if its sales have ended by `now`.
+ * Returns the events, with their stock limited to what this kiosk can sell. While the kiosk is offline, only its reserve counts as stock,
+ * and an event is treated as closed if its sales have ended by `now`.
  */
 export function getEventsWithLocalStock(view: View, now = siteTime()): readonly EventState[] {
   if (!isOffline(view)) return view.events;

@@ -18,7 +18,7 @@ export function canBeSold(event: Pick<EventState, 'remaining' | 'capacity' | 'op
   return stock === 'plenty' || stock === 'low';
 }
 
-/** Returns the events with the tickets of the hold `holdId` added back to the remaining stock. */
+/** Returns a copy of `events` in which the given hold's tickets count as remaining stock. */
 export function addHoldToStock(events: readonly EventState[], holdId: string | undefined): readonly EventState[] {
   return events.map((event) => {
     const hold = event.holds?.find(({ id }) => id === holdId);

@@ -62,8 +62,8 @@ export function useUnwatchedActions(): readonly ActionView[] {
 }
 
 /**
- * Tells the main process that the clerk has seen the outcome of a request, once `whenSeen` has resolved. If the screen has locked by then,
- * the outcome is shown again after unlocking.
+ * Waits for `whenSeen`, and then tells the main process that the clerk has seen a request's outcome. If the screen has locked by then, the
+ * outcome is shown again after unlocking.
  */
 export async function acknowledge(id: string, whenSeen?: Promise<unknown>): Promise<void> {
   updateWatches((watch) => watch.id === id, { id, owner: null, fingerprint: '' });

@@ -147,7 +147,8 @@ const LOCK_MINUTE_OPTIONS = [1, 5, 15, 0] as const;
 const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
 
 /**
- * The settings dialog. Anyone may change the language and theme. Sounds require a signed-in clerk, and the auto-lock requires a manager.
+ * The settings dialog. Anyone may change the language and theme. Only a signed-in clerk may change the sound setting, and only a manager
+ * may change the auto-lock.
  */
 function SettingsDialog({ session, onClose }: { session: SessionView; onClose: () => void }) {
   const [{ theme, lockMinutes, sound }, updateSettings] = useSettings();

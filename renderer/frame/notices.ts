@@ -208,7 +208,7 @@ export function formatNotice({ title, text }: Notice): string {
   return text == null ? title : `${title}. ${capitalize(text)}`;
 }
 
-/** How long the notice that offline sales have reached the log is shown. A notice that includes notes stays until it is dismissed. */
+/** How long to show the notice that offline sales have reached the log. If the report has notes, the notice stays until dismissed. */
 const REPORT_NOTICE_MS = 30_000;
 
 type OfflineReport = NonNullable<LocalReserveView['reported']>;

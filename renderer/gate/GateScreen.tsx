@@ -153,7 +153,7 @@ export function GateScreen({ view }: { view: KioskView }) {
           }}
           onKeyDown={(keyEvent) => {
             if (keyEvent.key === 'Escape') resetInput(null);
-            // A scanner that types as slowly as a person is not detected, so treat its final Tab as Enter.
+            // Scanner detection misses a scanner that types as slowly as a person, so treat a Tab after a code as Enter.
             if (keyEvent.key === 'Tab' && text.trim() !== '' && parseTicketNumber(text) === null) submit(keyEvent);
           }}
         />
@@ -310,7 +310,7 @@ function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
   );
 }
 
-/** A button that lists the tickets that an offline gate admitted in error. It is hidden if there are none. */
+/** A button that opens the list of tickets wrongly admitted by an offline gate. It is hidden if there are none. */
 function ConflictsButton({ view }: { view: KioskView }) {
   const [isOpen, setOpen] = useState(false);
   const conflicts = view.warnings.filter(isGateConflict).map((warning) => capitalize(messages.formatMessage(warning)));

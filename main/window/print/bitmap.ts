@@ -62,7 +62,8 @@ export async function encodeBand(dots: Uint8Array, width: number): Promise<Uint8
 }
 
 /**
- * Starts the hidden page and loads the fonts and the encoder, to speed up the first print. Errors are ignored, because that print retries.
+ * Starts the hidden page and loads the fonts and the encoder, to speed up the first print job. Errors are ignored, because that job repeats
+ * these steps if necessary.
  */
 export function warmUpBitmapRenderer(page: HiddenPage): void {
   createBitmapRenderer(page)(['<svg xmlns="http://www.w3.org/2000/svg"><text y="20">0</text></svg>'], { widthMm: 72, heightMm: 25 })

@@ -19,9 +19,9 @@ export class HiddenPage {
   private readonly tasks = new SerialQueue();
 
   /**
-   * @param offscreen whether to render offscreen, which saves CPU time. Never set it for a page that prints to a system printer. Without
-   * it, a hidden window's compositor keeps running at 60 Hz long after each document. Calling `hide()` would also stop the compositor, but
-   * would lower the priority of the page's process.
+   * @param offscreen whether to render offscreen. This saves CPU time, because a hidden window's compositor otherwise keeps running at 60
+   * Hz long after each document. Calling `hide()` would also stop the compositor, but would lower the priority of the page's process. Never
+   * set `offscreen` for a page that prints to a system printer.
    */
   constructor(private readonly offscreen = false) {}
 
@@ -52,7 +52,7 @@ export class HiddenPage {
     const contents = this.window.webContents;
     let onCrash = () => {};
     const result = new Promise<T>((resolve, reject) => {
-      // Defer the rejection, because it destroys the page, and Chromium must finish reporting the crash first.
+      // Defer the rejection, so that Chromium finishes reporting the crash before the `catch` block below destroys the page.
       onCrash = () => setImmediate(reject, appError('print_page_crashed'));
       contents.once('render-process-gone', onCrash);
       work(contents).then(resolve, (error) => setImmediate(reject, error));

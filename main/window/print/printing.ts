@@ -15,10 +15,7 @@ import {
 import { isBeingCancelled } from '../../requests/openSales';
 import { buildPagesHtml } from './pageHtml';
 
-/**
- * The delay before the print queue first polls the spooler, so that polling does not slow down startup. By then the kiosk is selling, or
- * shows why it can't.
- */
+/** How long the print queue waits before it first polls the spooler, so that polling does not slow down startup. */
 const FIRST_POLL_MS = 1_000;
 /**
  * How long to wait after the kiosk's view changes before resuming the print queue. The queue's first run has to load the printing code, and
@@ -56,8 +53,8 @@ export function createSystemDriver(renderPdf: DocumentRenderer, windowsSpooler: 
 export function setupPrinting(deps: PrintingDeps): PrintQueue {
   const { service } = deps.kiosk;
   const { system, receipt, renderPdf } = deps.drivers;
-  // `isOffline` uses the last published view, because it is called for every waiting job and building a view each time is too slow. The
-  // answer stays current, because a change of connection is published within 200 ms.
+  // `isOffline` is called for every waiting job, and building a view each time is too slow, so it reads the last published view. That view
+  // is recent enough, because a change in the connection state is published within 200 ms.
   let latestView = service.view();
   const queue = new PrintQueue({
     kiosk: latestView.kiosk.id,

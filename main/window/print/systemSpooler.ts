@@ -13,7 +13,7 @@ const PRINTERS_TTL_MS = 5_000;
 /** The default printer is cached longer, because querying Windows for it takes a second. */
 const DEFAULT_PRINTER_TTL_MS = 60_000;
 const LIST_TIMEOUT_MS = 10_000;
-/** A print needs a timeout, because a driver may open a dialog behind this window and wait forever. */
+/** Printing needs a timeout, because a printer driver may open a dialog behind the kiosk's window and wait forever. */
 const PRINT_TIMEOUT_MS = 60_000;
 /** The error messages that Electron returns before it has sent anything to the system's spooler. They mean that nothing was printed. */
 const PREFLIGHT_ERRORS: ReadonlySet<string> = new Set([

@@ -51,8 +51,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
     return finished;
   };
   /**
-   * Installs the files that `makeFiles` returns, and builds the site's recovery sheet. It throws if another call is running or has
-   * succeeded.
+   * Installs the files that `makeFiles` returns, and builds the site's recovery sheet. Throws if setup is already in progress or complete.
    */
   const setUp = async (machineChoices: MachineChoices, makeFiles: () => Promise<KioskFiles>, data?: string) => {
     if (isSettingUp) throw appError('setup_out_of_order');

@@ -11,10 +11,10 @@ const SUPERVISED_VARIABLE = 'QUORUM_KIOSK_SUPERVISED';
 /** This file exists if the last run ended with an internal error. systemd expands %t to the runtime folder and %N to the unit's name. */
 const FATAL_MARKER = '%t/%N.wrong';
 
-/** Delay before a crashed kiosk restarts. After an internal error it is longer, so that the kiosk does not keep disturbing the others. */
+/** The delay before a crashed kiosk restarts. It is longer after an internal error, so that a crash loop disrupts other kiosks less. */
 const RESTART_DELAY_S = 5;
 const FATAL_RESTART_DELAY_S = 25;
-/** The timeout for a systemctl call. `systemctl start` gets `FATAL_RESTART_DELAY_S` on top, because it may have to wait that long. */
+/** The timeout for a systemctl call. `FATAL_RESTART_DELAY_S` is added for `systemctl start`, because the unit may sleep that long. */
 const SYSTEMCTL_TIMEOUT_MS = 10_000;
 
 /** The options that set up the machine. Their effect is saved, so they are omitted when the program restarts. */
