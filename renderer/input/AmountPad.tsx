@@ -101,7 +101,7 @@ interface AmountPadProps {
   readonly currency: string;
   /** The largest plausible amount, in cents. A larger amount without a decimal separator triggers a warning. */
   readonly plausibleMax: number;
-  /** Called with null while the text is not a valid amount. */
+  /** Called with the amount in cents, or with null if the text is not a valid amount. */
   readonly onCents: (cents: number | null) => void;
 }
 

@@ -7,7 +7,7 @@ interface DateFieldProps {
   readonly timeZone: string;
   /** `2026-11-28` or `2026-11-28T19:00` in the site's time zone; empty for none. */
   readonly value: string;
-  /** Describes the default, and is shown while the field is empty. */
+  /** Text that describes the default value. It is shown while the field is empty. */
   readonly placeholder?: string | undefined;
   readonly onValue: (value: string) => void;
 }

@@ -19,7 +19,7 @@ interface PinFieldProps {
 
 export function PinField({ label, pin, onPin, disabled = false, keypad = true, onFocus, focused = true }: PinFieldProps) {
   const input = useRef<HTMLInputElement>(null);
-  // Set the native `autofocus` attribute, because a dialog that opens would otherwise focus its first field.
+  // Set the native `autofocus` attribute. Without it, a dialog focuses its first field when it opens.
   useLayoutEffect(() => {
     input.current?.toggleAttribute('autofocus', focused);
   }, [focused]);

@@ -1,7 +1,7 @@
 import { CODE_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { CODE_PREFIX, OLD_CODE_PREFIX } from '../../shared/domain/codes';
 
-/** A pause this long ends a burst of key presses. It suggests a person, because a scanner types a key every few milliseconds. */
+/** A pause this long ends a burst of key presses. Only a person pauses this long: a scanner sends a key every few milliseconds. */
 const HUMAN_PAUSE_MS = 300;
 /** The maximum number of digits in a ticket quantity. A longer number must come from a scanner. */
 const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
@@ -21,7 +21,7 @@ const BARCODE_LENGTH = { min: 6, usual: 12 };
 const SCAN_TIMEOUT_MS = 1_000;
 /** No ticket code is shorter than this. */
 const CODE_LENGTH_MIN = 120;
-/** All ticket codes of a site start with the same characters: the prefix and part of the site's hash. This is their count. */
+/** The number of leading characters that all of a site's ticket codes share: `CODE_PREFIX` and part of the site's hash. */
 const SITE_PREFIX_LENGTH = 6;
 const CODE_PATTERN = new RegExp(`(?:${CODE_PREFIX}|${OLD_CODE_PREFIX})[A-Z\\d]*`, 'g');
 /** Matches a complete or partly typed ticket number (12) or sale number (34.1). */
@@ -70,7 +70,7 @@ export interface ScannedText {
   readonly local: string;
 }
 
-/** The kind of input that a person would type into the focused element. The narrower it is, the sooner a scan can be told from typing. */
+/** The kind of input that the focused element expects from a person. The more restricted the input, the sooner a scan can be recognised. */
 export type ExpectedInput = 'numbers' | 'date' | 'anything';
 
 interface ScanListener {
@@ -170,8 +170,8 @@ export class ScanReader {
 const MODIFIERS = new Set(['Shift', 'Control', 'CapsLock', 'NumLock', 'AltGraph']);
 
 /**
- * Whether a key can end a scan. Scanners send CR as Enter or Ctrl-M, LF as Enter, Ctrl-J or the down arrow, and other control characters as
- * Ctrl with a letter.
+ * Whether a key can end a scan. Scanners send CR as Enter or Ctrl-M. They send LF as Enter, Ctrl-J or the down arrow. Other control
+ * characters arrive as Ctrl plus a letter.
  */
 function isTerminator(key: Key): boolean {
   return ['Enter', 'Tab', 'ArrowDown'].includes(key.key) || (key.ctrlKey === true && /^[a-z]$/i.test(key.key));
@@ -179,8 +179,8 @@ function isTerminator(key: Key): boolean {
 
 /** Extracts the ticket codes from scanned text. Anything that the scanner adds around them, such as the AIM prefix `]Q1`, is dropped. */
 function findCodes(text: string): string[] {
-  // Split back-to-back codes where their common first characters repeat. Splitting at the prefix alone would not work, because about one
-  // code in a hundred contains the prefix by chance.
+  // Split back-to-back codes wherever their first `SITE_PREFIX_LENGTH` characters recur. Splitting at `CODE_PREFIX` alone would not work,
+  // because about one code in a hundred also contains it by chance.
   return (text.toUpperCase().match(CODE_PATTERN) ?? []).flatMap((run) =>
     run.length < SITE_PREFIX_LENGTH ? run : run.split(new RegExp(`(?=${run.slice(0, SITE_PREFIX_LENGTH)})`)),
   );

@@ -82,8 +82,8 @@ export function interceptScans(): void {
         return;
       }
       if (event.ctrlKey || event.repeat) return;
-      // While a button has the focus, nobody is typing text, so any letter or long number can be attributed to a scanner. This keeps a
-      // barcode that is too short or too slow for `reader` from pressing the button.
+      // Nobody types text while a button has the focus, so any letter or long number must come from a scanner. This check stops a scan from
+      // pressing the button even if the scan is too short or too slow for `reader` to recognise.
       typing = element instanceof HTMLButtonElement ? trackTyping(typing, event) : INITIAL_TYPING_STATE;
       if (typing.scanner && ['Enter', 'Tab', ' '].includes(event.key)) event.preventDefault();
     },
@@ -119,7 +119,7 @@ export function useScannerField(field: RefObject<HTMLInputElement | null>): void
     const onKey = (event: KeyboardEvent) => {
       if (event.key.length !== 1 || event.key === ' ' || event.ctrlKey || event.metaKey || event.altKey) return;
       if (isDialogOpen() || isTextField(event.target)) return;
-      // Move the focus now, so that this character already goes into the field.
+      // Move the focus during keydown, so that the field receives this character too.
       field.current?.focus();
     };
     window.addEventListener('keydown', onKey, true);

@@ -30,7 +30,7 @@ export function BackupsDialog({ view, onClose }: { view: KioskView; onClose: () 
   const [step, setStep] = useState<Step>('state');
   const [isSheetKept, setSheetKept] = useState(false);
   const back = () => setStep('state');
-  // A backup can't be opened without the recovery sheet, so have the manager keep a copy of it before backups are first set up.
+  // A backup can't be opened without the recovery sheet, so ask the manager to keep a copy of the sheet before first setting up backups.
   const needsSheet = view.backup.target === null && !isSheetKept;
   if (step === 'state') return <BackupStatusDialog view={view} onStep={setStep} onClose={onClose} />;
   return (
@@ -118,7 +118,7 @@ function TargetDialog({ approval, onClose }: ApprovedDialogProps) {
 
 interface SheetDialogProps extends ApprovedDialogProps {
   readonly view: KioskView;
-  /** If set, the user must confirm that they have a copy of the sheet. This is called when they continue. */
+  /** If set, the dialog asks the user to confirm that they have a copy of the sheet, and calls this function when they continue. */
   readonly onCopyConfirmed?: () => void;
 }
 

@@ -108,8 +108,8 @@ export function findBlockedReason(view: KioskView, change: ChangeController): st
 export function useIsRetired(): (kiosk: KioskSummary) => boolean {
   const changes = useRoute('membershipChanges').data ?? [];
   return ({ id, standing }) => {
-    // The list is newest first, so the change that removed the kiosk comes just before the last one that includes it. A kiosk that was
-    // dropped by a recovery does not count as retired, because it is expected to come back.
+    // Find the latest change that lists the kiosk as a member. The list is newest first, so the preceding element is the change that
+    // removed the kiosk. A kiosk dropped by a recovery does not count as retired, because it is expected to come back.
     const lastAsMember = changes.findIndex(({ members }) => members.includes(id));
     return standing === 'none' && changes[lastAsMember - 1]?.kind === 'configuration';
   };

@@ -75,7 +75,7 @@ interface PrintRunRowProps extends Pick<LogRowProps, 'site' | 'onDetails'> {
   readonly entries: readonly LogEntryView[];
 }
 
-/** A single row for the consecutive slots that record the printing of a sale's original tickets. Its button lists the slots. */
+/** One row for a run of consecutive slots that record the printing of a sale's original tickets. A button lists the individual slots. */
 export function PrintRunRow({ from, to, entries, site, onDetails }: PrintRunRowProps) {
   const slots = <span className="log-slot numeric">{`${from}–${to}`}</span>;
   if (entries.length <= to - from)

@@ -102,8 +102,8 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
     if (rowShift !== 0) list.current.scrollTop = offset + rowShift * rowPx;
   });
 
-  // Scroll to the target slot once its row exists. Before that, the list may have to show another section of the log, or the filter
-  // may have to load more entries.
+  // Scroll to the target slot once its row exists. The row may not exist until the list switches to another section of the log, or the
+  // filter loads more entries.
   useEffect(() => {
     if (targetSlot === null || search.searching) return;
     virtualizer.scrollToIndex(rows.rowAt(targetSlot), { align: 'start' });

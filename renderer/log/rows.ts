@@ -92,7 +92,7 @@ export type RowSlots = SlotRange & Partial<Fold>;
 export interface Rows {
   readonly count: number;
   slotsAt(row: number): RowSlots;
-  /** Returns the row of this slot or, if the slot is not listed, the row of the next older one. */
+  /** Returns the row that shows `slot`. If the slot is not listed, returns the row of the nearest older slot. */
   rowAt(slot: Slot): number;
 }
 

@@ -72,7 +72,7 @@ export function findNextRange(
   return { from: Math.max(firstSlot, scan.low - pageSize), to: scan.low - 1 };
 }
 
-/** Returns the scan updated with the matches in `range`. `entries` are that range's log entries, oldest first. */
+/** Returns a copy of `scan` with the matches from `range` added. `entries` are the log entries in that range, oldest first. */
 export function advanceScan(scan: LogScan, range: SlotRange, entries: readonly LogEntryView[]): LogScan {
   const newMatches = entries
     .filter((entry) => matchesFilter(entry, scan.filter))
@@ -90,7 +90,7 @@ export function mentionsEvent(entry: LogEntryView, event: string): boolean {
   return entry.commands.some((command) => listEventReferences(command).some((part) => part.event === event));
 }
 
-/** Returns the parts of a command and its result that name an event. */
+/** Returns the objects in a command or its result that refer to an event. */
 function listEventReferences(command: LoggedCommand): readonly { readonly event: string }[] {
   const { op, result } = command;
   if (op === 'buy') return command.items;

@@ -38,7 +38,7 @@ import { type DisplayError, ErrorText, KioskIdContext, toDisplayError } from '..
 import { SelectField } from '../ui/fields';
 import { ScrollRegion, StatusLine } from '../ui/layout';
 
-/** The value of the "PDF to a folder" option in the printer list. It can't clash with a printer, whose name is never empty. */
+/** The value of the "PDF to a folder" option in the printer list. Printer names are never empty, so it can't clash with one. */
 const PDF_FOLDER_OPTION = '';
 
 interface PrintDialogProps {

@@ -72,7 +72,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
   const Icon = name === null ? FileText : Printer;
   const StateIcon = state === 'ready' ? CircleCheck : isUsable ? CircleHelp : TriangleAlert;
   const confirmationText = receipt?.proof === null ? texts.untested : confirmsPages(printer) ? texts.confirms : texts.neverConfirms;
-  // A printer that has stopped in mid-page sends no status updates, so the kiosk would not notice if it were then unplugged.
+  // A printer that has stopped mid-page sends no status updates, so the kiosk can't tell whether it is still plugged in.
   const isSilent = receipt !== undefined && (state === 'out_of_paper' || state === 'cover_open');
   return (
     <li className="printer card stack" data-testid="printer" data-state={state} data-selected={isSelected} data-usable={isUsable}>

@@ -10,9 +10,7 @@ import { messages } from '../messages';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 
-/**
- * Lets the clerk replace lost tickets with new ones that have new codes. It ignores the scanner, because a lost ticket can't be scanned.
- */
+/** Lets the clerk issue replacements, with new codes, for lost tickets. Scans are ignored, because a lost ticket can't be scanned. */
 export function ReplaceDialog({ sale, view, onClose }: { sale: SaleView; view: KioskView; onClose: () => void }) {
   const tickets = listValidTickets(sale);
   const [selection, setSelection] = useState<TicketSelection>(tickets.length === 1 ? 'all' : []);

@@ -88,7 +88,7 @@ export function findSingleMatch(results: readonly SaleView[] | null, text: strin
 
 /**
  * Returns the sale to show in the details pane, or null. If the selected sale drops out of the results, for example because it was just
- * refunded, it stays visible until the search text changes. A new scan changes the text, so it never shows an unrelated earlier sale.
+ * refunded, it stays visible until the search text changes. Scanning a ticket changes the text, so the previous sale does not linger.
  */
 export function findSaleToShow(selection: SaleSelection | null, results: readonly SaleView[] | null, text: string): SaleView | null {
   // Prefer the sale from the latest results, which reflects recent prints and refunds.

@@ -149,8 +149,8 @@ function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSal
   const { sale, view, school, printing: progress, queuedCount, onPrint, onUndo } = props;
   const { currency } = view.site;
   const { progressLabels, printerStates } = messages.print;
-  // `progress` is a printer state if the printer has a fault. The job resumes once the fault is fixed, so hide the Print button, which
-  // would only produce duplicates.
+  // If the printer has a fault, `progress` is a printer state. Hide the Print button in that case: the job resumes once the fault is fixed,
+  // so printing again would only produce duplicates.
   const isStalled = progress in printerStates;
   const { change, kind } = sold.payment;
   const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);

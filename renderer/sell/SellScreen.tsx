@@ -209,7 +209,7 @@ function useShortcuts(order: OrderEditor, onSell: () => void): void {
   // Use a layout effect, so that the shortcuts work from the first frame.
   useLayoutEffect(() => {
     const onKey = (keyEvent: KeyboardEvent) => {
-      // While a dialog is open, leave key presses to it.
+      // Disable the shortcuts while a dialog is open.
       if (isDialogOpen()) return;
       if (keyEvent.ctrlKey || keyEvent.metaKey || keyEvent.altKey || keyEvent.defaultPrevented || isField(keyEvent.target)) return;
       const previousTyping = typing.current;

@@ -99,7 +99,7 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
   return isUnderpaid(tender, roundToCoins(totalPrice(cart), currency)) ? 'short_cash' : null;
 }
 
-/** Returns a warning if unreachable kiosks hold some of the event's tickets in reserve and few others are left. Otherwise returns null. */
+/** Returns a warning if unreachable kiosks hold tickets for the event and the rest of its stock is low. Otherwise returns null. */
 export function findTileWarning(view: KioskView, event: EventState): string | null {
   return canBeSold(event) && getStockLevel(withoutUnreachable(view, event)) !== 'plenty' ? describeUnreachable(view, event) : null;
 }

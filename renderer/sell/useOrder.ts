@@ -12,7 +12,7 @@ import type { Quantity } from './quantity';
 import { EXACT_CASH } from './tender';
 
 const MS_PER_MINUTE = 60_000;
-/** After a sale, the selection returns to the next upcoming event, provided that event starts within this time. */
+/** After a sale, the next upcoming event is selected again if it starts within this time. */
 const PRESELECT_WINDOW_MS = 24 * 60 * MS_PER_MINUTE;
 
 export type OrderEditor = ReturnType<typeof useOrder>;

@@ -87,8 +87,8 @@ export function toCompletedSale(view: SaleView): CompletedSale {
 }
 
 /**
- * Returns `state` updated with the latest version of the sale. Since the sale was made, it may have been printed, refunded in part or in
- * full or, if it was made offline, added to the log.
+ * Updates `state` from the latest version of the sale. The sale may have been printed or refunded (partly or fully) in the meantime, and an
+ * offline sale may have reached the log.
  */
 export function stateAfterSaleUpdate(state: SaleState, sale: SaleView): SaleState {
   if (state.kind !== 'sold' || state.sold.sale !== sale.sale) return state;
@@ -172,7 +172,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   visibleSaleId.current = 'sold' in state && !isOrdering ? state.sold.sale : undefined;
   return {
     state,
-    /** The kiosks that are known to have the last sale in their log, even if they are offline now. */
+    /** The kiosks that are known to have the last sale in their logs, including any that have since gone offline. */
     agreed: useAgreedKiosks(view.kiosks, state.kind === 'sold' ? state.sold.slot : null),
     /** True if a refusal arrived while the clerk was entering the next order. It stays true until the clerk dismisses the refusal. */
     hasUnseenRefusal: unseenRefusal === state,

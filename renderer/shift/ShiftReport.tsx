@@ -184,7 +184,7 @@ function AmountList({ lines, currency }: { lines: readonly ReportLine[]; currenc
   );
 }
 
-/** An amount with its label. A difference is green if it is zero, and red otherwise. */
+/** An amount with its label. If `isDifference` is set, the amount is green when it is zero, and red otherwise. */
 function Amount({ label, cents, isDifference, currency, className = '' }: ReportLine & { currency: string; className?: string }) {
   const tone = cents === 0 ? 'sum-good' : 'sum-bad';
   return (

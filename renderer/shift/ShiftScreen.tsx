@@ -21,7 +21,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
   const [isCounting, setCounting] = useState(false);
   /** The number of the shift that was selected in the list, or was just closed on this screen. If null, the clerk's open shift is shown. */
   const [selectedShiftNumber, setSelectedShiftNumber] = useState<number | null>(null);
-  // When the clerk's next shift is opened, on this screen or elsewhere, switch to the new shift.
+  // Switch to the clerk's new shift as soon as it is opened, whether on this screen or elsewhere.
   const [latestShiftNumber, setLatestShiftNumber] = useState(session.shift?.shift);
   if (session.shift !== null && session.shift.shift !== latestShiftNumber && !isCounting) {
     setLatestShiftNumber(session.shift.shift);

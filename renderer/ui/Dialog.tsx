@@ -9,7 +9,7 @@ const DialogContext = createContext({ formId: '', onClose: () => {} });
 interface DialogProps {
   readonly title: string;
   readonly className?: string;
-  /** Set this when the dialog needs no more input. A tap outside the dialog then closes it, and also clicks any button at that position. */
+  /** Set this when the dialog needs no more input. A tap outside the dialog then closes it, and is passed on to any button underneath. */
   readonly finished?: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;
@@ -24,7 +24,7 @@ export function Dialog({ title, className = '', finished = false, onClose, child
   useLayoutEffect(() => {
     const dialog = ref.current;
     dialog?.showModal();
-    // Chromium focuses a scrollable form itself when the dialog opens. Move the focus to the first field or button instead.
+    // If the form is scrollable, Chromium focuses the form element when the dialog opens. Focus the first field or button instead.
     if (document.activeElement instanceof HTMLFormElement) dialog?.querySelector<HTMLElement>('input, select, button')?.focus();
     return () => dialog?.close();
   }, []);

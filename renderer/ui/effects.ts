@@ -3,7 +3,7 @@ import { type DependencyList, useEffect as reactEffect, useLayoutEffect as react
 
 /**
  * An effect hook whose callback must return either a clean-up function or nothing. React would try to call any other return value, and
- * crash. This is easy to do by accident: `() => element.scrollIntoView()` returns a Promise as of Chromium 150.
+ * crash. It is easy to return a value by accident: `() => element.scrollIntoView()` returns a Promise as of Chromium 150.
  */
 type UseEffect = (effect: () => undefined | (() => void), dependencies?: DependencyList) => void;
 

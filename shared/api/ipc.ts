@@ -50,7 +50,9 @@ export interface TicketPreview {
   readonly svg: string;
   /** The copy number that the next print would have: 0 is the original, and n is marked "COPY n". */
   readonly copy: number;
-  /** True if the ticket has never been claimed for printing, but only another kiosk may print its original. This kiosk prints a copy. */
+  /**
+   * True if this kiosk must print a copy even though the ticket has never been claimed, because only another kiosk may print the original.
+   */
   readonly lacksOriginal: boolean;
   /** True if the ticket is known to have been printed. */
   readonly isPrinted: boolean;
@@ -59,7 +61,7 @@ export interface TicketPreview {
 /** The sales that still have tickets to be printed. The version increases with each change. */
 export interface OpenSalesView {
   readonly version: number;
-  /** Committed sales of this kiosk that were not completely printed. */
+  /** This kiosk's committed sales that still have unprinted tickets. */
   readonly unprinted: readonly SaleRef[];
   /** Unprinted sales of other kiosks, newest first. */
   readonly elsewhere: readonly RemoteSale[];

@@ -138,8 +138,8 @@ export const JOBS_LISTED_MAX = 50;
 export interface PrintQueueView {
   readonly version: number;
   /**
-   * The jobs to display, oldest first, including finished ones. A long queue is truncated (see `JOBS_LISTED_MAX`), but the most recently
-   * queued sales are always included. If one job of a sale is included, all of them are.
+   * The jobs to display, oldest first, including finished ones. A long queue is truncated (see `JOBS_LISTED_MAX`), but the jobs of the most
+   * recently queued sales are always included. A sale's jobs are either all included or all omitted.
    */
   readonly jobs: readonly PrintJob[];
   /** The number of jobs that need a clerk's decision, including any that are omitted from `jobs`. */

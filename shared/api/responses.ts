@@ -45,9 +45,7 @@ export interface Refusal {
   readonly requestId?: RequestId;
   readonly reason: Reason;
   readonly message: string;
-  /**
-   * The translatable form of `message`: a code and its parameters. It is absent from refusals that only the command-line client can get.
-   */
+  /** The translatable form of `message`: a code and its parameters. It is absent if the refusal is specific to the command-line client. */
   readonly said?: LocalizedMessage;
   /** For `not_permitted`: the permission that a manager needs in order to approve the request. */
   readonly needs?: Permission;

@@ -60,7 +60,7 @@ export interface KioskSummary {
    * The kiosks that this one has enrolled, directly or indirectly. The list omits the local kiosk and kiosks that are already locked out.
    */
   readonly enrolled: readonly KioskId[];
-  /** True if the kiosk has been enrolled, and will ask to become a member as soon as it is connected. */
+  /** True if the kiosk has been enrolled and will request membership as soon as it connects. */
   readonly joining: boolean;
   /**
    * Whether the kiosk is marked as stolen. It is `logged` if the mark is in the replicated log, `here` if only the local kiosk has it so
@@ -98,8 +98,8 @@ export interface KioskView {
   readonly events: readonly EventState[];
   readonly kiosks: readonly KioskSummary[];
   /**
-   * The kiosks that the site had before it was restored from a backup. They never connect to the restored site, so it can't stop them from
-   * selling.
+   * The kiosks that belonged to the site before it was restored from a backup. They never connect to the restored site, so there is no way
+   * to stop them from selling.
    */
   readonly lostKiosks: readonly KioskId[];
   /** Who is signed in at this kiosk's window. */
@@ -174,7 +174,7 @@ export interface SaleView {
     readonly eventName: string;
     readonly cancelled?: true;
     readonly starts: string | null;
-    /** Set if the time is to be announced, so that only the day of `starts` may be shown. */
+    /** Set if the start time has not been announced yet. In that case, show only the date part of `starts`. */
     readonly allDay?: true;
     readonly category: string;
     readonly categoryName: string;
@@ -188,7 +188,7 @@ export interface SaleView {
     /** Whether each ticket is known to have been printed. */
     readonly confirmed: readonly boolean[];
     readonly states: readonly TicketState[];
-    /** The numbers of the tickets that were last admitted manually, without their code. The field is absent if there are none. */
+    /** The numbers of the tickets whose latest admission was manual, without a scan. The field is absent if there are none. */
     readonly manual?: readonly number[];
   }[];
 }
@@ -199,15 +199,15 @@ export interface GateTicket {
   readonly event: string;
   readonly number: number;
   /**
-   * Set if the ticket has been replaced, in which case each version is a separate result. 0 is the original, 1 is the first replacement,
-   * and so on.
+   * The version of a ticket that has been replaced: 0 for the original, 1 for the first replacement, and so on. The lookup returns each
+   * version as a separate result.
    */
   readonly replacement?: number;
   /** The name of the category. */
   readonly category: string;
   /** Set if the gate would admit the ticket, and its holder must show an ID. */
   readonly needsId?: true;
-  /** Why the gate would refuse the ticket, as far as this kiosk knows; null if it would not. */
+  /** Why the gate would refuse the ticket, as far as this kiosk knows, or null if the gate would admit it. */
   readonly refusal: AppliedRefusalReason | null;
 }
 

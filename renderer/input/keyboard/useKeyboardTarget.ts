@@ -4,7 +4,7 @@ import { isScanning } from '../useScan';
 
 /** The range of intervals between a person's key presses. Most scanners are faster. */
 const HUMAN_KEY_INTERVAL_MS = { min: 60, max: 1_000 };
-/** This many consecutive characters at a human pace indicate a physical keyboard. */
+/** The number of consecutive characters that must be typed at human speed for a physical keyboard to be detected. */
 const KEYBOARD_DETECTION_KEY_COUNT = 3;
 
 /** Returns the focused text or date field, or null. PIN fields are excluded, because they have their own keypad. */

@@ -104,8 +104,8 @@ export function MajorityWarning() {
 }
 
 /**
- * Returns `fields`, with one ticket number input per event, and the `numbers` entered in them. The fields start empty, and `numbers` is
- * null until all of them are valid.
+ * Returns `fields`, a ticket number input for each event, and `numbers`, the values entered. The fields start empty, and `numbers` is null
+ * until every field is valid.
  */
 export function useTicketNumberFields(events: readonly { readonly event: string; readonly label: string }[]) {
   const [texts, setTexts] = useState<ReadonlyMap<string, string>>(new Map());

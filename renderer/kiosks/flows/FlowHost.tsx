@@ -27,7 +27,7 @@ interface FlowHostProps {
 /** Asks for a manager's PIN, and then shows a flow. */
 export function FlowHost({ flow, view, onFlow, onScreen: showScreen }: FlowHostProps) {
   const action = useAction();
-  // Don't ask for the PIN here, because the Backups dialog asks for it itself in the steps that need it.
+  // Don't ask for the PIN here. The Backups dialog prompts for it only in the steps that need it.
   if (flow.kind === 'backups') return <BackupsDialog view={view} onClose={() => onFlow(null)} />;
   const title = findTitle(flow, view);
   const onScreen = (screen: FlowScreen) => {

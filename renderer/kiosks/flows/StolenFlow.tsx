@@ -11,8 +11,8 @@ import { FlowDialog, MajorityWarning, Success, useCheckedKiosks, useFlow, Warnin
 import { describeKiosk, isMajorityDependentOn } from './flow';
 
 /**
- * Locks out a stolen kiosk. The manager can also lock out any kiosks that it invited, because the thief may have added them. If more of
- * those appear after the lockout, the dialog lists them too.
+ * Locks out a stolen kiosk. The manager can also lock out any kiosks that the stolen one invited, because the thief may have added them.
+ * The dialog also lists invited kiosks that are discovered after the lockout.
  */
 export function StolenFlow({ id }: { id: number }) {
   const { view, approval, action, onFlow } = useFlow();

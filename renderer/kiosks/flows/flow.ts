@@ -79,7 +79,7 @@ export function findSuccessor({ kiosks }: KioskView, old: KioskSummary): KioskSu
   return kiosks.findLast((kiosk) => kiosk.id > old.id && kiosk.name === old.name && !kiosk.stolen && (isMember(kiosk) || kiosk.joining));
 }
 
-/** Returns the kiosk that this one invited most recently, ignoring the kiosks in `earlier`. */
+/** Returns the kiosk most recently invited by the local kiosk, ignoring those in `earlier`. */
 export function findInvitedKiosk({ kiosk: self, kiosks }: KioskView, earlier: readonly KioskSummary[]): KioskSummary | undefined {
   return kiosks.findLast((kiosk) => kiosk.enrolment?.by === self.id && !kiosk.stolen && !earlier.some(({ id }) => id === kiosk.id));
 }
@@ -102,8 +102,8 @@ export function findJoinProgress({ applied, kiosks }: KioskView, id: KioskId): J
 }
 
 /**
- * Reports whether a reserve can be written off. A lost reserve can. So can one that was already written off, because the manager may have
- * entered too high a number for the last ticket sold.
+ * Reports whether a reserve can be written off, which requires it to be lost. A write-off can also be repeated, because the manager may
+ * have entered too high a number for the last ticket sold.
  */
 export function canWriteOff({ warnings }: KioskView, { id, state }: Pick<ReserveView, 'id' | 'state'>): boolean {
   return (
