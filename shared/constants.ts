@@ -17,7 +17,7 @@ export const NAME_ID_PATTERN = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 
 export const REQUEST_ID_PATTERN = /^[A-Za-z0-9._:-]{1,64}$/;
 
-/** The maximum number of bytes of JSON in one message between kiosks. Anything larger is split into pages. */
+/** The page size for JSON data sent between kiosks. Anything larger is split across several messages. */
 export const PAGE_BYTES = 256 * 1024;
 
 /** The version of the protocol between kiosks. The handshake rejects a peer with a different version. */
@@ -66,7 +66,7 @@ export const CODE_LENGTH_MAX = 512;
 export const PERMISSIONS = ['sell', 'void', 'reprint', 'admit', 'reports', 'events', 'kiosks', 'clerks'] as const;
 export type Permission = (typeof PERMISSIONS)[number];
 
-/** For this long after a sale or a scan, the clerk who made it can undo it without a manager. */
+/** The time limit for a clerk to undo their own sale or scan without a manager's approval. */
 export const UNDO_WINDOW_MS = 60_000;
 
 /** At most this many unprinted sales are listed for each kiosk. */

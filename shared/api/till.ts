@@ -14,7 +14,7 @@ const cartLineSchema = z.strictObject({
   event: nameIdSchema,
   category: nameIdSchema,
   n: z.int().min(1).max(MAX_LINE_QUANTITY),
-  /** The price of one ticket that the customer was quoted, in cents. */
+  /** The unit price quoted to the customer, in cents. */
   price: centsSchema,
 });
 export type CartLine = Readonly<z.infer<typeof cartLineSchema>>;

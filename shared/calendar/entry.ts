@@ -39,7 +39,7 @@ export interface CalendarFile {
   readonly at: number;
 }
 
-/** Entries without a UID are given one that is generated from their name and date. Returns the part that comes from the name. */
+/** Returns the prefix of the UID that is generated for an entry without a usable one. The date and a counter complete the UID. */
 export function formatGeneratedUidPrefix(name: string): string {
   return `~${name}/`;
 }

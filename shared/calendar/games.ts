@@ -85,7 +85,7 @@ export function findSchoolPrefix(names: readonly string[]): string {
   return count > 1 ? school : '';
 }
 
-/** Counts how often each text occurs, and lists the most frequent one first. */
+/** Returns each distinct string with its count, most frequent first. */
 export function countOccurrences(texts: readonly string[]): [text: string, count: number][] {
   const counts = new Map<string, number>();
   for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);

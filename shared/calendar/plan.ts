@@ -142,7 +142,7 @@ export function canImport({ status }: Game): boolean {
 
 /**
  * Reports whether a game already exists as an event, but the calendar lists it as an away game or at another venue. Events don't store a
- * venue, so this can't be detected as a change.
+ * venue, so the game's `status` can't show that the venue has changed.
  */
 export function isListedElsewhere(game: Game): boolean {
   if (game.status !== 'unchanged' && game.status !== 'moved' && game.status !== 'typed') return false;
@@ -172,7 +172,7 @@ export function toImportAction(game: Game, template: EventTemplate | null, timeZ
   if (game.status === 'typed') return { kind: 'change', event: game.event.id, uid };
   if (game.status !== 'moved') throw new Error(`${entry.name} can't be imported`);
   const { event } = game;
-  // Shift the event's end and sales end by the same amount as its start. If the event changes to or from all-day, clear them instead.
+  // Shift `ends` and `salesEnd` by the same amount as `starts`. If the event changes to or from all-day, clear them instead.
   const shift = (time: string | undefined) =>
     time === undefined || event.starts === undefined || event.allDay !== allDay
       ? null

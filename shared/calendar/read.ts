@@ -10,7 +10,7 @@ const ENTRIES_MAX = 5_000;
 /** How far into the future a recurring event without an end is expanded. */
 const HORIZON_MS = 366 * DAY_MS;
 
-/** Matches the result that athletics feeds put before the name of a finished game, such as [W] for a win. */
+/** Matches the win/loss marker, such as [W], that sports feeds put before the name of a finished game. */
 const RESULT_PREFIX = /^\[[WLTDN]\]\s*/;
 /** Matches a trailing "Presented by" with no sponsor after it. Feeds from Sidearm Sports append it even to games without a sponsor. */
 const EMPTY_SPONSOR = / - Presented by:?$/i;
@@ -115,7 +115,7 @@ function repairLine(line: string): string | null {
     ICAL.parse.property(line);
     return line;
   } catch {
-    // Replace a bad recurrence rule with an invalid marker. If it were dropped, the series would be imported as a single event.
+    // Replace a bad recurrence rule with an invalid placeholder. Dropping the rule would import the series as a single event.
     return /^RRULE/i.test(line) ? 'RRULE;VALUE=TEXT:invalid' : null;
   }
 }

@@ -32,8 +32,8 @@ const manualTicketRefSchema = z
     event: nameIdSchema.optional(),
     number: z.int().min(1).optional(),
     /**
-     * The replacement number printed on the ticket, or 0 (the default) for the original. It is compared with the ticket's latest
-     * replacement, so that an original that has been replaced can't be admitted by number.
+     * The replacement number printed on the ticket, or 0 (the default) for the original. It must match the ticket's latest replacement, so
+     * that a replaced ticket can't be admitted by typing its number.
      */
     replacement: z.int().min(0).optional(),
   })

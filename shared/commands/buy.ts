@@ -35,7 +35,7 @@ const optionalFields = {
   hold: saleIdSchema.optional(),
 };
 
-/** A request for `n` tickets. The event defaults to the next one with tickets on sale, and the category to that event's first. */
+/** A request for `n` tickets. `event` defaults to the next event with tickets on sale, and `category` to that event's first category. */
 const requestedItemSchema = z.strictObject({ n: quantitySchema, event: nameIdSchema.optional(), category: nameIdSchema.optional() });
 const requestSchema = z.strictObject({
   op: opSchema,

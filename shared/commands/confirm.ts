@@ -9,8 +9,8 @@ const fields = {
   sale: saleIdSchema,
   ...printTargetFields,
   /**
-   * Set if printing failed and the print claims should be released. It holds the copy number that was granted for each ticket. If a ticket
-   * has been claimed again in the meantime, its claim is not released.
+   * The copy number that was granted for each ticket. Set only if printing failed, to release those print claims. If a ticket has been
+   * claimed again in the meantime, its claim is not released.
    */
   missing: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY).optional(),
 };

@@ -52,7 +52,7 @@ export interface EntryDefinition {
    * command is refused, because a kiosk that runs an older release would not understand it.
    */
   readonly since?: (command: never) => number;
-  /** Selects the phrase that tells the user what did not happen when the command is refused, such as "nothing was sold". */
+  /** Selects the phrase, such as "nothing was sold", that is shown to the user when the command is refused. */
   readonly notDone: NotDone;
   readonly view: LogView<never, never, object, object>;
 }

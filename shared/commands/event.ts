@@ -112,7 +112,7 @@ export const event = {
     },
   ],
   parse([kind, ...words], currency): EventRequest {
-    // The command-line client handles an import before it gets here, because it reads the file itself.
+    // The command-line client handles `import` before calling this parser, because the client reads the file itself.
     if (kind === 'import') throw new ParseError('in the window, import a calendar under Events');
     const hasDetails = kind === 'create' || kind === 'change';
     if (!hasDetails && kind !== 'open' && kind !== 'close' && kind !== 'cancel')

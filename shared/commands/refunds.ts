@@ -24,7 +24,7 @@ export interface RefundsResponse {
   readonly op: 'refunds';
   /** The oldest sales that are still to be refunded. The list may be truncated. */
   readonly due: readonly DueRefund[];
-  /** The number of sales to refund. Like the totals below, it includes any refunds that were truncated from `due`. */
+  /** The number of sales to refund. This count and the totals below cover all refunds, even if `due` is truncated. */
   readonly sales: number;
   readonly tickets: number;
   readonly total: number;

@@ -31,7 +31,7 @@ export type AppliedRefusalReason =
   | 'already_used'
   /** The ticket's holder is not currently checked in. */
   | 'not_inside'
-  /** An undo came too late or from a different clerk, or a hold's deadline is in the past or after sales end. */
+  /** For an undo: it came too late, or from a different clerk. For a hold: its deadline is in the past, or after sales end. */
   | 'too_late'
   /** The ticket is for an event that this gate is not admitting now. The ticket stays valid. */
   | 'wrong_event'

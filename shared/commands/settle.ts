@@ -34,7 +34,7 @@ export interface ReportedSale {
 
 /** The outcome of reporting offline sales to the log. */
 export interface OfflineSalesReport {
-  /** The sales that were not in the log before. */
+  /** The sales that this report added to the log. */
   readonly sales: readonly ReportedSale[];
   /** Any conflicts that were found, and any changes since the sales were made, such as a new price. */
   readonly notes: readonly Note[];

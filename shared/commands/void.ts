@@ -27,7 +27,7 @@ const fields = {
   manager: z.literal(true).optional(),
   /** Set if a clerk is undoing their own sale within a minute of making it, which needs no manager's approval. */
   undo: z.literal(true).optional(),
-  /** The refund in cents that the clerk was shown. If the actual amount differs, nothing is refunded. */
+  /** The refund amount shown to the clerk, in cents. If the actual amount differs, nothing is refunded. */
   expects: z.strictObject({ cash: centsSchema, card: centsSchema }).optional(),
 };
 const requestSchema = z.strictObject({

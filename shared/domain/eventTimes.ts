@@ -19,7 +19,7 @@ export interface EventTimes {
   readonly salesEnd?: string | undefined;
 }
 
-/** The phase of an event. It is `upcoming` while it is not on sale and its doors have not opened. */
+/** The phase of an event. `upcoming` means that tickets are not on sale and the doors have not opened yet. */
 export type EventPhase = 'upcoming' | 'on_sale' | 'doors_open' | 'started' | 'over' | 'cancelled';
 
 /** Converts an ISO 8601 time to ms since 1970. This alias exists for modules in which the linter forbids the `Date` global. */

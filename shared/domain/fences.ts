@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { MESSAGE_CODES } from '../i18n/messages';
 
 /**
- * A fence stops a kiosk from selling for a reason that is not in its own log, for example because a peer said during a handshake that this
- * kiosk was removed. Fences are saved in the data folder.
+ * A fence stops a kiosk from selling for a reason that is not recorded in its own log. For example, a peer may report during a handshake
+ * that this kiosk was removed. Fences are saved in the data folder.
  */
 export const fenceSchema = z.object({
   /** The message for the clerk. It is absent if the kiosk was removed from the site, in which case `removedFrom` is set. */

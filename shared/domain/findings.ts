@@ -6,7 +6,7 @@ export interface Finding {
   readonly what: string;
   /** What to do about the problem. It is null if nothing is wrong, or if `what` already includes the remedy. */
   readonly remedy: string | null;
-  /** Set on a good finding if there was nothing to check. */
+  /** Set if there was nothing to check. `state` is then `good`. */
   readonly isNotApplicable?: true;
 }
 

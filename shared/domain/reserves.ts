@@ -30,8 +30,8 @@ export const reserveSchema = z.strictObject({
       /** The ticket numbers that have not been reported as sold, in ascending order. */
       tickets: z.array(ticketNumberSchema),
       /**
-       * Ticket numbers whose fate is unknown after a recovery: the lost part of the log may have recalled and sold them. They never return
-       * to the pool.
+       * Ticket numbers that may have been recalled and sold in the part of the log that was lost in a recovery. They never return to the
+       * pool.
        */
       unsure: z.array(ticketNumberSchema),
     }),
@@ -82,7 +82,7 @@ export const reserveSaleSchema = z.strictObject({
    * all, its sale is cancelled when this one is reported.
    */
   gaveUp: z.literal(true).optional(),
-  /** Set if the selling kiosk owns the sale, and so reports its prints in separate commands. Added in command version 3. */
+  /** Set if the selling kiosk owns the sale. The owner reports what it prints in separate commands. Added in command version 3. */
   own: z.literal(true).optional(),
 });
 export type ReserveSale = z.infer<typeof reserveSaleSchema>;

@@ -30,7 +30,7 @@ export interface ReplacementView extends AuditStamp {
   readonly copy: number;
 }
 
-/** Returns the records of every time that the given ticket was replaced, oldest first. */
+/** Returns a ticket's replacement history, oldest first. */
 export function findReplacements(
   { replacements = [] }: { readonly replacements?: readonly ReplacementView[] },
   { event, number }: { readonly event: string; readonly number: number },

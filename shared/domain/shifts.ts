@@ -58,7 +58,7 @@ export type ShiftHeader = Pick<ShiftView, 'shift' | 'kiosk' | 'clerk' | 'openedA
 /** Cash that was paid into a drawer or out of it. */
 export interface CashMovement {
   readonly kind: 'in' | 'out';
-  /** The amount, which is positive for both kinds. */
+  /** The amount, which is positive for both pay-ins and pay-outs. */
   readonly cents: number;
   readonly reason: string;
   /** The time, in ms since 1970. */

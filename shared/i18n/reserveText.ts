@@ -39,7 +39,7 @@ export function describeNote(note: Note, timeZone = 'UTC'): LocalizedMessage {
   }
 }
 
-/** Formats ticket numbers by event, giving their count and ranges, for example "10 of match (11-20)". */
+/** Formats ticket numbers as "<count> of <event id> (<ranges>)" for each event. */
 export function formatTicketNumbers(items: readonly TicketNumbers[]): string {
   return items.map(({ event, tickets }) => `${tickets.length} of ${event} (${formatTicketRanges(tickets)})`).join(', ') || 'nothing';
 }

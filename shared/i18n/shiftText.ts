@@ -32,8 +32,8 @@ export function listCashFlow({ float, totals }: ShiftView, { shift: texts }: Cat
 }
 
 /**
- * Lists the sales that were cancelled, or reported from offline, after the shift was closed. They get lines of their own, because the
- * totals of a closed shift never change.
+ * Lists the changes since a shift was closed: cancelled sales, and offline sales that were reported late. They get separate lines, because
+ * the totals of a closed shift never change.
  */
 export function listChangesSinceClosing({ expected, closed }: ShiftView, { shift, reserve, payment }: Catalogue): readonly ReportLine[] {
   if (closed === null) return [];

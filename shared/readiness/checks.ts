@@ -78,8 +78,8 @@ export function checkSales({ kiosk, kiosks, why }: SiteFacts, { ready: { sales }
 }
 
 /**
- * Checks that at least one member has a recent backup that is not on its own disk. One is enough, because every backup contains the sales
- * of the whole site.
+ * Checks that at least one member has a recent backup on a different disk from its data. One backup is enough, because each contains the
+ * sales of the whole site.
  */
 export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { backup } }: ReadinessTexts): Finding {
   const newest = findNewestBackup(kiosks, now);

@@ -1,7 +1,7 @@
 import type { KioskSummary, KioskView } from '../api/service';
 
 /**
- * A kiosk that lags by more slots than this is still catching up. A smaller lag is normal during sales, because it is measured from
+ * A kiosk that lags by more slots than this is still catching up. A smaller lag is normal during sales, because the lag is measured from
  * heartbeats, which are always slightly out of date.
  */
 const LAG_MAX_SLOTS = 100;
@@ -23,7 +23,7 @@ export function isCaughtUp({ lag }: KioskSummary): boolean {
   return lag !== null && lag <= LAG_MAX_SLOTS;
 }
 
-/** The message codes for a split after a recovery, in which other kiosks carry on the site and this kiosk's log is the obsolete one. */
+/** The message codes that mean that the site split after a recovery, and that this kiosk is on the obsolete side. */
 const SUPERSEDED_CODES: readonly string[] = ['recovery_was_needless', 'recovered_twice', 'older_generation'];
 
 /** Reports whether this kiosk has stopped selling because the site has continued elsewhere, without it. */

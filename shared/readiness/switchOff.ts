@@ -7,7 +7,7 @@ import { isCaughtUp, isMember, isOnline } from './members';
 const DISK_FULL_MB = 20;
 
 /**
- * Whether a kiosk can safely be switched off or updated now (`yes`), or else the reason why not. If several reasons apply, the
+ * Whether a kiosk can safely be switched off or updated now: either `yes` or the reason why not. If several reasons apply, the
  * longest-lasting one is given.
  */
 export type SwitchOffVerdict =
@@ -26,7 +26,7 @@ export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 
   if (!isOnline(kiosk)) return { kind: 'unreachable' };
   const members = kiosks.filter(isMember);
   const others = members.filter(({ id }) => id !== kiosk.id);
-  // Only a kiosk that has a vote can affect the majority, so skip these checks for any other.
+  // A kiosk without a vote can't affect the majority, so it skips these checks.
   if (isMember(kiosk) && kiosk.standing !== 'lost') {
     if (members.length <= 2) return { kind: members.length === 1 ? 'onlyKiosk' : 'twoKiosks' };
     const majority = Math.floor(members.length / 2) + 1;
