@@ -33,7 +33,7 @@ export const RESERVES_VERSION = 2;
  */
 export const OFFLINE_VERSION = 3;
 /** The command version that introduced `enrol` and `stolen`. */
-export const KEYS_VERSION = 4;
+export const ENROLMENT_VERSION = 4;
 /** The command version that introduced ticket replacement, manual admission, per-category ID checks and calendar import. */
 export const BOX_OFFICE_VERSION = 5;
 
@@ -58,7 +58,7 @@ export const MAX_ITEMS_PER_BUY = 20;
 
 export const REASON_LENGTH_MAX = 200;
 /** The maximum length of the customer's name on a hold. */
-export const HOLDER_LENGTH_MAX = 80;
+export const CUSTOMER_NAME_LENGTH_MAX = 80;
 
 export const CODE_LENGTH_MAX = 512;
 

@@ -75,7 +75,7 @@ export function resolveKioskOptions(kiosk: KioskId | undefined, options: KioskOp
  * the site as a new kiosk. Otherwise the kiosk from an earlier `--join` is used, and the result is null if there is none.
  */
 export async function findJoinedKiosk({ base, join }: ArgumentsWithoutId): Promise<Result<KioskArguments> | null> {
-  const result = join === null ? null : await (await import('../pairing/unattended')).joinCheckout(join);
+  const result = join === null ? null : await (await import('../pairing/unattended')).joinFromCheckout(join);
   if (result?.ok === false) return result;
   const kiosk = readJoinedKiosk()?.kiosk;
   return kiosk === undefined ? null : { ok: true, value: { kiosk, sitePath: defaultSiteFile(kiosk), ...base } };

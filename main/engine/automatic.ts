@@ -17,7 +17,7 @@ export function isAutomatic(command: Command): boolean {
 }
 
 /** Returns a command that this kiosk issues by itself. `name` becomes part of its id, and must be unique within this run. */
-export function createAutomatic({ config, tickets, replica }: EngineDeps, body: CommandBody, name: string): Command {
+export function createAutomaticCommand({ config, tickets, replica }: EngineDeps, body: CommandBody, name: string): Command {
   const { kiosk } = config.self;
   const requestId = `${AUTO_ID_PREFIX}k${kiosk}-${config.firstRound.toString(36)}:${name}`;
   return { ...body, requestId, kiosk, clerk: AUTO_CLERK, issued: tickets().applied, at: replica.clusterTime };

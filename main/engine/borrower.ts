@@ -3,7 +3,7 @@ import type { CommandResult } from '../../shared/commands/results';
 import { OFFLINE_VERSION, RESERVES_VERSION } from '../../shared/constants';
 import { type LocalReserveView, MAX_SALES_PER_SETTLE, type Reserve } from '../../shared/domain/reserves';
 import { deriveReserveId, type Ledger } from '../tickets';
-import { type CommandBody, createAutomatic } from './automatic';
+import { type CommandBody, createAutomaticCommand } from './automatic';
 import type { EngineDeps } from './effects';
 import type { LedgerWriter } from './ledgerWriter';
 
@@ -79,7 +79,7 @@ export class Borrower {
     const body = this.nextSiteFileCommand() ?? this.nextCommand(shares);
     if (body === null) return;
     this.commandCount += 1;
-    const command = createAutomatic(this.deps, body, String(this.commandCount));
+    const command = createAutomaticCommand(this.deps, body, String(this.commandCount));
     this.inFlight = { command, shares: [...shares].join() };
     enqueueInput({ type: 'propose', command });
   }

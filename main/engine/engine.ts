@@ -95,7 +95,8 @@ export class Engine {
           if (!rules.mayAdd(roster.isStolen(kiosk))) return 'not_allowed';
           return isAutomatic(command) && !rules.mayAddItself(roster.isJoining(kiosk)) ? 'withdrawn' : null;
         },
-        journalsFirst: (command) => this.application.commandsVersion >= OFFLINE_VERSION && rules.journalsFirst(command),
+        mustJournalBeforeSending: (command) =>
+          this.application.commandsVersion >= OFFLINE_VERSION && rules.mustJournalBeforeSending(command),
         isAutomatic,
         hasResult: (command) => this.application.knownResult(command) !== null,
         logVersion: () => this.application.commandsVersion,
@@ -229,8 +230,8 @@ export class Engine {
   }
 
   /** Returns the slot at which a kiosk's removal from the site took effect, or null if it has not been removed. */
-  fencedFrom(identity: Identity): Slot | null {
-    return this.replica.fencedFrom(identity);
+  findRemovalSlot(identity: Identity): Slot | null {
+    return this.replica.findRemovalSlot(identity);
   }
 
   /** Routes an event to its handler. Once the engine has stopped, only `request`, `read` and `halt` events are still handled. */

@@ -175,7 +175,7 @@ export class PendingRequests {
       const isCutOff = !expectsLeader && now - startedAt >= NO_MAJORITY_MS;
       if (!isLate && !isCutOff) continue;
       // A request to add a kiosk may be waiting at the leader until the new kiosk has caught up, so it must not be refused.
-      const isWaitingAddition = expectsLeader && isAddition(command);
+      const isWaitingAddition = expectsLeader && isAddMember(command);
       if (this.mayRefuse(command) && !isWaitingAddition) this.giveUp(request, { kind: 'no_majority' });
       // While the kiosk is offline, commands other than buys and membership changes time out before their deadline, so that the printer and
       // the clerk can go on to the next customer.
@@ -235,7 +235,7 @@ export class PendingRequests {
    */
   private giveUp(request: PendingRequest, outcome: Outcome): void {
     const { command } = request;
-    const continues = command.op === 'cancel' || (isAddition(command) && outcome.kind === 'timeout');
+    const continues = command.op === 'cancel' || (isAddMember(command) && outcome.kind === 'timeout');
     const othersWait = (this.byId.get(command.requestId)?.length ?? 0) > 1;
     if (!continues && !othersWait) this.deps.submit({ type: 'withdraw', requestId: command.requestId });
     this.respond(request, outcome);
@@ -255,7 +255,7 @@ export class PendingRequests {
   }
 }
 
-function isAddition(command: Command): command is ChangeCommand {
+function isAddMember(command: Command): command is ChangeCommand {
   return command.op === 'change' && command.change.kind === 'add';
 }
 

@@ -1,8 +1,8 @@
 import type { Command } from '../../shared/commands';
-import { KEYS_VERSION } from '../../shared/constants';
+import { ENROLMENT_VERSION } from '../../shared/constants';
 import { MEMBERS_MAX, type Millis } from '../paxos';
 import { checkTheftReport } from '../tickets';
-import { type CommandBody, createAutomatic } from './automatic';
+import { type CommandBody, createAutomaticCommand } from './automatic';
 import type { EngineDeps } from './effects';
 
 /** The exponential backoff for proposing a step again. The delay starts at `first` and doubles with every attempt, up to `max`. */
@@ -52,7 +52,7 @@ export class Reconciler {
     const { kiosk: self, host, port } = config.self;
     const tickets = this.deps.tickets();
     const { roster, members } = tickets;
-    if (!replica.canPropose || tickets.commandsVersion < KEYS_VERSION || roster.isStolen(self)) return [];
+    if (!replica.canPropose || tickets.commandsVersion < ENROLMENT_VERSION || roster.isStolen(self)) return [];
     const steps: CommandBody[] = [];
     const kiosks = config.listStolen().filter((kiosk) => kiosk !== self && !roster.isStolen(kiosk));
     if (kiosks.length > 0 && checkTheftReport(tickets, self, kiosks) === null) steps.push({ op: 'stolen', kiosks });
@@ -70,7 +70,7 @@ export class Reconciler {
   private propose(body: CommandBody, { command: previous, retryMs }: Attempt): Attempt {
     const { replica, enqueueInput, now } = this.deps;
     this.commandCount += 1;
-    const fresh = createAutomatic(this.deps, body, `r${this.commandCount}`);
+    const fresh = createAutomaticCommand(this.deps, body, `r${this.commandCount}`);
     // If the previous attempt is still being sent, it may be queued at the leader. Reuse its request id, so that the leader does not queue
     // a second copy.
     const command = previous !== null && replica.isSending(previous.requestId) ? { ...fresh, requestId: previous.requestId } : fresh;

@@ -25,7 +25,7 @@ export interface EngineRules extends Rules {
   /** A scan may be sent to the leader only if no other scan of the same ticket at this kiosk is waiting for its result. */
   maySendScan(isOtherWaiting: boolean): boolean;
   /** Whether a command must be journaled before it is sent, so that after a crash the kiosk still knows that it is in flight. */
-  journalsFirst(command: Command): boolean;
+  mustJournalBeforeSending(command: Command): boolean;
   /** A client may be told that its command had no effect only if the command is not in flight. */
   mayRefuse(isInFlight: boolean): boolean;
   /**
@@ -51,7 +51,7 @@ export const ENGINE_RULES: EngineRules = {
   mayCancel: (isClaimed) => !isClaimed,
   selectInFlight: (commands) => commands,
   maySendScan: (isOtherWaiting) => !isOtherWaiting,
-  journalsFirst: (command) => ['print', 'cancel', 'admit'].includes(command.op) && !('offline' in command),
+  mustJournalBeforeSending: (command) => ['print', 'cancel', 'admit'].includes(command.op) && !('offline' in command),
   mayRefuse: (isInFlight) => !isInFlight,
   isDisputed: (by) => by.length > 0,
   mayAdd: (isStolen) => !isStolen,

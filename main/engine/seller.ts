@@ -77,8 +77,8 @@ export class Seller {
   get remainingByEvent(): LocalReserveView['left'] {
     const { reserve, ledger } = this;
     return (reserve?.items ?? []).map(({ event }) => {
-      const { open, sellsOffline, salesEnd } = this.deps.tickets().inventory.get(event)!;
-      const isOnSale = open && sellsOffline && (salesEnd === null || this.siteTime < salesEnd);
+      const { open, canSellOffline, salesEnd } = this.deps.tickets().inventory.get(event)!;
+      const isOnSale = open && canSellOffline && (salesEnd === null || this.siteTime < salesEnd);
       return { event, n: isOnSale ? ledger.unsoldNumbers(reserve!, event).length : 0 };
     });
   }
@@ -111,9 +111,9 @@ export class Seller {
     if (tickets.commandsVersion < OFFLINE_VERSION || 'offline' in command) return command;
     switch (command.op) {
       case 'buy':
-        return this.withShift(ledger.mustResume || !tickets.isMember(incarnation) ? command : { ...command, own: true });
+        return this.withShiftNumber(ledger.mustResume || !tickets.isMember(incarnation) ? command : { ...command, own: true });
       case 'void':
-        return this.withShift(command);
+        return this.withShiftNumber(command);
       case 'print':
         return this.asOwner(command, command.sale);
       case 'cancel': {
@@ -329,8 +329,8 @@ export class Seller {
   /**
    * Fills in a missing shift number. This is needed for a shift that was opened offline, which gets its number only once it is reported.
    */
-  private withShift<C extends Extract<Command, { op: 'buy' | 'void' }>>(command: C): C {
-    const shift = command.shift === undefined ? this.ledger.findOpenedShift(command.clerk) : null;
+  private withShiftNumber<C extends Extract<Command, { op: 'buy' | 'void' }>>(command: C): C {
+    const shift = command.shift === undefined ? this.ledger.findOpenShiftNumber(command.clerk) : null;
     return shift === null ? command : { ...command, shift };
   }
 }

@@ -21,7 +21,7 @@ function startGuard(savedFences: FencesByKind, members: readonly number[], membe
   const deps = {
     config: { self: { kiosk: 1 }, clock: () => EPOCH + clock.now },
     rules: ENGINE_RULES,
-    replica: { view: () => view, fencedFrom: () => null },
+    replica: { view: () => view, findRemovalSlot: () => null },
     tickets: () => ({ memberships, isMember: () => true }),
     now: () => clock.now,
     enqueueInput: (input: Input) => inputs.push(input),

@@ -120,7 +120,7 @@ export class SplitBrainGuard {
   onPeerLogStatus(from: Identity, status: LogStatus): void {
     const now = this.deps.now();
     const wasDropped = this.describeLocalLog(now).recoveries.some(({ before: formerMembers }) => formerMembers.includes(from.kiosk));
-    if ((this.deps.replica.fencedFrom(from) !== null && !wasDropped) || !haveLogsDiverged(status, this.logStatus(now))) return;
+    if ((this.deps.replica.findRemovalSlot(from) !== null && !wasDropped) || !haveLogsDiverged(status, this.logStatus(now))) return;
     this.otherLogs.record(from.kiosk, status, now);
     this.reevaluate();
   }

@@ -52,7 +52,7 @@ export class History {
   }
 
   /** Call this when a snapshot has replaced the application's state. */
-  setBase(base: SnapshotBase): void {
+  setSnapshotBase(base: SnapshotBase): void {
     this.base = base;
   }
 

@@ -12,7 +12,7 @@ import { type Store, writeFences } from '../storage';
 /** The default timeout of `confirm`. If there is no leader, the engine gives up sooner, after `NO_MAJORITY_MS`. */
 const CONFIRM_TIMEOUT_MS = 5_000;
 /** If at least this many requests arrive in one turn of the event loop, the driver waits another turn to batch more of them. */
-const BATCH_MIN = 2;
+const BATCH_GROWTH_MIN = 2;
 /** The driver stops waiting for more requests once the batch has this many. */
 const BATCH_MAX = 256;
 
@@ -145,7 +145,7 @@ export class Driver {
   private collectBatch(previousLength: number): void {
     setImmediate(() => {
       const { length } = this.batch;
-      if (length - previousLength >= BATCH_MIN && length < BATCH_MAX) this.collectBatch(length);
+      if (length - previousLength >= BATCH_GROWTH_MIN && length < BATCH_MAX) this.collectBatch(length);
       else if (length > 0) this.step(this.takeBatch());
     });
   }

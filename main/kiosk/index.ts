@@ -117,7 +117,7 @@ class Kiosk implements DriverListener {
   private periodicTasksTimer: NodeJS.Timeout | undefined;
   private hasFailed = false;
   private blocker: LocalizedMessage | null = null;
-  private finishWork: (limitMs: number) => Promise<void> = () => Promise.resolve();
+  private beforeStopTask: (limitMs: number) => Promise<void> = () => Promise.resolve();
   private stopPromise: Promise<void> | null = null;
   private resolveStopped: (status: number) => void = () => {};
   /** Resolves with the exit status: 0 once the kiosk has stopped, or `FATAL_STATUS` if the process must exit immediately. */
@@ -194,7 +194,7 @@ class Kiosk implements DriverListener {
   }
 
   /** Marks this kiosk's data as unusable. The next start quarantines the data and rejoins as a new incarnation. @throws StorageError */
-  abandonData(): Promise<void> {
+  markDataUnusable(): Promise<void> {
     return this.store.retire('a manager asked for it');
   }
 
@@ -246,7 +246,7 @@ class Kiosk implements DriverListener {
 
   /** Registers a task that must finish while the kiosk is still running, such as printing. The task receives its time limit in ms. */
   beforeStop(work: (limitMs: number) => Promise<void>): void {
-    this.finishWork = work;
+    this.beforeStopTask = work;
   }
 
   /** Opens the links to other kiosks, the socket for local clients, and the metrics server. @throws if the kiosk can't listen */
@@ -292,7 +292,7 @@ class Kiosk implements DriverListener {
         return;
       case 'installed': {
         const { slot, hash } = effect.snapshot;
-        this.history.setBase({ slot, hash });
+        this.history.setSnapshotBase({ slot, hash });
         this.links.learnMembers();
         this.syncRoster();
         this.options.log(`this kiosk was far behind and continues from the state of slot ${slot}; older history follows`);
@@ -391,7 +391,7 @@ class Kiosk implements DriverListener {
       this.options.log(`${error.message}; the kiosk stops anyway`);
     };
     const workDone = Promise.all([
-      withTimeout(this.finishWork(FINISH_WORK_TIMEOUT_MS), FINISH_WORK_TIMEOUT_MS, 'printing').catch(logTimeout),
+      withTimeout(this.beforeStopTask(FINISH_WORK_TIMEOUT_MS), FINISH_WORK_TIMEOUT_MS, 'printing').catch(logTimeout),
       withTimeout(this.backups.finish(), FINISH_WORK_TIMEOUT_MS, 'the backup').catch(logTimeout),
     ]);
     const closed = workDone.then(() => this.close());

@@ -15,10 +15,10 @@ export type KeyCheck = { readonly ok: true; readonly kiosk: KioskId; readonly re
 
 export type Admission = { readonly ok: true; readonly hello: Hello } | Refused;
 
-type KeyOptions = Pick<MeshOptions, 'keyring' | 'acceptsVouched' | 'onLostKey'>;
+type KeyOptions = Pick<MeshOptions, 'keyring' | 'acceptsVouched' | 'onLostKioskHandshake'>;
 
 /** Checks a peer's key against the keyring. It is first called right after the TLS handshake, before any data is exchanged. */
-export function checkKey({ keyring, acceptsVouched, onLostKey }: KeyOptions, peer: PeerKey | null): KeyCheck {
+export function checkKey({ keyring, acceptsVouched, onLostKioskHandshake }: KeyOptions, peer: PeerKey | null): KeyCheck {
   if (peer === null) return refused('it is not a kiosk: it shows no key');
   const identity = keyring.identify(peer.link, peer.chain);
   if (identity === null) {
@@ -32,7 +32,7 @@ export function checkKey({ keyring, acceptsVouched, onLostKey }: KeyOptions, pee
   const { kiosk } = identity;
   const trust = keyring.trust(kiosk);
   if (trust === 'lost') {
-    onLostKey(kiosk);
+    onLostKioskHandshake(kiosk);
     return refused(`it is kiosk ${kiosk}, or was let in by it, before the site was restored: switch it off, or let it leave the site`);
   }
   if (trust === 'stolen')

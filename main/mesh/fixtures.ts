@@ -152,7 +152,7 @@ export class TestNetwork {
       findLinkRefusal: options.findLinkRefusal ?? (() => null),
       acceptsVouched: options.acceptsVouched ?? (() => true),
       onUnlisted: (hello) => node.record(node.refusals, `unlisted at port ${hello.port}`),
-      onLostKey: (other) => node.record(node.lostKeys, other),
+      onLostKioskHandshake: (other) => node.record(node.lostKeys, other),
       onPairing: options.onPairing ?? ((socket) => socket.destroy()),
       onStolen: () => node.record(node.refusals, 'told that it is stolen'),
       onDuplicateId: () => undefined,

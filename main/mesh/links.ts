@@ -112,13 +112,13 @@ export class Links {
       hello: this.buildHello(),
       buildDynamicHello: (to) => ({ ...engine.guard.logStatus(driver.now()), remembers: [...engine.observedVotes(to)] }),
       findLinkRefusal: (hello) => {
-        const removedFrom = this.joiningKiosks.has(hello.kiosk) ? null : engine.fencedFrom(hello);
+        const removedFrom = this.joiningKiosks.has(hello.kiosk) ? null : engine.findRemovalSlot(hello);
         this.reportPeerLogStatus(hello, hello);
         return findLinkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.refuseDuplicate(hello);
       },
       acceptsVouched: (kiosk) => this.acceptsVouched(kiosk),
       onUnlisted: (hello) => this.addresses.learn([hello]),
-      onLostKey: (kiosk) => {
+      onLostKioskHandshake: (kiosk) => {
         this.lostSeenAt.set(kiosk, performance.now());
         this.deps.onLostKiosk();
       },

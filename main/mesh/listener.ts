@@ -72,7 +72,7 @@ export class Listener {
       connectTimeout: CONNECT_TIMEOUT_MS,
       perMessageDeflate: false,
     });
-    this.tlsServer.on('tlsClientError', (error: NodeJS.ErrnoException, socket: TLSSocket) => this.refuseHandshake(error, socket));
+    this.tlsServer.on('tlsClientError', (error: NodeJS.ErrnoException, socket: TLSSocket) => this.onHandshakeError(error, socket));
     this.server.use((socket, next) => this.authorize(socket, next));
     this.server.on('connection', (socket) => this.onSocket(socket));
   }
@@ -151,7 +151,7 @@ export class Listener {
     });
   }
 
-  private refuseHandshake({ code }: NodeJS.ErrnoException, socket: TLSSocket): void {
+  private onHandshakeError({ code }: NodeJS.ErrnoException, socket: TLSSocket): void {
     // Log only TLS protocol errors. Any other error just means that the connection was lost.
     if (code?.startsWith('ERR_SSL')) this.refuse(socket, `it is not a kiosk: it shows no key (${code})`);
     else socket.destroy();

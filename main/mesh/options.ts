@@ -49,7 +49,7 @@ export interface MeshOptions {
   /** Called when `acceptsVouched` has refused a kiosk, so that the operator can see that kiosk and add it. */
   onUnlisted(hello: Hello): void;
   /** Called after each TLS handshake with a lost kiosk (one that predates a restore from backup). */
-  onLostKey(kiosk: KioskId): void;
+  onLostKioskHandshake(kiosk: KioskId): void;
   readonly onPairing: PairingHandler;
   /** Called when a peer reports that this kiosk was removed from the site at `slot`. */
   onRemoved(slot: Slot): void;

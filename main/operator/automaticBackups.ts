@@ -173,7 +173,7 @@ export class AutomaticBackups {
 }
 
 /** Returns a `JobRunner` that starts a child process for each job. The argument is the command line that starts this program's CLI. */
-export function createJobRunner([program, ...args]: readonly string[] = ownToolCommand()): JobRunner {
+export function createJobRunner([program, ...args]: readonly string[] = ownCliCommand()): JobRunner {
   return async (name, argument, timeoutMs, signal) => {
     const output = await runCommand(program!, [...args, 'backup', '--job', JSON.stringify([name, argument])], timeoutMs, signal).catch(
       (error: NodeJS.ErrnoException & { readonly signal?: string }) => {
@@ -189,7 +189,7 @@ export function createJobRunner([program, ...args]: readonly string[] = ownToolC
 }
 
 /** Returns the command line that starts this program's CLI. A packaged Electron app can't run as plain Node, so it is passed `--tool`. */
-function ownToolCommand(): readonly string[] {
+function ownCliCommand(): readonly string[] {
   const [, script = ''] = process.argv;
   if (process.versions.electron === undefined) return [process.execPath, script];
   // In a source checkout, Electron must be given the app's root folder, which is derived from the script's path (out/main/worker.js).

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import { z } from 'zod';
 import { tryParseJson } from '../json';
-import { deriveKey, generateBackupCode, isLongCode } from '../site/backupCode';
+import { deriveKey, generateBackupCode, isFullLengthCode } from '../site/backupCode';
 import { type Result, toFailure } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { createDurably, exists } from '../storage/files';
@@ -129,7 +129,7 @@ export async function readCodeFile(file: string, forEncryption: boolean): Promis
     return toFailure(`the code file ${file} can't be read (${(error as NodeJS.ErrnoException).code ?? String(error)})`);
   }
   const code = text.split('\n')[0] ?? '';
-  if (forEncryption && !isLongCode(code))
+  if (forEncryption && !isFullLengthCode(code))
     return toFailure(
       `the code in ${file} is too short to be safe: it needs at least 20 letters and digits; ${toolCommand('backup')} --new-code FILE makes one`,
     );

@@ -136,7 +136,7 @@ export async function writeDataFolder({ data, source, audit, self, soldUpTo }: W
     const slot = tickets.applied + 1;
     const generation = (tickets.memberships.at(-1)?.generation ?? 0) + 1;
     const { incarnation } = store;
-    const heldBack = tickets.inventory.computeHeldBack([...soldUpTo].map(([event, upTo]) => ({ event, upTo })));
+    const heldBack = tickets.inventory.computeHoldBackLimits([...soldUpTo].map(([event, upTo]) => ({ event, upTo })));
     const heldBackWithReserves = heldBack.map(({ event, upTo }) => {
       const inReserves = (tickets.inventory.get(event)!.spec.keep ?? 0) * tickets.maxReserves(tickets.memberships.at(-1)!);
       return { event, upTo, inReserves };

@@ -9,7 +9,7 @@ import type { Address } from '../mesh/options';
 import { connectTls, type LinkKeys, PAIRING_PROTOCOL } from '../mesh/tls';
 import { MEMBERS_MAX } from '../paxos';
 import { BASE_PORT, type KioskFiles } from '../site/create';
-import { derivePublicKeys, findPin, generateKeys, type PrivateKeys } from '../site/keys';
+import { derivePublicKeys, findPinnedEnrolment, generateKeys, type PrivateKeys } from '../site/keys';
 import { type Result, toFailure } from '../site/load';
 import { APP_VERSION } from '../version';
 import {
@@ -186,7 +186,7 @@ function explainRefusal({ refusal, site, version }: JoinRefusal, expectedSite: s
  * @throws AppError
  */
 function buildFiles({ kiosk, site, keyring, backupCode }: Welcome, keys: PrivateKeys, reachedAt: Address): KioskFiles {
-  const enrolment = findPin(site, kiosk, keys);
+  const enrolment = findPinnedEnrolment(site, kiosk, keys);
   if (enrolment === undefined) throw appError('join_interrupted');
   const kiosks = site.kiosks.map((spec) => (spec.id === enrolment.by ? { ...spec, ...reachedAt } : spec));
   // Don't replace the inviter's address in two cases:

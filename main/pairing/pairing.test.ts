@@ -20,7 +20,7 @@ import { type EnrolHandler, INVITATION_MS, Inviter, type Joiner } from './invite
 import { findFreePorts, type JoinOptions, joinSite } from './joiner';
 import { Channel, joinRequestSchema, MESSAGE_BYTES_MAX, parseCode, proofSchema, type Welcome } from './protocol';
 import { Stranger } from './testing/stranger';
-import { joinCheckout, joinFromUnattendedFile, joinInstalled } from './unattended';
+import { joinFromCheckout, joinFromInstalledApp, joinFromUnattendedFile } from './unattended';
 
 const WRONG_CODE = '0000-0000-0000-0000';
 const UID = 'abcdef123456';
@@ -360,10 +360,10 @@ describe('without a screen', () => {
 
   it('an installed app joins once, and then says how to start it', async () => {
     const { args, home, sitePath } = await prepare();
-    expect(await joinInstalled(args, CHOICES, null, home)).toMatchObject({ ok: true, value: { site: 'stadium', kiosk: 2 } });
+    expect(await joinFromInstalledApp(args, CHOICES, null, home)).toMatchObject({ ok: true, value: { site: 'stadium', kiosk: 2 } });
     expect(await readSiteFiles(sitePath, 2)).toMatchObject({ ok: true });
     const message = expect.stringContaining('kiosk 2 of site stadium already; start it without --join');
-    expect(await joinInstalled(args, CHOICES, null, home)).toMatchObject({ ok: false, message });
+    expect(await joinFromInstalledApp(args, CHOICES, null, home)).toMatchObject({ ok: false, message });
   });
 
   it('unattended.json sets a new machine up', async () => {
@@ -384,7 +384,7 @@ describe('without a screen', () => {
     await mkdir(path.dirname(journal), { recursive: true });
     await writeFile(journal, 'sales');
     await writeSite(sitePath, { ...SITE, place: 'As it was' });
-    expect(await joinCheckout(args, home)).toEqual({ ok: true, value: 2 });
+    expect(await joinFromCheckout(args, home)).toEqual({ ok: true, value: 2 });
     expect(await readFile(journal, 'utf8')).toBe('sales');
     expect(await readSiteFiles(sitePath, 2)).toMatchObject({ value: { site: { place: 'As it was', kiosks: [{ id: 1 }, { id: 2 }] } } });
     expect(readJoinedKiosk(home)).toEqual({ site: 'stadium', kiosk: 2 });
@@ -394,15 +394,17 @@ describe('without a screen', () => {
     const { args, home, sitePath } = await prepare();
     await mkdir(path.dirname(sitePath), { recursive: true });
     await writeSite(sitePath, { ...SITE, uid: 'anotheruid' });
-    expect(await joinCheckout(args, home)).toMatchObject({ message: expect.stringContaining('another site of the same name') });
+    expect(await joinFromCheckout(args, home)).toMatchObject({ message: expect.stringContaining('another site of the same name') });
     expect(await readFile(sitePath, 'utf8')).toContain('anotheruid');
     expect(readJoinedKiosk(home)).toBeNull();
   });
 
   it('a missing code file or a folder that cannot be made does not use the code up', async () => {
     const { args, home, inviter } = await prepare();
-    expect(await joinCheckout({ ...args, codeFile: home }, home)).toMatchObject({ message: expect.stringContaining("can't be read") });
-    expect(await joinCheckout(args, path.join(args.codeFile, 'x'))).toMatchObject({ message: expect.stringContaining("can't be written") });
+    expect(await joinFromCheckout({ ...args, codeFile: home }, home)).toMatchObject({ message: expect.stringContaining("can't be read") });
+    expect(await joinFromCheckout(args, path.join(args.codeFile, 'x'))).toMatchObject({
+      message: expect.stringContaining("can't be written"),
+    });
     expect(inviter.view().state).toBe('open');
   });
 });

@@ -47,7 +47,7 @@ export interface JoinArguments extends Pick<JoinOptions, 'address' | 'name'> {
 }
 
 /** Joins a site from the installed app, and installs the new kiosk's files. It fails if this machine is already a kiosk. */
-export async function joinInstalled(
+export async function joinFromInstalledApp(
   args: JoinArguments,
   choices: InstallationChoices,
   expectedSite: string | null,
@@ -76,7 +76,7 @@ export async function joinFromUnattendedFile(
   const { codeFile, join: address, name, ...choices } = setup.data;
   const args = { address, name, codeFile: path.resolve(path.dirname(file), codeFile) };
   for (let attempt = 1; ; attempt++) {
-    const result = await joinInstalled(args, choices, expectedSite, home);
+    const result = await joinFromInstalledApp(args, choices, expectedSite, home);
     if (result.ok || attempt === BOOT_ATTEMPTS || !TRANSIENT_ERRORS.includes(result.said.code)) return result;
     await sleep(BOOT_RETRY_MS);
   }
@@ -86,7 +86,7 @@ export async function joinFromUnattendedFile(
  * Joins a site from a source checkout, and returns the new kiosk's number. Unlike `install`, it never moves an existing site folder aside,
  * because other kiosks of the site may keep their files in that folder.
  */
-export async function joinCheckout(args: JoinArguments, home: string = homeFolder()): Promise<Result<KioskId>> {
+export async function joinFromCheckout(args: JoinArguments, home: string = homeFolder()): Promise<Result<KioskId>> {
   const otherHome = 'set QUORUM_HOME to another folder';
   const joined = readJoinedKiosk(home);
   if (joined !== null) return refuseSecondJoin(joined, `${toolCommand('kiosk')} ${joined.kiosk}`, otherHome);

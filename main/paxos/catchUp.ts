@@ -4,7 +4,7 @@ import type { Core } from './core';
 import type { Election } from './election';
 import { type MessageOf, takePage } from './messages';
 import type { Progress, SnapshotExchange } from './snapshots';
-import { type Millis, PROPOSE_LAG_SLOTS } from './timing';
+import { FORWARD_LAG_SLOTS_MAX, type Millis } from './timing';
 import type { Identity } from './values';
 
 /**
@@ -15,7 +15,7 @@ export class CatchUp {
   /** The page request in flight. There is at most one. */
   private request: { readonly kiosk: KioskId; readonly at: Millis } | null = null;
   private readonly sizer: ChunkSizer;
-  private commitIndexAtCheck: Slot = 0;
+  private commitIndexAtLastTick: Slot = 0;
 
   constructor(
     private readonly core: Core,
@@ -86,14 +86,14 @@ export class CatchUp {
   private belongsToLocalLog({ generation, recovery }: MessageOf<'log-page'>): boolean {
     const { core } = this;
     if (!core.isBootstrapped && !this.snapshots.isBusy) core.follow({ generation, recovery });
-    const log = core.learnedLog;
+    const log = core.fetchedLogId;
     return log.generation === generation && log.recovery === recovery;
   }
 
-  /** How many slots this node is behind the leader. A lag of up to PROPOSE_LAG_SLOTS is normal and counts as 0. */
+  /** How many slots this node is behind the leader. A lag of up to FORWARD_LAG_SLOTS_MAX is normal and counts as 0. */
   get lag(): number {
     const slotsBehind = (this.election.servingNeighbour()?.status?.chosen ?? 0) - this.core.log.commitIndex;
-    return slotsBehind > PROPOSE_LAG_SLOTS ? slotsBehind : 0;
+    return slotsBehind > FORWARD_LAG_SLOTS_MAX ? slotsBehind : 0;
   }
 
   /**
@@ -113,8 +113,8 @@ export class CatchUp {
   /** If the commit index has not moved since the last tick, requests a page from the peer that is furthest ahead. */
   tick(): void {
     const { core } = this;
-    const stalled = core.log.commitIndex === this.commitIndexAtCheck;
-    this.commitIndexAtCheck = core.log.commitIndex;
+    const stalled = core.log.commitIndex === this.commitIndexAtLastTick;
+    this.commitIndexAtLastTick = core.log.commitIndex;
     if (!stalled) return;
     const peersAhead = this.election
       .allNeighbours()

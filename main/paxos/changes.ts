@@ -3,7 +3,7 @@ import { sameIdentity } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
 import type { Leadership } from './leadership';
-import { FORWARD_RETRY_MS, JOIN_LAG_SLOTS } from './timing';
+import { FORWARD_RETRY_MS, JOIN_LAG_SLOTS_MAX } from './timing';
 import { type ChangeCommand, type ConfigurationEntry, MEMBERS_MAX, type Member, type RequestId } from './values';
 
 /** How long a new leader waits for other nodes to resend their pending `add` commands. */
@@ -37,7 +37,7 @@ export function planChange(
   const newest = core.log.configurations.newest;
   if (newest === null || queue.isBeingCancelled(command.requestId)) return null;
   const { members } = newest;
-  const isChangePending = !core.rules.mayChange(leadership.isChangePending);
+  const isChangePending = !core.rules.mayChangeConfiguration(leadership.isChangePending);
   const withOutcome = (outcome: string): Plan => [{ ...command, outcome }];
   // This request has already been applied, and the application will respond with the stored result. Do not change the members again.
   if (core.config.hasResult(command)) return withOutcome('already');
@@ -110,7 +110,7 @@ function findReadyNode(core: Core, election: Election, kioskId: KioskId): Member
   if (neighbour?.status == null || !election.reaches(neighbour)) return null;
   // A node whose software is too old would stop at the first command that it does not know.
   if (neighbour.peer.supports < core.config.logVersion()) return null;
-  if (neighbour.status.chosen + JOIN_LAG_SLOTS < core.log.commitIndex || neighbour.status.chosen === 0) return null;
+  if (neighbour.status.chosen + JOIN_LAG_SLOTS_MAX < core.log.commitIndex || neighbour.status.chosen === 0) return null;
   const { kiosk, incarnation, name, host, port, priority } = neighbour.peer;
   return { kiosk, incarnation, name, host, port, priority };
 }

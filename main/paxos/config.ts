@@ -63,7 +63,7 @@ export interface ReplicaConfig<A extends App = App> {
    * Reports whether a command must be journaled as pending before it is sent. This costs one sync, and ensures that after any crash the
    * node still knows that the command may have taken effect. The default is false.
    */
-  readonly journalsFirst?: (command: A['command']) => boolean;
+  readonly mustJournalBeforeSending?: (command: A['command']) => boolean;
   /**
    * Lets the application veto the removal of a member. Returns the reason, which becomes the command's `outcome`, or null (the default) to
    * allow the removal.
@@ -104,7 +104,7 @@ export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
     hasResult: () => false,
     isAutomatic: () => false,
     cancels: () => null,
-    journalsFirst: () => false,
+    mustJournalBeforeSending: () => false,
     vetoRemoval: () => null,
     isLockedOut: () => false,
     vetoAddition: () => null,

@@ -161,7 +161,7 @@ export class Configurations {
    * Returns the slot from which no incarnation of this node is a member, or null if the node is still a member or never was one. The
    * transport can use this to refuse a removed node, whose keys stay valid even if its data is wiped.
    */
-  fencedFrom(kiosk: KioskId): Slot | null {
+  findRemovalSlot(kiosk: KioskId): Slot | null {
     return this.findEndOfMembership((members) => members.some((member) => member.kiosk === kiosk));
   }
 

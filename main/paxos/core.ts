@@ -108,11 +108,11 @@ export class Core {
   /** Raises the promised ballot in memory only. The caller must already have journaled a record that implies this promise. */
   raisePromise(ballot: Ballot): void {
     if (compareBallots(ballot, this.highestPromise) > 0) this.highestPromise = ballot;
-    this.observeRound(ballot);
+    this.observeBallot(ballot);
   }
 
   /** Notes a ballot that is in use, so that this node's next ballot will be higher. */
-  observeRound(ballot: Ballot): void {
+  observeBallot(ballot: Ballot): void {
     if (ballot.round > this.highestRound) this.highestRound = ballot.round;
   }
 
@@ -128,13 +128,13 @@ export class Core {
 
   /** The id of the log that this node has. Its generation is 0 if the node has no log yet. */
   get logId(): LogId {
-    return this.isBootstrapped ? this.learnedLog : { generation: 0, recovery: '' };
+    return this.isBootstrapped ? this.fetchedLogId : { generation: 0, recovery: '' };
   }
 
   /**
    * The id of the log that this node is fetching. The node may not yet have received the recovery entry that starts that log's generation.
    */
-  get learnedLog(): LogId {
+  get fetchedLogId(): LogId {
     const { generation, recovery } = this.log.configurations;
     return this.followedLog !== null && this.followedLog.generation > generation ? this.followedLog : { generation, recovery };
   }

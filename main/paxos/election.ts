@@ -6,8 +6,8 @@ import type { Peer } from './io';
 import type { PeerStatus } from './messages';
 import { RoundTrip } from './roundTrip';
 import {
-  BACK_OFF_MAX_MS,
-  BACK_OFF_MS,
+  CAMPAIGN_BACKOFF_MAX_MS,
+  CAMPAIGN_BACKOFF_MS,
   CAMPAIGN_STAGGER_MS,
   ELECTION_TIMEOUT_INTERVALS,
   HEARTBEAT_MS,
@@ -18,7 +18,7 @@ import {
   PINGS_IN_FLIGHT_MAX,
   REACHABILITY_TIMEOUT_INTERVALS,
   ROUND_TRIP_MAX_MS,
-  STALL_TICKS,
+  STALL_THRESHOLD_TICKS,
   TICK_MS,
   TIMEOUT_EXTENSIONS_MAX,
 } from './timing';
@@ -67,12 +67,12 @@ export class Election {
   /** The recent rounds, each with its start time and the value of `stalledMs` at that time. */
   private readonly rounds = new Map<number, { readonly at: Millis; readonly stalledMs: Millis }>();
   private round: number;
-  private roundAt: Millis = Number.NEGATIVE_INFINITY;
+  private roundStartedAt: Millis = Number.NEGATIVE_INFINITY;
   private tickAt: Millis = Number.POSITIVE_INFINITY;
   /** The total time for which this node's process has stalled, for example on a busy machine. Stalls are left out of round-trip times. */
   private stalledMs: Millis = 0;
   /** The time of the most recent activity, such as a command, anywhere in the cluster. `isIdle` is based on it. */
-  private activeAt: Millis | null = null;
+  private lastActivityAt: Millis | null = null;
   /** The number of consecutive failed campaigns, and the earliest time for the next one. */
   private failedCampaigns = 0;
   private notBefore: Millis = Number.NEGATIVE_INFINITY;
@@ -166,7 +166,7 @@ export class Election {
 
   /** Whether the cluster has been without activity for so long that heartbeats and ticks have slowed down. */
   get isIdle(): boolean {
-    return this.activeAt !== null && this.core.now - this.activeAt > IDLE_AFTER_MS;
+    return this.lastActivityAt !== null && this.core.now - this.lastActivityAt > IDLE_AFTER_MS;
   }
 
   private get heartbeatMs(): Millis {
@@ -188,7 +188,7 @@ export class Election {
   onActivity(at: Millis = this.core.now): void {
     const { isIdle: wasIdle } = this;
     const reachablePeers = wasIdle ? this.reachableNeighbours() : [];
-    this.activeAt = Math.max(this.activeAt ?? at, at);
+    this.lastActivityAt = Math.max(this.lastActivityAt ?? at, at);
     if (!wasIdle || this.isIdle) return;
     this.tickAt = this.core.now;
     for (const neighbour of reachablePeers) neighbour.reachedAt = Math.max(neighbour.reachedAt, this.core.now - HEARTBEAT_MS);
@@ -281,7 +281,7 @@ export class Election {
       promised: this.core.promised,
       claims,
       serves,
-      quietMs: Math.round(this.core.now - (this.activeAt ?? this.core.now)),
+      quietMs: Math.round(this.core.now - (this.lastActivityAt ?? this.core.now)),
       connected: this.reachesMajority(),
       content: this.hasHealthyLeader(),
       chosen: this.core.log.commitIndex,
@@ -302,7 +302,7 @@ export class Election {
    */
   startRound(isRoutine = false): number {
     this.round += 1;
-    this.roundAt = this.core.now;
+    this.roundStartedAt = this.core.now;
     this.rounds.set(this.round, { at: this.core.now, stalledMs: this.stalledMs });
     for (const [round, { at }] of this.rounds) if (this.core.now - at > ROUND_TRIP_MAX_MS) this.rounds.delete(round);
     const status = this.status();
@@ -375,7 +375,7 @@ export class Election {
 
   tick(): void {
     this.extendTimeoutsAfterStall();
-    if (this.core.now - this.roundAt >= this.heartbeatMs) this.startRound(true);
+    if (this.core.now - this.roundStartedAt >= this.heartbeatMs) this.startRound(true);
   }
 
   /**
@@ -387,7 +387,7 @@ export class Election {
     const previousTickAt = this.tickAt;
     this.tickAt = now;
     const tickMs = this.isIdle ? IDLE_TICK_MS : TICK_MS;
-    if (now - previousTickAt <= STALL_TICKS * tickMs) return;
+    if (now - previousTickAt <= STALL_THRESHOLD_TICKS * tickMs) return;
     this.stalledMs += now - previousTickAt - tickMs;
     for (const neighbour of this.neighbours.values()) {
       if (previousTickAt - neighbour.reachedAt > this.electionTimeoutMs(neighbour) || neighbour.extensions >= TIMEOUT_EXTENSIONS_MAX)
@@ -451,7 +451,7 @@ export class Election {
    * "Paxos Made Simple", section 2.4).
    */
   onCampaignFailed(): void {
-    const limitMs = Math.min(BACK_OFF_MAX_MS, BACK_OFF_MS * 2 ** this.failedCampaigns);
+    const limitMs = Math.min(CAMPAIGN_BACKOFF_MAX_MS, CAMPAIGN_BACKOFF_MS * 2 ** this.failedCampaigns);
     this.failedCampaigns += 1;
     this.notBefore = this.core.now + limitMs * this.core.config.random();
   }
@@ -473,6 +473,6 @@ export class Election {
     // Allow for the time in transit. Otherwise each heartbeat would make the last activity look a little more recent, and the cluster
     // would never become idle.
     this.onActivity(this.core.now - status.quietMs - neighbour.roundTrip.timeoutMs);
-    this.core.observeRound(status.promised);
+    this.core.observeBallot(status.promised);
   }
 }

@@ -18,7 +18,7 @@ export interface WorkSource {
 interface ReceivedPromise extends PromiseState {
   readonly identity: Identity;
   /** All of the promise's entries below this slot have arrived. The last page sets this to Infinity. */
-  coveredTo: number;
+  receivedBelow: number;
   complete: boolean;
   commitIndex: Slot;
 }
@@ -58,10 +58,10 @@ export class Leadership {
   private readonly adopted = new Map<Slot, { ballot: Ballot; value: Value }>();
   private readonly inFlight = new Map<Slot, InFlight>();
   private nextSlot: Slot;
-  private prepareAt: Millis;
+  private prepareSentAt: Millis;
   /** The slot of the newest configuration whose members have been sent a Prepare. */
   private preparedConfigurationSlot: Slot;
-  /** Caches the last list of members for which `isPreparedFor` returned true. */
+  /** Caches the last list of members for which `hasPromiseQuorum` returned true. */
   private preparedMembers: readonly Member[] | null = null;
   /** The members that have acknowledged the barrier: their commit index on disk is at least `barrierSlot` - 1. See `mayPropose`. */
   private readonly barrierAcks = new Set<VoterKey>();
@@ -87,7 +87,7 @@ export class Leadership {
   ) {
     const { log } = core;
     this.startedAt = core.now;
-    this.prepareAt = core.now;
+    this.prepareSentAt = core.now;
     this.firstSlot = log.commitIndex + 1;
     this.nextSlot = this.firstSlot;
     this.lastAdoptedSlot = log.commitIndex;
@@ -109,7 +109,7 @@ export class Leadership {
    * values found in phase 1 are committed, and a majority of the current members has promised.
    */
   get isUpToDate(): boolean {
-    return this.adopted.size === 0 && this.isPreparedFor(this.core.voters);
+    return this.adopted.size === 0 && this.hasPromiseQuorum(this.core.voters);
   }
 
   /** Whether a configuration is proposed or committed, but not yet in force. */
@@ -160,20 +160,20 @@ export class Leadership {
   onPromise(from: Identity, message: MessageOf<'promise'>): void {
     if (!isSameBallot(message.ballot, this.ballot)) return;
     const voter = voterKey(from);
-    const promise = this.promises.get(voter) ?? { identity: from, voter, coveredTo: this.firstSlot, complete: false, commitIndex: 0 };
+    const promise = this.promises.get(voter) ?? { identity: from, voter, receivedBelow: this.firstSlot, complete: false, commitIndex: 0 };
     // Ignore a page that would leave a gap in the promise. This happens if `onDisconnected` has discarded the earlier pages.
-    if (message.from > promise.coveredTo) return;
+    if (message.from > promise.receivedBelow) return;
     promise.commitIndex = Math.max(promise.commitIndex, message.chosen);
-    promise.coveredTo = Math.max(promise.coveredTo, message.more ?? Number.POSITIVE_INFINITY);
-    promise.complete = promise.coveredTo === Number.POSITIVE_INFINITY;
+    promise.receivedBelow = Math.max(promise.receivedBelow, message.more ?? Number.POSITIVE_INFINITY);
+    promise.complete = promise.receivedBelow === Number.POSITIVE_INFINITY;
     this.promises.set(voter, promise);
     for (const entry of message.entries) this.adopt(entry);
-    if (!promise.complete) this.sendPrepare(from.kiosk, promise.coveredTo);
+    if (!promise.complete) this.sendPrepare(from.kiosk, promise.receivedBelow);
   }
 
   onAccepted(from: Identity, message: MessageOf<'accepted'>): void {
     if (!this.core.rules.acceptanceCounts(this.ballot, message.ballot)) return;
-    for (const slot of message.slots) this.acknowledge(slot, voterKey(from));
+    for (const slot of message.slots) this.recordVote(slot, voterKey(from));
   }
 
   /** Counts a member's acknowledgement of the barrier (see `mayPropose`), unless it is for another ballot or an earlier barrier. */
@@ -188,12 +188,12 @@ export class Leadership {
       this.promises.set(self, {
         identity: this.core.config.self,
         voter: self,
-        coveredTo: Number.POSITIVE_INFINITY,
+        receivedBelow: Number.POSITIVE_INFINITY,
         complete: true,
         commitIndex: this.firstSlot - 1,
       });
     }
-    for (const [slot, { ownLsn }] of this.inFlight) if (this.isOwnVoteValid(ownLsn)) this.acknowledge(slot, self);
+    for (const [slot, { ownLsn }] of this.inFlight) if (this.isOwnVoteValid(ownLsn)) this.recordVote(slot, self);
     if (this.barrierLsn !== null && this.core.out.isDurable(this.barrierLsn)) this.barrierAcks.add(self);
   }
 
@@ -219,7 +219,7 @@ export class Leadership {
   tick(): void {
     const { now } = this.core;
     const resendMs = Math.max(RESEND_MS, this.election.responseMs());
-    if (now - this.prepareAt >= resendMs) this.sendPrepares();
+    if (now - this.prepareSentAt >= resendMs) this.sendPrepares();
     // Schedule a Commit for each peer that still has not been sent the previous tick's commit index. This is rare under load, because every
     // Accept carries the commit index.
     for (const { peer } of this.election.allNeighbours())
@@ -252,7 +252,7 @@ export class Leadership {
       const slot = this.nextSlot;
       if (!this.core.rules.withinWindow(slot, this.core.applied, ALPHA)) break;
       const members = this.core.electorate(slot);
-      if (!this.isPreparedFor(members)) break;
+      if (!this.hasPromiseQuorum(members)) break;
       this.startServing(slot);
       const configuration = this.core.log.configurations.governing(slot);
       invariant(configuration !== null, `slot ${slot} is proposed before the bootstrap`);
@@ -314,7 +314,7 @@ export class Leadership {
   }
 
   /** Reports whether a majority of these members has sent a usable promise; see `promiseCounts` in `rules.ts`. */
-  private isPreparedFor(members: readonly Member[]): boolean {
+  private hasPromiseQuorum(members: readonly Member[]): boolean {
     // A true result can be cached, because a usable promise is never discarded and the commit index only grows.
     if (this.preparedMembers === members) return true;
     const voters = new Set<VoterKey>();
@@ -365,7 +365,7 @@ export class Leadership {
   }
 
   /** Counts a vote for a slot. The slot is chosen once a majority of the members that decide it has voted in this ballot. */
-  private acknowledge(slot: Slot, voter: VoterKey): void {
+  private recordVote(slot: Slot, voter: VoterKey): void {
     const proposal = this.inFlight.get(slot);
     if (proposal === undefined) return;
     proposal.acks.add(voter);
@@ -433,14 +433,14 @@ export class Leadership {
   }
 
   private sendPrepares(): void {
-    this.prepareAt = this.core.now;
+    this.prepareSentAt = this.core.now;
     const recipients = new Set<KioskId>();
     for (const { members } of this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1)) {
       for (const member of members) {
         if (recipients.has(member.kiosk) || !this.needsPromiseFrom(member.kiosk)) continue;
         recipients.add(member.kiosk);
         const promise = this.promises.get(voterKey(member));
-        this.sendPrepare(member.kiosk, promise === undefined || promise.complete ? this.firstSlot : promise.coveredTo);
+        this.sendPrepare(member.kiosk, promise === undefined || promise.complete ? this.firstSlot : promise.receivedBelow);
       }
     }
   }

@@ -256,7 +256,7 @@ export class Replica<A extends App = App> {
         this.leadership?.onAccepted(from, message);
         return;
       case 'reject':
-        this.core.observeRound(message.promised);
+        this.core.observeBallot(message.promised);
         this.onHigherPromise(from, message.promised);
         return;
       case 'commit':
@@ -513,7 +513,7 @@ export class Replica<A extends App = App> {
       if (core.isSettled(command)) core.pending.delete(id);
       else core.write({ t: 'pending', command });
     }
-    if (core.learnedLog.generation > core.log.configurations.generation) core.write({ t: 'follow', ...core.learnedLog });
+    if (core.fetchedLogId.generation > core.log.configurations.generation) core.write({ t: 'follow', ...core.fetchedLogId });
     for (const vote of core.observedVotes.all()) core.write({ t: 'peer', ...vote });
   }
 
@@ -531,9 +531,9 @@ export class Replica<A extends App = App> {
    * Returns the first slot in which a removed node or incarnation is no longer a member, or null if it has not been removed. The result
    * stays null until that slot is committed, because the node's vote may still be needed.
    */
-  fencedFrom(identity: Identity): Slot | null {
+  findRemovalSlot(identity: Identity): Slot | null {
     const { configurations, commitIndex } = this.core.log;
-    const from = configurations.removedFrom(identity) ?? configurations.fencedFrom(identity.kiosk);
+    const from = configurations.removedFrom(identity) ?? configurations.findRemovalSlot(identity.kiosk);
     return from !== null && commitIndex >= from ? from : null;
   }
 

@@ -22,7 +22,7 @@ import {
   type Command,
   commandsIn,
   type Identity,
-  isChange,
+  isMembershipChange,
   isSameAttempt,
   type RequestId,
   type Value,
@@ -146,7 +146,7 @@ export class Routing {
 
   /** Reports whether a command is resent automatically after a restart. This applies only to cancellations and requests to add a member. */
   private resumesAfterRestart(command: Command): boolean {
-    return this.core.config.cancels(command) !== null || (isChange(command) && command.change.kind === 'add');
+    return this.core.config.cancels(command) !== null || (isMembershipChange(command) && command.change.kind === 'add');
   }
 
   /** Whether this node is the serving leader, or reaches it directly or through one other node. */
@@ -227,7 +227,7 @@ export class Routing {
   /** Journals a command before it is sent, if the application requires that. Returns false until the record is on disk. */
   private ensureJournaled(queued: QueuedCommand): boolean {
     const { config, out, now } = this.core;
-    if (queued.lsn === undefined && config.journalsFirst(queued.command)) {
+    if (queued.lsn === undefined && config.mustJournalBeforeSending(queued.command)) {
       this.markInFlight(queued);
       out.writeDeferred(now);
       queued.lsn = out.lastLsn;
@@ -346,7 +346,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     const committedAttempt = this.recent.get(command.requestId) ?? this.older.get(command.requestId);
     if (committedAttempt !== undefined && isSameAttempt(committedAttempt, command)) return;
     if (this.leadership?.isProposing(command.requestId)) return;
-    if (isChange(command)) this.changes.set(command.requestId, command);
+    if (isMembershipChange(command)) this.changes.set(command.requestId, command);
     else this.commands.set(command.requestId, command);
   }
 

@@ -25,7 +25,7 @@ export const RULES = {
   /** Slot 1 is chosen only when every initial member has signed the same entry. */
   isBootstrapped: (signatureCount: number, memberCount: number): boolean => signatureCount === memberCount,
   /** A configuration is not proposed while an earlier one is pending. */
-  mayChange: (pending: boolean): boolean => !pending,
+  mayChangeConfiguration: (pending: boolean): boolean => !pending,
   /** No slot is chosen while a snapshot is being installed, because the log could move past the snapshot. */
   mayChoose: (installing: boolean): boolean => !installing,
   /** An acceptance counts only if it was made in the leader's own ballot. An acceptance in another ballot may be for a different value. */

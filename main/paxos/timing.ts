@@ -43,7 +43,7 @@ export const ROUND_TRIP_MAX_MS: Millis = 5_000;
  */
 export const SLOW_LINK_GAP_COUNT = 3;
 /** If two ticks are more than this many intervals apart, this node itself has stalled, and does not blame its peers for being silent. */
-export const STALL_TICKS = 2;
+export const STALL_THRESHOLD_TICKS = 2;
 /**
  * How many times in a row this node may extend a peer's timeout to make up for its own stalls. Without a limit, a node that keeps stalling
  * would never replace a dead leader.
@@ -72,13 +72,13 @@ export const SLOW_DISK_MS: Millis = 1_000;
 export const HAND_OVER_TIMEOUT_MS: Millis = 300;
 /** A campaign fails if phase 1 does not complete within this time plus four times the usual response time. */
 export const CAMPAIGN_TIMEOUT_MS: Millis = 1_500;
-/** The initial limit of the random backoff after a failed campaign. The limit doubles with each failure, up to `BACK_OFF_MAX_MS`. */
-export const BACK_OFF_MS: Millis = 250;
-export const BACK_OFF_MAX_MS: Millis = 4_000;
+/** The initial limit of the random backoff after a failed campaign. It doubles with each failure, up to `CAMPAIGN_BACKOFF_MAX_MS`. */
+export const CAMPAIGN_BACKOFF_MS: Millis = 250;
+export const CAMPAIGN_BACKOFF_MAX_MS: Millis = 4_000;
 /** A node can become a member once it is at most this many slots behind the leader. */
-export const JOIN_LAG_SLOTS = 64;
+export const JOIN_LAG_SLOTS_MAX = 64;
 /** A node that is more than this many slots behind forwards no new commands, because its clients would have to wait for it to catch up. */
-export const PROPOSE_LAG_SLOTS = 512;
+export const FORWARD_LAG_SLOTS_MAX = 512;
 /** The maximum number of commands in one batch. */
 export const BATCH_COMMANDS_MAX = 256;
 /** The maximum size of one batch, estimated from the length of its commands as JSON. */

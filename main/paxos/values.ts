@@ -83,7 +83,7 @@ export interface ChangeCommand extends Command {
   readonly outcome?: string | undefined;
 }
 
-export function isChange(command: Command): command is ChangeCommand {
+export function isMembershipChange(command: Command): command is ChangeCommand {
   return command.op === 'change';
 }
 

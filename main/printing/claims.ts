@@ -43,7 +43,7 @@ export class Claims {
   async claim(group: readonly PrintJob[]): Promise<readonly PrintJob[]> {
     const { id, sale, kind, clerk } = group[0]!;
     for (const job of group) await this.jobs.update(job, { state: 'rendering', reason: null, detail: null });
-    const jobs = this.findRemaining(group);
+    const jobs = this.findCurrentJobs(group);
     if (jobs.length === 0) return [];
     // Each claim gets a new request id, because after a `no_majority` refusal the next claim may cover a different set of jobs.
     const requestId = `${id}-${randomBytes(4).toString('hex')}`;
@@ -63,14 +63,14 @@ export class Claims {
   }
 
   /** Returns the current version of each given job, omitting any that a clerk has removed while it was being claimed. */
-  private findRemaining(jobs: readonly PrintJob[]): readonly PrintJob[] {
+  private findCurrentJobs(jobs: readonly PrintJob[]): readonly PrintJob[] {
     return this.jobs.inState('rendering').filter(({ id }) => jobs.some((job) => job.id === id));
   }
 
   private async send(claim: Claim): Promise<readonly PrintJob[]> {
     const { request } = claim;
     const response = await this.deps.execute(request);
-    const jobs = this.findRemaining(claim.jobs);
+    const jobs = this.findCurrentJobs(claim.jobs);
     if (!response.ok && response.reason === 'timeout') {
       for (const job of jobs) await this.jobs.update(job, { reason: 'no_majority' });
       return [];

@@ -8,8 +8,8 @@ import {
 } from '../../shared/domain/shifts';
 import { CATALOGUES } from '../../shared/i18n';
 import {
-  describeMissingSales,
   formatReportTitle,
+  formatUnreportedSalesWarning,
   listCashFlow,
   listChangesSinceClosing,
   type ReportLine,
@@ -18,7 +18,7 @@ import { findClerkName, formatAmount, formatDateAndTime, formatSeller, type Prin
 import { type Block, BOLD, gap, paragraph, row, rule, type Slip, stack } from './slip';
 
 /** The state of the kiosk when a report's figures were read. */
-interface KioskSnapshot {
+interface KioskStateAtPrint {
   /** The time, in ms since 1970. */
   readonly printedAt: number;
   readonly view: KioskView;
@@ -30,7 +30,7 @@ const LARGE_BOLD = { ...BOLD, size: 33 } as const;
 /** Lays out an X or Z report. A blind report hides the takings, and shows only the starting cash, pay-ins and pay-outs. */
 export function layOutShiftReport(
   report: ShiftReport | BlindShiftReport,
-  { printedAt, view, unreportedSales }: KioskSnapshot,
+  { printedAt, view, unreportedSales }: KioskStateAtPrint,
   context: PrintContext,
 ): Slip {
   const { site } = context;
@@ -74,7 +74,7 @@ export function layOutShiftReport(
     ]);
 
   const { shift, closed, movements, hasAllMovements } = report;
-  const warning = describeMissingSales(report, view, unreportedSales, catalogue, money);
+  const warning = formatUnreportedSalesWarning(report, view, unreportedSales, catalogue, money);
   const title = formatReportTitle(shift, closed?.z ?? null, catalogue);
   return {
     label: title,

@@ -10,7 +10,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { Reports, type ReportsDeps } from '../reports/reports';
 import { Tickets } from '../tickets';
 import { batch, bootstrapSite, event } from '../tickets/fixtures';
-import { movesCash } from './cashDrawer';
+import { needsCashDrawer } from './cashDrawer';
 import { resultToResponse } from './outbox';
 import { createRunningRoutes, type RouteDeps } from './routes';
 import { createSession, hashTestPin } from './testing/session';
@@ -75,7 +75,7 @@ describe('the cash drawer', () => {
     const { apply } = await createKiosk();
     const opens = (kind: 'cash' | 'card', isOwnSale: boolean) => {
       const request = { op: 'payment', sale: '6.1', payment: { kind } } as const;
-      return movesCash(request, apply(request), 'USD', () => isOwnSale);
+      return needsCashDrawer(request, apply(request), 'USD', () => isOwnSale);
     };
     expect([opens('card', true), opens('cash', true), opens('card', false), opens('cash', false)]).toEqual([false, true, false, false]);
   });

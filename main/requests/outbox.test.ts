@@ -111,7 +111,7 @@ it('warns of the actions that went into quarantine with the data folder, and doe
   await quarantine(path.dirname(file));
   const { actions } = start();
   expect(actions.warning).toMatchObject({ code: 'actions_lost' });
-  expect(actions.findOpenCommand('a')).toBeNull();
+  expect(actions.findPendingCommand('a')).toBeNull();
   writeFileSync(file, '[]');
   await quarantine(path.dirname(file));
   expect(start().actions.warning).toBeNull();
@@ -158,7 +158,7 @@ it('shows a cancellation only once it is on disk', async () => {
   vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
   const pendingSend = startInFlight(CANCEL);
   await Promise.resolve();
-  expect(actions.findOpenCommand('c')).toBe(CANCEL);
+  expect(actions.findPendingCommand('c')).toBe(CANCEL);
   expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: false }]);
   await pendingSend;
   expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: true }]);

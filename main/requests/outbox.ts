@@ -92,7 +92,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     const action = this.byId.get(command.requestId);
     if (action?.command !== null) return null;
     const refuse = refusalFactory(action.op, command.requestId);
-    if (this.duplicatesOpenAction(command)) return refuse('no_majority', messageFields('still_checking'));
+    if (this.duplicatesPendingAction(command)) return refuse('no_majority', messageFields('still_checking'));
     Object.assign(action, { command, durable: true, unsaved: true });
     setTimeout(() => this.byId.get(command.requestId) === action && this.update(action, { delayed: true }), DELAY_THRESHOLD_MS).unref();
     const errorCode = await this.write();
@@ -103,7 +103,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
   }
 
   /** Returns the command of an action whose outcome is still unknown, or null. */
-  findOpenCommand(id: RequestId): Command | null {
+  findPendingCommand(id: RequestId): Command | null {
     const action = this.byId.get(id);
     return action?.response === null ? action.command : null;
   }
@@ -179,10 +179,10 @@ export class Outbox extends EventEmitter<{ change: [] }> {
    * Reports whether the clerk already has an identical action pending, as happens after filling in a dialog twice. Sales are exempt,
    * because identical sales are common.
    */
-  private duplicatesOpenAction(command: Command): boolean {
+  private duplicatesPendingAction(command: Command): boolean {
     // All shift commands count as identical, because a clerk who repeats a cash pay-out may word its free-text reason differently.
     const fingerprint = (candidate: Command) => (candidate.op === 'shift' ? candidate.op : commandFingerprint(candidate).toLowerCase());
-    const openCommands = [...this.byId.keys()].flatMap((id) => this.findOpenCommand(id) ?? []);
+    const openCommands = [...this.byId.keys()].flatMap((id) => this.findPendingCommand(id) ?? []);
     return (
       command.op !== 'buy' && openCommands.some((other) => other.clerk === command.clerk && fingerprint(other) === fingerprint(command))
     );
@@ -302,7 +302,7 @@ export class Submitter {
     const { op, requestId } = command;
     // The command needs a newer log version than this kiosk has applied. The kiosk may only be lagging behind, and the log may already have
     // the request, so refuse with `no_majority`, which is not a final refusal.
-    if (this.deps.engine.tickets.isTooNew(command) && this.deps.engine.tickets.knownResult(command) === null)
+    if (this.deps.engine.tickets.requiresNewerVersion(command) && this.deps.engine.tickets.knownResult(command) === null)
       return refusalFactory(op, requestId)('no_majority', messageFields('not_yet'));
     const saveRefusal = await this.outbox.save(command);
     if (saveRefusal !== null) return saveRefusal;

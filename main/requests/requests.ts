@@ -26,7 +26,7 @@ import type { Inviter } from '../pairing/inviter';
 import { MetricsCollector } from '../status/metricsCollector';
 import { currentLocality } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
-import { DRAWER_DEADLINE_MS, movesCash } from './cashDrawer';
+import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
 import { handleAdmit, handleVerify, listGateTickets, submitAdmit } from './handlers/admit';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handlers/handler';
 import { MembershipHandler } from './handlers/membership';
@@ -88,7 +88,11 @@ export class Requests implements KioskService {
       });
     });
     const isOwnSale = (sale: string) => this.sale(sale)?.kiosk === this.deps.self.id;
-    if (performance.now() < drawerDeadline && this.session.clerk?.id === clerk && movesCash(request, response, this.currency, isOwnSale))
+    if (
+      performance.now() < drawerDeadline &&
+      this.session.clerk?.id === clerk &&
+      needsCashDrawer(request, response, this.currency, isOwnSale)
+    )
       this.openDrawer();
     if (clerk === OPERATOR) this.session.onResponse(response);
     // Delay the view update after a sale. The page renders the sale from the response, and building a new view now would slow that down.
@@ -114,9 +118,9 @@ export class Requests implements KioskService {
    * Returns the command with this request id if its outcome is still unknown. Returns null if the outcome is known, or if the command is
    * only a retry of a completed sale.
    */
-  findOpenCommand(id: string): Command | null {
+  findPendingCommand(id: string): Command | null {
     const { engine } = this.deps;
-    const command = this.actions.findOpenCommand(id) ?? engine.findPending(id);
+    const command = this.actions.findPendingCommand(id) ?? engine.findPending(id);
     if (command === null || engine.wasServedOffline(id)) return null;
     const sale = engine.tickets.findSaleByRequest(id);
     return sale !== null && sale.slot <= command.issued ? null : command;

@@ -93,7 +93,7 @@ describe('an X report on paper', () => {
         reports: { shifts: () => [makeReport()], shiftReport: makeReport },
       },
       queue: { view: () => ({ jobs: [job] }), find: () => job, addReport: (_: unknown, slip: Slip) => printed.push(readSlip(slip)) },
-      getPageDeps: () => ({ site: { id: 'arena', currency: 'USD', timeZone: 'UTC' }, clerks: [], language: 'en' }),
+      getPrintDeps: () => ({ site: { id: 'arena', currency: 'USD', timeZone: 'UTC' }, clerks: [], language: 'en' }),
       desktop: { openPath: electron.openPath },
     } as unknown as RouteDeps;
     return { call: routerFor(session, createRunningRoutes(deps)), printed };
@@ -132,10 +132,10 @@ it.each<[string, object | null, LocalizedMessage | null, boolean]>([
   const members = [{ self: true, standing: 'member', stolen: null }, ...(other === null ? [] : [other])];
   const kiosks = [...members, { standing: 'learner', stolen: null }];
   const view = () => ({ memberCount: members.length, kiosks, why: said && { kind: 'problem', said } });
-  const kiosk = { service: { view }, session: { requireManager() {} }, abandonData: vi.fn() };
+  const kiosk = { service: { view }, session: { requireManager() {} }, markDataUnusable: vi.fn() };
   const routes = createRunningRoutes({ kiosk, machine: { restart() {} } } as unknown as RouteDeps);
   expect(await routerFor(signedIn(), routes)('rejoin', { approval: null })).toMatchObject({ ok: isAllowed });
-  expect(kiosk.abandonData).toHaveBeenCalledTimes(Number(isAllowed));
+  expect(kiosk.markDataUnusable).toHaveBeenCalledTimes(Number(isAllowed));
 });
 
 describe.each(Object.entries(KIOSK_CASES))('%s', (name, routeCase) => {

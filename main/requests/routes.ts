@@ -72,7 +72,7 @@ export interface RouteDeps {
   readonly openSales: Pick<OpenSales, 'view'>;
   readonly desktop: Desktop;
   readonly machine: Machine;
-  readonly getPageDeps: () => PageDeps;
+  readonly getPrintDeps: () => PageDeps;
   readonly drivers: Drivers;
   readonly openDrawer: () => void;
   readonly log: (line: string) => void;
@@ -149,7 +149,7 @@ export function createStartupRoutes(
 
 /** The routes of a running kiosk. Each has an access rule, an argument schema and a handler. */
 export function createRunningRoutes(deps: RouteDeps) {
-  const { kiosk, exportFolder, queue, openSales, desktop, machine, getPageDeps, drivers, mode } = deps;
+  const { kiosk, exportFolder, queue, openSales, desktop, machine, getPrintDeps, drivers, mode } = deps;
   const { service, session, reports, actions } = kiosk;
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
@@ -193,7 +193,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     const clerk = currentClerkId();
     const report = await findShiftReport(number);
     if (report === null) throw appError('no_permission');
-    const [view, context] = [service.view(), getPageDeps()];
+    const [view, context] = [service.view(), getPrintDeps()];
     const unreportedSales = (view.reserve?.unreported ?? []).flatMap((id) => service.sale(id) ?? []);
     const slip = layOutShiftReport(report, { printedAt: Date.now(), view, unreportedSales }, context);
     return queue.addReport({ shift: number, z: report.closed?.z ?? null }, slip, clerk);
@@ -215,7 +215,7 @@ export function createRunningRoutes(deps: RouteDeps) {
   const findJobByFile = (file: string) => queue.view().jobs.find((job) => job.file === file);
   const rejoin = async () => {
     if (isOnlyMember(service.view())) throw appError('only_member_rejoins');
-    await kiosk.abandonData();
+    await kiosk.markDataUnusable();
     await machine.restart();
   };
   /**
@@ -307,7 +307,7 @@ export function createRunningRoutes(deps: RouteDeps) {
 
     exportCsv: route(['reports'], exportSchema, async (query) => {
       const clerkId = currentClerkId();
-      const result = await writeExport(exportFolder, await reports.exportCsv(query, getPageDeps().language));
+      const result = await writeExport(exportFolder, await reports.exportCsv(query, getPrintDeps().language));
       lastExport = { file: result.file, clerk: clerkId };
       return result;
     }),
@@ -315,7 +315,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     exportPdf: route(['sell', 'reports'], nameIdSchema, async (name) => {
       lastExport = {
         clerk: currentClerkId(),
-        file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf(chooseSheet(getPageDeps().site))),
+        file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf(chooseSheet(getPrintDeps().site))),
       };
       return lastExport.file;
     }),
@@ -339,7 +339,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     tickets: route(PRINT_ACCESS, saleIdSchema, (id) => {
       // A preview is usually followed by a print.
       desktop.warmPrintPage();
-      const deps = getPageDeps();
+      const deps = getPrintDeps();
       const mayReprint = hasAccess(session.view(), ['reprint']);
       // A preview with a valid code could serve as a copy, so printed tickets get a dummy code unless the clerk may reprint.
       const encodeTicket: PageDeps['encodeTicket'] = (ticket) =>
@@ -397,7 +397,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     printRecoverySheet: managerRoute(['clerks'], approvalArgumentSchema, () => {
       const { printer, paper } = queue.view().choice;
       if (printer === null) throw appError('sheet_needs_printer');
-      const { site, language } = getPageDeps();
+      const { site, language } = getPrintDeps();
       return printPage(drivers, printer, layOutRecoverySheet(kiosk.recoverySheet, language), { paper, sheet: chooseSheet(site), language });
     }),
 

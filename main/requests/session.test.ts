@@ -49,7 +49,7 @@ function createKiosk({ demo = false, hasLog = true } = {}) {
   };
   const session = createSession(tickets, {
     demo,
-    requests: { handle: (request) => execute({ request }), findOpenCommand: (id) => (OPEN_COMMANDS[id] as Command | undefined) ?? null },
+    requests: { handle: (request) => execute({ request }), findPendingCommand: (id) => (OPEN_COMMANDS[id] as Command | undefined) ?? null },
     driver: {
       confirm: async () => {
         fake.catchUp?.();
@@ -376,15 +376,15 @@ describe('the guided flows', () => {
     const kiosk = {
       session,
       service: { handle, view: () => ({ memberCount: 0 }) },
-      abandonData: takeEffect,
+      markDataUnusable: takeEffect,
       backups: { choose: takeEffect },
       get recoverySheet() {
         return takeEffect();
       },
     };
     const queue = { view: () => ({ choice: { printer: 'front' } }) };
-    const getPageDeps = () => ({ site: { timeZone: 'UTC' }, language: 'en' });
-    const deps = { kiosk, queue, getPageDeps, machine: { restart() {}, leaveSite: takeEffect } };
+    const getPrintDeps = () => ({ site: { timeZone: 'UTC' }, language: 'en' });
+    const deps = { kiosk, queue, getPrintDeps, machine: { restart() {}, leaveSite: takeEffect } };
     const router = createRouter(
       createRunningRoutes(deps as unknown as RouteDeps),
       () => session.view(),

@@ -29,7 +29,7 @@ export interface ClerkSessionDeps {
   readonly feed: Pick<ViewFeed, 'changedUrgently'>;
   readonly requests: Pick<KioskService, 'handle'> & {
     /** Returns this kiosk's pending command with the given request id, or null if there is none. */
-    findOpenCommand(id: string): Command | null;
+    findPendingCommand(id: string): Command | null;
   };
 }
 
@@ -160,7 +160,7 @@ export class ClerkSession {
     // `hasLog` can't be used to bypass the PIN of a manager who was created in the setup assistant. That manager is in slot 1, so a kiosk
     // of such a site gets here only while its log is empty.
     const hasLog = this.deps.engine.tickets.applied > 0;
-    return NEEDS_MAJORITY.has(request.op) || (hasLog && restoresMajority(request));
+    return OPS_NEEDING_MAJORITY.has(request.op) || (hasLog && restoresMajority(request));
   }
 
   /**
@@ -182,7 +182,7 @@ export class ClerkSession {
     return permission(request as never, {
       id,
       shift: this.findShift(id)?.shift ?? null,
-      findOpenCommand: (target) => this.deps.requests.findOpenCommand(target),
+      findPendingCommand: (target) => this.deps.requests.findPendingCommand(target),
     });
   }
 
@@ -308,7 +308,7 @@ const ALWAYS_ALLOWED: ReadonlySet<Operation> = new Set(['show', 'status', 'help'
  * These operations are also allowed before this kiosk knows whether the site has clerks. That is safe, because they can't succeed without a
  * majority.
  */
-const NEEDS_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
+const OPS_NEEDING_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
 
 /** Reports whether a request is meant to restore a majority. Such a request can't wait for a majority to confirm that there are no clerks. */
 function restoresMajority(request: Request): boolean {

@@ -1,6 +1,6 @@
 import { createHash, type KeyObject, sign } from 'node:crypto';
 import type { KioskId } from '../../shared/ballot';
-import { CODE_PREFIX, OLD_CODE_PREFIX, type TicketCode } from '../../shared/domain/codes';
+import { CODE_PREFIX, LEGACY_CODE_PREFIX, type TicketCode } from '../../shared/domain/codes';
 import { saleIdSchema, saleSecretSchema } from '../../shared/domain/ids';
 import { nameIdSchema } from '../../shared/domain/site';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
@@ -79,7 +79,7 @@ export function signTicketCode(ticket: TicketCode, { uid, kiosk, key }: TicketSi
 export function verifyCode(code: string, keyring: Keyring, oldKeys?: readonly string[]): CodeVerification {
   const { uid } = keyring;
   const text = code.trim().toUpperCase();
-  const isOld = text.startsWith(OLD_CODE_PREFIX);
+  const isOld = text.startsWith(LEGACY_CODE_PREFIX);
   const unreadable: CodeVerification = { ok: false, reason: 'unreadable', ...messageFields('code_unreadable') };
   if (!(isOld || text.startsWith(CODE_PREFIX)) || text.length > CODE_LENGTH_MAX) return unreadable;
   const bytes = fromBase32(text.slice(CODE_PREFIX.length));

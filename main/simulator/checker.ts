@@ -29,7 +29,7 @@ interface DurableState {
 /** Observes the whole site and checks the rules of `docs/protocol.md` after every step, independently of the replica's own logic. */
 export class Checker {
   private readonly chosen: ChosenEntry[] = [];
-  private configurations: { readonly from: number; readonly members: readonly Member[]; readonly isChange: boolean }[] = [];
+  private configurations: { readonly from: number; readonly members: readonly Member[]; readonly isMembershipChange: boolean }[] = [];
   /** The kiosk that is being recovered, and therefore decides without a majority. */
   private recoveringKiosk: SimulatedKiosk | null = null;
   /** The acceptances that are on disk. For each slot, it maps a ballot and value to the voters that accepted them. */
@@ -275,7 +275,7 @@ export class Checker {
    * members has recorded on disk that all earlier slots are chosen.
    */
   private checkBarrier(kiosk: SimulatedKiosk, slot: number): void {
-    const configuration = this.configurations.find(({ from, isChange }) => isChange && from === slot);
+    const configuration = this.configurations.find(({ from, isMembershipChange }) => isMembershipChange && from === slot);
     if (configuration === undefined) return;
     const upToDateMembers = configuration.members.filter(
       (member) => (this.commitIndexes.get(`${member.kiosk}:${member.incarnation}`) ?? 0) >= slot - 1,
@@ -307,7 +307,7 @@ export class Checker {
     );
     const newestConfiguration = this.configurations.at(-1);
     const overlapsChosenChange =
-      newestConfiguration?.isChange === true && slot > newestConfiguration.from - ALPHA && slot < newestConfiguration.from;
+      newestConfiguration?.isMembershipChange === true && slot > newestConfiguration.from - ALPHA && slot < newestConfiguration.from;
     assertRule(
       !overlapsChosenChange,
       'one change at a time',
@@ -373,14 +373,14 @@ export class Checker {
 
   private learn({ slot, value }: Entry<Shop>): void {
     if (value.kind === 'version') this.version = value.version;
-    if (value.kind === 'founding') this.configurations.push({ from: 1, members: value.members, isChange: false });
+    if (value.kind === 'founding') this.configurations.push({ from: 1, members: value.members, isMembershipChange: false });
     // A configuration that was chosen while another was pending changes nothing.
     if (value.kind === 'configuration' && slot >= this.configurations.at(-1)!.from)
-      this.configurations.push({ from: slot + ALPHA, members: value.members, isChange: true });
+      this.configurations.push({ from: slot + ALPHA, members: value.members, isMembershipChange: true });
     if (value.kind === 'recovery') {
       // A recovery drops the membership changes that were not yet in force.
       this.configurations = this.configurations.filter(({ from }) => from <= slot);
-      this.configurations.push({ from: slot + 1, members: value.members, isChange: false });
+      this.configurations.push({ from: slot + 1, members: value.members, isMembershipChange: false });
     }
   }
 

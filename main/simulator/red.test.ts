@@ -122,7 +122,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   {
     name: 'lets two changes of the members overlap',
     firstSeed: 36,
-    rules: { mayChange: () => true },
+    rules: { mayChangeConfiguration: () => true },
     caughtBy: /one change at a time/,
   },
   {

@@ -26,7 +26,7 @@ function normalizeCode(code: string): string {
 }
 
 /** Reports whether a code is at least as long as those that `generateBackupCode` generates. */
-export function isLongCode(code: string): boolean {
+export function isFullLengthCode(code: string): boolean {
   return normalizeCode(code).length >= CODE_LENGTH;
 }
 

@@ -9,7 +9,7 @@ import { tryParseJson } from '../json';
 import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 import { buildKeyring, EMPTY_KEYRING, type Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
-import { exportKeys, findPin, importKeys, type PrivateKeys } from './keys';
+import { exportKeys, findPinnedEnrolment, importKeys, type PrivateKeys } from './keys';
 import { damagedFileFailure, type Failure, type Result, siteFileIn, unreadableFileFailure } from './load';
 import { replacementRemedy, toolCommand } from './remedies';
 
@@ -117,7 +117,7 @@ export function loadKeys(
   const remedy = replacementRemedy(folder, `copy site.json and keys/kiosk-${kiosk} from where the site was made`);
   const keys = readKeys(siteFolder, kiosk);
   if (!keys.ok) return withRemedy(keys, remedy);
-  if (findPin(site, kiosk, keys.value) === undefined)
+  if (findPinnedEnrolment(site, kiosk, keys.value) === undefined)
     return damagedFileFailure(
       keysFile(siteFolder, kiosk),
       `the keys in ${folder} are not those that the site file pins for kiosk ${kiosk}; ${remedy}`,

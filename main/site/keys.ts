@@ -31,7 +31,7 @@ export function derivePublicKeys({ link, signing }: PrivateKeys): PublicKeys {
 }
 
 /** Returns a kiosk's enrolment from the site file if its public keys match these private keys, and otherwise undefined. */
-export function findPin(site: SiteFile, kiosk: KioskId, keys: PrivateKeys): Enrolment | undefined {
+export function findPinnedEnrolment(site: SiteFile, kiosk: KioskId, keys: PrivateKeys): Enrolment | undefined {
   const { link, signing } = derivePublicKeys(keys);
   return listPinnedEnrolments(site).find((pin) => pin.kiosk === kiosk && pin.link === link && pin.signing === signing);
 }

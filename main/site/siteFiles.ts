@@ -6,7 +6,7 @@ import { type KioskSpec, listPinnedEnrolments, type SiteFile } from '../../share
 import { withTimeout } from '../timeout';
 import { type KioskKeys, loadKeys, writeKeyring } from './keyFiles';
 import type { Keyring } from './keyring';
-import { findPin } from './keys';
+import { findPinnedEnrolment } from './keys';
 import { locateKiosk, parseSiteText, type Result } from './load';
 
 /** How long `add_kiosk` waits for the site file to be read again. */
@@ -107,7 +107,8 @@ export class SiteFiles {
     // Discard this result if a later read has already finished, because it would overwrite newer pins.
     if (readId < this.appliedReadId) return;
     this.appliedReadId = readId;
-    if (!siteResult.ok || siteResult.value.uid !== this.site.uid || !findPin(siteResult.value, this.files.self.id, this.keys)) return;
+    if (!siteResult.ok || siteResult.value.uid !== this.site.uid || !findPinnedEnrolment(siteResult.value, this.files.self.id, this.keys))
+      return;
     const site = siteResult.value;
     this.files = { ...this.files, site };
     this.keyring.setSitePins(listPinnedEnrolments(site));

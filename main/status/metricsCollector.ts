@@ -2,7 +2,7 @@ import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 
 /** The upper bounds of the histogram buckets for sale latency, in seconds. */
-const BUCKETS_S = [0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5] as const;
+const LATENCY_BUCKETS_SECONDS = [0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5] as const;
 const MS_PER_SECOND = 1_000;
 
 /** One line of a metric. `labels` is a text such as `peer="2"`. `suffix`, such as `_sum`, is appended to the name of a histogram. */
@@ -12,7 +12,7 @@ type Sample = readonly [labels: string, value: number, suffix?: string];
 export class MetricsCollector {
   /** The number of responses, keyed by operation and then by outcome. */
   private readonly responseCounts = new Map<string, Map<string, number>>();
-  private readonly saleLatency = { buckets: BUCKETS_S.map(() => 0), sum: 0, count: 0 };
+  private readonly saleLatency = { buckets: LATENCY_BUCKETS_SECONDS.map(() => 0), sum: 0, count: 0 };
 
   /** @param startedAt when the process started, in ms since 1970 */
   constructor(private readonly startedAt: number) {}
@@ -26,7 +26,8 @@ export class MetricsCollector {
     outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
     if (response.op !== 'buy' || !response.ok) return;
     const seconds = ms / MS_PER_SECOND;
-    for (let index = BUCKETS_S.length - 1; index >= 0 && seconds <= BUCKETS_S[index]!; index -= 1) this.saleLatency.buckets[index]! += 1;
+    for (let index = LATENCY_BUCKETS_SECONDS.length - 1; index >= 0 && seconds <= LATENCY_BUCKETS_SECONDS[index]!; index -= 1)
+      this.saleLatency.buckets[index]! += 1;
     this.saleLatency.sum += seconds;
     this.saleLatency.count += 1;
   }
@@ -58,7 +59,7 @@ export class MetricsCollector {
       gauge('peer_lag_slots', 'Slots that another kiosk is behind.', lags),
       formatMetric('counter', 'requests_total', 'Answered requests of clerks and clients.', responses),
       formatMetric('histogram', 'sale_seconds', 'Time to answer a buy request that sold tickets.', [
-        ...BUCKETS_S.map((bound, index): Sample => [`le="${bound}"`, buckets[index]!, '_bucket']),
+        ...LATENCY_BUCKETS_SECONDS.map((bound, index): Sample => [`le="${bound}"`, buckets[index]!, '_bucket']),
         ['le="+Inf"', count, '_bucket'],
         ['', sum, '_sum'],
         ['', count, '_count'],

@@ -24,7 +24,7 @@ export function listReserves(driver: Driver): readonly ReserveView[] {
  * Returns the time of the incident behind an alarm. For a gate alarm, this is the time of the latest scan involved, rather than the time
  * when the scan was reported.
  */
-function findCauseTime({ note, at }: Tickets['reserves']['alarms'][number]): number {
+function getIncidentTime({ note, at }: Tickets['reserves']['alarms'][number]): number {
   if (!('scan' in note)) return at;
   return 'otherScan' in note ? Math.max(note.scan.at, note.otherScan.at) : note.scan.at;
 }
@@ -34,7 +34,7 @@ export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveVi
   return [
     ...tickets.reserves.alarms
       .filter(({ note, at }) => isUnresolved(tickets, note, at))
-      .sort((a, b) => findCauseTime(a) - findCauseTime(b))
+      .sort((a, b) => getIncidentTime(a) - getIncidentTime(b))
       .map(({ note }) => ('scan' in note ? { ...note, event: tickets.inventory.get(note.event)?.spec.name ?? note.event } : note))
       .map((note) => describeNote(note, tickets.locality?.timeZone)),
     ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => localized('reserve_lost', id, kiosk)),
@@ -48,8 +48,10 @@ export function listMissingReserveWarnings({ inventory, reserves, memberships, n
   const { members } = memberships.at(-1)!;
   const shares = reserves.fairShares(null, members.length, now);
   const joinNames = (pools: typeof reservePools) => pools.map(({ spec }) => spec.name).join(', ');
-  const withQuotas = reservePools.filter(({ sellsOffline }) => !sellsOffline);
-  const withoutRoom = reservePools.filter((pool) => pool.sellsOffline && (shares.get(pool.spec.id) ?? 0) < pool.fairShare(members.length));
+  const withQuotas = reservePools.filter(({ canSellOffline }) => !canSellOffline);
+  const withoutRoom = reservePools.filter(
+    (pool) => pool.canSellOffline && (shares.get(pool.spec.id) ?? 0) < pool.fairShare(members.length),
+  );
   return [
     ...(withQuotas.length === 0 ? [] : [localized('reserve_quotas', joinNames(withQuotas))]),
     ...(withoutRoom.length === 0 ? [] : [localized('reserve_full', MAX_RESERVE_TOTAL, joinNames(withoutRoom))]),

@@ -111,7 +111,7 @@ export class LedgerFile {
   }
 
   private async ensureCounter(): Promise<string> {
-    this.activeCounterPath ??= await makeCounter(this.counterPaths[0]!).catch(() => makeCounter(this.counterPaths[1]!));
+    this.activeCounterPath ??= await createCounterFile(this.counterPaths[0]!).catch(() => createCounterFile(this.counterPaths[1]!));
     return this.activeCounterPath;
   }
 
@@ -136,7 +136,7 @@ export class LedgerFile {
   }
 }
 
-async function makeCounter(file: string): Promise<string> {
+async function createCounterFile(file: string): Promise<string> {
   const folder = path.dirname(file);
   await makeFolder(folder, FOLDER_MODE);
   await syncFolder(path.dirname(folder));

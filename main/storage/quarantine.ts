@@ -8,7 +8,7 @@ import { GITIGNORE } from './gitignore';
 export const RETIRED_FILE = 'journal.retired';
 export const QUARANTINE_FOLDER = 'aside';
 /** The entries that are not moved into quarantine: earlier quarantines, the address for local clients, and log files. */
-const KEPT_IN_PLACE = new Set([QUARANTINE_FOLDER, GITIGNORE, 'endpoint', 'logs']);
+const NEVER_QUARANTINED = new Set([QUARANTINE_FOLDER, GITIGNORE, 'endpoint', 'logs']);
 
 /** Durably marks a folder's data as unusable. If they are already marked, the earlier reason is kept. @throws the system's error */
 export async function retire(folder: string, reason: string): Promise<void> {
@@ -30,7 +30,7 @@ export async function readRetirementReason(folder: string): Promise<string | nul
  * @throws the system's error
  */
 export async function quarantine(folder: string): Promise<string> {
-  const names = (await readdir(folder)).filter((name) => name !== RETIRED_FILE && !KEPT_IN_PLACE.has(name) && !name.endsWith('.sock'));
+  const names = (await readdir(folder)).filter((name) => name !== RETIRED_FILE && !NEVER_QUARANTINED.has(name) && !name.endsWith('.sock'));
   const quarantineRoot = path.join(folder, QUARANTINE_FOLDER);
   await mkdir(quarantineRoot, { recursive: true, mode: FOLDER_MODE });
   let number = (await readdir(quarantineRoot)).length + 1;

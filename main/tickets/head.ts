@@ -4,7 +4,7 @@ import { type MembershipEntry, SNAPSHOT_PART_BYTES, type Snapshot, type Snapshot
 import { SNAPSHOT_PART_KINDS } from '../log/values';
 
 /** The version of the command set with which a log starts. A later entry may raise it. */
-export const FIRST_VERSION = 1;
+export const INITIAL_COMMANDS_VERSION = 1;
 const SNAPSHOT_VERSION = 1;
 
 /**

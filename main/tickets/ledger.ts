@@ -9,7 +9,7 @@ import type { RequestId } from '../../shared/domain/ids';
 import type { Reserve, ReserveSale, SalePrintState } from '../../shared/domain/reserves';
 import { invariant } from '../../shared/invariant';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
-import { checkOfflineScan, findCategoryToCheck, type Scan } from './commands/admit';
+import { checkOfflineScan, findIdCheckCategory, type Scan } from './commands/admit';
 import { resolveBuyPayment, resolveOrder } from './commands/buy';
 import { confirm, type PrintState, print } from './commands/print';
 import { type Refused, refuse, refuseCancelled, refuseReusedId, refuseUnknownSale } from './refusals';
@@ -170,7 +170,7 @@ export class Ledger {
   }
 
   /** Returns the number of the shift that a clerk opened offline. Returns null unless that shift is in the log and still open. */
-  findOpenedShift(clerk: string): number | null {
+  findOpenShiftNumber(clerk: string): number | null {
     const opening = this.shiftOpenCommands.get(clerk);
     const shift = opening === undefined ? null : this.findShift(opening.requestId, opening);
     return shift !== null && this.state().shifts.isOpen(shift) ? shift : null;
@@ -272,7 +272,7 @@ export class Ledger {
     if (!result.ok || !result.unreported) return result;
     // The log does not know the category of an unreported ticket, but the kiosk that sold it does.
     const item = this.findSale(scan.sale)?.items.find(({ pool, tickets }) => pool.spec.id === scan.event && tickets.includes(scan.number));
-    return item === undefined ? result : { ...result, check: findCategoryToCheck(this.state(), item) };
+    return item === undefined ? result : { ...result, check: findIdCheckCategory(this.state(), item) };
   }
 
   /** Returns the result of a request that the ledger already has, or null if its id is unknown here. */

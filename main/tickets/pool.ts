@@ -97,7 +97,7 @@ export class Pool {
   }
 
   /** Whether the event can be sold offline. That requires a category without a quota, because an offline kiosk can't enforce quotas. */
-  get sellsOffline(): boolean {
+  get canSellOffline(): boolean {
     return this.categories.some(({ quota }) => quota === undefined);
   }
 
@@ -558,7 +558,7 @@ export class Inventory {
    * included even if the operator saw no sales, because the lost log entries may have lent some of its tickets.
    * @param seen for each event, the last ticket number that the operator has seen sold, or 0 for none
    */
-  computeHeldBack(seen: HeldBackRanges): HeldBackRanges {
+  computeHoldBackLimits(seen: HeldBackRanges): HeldBackRanges {
     return seen.flatMap(({ event, upTo }) => {
       const pool = this.get(event);
       return upTo > 0 ? [{ event, upTo }] : pool?.spec.keep ? [{ event, upTo: pool.lastTaken }] : [];

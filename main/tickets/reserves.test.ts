@@ -201,7 +201,7 @@ describe('a lost reserve', () => {
 
   it('stays lent after a recovery, and frees no number that the lost log may have sold', () => {
     const office = new TestBoxOffice();
-    expect(office.tickets.inventory.computeHeldBack([{ event: 'match', upTo: 0 }])).toEqual([{ event: 'match', upTo: 10 }]);
+    expect(office.tickets.inventory.computeHoldBackLimits([{ event: 'match', upTo: 0 }])).toEqual([{ event: 'match', upTo: 10 }]);
     office.apply(recovery([{ event: 'match', upTo: 15 }]));
     expect(office.matchEvent).toMatchObject({ lent: 10, heldBack: 25 });
     office.sellOffline('a', '3 match');

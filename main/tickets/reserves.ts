@@ -122,7 +122,7 @@ export class Reserves {
    * @param now the log's time
    */
   fairShares(kiosk: KioskId | null, kioskCount: number, now: number): ReadonlyMap<string, number> {
-    return this.allot(kiosk, now, (pool) => (pool.sellsOffline ? pool.fairShare(kioskCount) : 0));
+    return this.allot(kiosk, now, (pool) => (pool.canSellOffline ? pool.fairShare(kioskCount) : 0));
   }
 
   /** Returns how many tickets a `lend` command is granted for each event. */

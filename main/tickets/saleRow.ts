@@ -9,7 +9,7 @@ export type RowStatus = SaleStatus | 'never';
 const STATUSES: readonly RowStatus[] = ['live', 'cancelled', 'void', 'never'];
 /** How many low bits of the status byte hold the status. The remaining bits count the receipt's print claims. */
 const STATUS_BITS = 2;
-export const RECEIPTS_MAX = 63;
+export const RECEIPT_CLAIMS_MAX = 63;
 
 export function packStatus(status: RowStatus, receipts: number): number {
   return STATUSES.indexOf(status) | (receipts << STATUS_BITS);
@@ -19,7 +19,7 @@ export function unpackStatus(byte: number): RowStatus {
   return STATUSES[byte & (2 ** STATUS_BITS - 1)]!;
 }
 
-export function unpackReceipts(byte: number): number {
+export function unpackReceiptClaims(byte: number): number {
   return byte >> STATUS_BITS;
 }
 

@@ -17,13 +17,13 @@ import type { Reversal } from './reversals';
 import { RowReader, type Rows, RowWriter } from './rows';
 import {
   packStatus,
-  RECEIPTS_MAX,
+  RECEIPT_CLAIMS_MAX,
   ROW_OFFSETS,
   type RowStatus,
   readSaleReportFields,
   type SaleMatcher,
   type SaleReportFields,
-  unpackReceipts,
+  unpackReceiptClaims,
   unpackStatus,
 } from './saleRow';
 
@@ -135,7 +135,7 @@ export class Sales {
     this.indexOfflineSale(sale);
     for (const ticketIndex of sale.claims.keys())
       this.updateClaimsByte(sale, ticketIndex, confirmed[ticketIndex] ? CONFIRMED : 0, Math.min(CLAIMS_MAX, claims[ticketIndex] ?? 0));
-    this.rows.setByte(sale.row, ROW_OFFSETS.status, packStatus('live', Math.min(RECEIPTS_MAX, receipts)));
+    this.rows.setByte(sale.row, ROW_OFFSETS.status, packStatus('live', Math.min(RECEIPT_CLAIMS_MAX, receipts)));
     return this.read(sale.row);
   }
 
@@ -225,7 +225,7 @@ export class Sales {
 
   /** Claims the receipt for printing, and returns the number of earlier claims. */
   claimReceipt({ row, status, receipts }: Sale): number {
-    this.rows.setByte(row, ROW_OFFSETS.status, packStatus(status, Math.min(RECEIPTS_MAX, receipts + 1)));
+    this.rows.setByte(row, ROW_OFFSETS.status, packStatus(status, Math.min(RECEIPT_CLAIMS_MAX, receipts + 1)));
     return receipts;
   }
 
@@ -334,7 +334,7 @@ export class Sales {
     const kiosk = reader.u8();
     const statusByte = reader.u8();
     const status = unpackStatus(statusByte);
-    const receipts = unpackReceipts(statusByte);
+    const receipts = unpackReceiptClaims(statusByte);
     const at = reader.u53();
     const remaining = reader.u32();
     const kind = PAYMENT_KINDS[reader.u8()];

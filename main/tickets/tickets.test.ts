@@ -48,11 +48,15 @@ it('knows which commands are too new for the version in the log', () => {
   const origin = { requestId: 'a', kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
   const changeEvent = (changes: object): Command => ({ op: 'event', ...origin, action: { kind: 'change', event: 'match', ...changes } });
   const [oldCommand, newCommand] = [changeEvent({ capacity: 9 }), changeEvent({ keep: 9 })];
-  expect([buy('a', '1 match'), oldCommand, newCommand].map((command) => tickets.isTooNew(command))).toEqual([false, false, true]);
+  expect([buy('a', '1 match'), oldCommand, newCommand].map((command) => tickets.requiresNewerVersion(command))).toEqual([
+    false,
+    false,
+    true,
+  ]);
   // The command is not refused permanently, because this kiosk may simply not have applied the version entry yet.
   expect(tickets.knownResult(newCommand)).toBeNull();
   tickets.apply(2, { kind: 'version', version: RESERVES_VERSION });
-  expect(tickets.isTooNew(newCommand)).toBe(false);
+  expect(tickets.requiresNewerVersion(newCommand)).toBe(false);
 });
 
 describe('buy', () => {

@@ -29,7 +29,7 @@ import { importSale, lend, settle, writeOff } from './commands/reserve';
 import { cancel, voidSale } from './commands/reversal';
 import { enrol, stolen } from './commands/roster';
 import { HashChain, INITIAL_HASH } from './hashChain';
-import { FIRST_VERSION, mapTables, packHead, type SnapshotHead, TABLE_KINDS, type TableKind, unpackHead } from './head';
+import { INITIAL_COMMANDS_VERSION, mapTables, packHead, type SnapshotHead, TABLE_KINDS, type TableKind, unpackHead } from './head';
 import { Inventory, Pool } from './pool';
 import { refuseCancelled, refuseExpired, refuseReusedId, refuseWithdrawn, unknownCategoryMessage, unknownEventMessage } from './refusals';
 import { Reserves } from './reserves';
@@ -268,7 +268,7 @@ export class Tickets implements State {
   }
 
   /** Reports whether a command requires a newer commands version than the log has enabled. Some kiosks may not understand it. */
-  isTooNew(command: Command): boolean {
+  requiresNewerVersion(command: Command): boolean {
     const { since } = findLoggedDefinition(command.op);
     return since !== undefined && since(command as never) > this.version;
   }
@@ -386,7 +386,7 @@ export class Tickets implements State {
     }
   }
 
-  private bootstrap({ events, locality, manager, version = FIRST_VERSION }: Bootstrap): void {
+  private bootstrap({ events, locality, manager, version = INITIAL_COMMANDS_VERSION }: Bootstrap): void {
     this.version = version;
     this.siteLocality = locality;
     if (manager !== undefined) this.clerks.set(manager.id, { ...manager, permissions: [...PERMISSIONS], active: true });
@@ -489,7 +489,7 @@ const EMPTY_HEAD: SnapshotHead = {
   slot: 0,
   time: 0,
   hash: INITIAL_HASH,
-  version: FIRST_VERSION,
+  version: INITIAL_COMMANDS_VERSION,
   locality: null,
   pools: [],
   membership: [],

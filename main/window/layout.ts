@@ -42,12 +42,12 @@ export function computeTileZoomFactor(size: Size): number {
 /**
  * Returns the bounds of a demo window. The screen is divided into three columns. Tiles 1 to 3 each fill a column, tiles 4 to 6 take the
  * lower halves of the columns, and any further tiles overlap tiles 4 to 6.
- * @param isShared for tiles 1 to 3, whether to leave the lower half of the column free for another window
+ * @param isHalfHeight for tiles 1 to 3, whether to leave the lower half of the column free for another window
  */
-export function computeTileBounds(screen: Rectangle, tile: number, isShared: boolean, frame = FRAME): Rectangle {
+export function computeTileBounds(screen: Rectangle, tile: number, isHalfHeight: boolean, frame = FRAME): Rectangle {
   const isLower = tile > COLUMN_COUNT;
   const width = Math.floor(screen.width / COLUMN_COUNT);
-  const height = isLower || isShared ? Math.floor(screen.height / 2) : screen.height;
+  const height = isLower || isHalfHeight ? Math.floor(screen.height / 2) : screen.height;
   return {
     x: screen.x + ((tile - 1) % COLUMN_COUNT) * width + frame.border,
     y: screen.y + (isLower ? height : 0) + frame.top,

@@ -38,7 +38,7 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
   let failedLaunches = 0;
   let reloadedAt = Number.NEGATIVE_INFINITY;
   let pendingReload: NodeJS.Timeout | undefined;
-  const onFrameReport = watchFrames(window, log);
+  const onFrameReport = createFrameWatchdog(window, log);
   const load = () => {
     missedPings = 0;
     // The rejection can be ignored, because a failed load also fires one of the events handled below.
@@ -98,7 +98,7 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
  * Returns a function to call after each ping. If the page responds but does not draw, that function kills the GPU process, and Chromium
  * starts a new one. The page itself is not reloaded. Only the focused window is expected to draw, because any other may be covered.
  */
-function watchFrames(window: BrowserWindow, log: (line: string) => void): (hasDrawn: boolean) => void {
+function createFrameWatchdog(window: BrowserWindow, log: (line: string) => void): (hasDrawn: boolean) => void {
   let missedFrames = 0;
   let killedAt = Number.NEGATIVE_INFINITY;
   return (hasDrawn) => {

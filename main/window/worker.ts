@@ -175,7 +175,7 @@ function setupServices(
   });
   const drivers: Drivers = {
     system: createSystemDriver(renderPdf, { tracksJobs: false, printers, submit, find, cancel }),
-    receipt: { spooler: receiptSpooler, render: (pages, size) => main.renderBitmap(pages, size).catch(throwPageFailed) },
+    receipt: { spooler: receiptSpooler, render: (pages, size) => main.renderBitmap(pages, size).catch(throwBitmapFailed) },
     renderPdf,
   };
   const printingDeps = { kiosk, ticketFolder: path.join(kiosk.dataFolder, 'tickets'), savedQueue, drivers, language, log };
@@ -206,7 +206,7 @@ function setupServices(
       printWindowToPdf: (sheet) => main.printWindowToPdf(sheet).catch(throwPdfFailed),
     },
     machine: { isInstalled: installation !== null, restart: main.restart, leaveSite: main.leaveSite },
-    getPageDeps: () => createPageDeps(printingDeps),
+    getPrintDeps: () => createPageDeps(printingDeps),
     drivers,
     openDrawer,
     log,
@@ -239,7 +239,7 @@ function throwPdfFailed(): never {
   throw appError('pdf_failed');
 }
 
-function throwPageFailed(error: Error): never {
+function throwBitmapFailed(error: Error): never {
   log(`a page could not be drawn: ${error.message}`);
   throw appError('print_page_crashed');
 }

@@ -21,7 +21,7 @@ import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
 import { formatTime } from '../ui/format';
 import { groupBy } from './groupBy';
 import { spansSeveralEvents } from './orderText';
-import { describeRemedy, findBlockingPrinter, findOutcome, formatPrinterName, mayHavePrinted, type PrintProgress } from './printStage';
+import { describeRemedy, findBlockingPrinter, findPrintOutcome, formatPrinterName, mayHavePrinted, type PrintProgress } from './printStage';
 import { OpenButton } from './Toast';
 import { VoidDialog } from './VoidDialog';
 
@@ -186,5 +186,5 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
 function findRowProgress(job: PrintJob, hasProblem: boolean): PrintProgress {
   if (isInProgress(job)) return hasProblem || job.state === 'queued' ? 'waiting' : 'printing';
   if (needsClerk(job)) return mayHavePrinted(job) ? 'unknown' : 'notPrinted';
-  return findOutcome([job]);
+  return findPrintOutcome([job]);
 }

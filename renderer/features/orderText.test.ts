@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { formatLine, formatSale, formatSoldItems } from './orderText';
+import { formatOrderLine, formatSale, formatSoldItems } from './orderText';
 
 describe('the text of an order', () => {
   it('isolates right-to-left names from the numbers next to them', () => {
-    expect(formatLine(2, 'Match', 'Adult')).toBe('2 × Match, Adult');
-    expect(formatLine(2, 'كأس 2026', 'طفل')).toBe('2 × \u2068كأس 2026\u2069, \u2068طفل\u2069');
+    expect(formatOrderLine(2, 'Match', 'Adult')).toBe('2 × Match, Adult');
+    expect(formatOrderLine(2, 'كأس 2026', 'طفل')).toBe('2 × \u2068كأس 2026\u2069, \u2068طفل\u2069');
     const items = [{ event: 'cup', eventName: 'גביע', categoryName: 'Adult', tickets: [1, 2] }];
     expect(formatSoldItems([...items, { event: 'match', eventName: 'Match', categoryName: 'Child', tickets: [7] }])).toBe(
       '2 × \u2068גביע\u2069, Adult + 1 × Match, Child',

@@ -13,7 +13,7 @@ function isolateBidi(name: string): string {
 }
 
 /** Formats one order line, for example "2 × Match, Adult". */
-export function formatLine(n: number, event: string, category: string): string {
+export function formatOrderLine(n: number, event: string, category: string): string {
   return messages.openSales.line(n, isolateBidi(event), isolateBidi(category));
 }
 
@@ -29,7 +29,7 @@ export function findLineNames({ event, category }: Omit<OrderLine, 'n'>, events:
 export function formatOrder(items: readonly OrderLine[], events: readonly EventState[]): string {
   const lines = items.map((item) => {
     const { eventName, categoryName } = findLineNames(item, events);
-    return formatLine(item.n, eventName, categoryName);
+    return formatOrderLine(item.n, eventName, categoryName);
   });
   return messages.openSales.what(lines);
 }
@@ -58,7 +58,7 @@ export function formatSoldItems(items: readonly NamedItem[]): string {
   const lines = groupByEvent(items).map((group) => {
     const { tickets, eventName, categoryName } = group[0]!;
     return group.length === 1
-      ? formatLine(tickets.length, eventName, categoryName)
+      ? formatOrderLine(tickets.length, eventName, categoryName)
       : `${formatSoldEvents(group)} (${formatSoldCategories(group)})`;
   });
   return messages.openSales.what(lines);

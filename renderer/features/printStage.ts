@@ -11,7 +11,7 @@ import { messages } from '../messages';
 
 /**
  * The stage of a print request. `unconfirmed` means that the printer does not report results, so the clerk has to check the pages.
- * `finished` does not guarantee that anything was printed on paper; `findOutcome` decides that.
+ * `finished` does not guarantee that anything was printed on paper; `findPrintOutcome` decides that.
  */
 export type PrintStage = 'ready' | 'in_progress' | 'unconfirmed' | 'finished' | 'needs_clerk';
 
@@ -48,7 +48,7 @@ export function mayHavePrinted(job: PrintJob): boolean {
 export type PrintOutcome = 'printed' | 'sent' | 'savedPdf' | 'issued';
 
 /** Returns the combined outcome of the finished jobs. This is the only place that decides whether the screen says "Printed". */
-export function findOutcome(jobs: readonly PrintJob[]): PrintOutcome {
+export function findPrintOutcome(jobs: readonly PrintJob[]): PrintOutcome {
   const doneJobs = jobs.filter(({ state }) => state === 'done');
   const paperJobs = doneJobs.filter(({ printer }) => printer !== null);
   if (paperJobs.length === 0) return doneJobs.length === 0 ? 'issued' : 'savedPdf';
@@ -80,7 +80,7 @@ export function findPrintProgress(
   { ticketCount, isIssued, isPrinting }: SaleProgress,
 ): PrintProgress | PrinterState {
   const jobs = saleJobs.filter(({ kind }) => kind === 'tickets');
-  if (isIssued || countTickets(jobs.filter(({ state }) => state === 'done')) >= ticketCount) return findOutcome(jobs);
+  if (isIssued || countTickets(jobs.filter(({ state }) => state === 'done')) >= ticketCount) return findPrintOutcome(jobs);
   const [blockingPrinter] = jobs.flatMap((job) => findBlockingPrinter(job, printers) ?? []);
   if (blockingPrinter !== undefined) return blockingPrinter.state;
   if (jobs.some(needsClerk)) return jobs.filter(needsClerk).every(mayHavePrinted) ? 'unknown' : 'notPrinted';

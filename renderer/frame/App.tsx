@@ -170,7 +170,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
   );
   const membershipChange = useMembershipChange(screen === 'kiosks');
   const [flow, setFlow] = useState<Flow | null>(null);
-  const consoleLog = useConsole(screen === 'console');
+  const consoleState = useConsole(screen === 'console');
   /** The printer for automatic printing, or undefined if the print dialog is shown first. */
   const printer = useRef<PrintChoice>(undefined);
   printer.current = printsAtOnce ? queue?.choice : undefined;
@@ -266,7 +266,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
                   change={membershipChange}
                   activity={activity}
                   onFlow={setFlow}
-                  consoleLog={consoleLog}
+                  consoleState={consoleState}
                   onSell={(event, hold) => {
                     order.takeHold(event, hold);
                     setScreen('sell');

@@ -32,14 +32,14 @@ interface OtherScreenProps {
   readonly open: OpenSales;
   readonly change: ChangeController;
   readonly activity: readonly KioskActivity[];
-  readonly consoleLog: ConsoleState;
+  readonly consoleState: ConsoleState;
   readonly onFlow: (flow: Flow) => void;
   readonly onPrint: (sale: string) => void;
   readonly onSell: ComponentProps<typeof HoldsScreen>['onSell'];
 }
 
 export function OtherScreen(props: OtherScreenProps) {
-  const { screen, onScreen, view, freshness, queue, open, change, activity, consoleLog, onPrint, onSell, onFlow } = props;
+  const { screen, onScreen, view, freshness, queue, open, change, activity, consoleState, onPrint, onSell, onFlow } = props;
   switch (screen) {
     case 'ready':
       return <ReadyScreen view={view} onBack={() => onScreen('kiosks')} onPrinters={() => onScreen('printing')} />;
@@ -66,6 +66,6 @@ export function OtherScreen(props: OtherScreenProps) {
     case 'log':
       return <LogScreen view={view} freshness={freshness} onPrint={onPrint} />;
     case 'console':
-      return <ConsoleScreen log={consoleLog} view={view} />;
+      return <ConsoleScreen log={consoleState} view={view} />;
   }
 }

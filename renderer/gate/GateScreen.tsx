@@ -114,11 +114,11 @@ export function GateScreen({ view }: { view: KioskView }) {
   };
   useScan((code) => scan({ code }), {
     numbersOnly: true,
-    onReading(isNowReading) {
+    onScanningChange(isNowReading) {
       setReading(isNowReading);
       if (isNowReading) resetInput(null);
     },
-    onIgnored() {
+    onScanIgnored() {
       playSound(SOUNDS.warn);
       toast(inputError(() => messages.gate.dialogOpen));
     },

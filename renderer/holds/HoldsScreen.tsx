@@ -1,7 +1,7 @@
 import { BookmarkPlus, X } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { HOLDER_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { CUSTOMER_NAME_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, getSalesEndTime, parseTime, sortByDate } from '../../shared/domain/eventTimes';
@@ -201,7 +201,13 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
       <p>{messages.holds.text}</p>
       <DialogForm onSubmit={submit}>
         <div className="form-pair">
-          <TextField label={messages.common.name} autoCapitalize="words" maxLength={HOLDER_LENGTH_MAX} value={name} onValue={setName} />
+          <TextField
+            label={messages.common.name}
+            autoCapitalize="words"
+            maxLength={CUSTOMER_NAME_LENGTH_MAX}
+            value={name}
+            onValue={setName}
+          />
           <TextField label={messages.sell.quantity} inputMode="numeric" value={quantity} onValue={setQuantity} />
           <SelectField
             label={messages.sales.event}

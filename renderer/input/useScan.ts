@@ -9,9 +9,9 @@ interface ScanOptions {
   /** Set if people type nothing but ticket and sale numbers on this screen, so that even a short or slow scan can be recognised. */
   readonly numbersOnly?: boolean;
   /** Called when a scan has been recognised, and again when it is over. */
-  readonly onReading?: (isReading: boolean) => void;
+  readonly onScanningChange?: (isReading: boolean) => void;
   /** Called in place of `onCode` while a dialog is open. */
-  readonly onIgnored?: () => void;
+  readonly onScanIgnored?: () => void;
 }
 
 let screen: (ScanOptions & { readonly onCode: (code: string) => void }) | null = null;
@@ -52,12 +52,12 @@ const reader = new ScanReader({
   onStart() {
     // The first characters have already reached the field, so restore its value.
     if (fieldSnapshot !== null && fieldSnapshot.value !== null) writeField(fieldSnapshot.element, fieldSnapshot.value);
-    screen?.onReading?.(true);
+    screen?.onScanningChange?.(true);
   },
   onEnd(readings) {
     deliveries = deliveries.then(async () => {
       for (const reading of readings) await deliver(reading);
-      screen?.onReading?.(reader.isReading);
+      screen?.onScanningChange?.(reader.isReading);
     });
   },
 });
@@ -98,7 +98,7 @@ function getExpectedInput(element: Element | null): ExpectedInput {
 
 async function deliver({ us, local }: ScannedText): Promise<void> {
   const findHandler = () => (isDialogOpen() ? dialogHandler : (screen?.onCode ?? null));
-  if (findHandler() === null) return screen?.onIgnored?.();
+  if (findHandler() === null) return screen?.onScanIgnored?.();
   // If the two keyboard layouts decode to different codes, check the signature to find out which one is right.
   const verification = us === local ? null : await send({ op: 'verify', code: local });
   findHandler()?.(verification === null || (!verification.ok && verification.reason === 'bad_code') ? us : local);

@@ -38,7 +38,11 @@ export function BackupsDialog({ view, onClose }: { view: KioskView; onClose: () 
       {(approval) => {
         const props = { approval: approval ?? null, onClose: back };
         if (step === 'sheet') return <SheetDialog {...props} view={view} />;
-        return needsSheet ? <SheetDialog {...props} view={view} onCopyConfirmed={() => setSheetKept(true)} /> : <TargetDialog {...props} />;
+        return needsSheet ? (
+          <SheetDialog {...props} view={view} onCopyConfirmed={() => setSheetKept(true)} />
+        ) : (
+          <BackupTargetDialog {...props} />
+        );
       }}
     </ManagerPinGuard>
   );
@@ -82,7 +86,7 @@ function BackupStatusDialog({ view, onStep, onClose }: { view: KioskView; onStep
   );
 }
 
-function TargetDialog({ approval, onClose }: ApprovedDialogProps) {
+function BackupTargetDialog({ approval, onClose }: ApprovedDialogProps) {
   const texts = messages.backups;
   const drives = useQuery({ ...routeQuery('drives'), refetchInterval: DRIVES_POLL_MS });
   /** The path that is being typed, or null while the drives are listed. */

@@ -22,7 +22,7 @@ import {
   confirmsPages,
   countTickets,
   findBlockingPrinter,
-  findOutcome,
+  findPrintOutcome,
   findPrintStage,
   formatPrinterName,
   mayHavePrinted,
@@ -274,7 +274,7 @@ function Previews({ tickets, frozenSvgs, selection, failed, isStalled, showsPrin
       ) : (
         images.map(({ ticket, src }) => {
           const selected = selection.includes(ticket);
-          const outcome = findOutcome(findJobs(ticket));
+          const outcome = findPrintOutcome(findJobs(ticket));
           return (
             <button
               key={ticketKey(ticket)}
@@ -348,7 +348,7 @@ function JobStatusLine({ jobs, stage, queue, selectedPrinter, error, onError, ch
     );
   }
   if (stage === 'finished') {
-    const outcome = findOutcome(jobs);
+    const outcome = findPrintOutcome(jobs);
     const what = first.kind === 'receipt' ? messages.print.receipt : messages.common.tickets(countTickets(jobs));
     const text =
       outcome === 'printed' || outcome === 'sent' ? messages.print[outcome](what, printer) : messages.print.progressLabels[outcome];

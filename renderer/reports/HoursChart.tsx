@@ -10,7 +10,7 @@ import { type Bars, formatTickLabels, toBars } from './bars';
 
 const HEIGHT_PX = 240;
 /** The width of the printed chart, which fits an A4 page. */
-const PAPER_WIDTH_PX = 640;
+const PRINT_WIDTH_PX = 640;
 const SECONDS_PER_HOUR = 3_600;
 const HOURS_PER_DAY = 24;
 /** The allowed intervals between labels on the time axis, in hours, for hourly and for daily bars. */
@@ -54,7 +54,7 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
     const { dataset } = document.documentElement;
     const beforePrint = () => {
       dataset.theme = 'light';
-      chart.setSize({ width: PAPER_WIDTH_PX, height: HEIGHT_PX });
+      chart.setSize({ width: PRINT_WIDTH_PX, height: HEIGHT_PX });
       redraw();
     };
     const afterPrint = () => {

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { useRef } from 'react';
 import type { EventState } from '../../shared/domain/events';
-import { findLineNames, formatLine } from '../features/orderText';
+import { findLineNames, formatOrderLine } from '../features/orderText';
 import { canBeSold } from '../features/stock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
@@ -51,7 +51,7 @@ export function CartList({ order, events, school, currency, onCart }: CartListPr
               <IconButton
                 icon={X}
                 kind="quiet"
-                label={messages.cart.remove(formatLine(n, eventName, categoryName))}
+                label={messages.cart.remove(formatOrderLine(n, eventName, categoryName))}
                 onClick={ignoreDoubleTap(() => onCart(withLine(cart, line, 0)))}
               />
             </li>

@@ -101,18 +101,18 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
 
 /** Returns a warning if unreachable kiosks hold tickets for the event and the rest of its stock is low. Otherwise returns null. */
 export function findTileWarning(view: KioskView, event: EventState): string | null {
-  return canBeSold(event) && getStockLevel(withoutUnreachable(view, event)) !== 'plenty' ? describeUnreachable(view, event) : null;
+  return canBeSold(event) && getStockLevel(withoutUnreachableReserves(view, event)) !== 'plenty' ? describeUnreachable(view, event) : null;
 }
 
 /** Returns a warning if the cart needs tickets from the reserves of unreachable kiosks, and otherwise null. */
 export function findCartWarning(view: KioskView, cart: Cart, events: readonly EventState[]): string | null {
-  const reachableStock = events.map((event) => withoutUnreachable(view, event));
+  const reachableStock = events.map((event) => withoutUnreachableReserves(view, event));
   const understockedEvent = findShortage(cart, reachableStock);
   const warning = understockedEvent && describeUnreachable(view, understockedEvent);
   return understockedEvent && warning && `${messages.reserve.available(understockedEvent.remaining)}: ${warning}`;
 }
 
-function withoutUnreachable(view: KioskView, event: EventState): EventState {
+function withoutUnreachableReserves(view: KioskView, event: EventState): EventState {
   return { ...event, remaining: Math.max(0, event.remaining - countUnreachableTickets(view, event.id).n) };
 }
 

@@ -173,7 +173,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   return {
     state,
     /** The kiosks that are known to have the last sale in their logs, including any that have since gone offline. */
-    agreed: useAgreedKiosks(view.kiosks, state.kind === 'sold' ? state.sold.slot : null),
+    agreed: useKiosksWithSlot(view.kiosks, state.kind === 'sold' ? state.sold.slot : null),
     /** True if a refusal arrived while the clerk was entering the next order. It stays true until the clerk dismisses the refusal. */
     hasUnseenRefusal: unseenRefusal === state,
     /** True if the last sale was undone at this kiosk, which means that this clerk must give the money back. */
@@ -202,7 +202,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   };
 }
 
-function useAgreedKiosks(kiosks: readonly KioskSummary[], slot: Slot | null): readonly KioskId[] {
+function useKiosksWithSlot(kiosks: readonly KioskSummary[], slot: Slot | null): readonly KioskId[] {
   const [agreement, setAgreement] = useState<{ readonly slot: Slot; readonly ids: readonly KioskId[] }>();
   if (slot === null) return [];
   const ids = agreement?.slot === slot ? agreement.ids : [];

@@ -12,7 +12,7 @@ export type CashCounts = Readonly<Record<number, string>>;
 
 /** The key in `CashCounts` for the "other" field, which takes an amount of money rather than a number of notes or coins. */
 const OTHER_AMOUNT = 0;
-const PIECES_PATTERN = /^\d{0,4}$/;
+const PIECE_COUNT_PATTERN = /^\d{0,4}$/;
 
 /** Returns the counted total in cents. Returns null if nothing has been typed, or if the "other" field holds an invalid amount. */
 export function sumCounts(counts: CashCounts, currency: string): number | null {
@@ -40,7 +40,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
     root.current?.querySelector<HTMLElement>('[role=spinbutton]')?.focus();
   }, []);
   const setTyped = (faceValue: number, typed: string) => {
-    if (faceValue === OTHER_AMOUNT || PIECES_PATTERN.test(typed)) onCounts({ ...counts, [faceValue]: typed });
+    if (faceValue === OTHER_AMOUNT || PIECE_COUNT_PATTERN.test(typed)) onCounts({ ...counts, [faceValue]: typed });
   };
   const press = (key: string) => setTyped(active, applyAmountKey(counts[active] ?? '', key)!);
   const onKey = (event: KeyboardEvent<HTMLElement>) => {

@@ -5,8 +5,8 @@ import { isInProgress } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import { type BlindShiftReport, type ShiftReport as Report, SHIFT_PAYMENT_KINDS, type ShiftView } from '../../shared/domain/shifts';
 import {
-  describeMissingSales,
   formatReportTitle,
+  formatUnreportedSalesWarning,
   listCashFlow,
   listChangesSinceClosing,
   type ReportLine,
@@ -169,7 +169,7 @@ function UnreportedWarning({ shift, view }: ShiftReportProps) {
   const queries = useQueries({ queries: (view.reserve?.unreported ?? []).map((id) => routeQuery('sale', id)) });
   // Show no amount until all sales are loaded, because a partial sum would be wrong.
   const sales = queries.every(({ isSuccess }) => isSuccess) ? queries.flatMap(({ data }) => data ?? []) : [];
-  const warning = describeMissingSales(shift, view, sales, messages, (cents) => formatMoney(cents, view.site.currency));
+  const warning = formatUnreportedSalesWarning(shift, view, sales, messages, (cents) => formatMoney(cents, view.site.currency));
   return warning !== null && <p className="dialog-warning">{warning}</p>;
 }
 

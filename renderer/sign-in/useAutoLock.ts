@@ -13,7 +13,7 @@ export function useAutoLock(minutes: number, signedIn: boolean): void {
     let lastInput = now();
     /** Locks the screen if the idle time is up, and returns true in that case. */
     const lockIfIdle = () => {
-      const isIdle = idleMs(lastInput, now()) >= minutes * MS_PER_MINUTE;
+      const isIdle = getElapsedMs(lastInput, now()) >= minutes * MS_PER_MINUTE;
       if (isIdle) notify('lock');
       return isIdle;
     };
@@ -44,6 +44,6 @@ interface ClockReading {
  * Returns the time elapsed between two readings, using whichever clock has advanced more. Neither clock is reliable alone: the monotonic
  * clock stops during sleep, and the wall clock can be set back.
  */
-export function idleMs(since: ClockReading, now: ClockReading): number {
+export function getElapsedMs(since: ClockReading, now: ClockReading): number {
   return Math.max(now.wall - since.wall, now.monotonic - since.monotonic);
 }

@@ -1,9 +1,9 @@
 /** ASCII replacements for letters that Unicode normalization does not decompose into a base letter and an accent. */
-const PLAIN_LETTERS: Readonly<Record<string, string>> = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ı: 'i' };
+const ASCII_REPLACEMENTS: Readonly<Record<string, string>> = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ı: 'i' };
 
 function normalizeForSearch(text: string): string {
   return [...text.normalize('NFKD').toLowerCase()]
-    .map((letter) => PLAIN_LETTERS[letter] ?? letter)
+    .map((letter) => ASCII_REPLACEMENTS[letter] ?? letter)
     .join('')
     .replace(/[^\p{L}\p{N}\s]/gu, '');
 }

@@ -28,7 +28,7 @@ export const cancel = {
   op: 'cancel',
   // Clerks can cancel only pending requests. They must refund a completed sale instead, so that it shows up in the shift's report.
   permission: ({ target }: CancelRequest, context): RequiredPermission => {
-    const pending = context.findOpenCommand(target);
+    const pending = context.findPendingCommand(target);
     if (pending === null) return 'operator';
     if (pending.op === 'change') return 'kiosks';
     return pending.clerk === context.id ? 'clerk' : 'clerks';

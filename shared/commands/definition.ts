@@ -17,7 +17,7 @@ export interface ClerkContext {
   readonly id: string;
   readonly shift: number | null;
   /** Looks up one of this kiosk's pending commands by its request id. Returns null if no such command is pending. */
-  readonly findOpenCommand: (id: RequestId) => { readonly op: string; readonly clerk: string } | null;
+  readonly findPendingCommand: (id: RequestId) => { readonly op: string; readonly clerk: string } | null;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { KEYS_VERSION } from '../constants';
+import { ENROLMENT_VERSION } from '../constants';
 import { enrolmentSchema } from '../domain/enrolment';
 import { hostSchema, portSchema } from '../domain/site';
 import { type AppliedResult, defineLogView, type EntryDefinition } from './definition';
@@ -20,7 +20,7 @@ export const enrol = {
   op: 'enrol',
   notDone: 'changed',
   command: commandSchema,
-  since: () => KEYS_VERSION,
+  since: () => ENROLMENT_VERSION,
   view: defineLogView({
     command: ({ enrolment, name, host, port }: EnrolCommand) => ({ enrolled: enrolment.kiosk, name, address: `${host}:${port}` }),
     result: (_: AppliedResult<'enrol'>) => ({}),

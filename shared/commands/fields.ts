@@ -35,8 +35,8 @@ export const commandFields = {
   approver: clerkIdSchema.optional(),
 };
 
-const anyTicketsSchema = z.array(z.strictObject({ event: nameIdSchema, number: z.int().min(1) })).max(MAX_TICKETS_PER_BUY);
-export const ticketsSchema = anyTicketsSchema.min(1);
+const possiblyEmptyTicketsSchema = z.array(z.strictObject({ event: nameIdSchema, number: z.int().min(1) })).max(MAX_TICKETS_PER_BUY);
+export const ticketsSchema = possiblyEmptyTicketsSchema.min(1);
 /** A request's selection of tickets from one sale. A ticket's event may be omitted if its number is unique within the sale. */
 export const requestedTicketsSchema = z
   .array(z.strictObject({ event: nameIdSchema.optional(), number: z.int().min(1) }))
@@ -44,7 +44,7 @@ export const requestedTicketsSchema = z
   .max(MAX_TICKETS_PER_BUY);
 
 /** Fields that say what to print: either a list of tickets or the receipt. */
-export const printTargetFields = { tickets: anyTicketsSchema, receipt: z.literal(true).optional() };
+export const printTargetFields = { tickets: possiblyEmptyTicketsSchema, receipt: z.literal(true).optional() };
 
 /** Arguments for zod's `refine` that require either tickets or the receipt, but not both. */
 export const ticketsOrReceiptRefinement = [

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { HOLDER_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../constants';
+import { CUSTOMER_NAME_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../constants';
 import { holdSchema } from '../domain/events';
 import { saleIdSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
@@ -87,7 +87,7 @@ export const hold = {
       const id = requireOneArgument(positional, 'say which hold: hold release <hold>, for example hold release 12.1');
       return { op: 'hold', action: { kind: 'release', hold: parseHoldId(id) }, ...parseRequestOptions(options) };
     }
-    const { before, text } = splitFreeText(words, 'for', HOLDER_LENGTH_MAX);
+    const { before, text } = splitFreeText(words, 'for', CUSTOMER_NAME_LENGTH_MAX);
     const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'until']);
     const [countText, event, ...extra] = positional;
     const time = options.get('until');

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { HOLDER_LENGTH_MAX } from '../constants';
+import { CUSTOMER_NAME_LENGTH_MAX } from '../constants';
 import { saleIdSchema } from './ids';
 import type { CategorySpec, EventSpec } from './site';
 
@@ -10,7 +10,7 @@ export const holdSchema = z.strictObject({
   /** The number of tickets held. */
   n: z.int().min(1),
   /** The name of the customer who will collect the tickets. */
-  for: z.string().trim().min(1).max(HOLDER_LENGTH_MAX),
+  for: z.string().trim().min(1).max(CUSTOMER_NAME_LENGTH_MAX),
   /** When unsold tickets return to the pool, as ISO 8601 with offset. */
   until: z.iso.datetime({ offset: true }),
 });

@@ -66,7 +66,7 @@ export function sumCashSinceClosing({ reportedSince, cancelledSince }: NonNullab
  * sales that have not been reported yet.
  * @param unreportedSales this kiosk's unreported sales
  */
-export function describeMissingSales(
+export function formatUnreportedSalesWarning(
   { shift, kiosk, totals, closed }: ShiftReport | BlindShiftReport,
   view: KioskView,
   unreportedSales: readonly SaleView[],

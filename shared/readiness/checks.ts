@@ -71,7 +71,7 @@ export function checkPrinter(printer: PrinterSummary | null, { ready, print }: R
 }
 
 /** Checks that this kiosk can sell as part of a majority. */
-export function checkSales({ kiosk, kiosks, why }: SiteFacts, { ready: { sales }, notSelling }: ReadinessTexts): Finding {
+export function checkCanSell({ kiosk, kiosks, why }: SiteFacts, { ready: { sales }, notSelling }: ReadinessTexts): Finding {
   const members = kiosks.filter(isMember);
   if (why === null) return good(sales.good(members.filter(isOnline).length, members.length));
   return bad(sales.stopped, 'said' in why ? notSelling(why, kiosk.id) : sales.remedy);
@@ -97,7 +97,7 @@ export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { b
 /** Returns the member with the newest good backup, and that backup's age, or null if none has reported one. */
 export function findNewestBackup(kiosks: readonly KioskSummary[], now: number): { readonly kiosk: number; readonly ageMs: number } | null {
   const backups = kiosks.flatMap((kiosk) => {
-    const ageMs = kiosk.report === null || !isMember(kiosk) || kiosk.stolen !== null ? null : findBackupAge(kiosk.report, now);
+    const ageMs = kiosk.report === null || !isMember(kiosk) || kiosk.stolen !== null ? null : getBackupAgeMs(kiosk.report, now);
     return ageMs === null ? [] : [{ kiosk: kiosk.id, ageMs }];
   });
   return backups.sort((a, b) => a.ageMs - b.ageMs)[0] ?? null;
@@ -107,7 +107,7 @@ export function findNewestBackup(kiosks: readonly KioskSummary[], now: number): 
  * Returns the age of a kiosk's last good backup in ms, or null if it has none. A wrong clock can date a backup in the future. The absolute
  * difference is used, so that such a backup does not pass as recent.
  */
-function findBackupAge({ backup, clockOffMs }: KioskReport, now: number): number | null {
+function getBackupAgeMs({ backup, clockOffMs }: KioskReport, now: number): number | null {
   const lastGoodAt = backup?.lastGoodAt ?? null;
   return lastGoodAt === null ? null : Math.abs(now + clockOffMs - lastGoodAt);
 }
@@ -151,7 +151,7 @@ function checkReserve(
 
 function checkBackup(report: KioskReport, { now }: KioskFacts, { ready: { backup } }: ReadinessTexts): Finding {
   if (report.backup === null) return notApplicable(backup.notHere);
-  const ageMs = findBackupAge(report, now);
+  const ageMs = getBackupAgeMs(report, now);
   const what = ageMs === null ? backup.never : backup.age(formatMs(ageMs));
   if (report.backup.hasFailed) return warning(backup.failed(what), backup.remedy);
   if (ageMs === null || ageMs >= BACKUP_STALE_MS) return warning(what, backup.remedy);

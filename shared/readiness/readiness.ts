@@ -1,6 +1,6 @@
 import type { KioskSummary } from '../api/service';
 import type { Check, Finding } from '../domain/findings';
-import { type CheckName, checkSales, checkSiteBackup, KIOSK_CHECKS, type ReadinessTexts, type SiteFacts } from './checks';
+import { type CheckName, checkCanSell, checkSiteBackup, KIOSK_CHECKS, type ReadinessTexts, type SiteFacts } from './checks';
 import { isMember, isOnline } from './members';
 import { assessSwitchOff, type SwitchOffVerdict } from './switchOff';
 
@@ -29,7 +29,7 @@ export interface Readiness {
 /** Runs all readiness checks against one kiosk's view of the site. `now` is the site's time, in ms since 1970. */
 export function assessReadiness(site: SiteFacts, now: number, texts: ReadinessTexts): Readiness {
   const siteChecks = [
-    { name: 'sales', ...checkSales(site, texts) },
+    { name: 'sales', ...checkCanSell(site, texts) },
     { name: 'backups', ...checkSiteBackup(site, now, texts) },
   ] as const;
   const kiosks = site.kiosks.filter((kiosk) => isMember(kiosk) || isOnline(kiosk)).map((kiosk) => assessKiosk(site, kiosk, now, texts));

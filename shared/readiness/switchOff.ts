@@ -4,7 +4,7 @@ import { type SiteFacts, SKEW_BAD_MS } from './checks';
 import { isCaughtUp, isMember, isOnline } from './members';
 
 /** A disk with less free space than this may fill up while another kiosk is off. */
-const DISK_FULL_MB = 20;
+const DISK_NEARLY_FULL_MB = 20;
 
 /**
  * Whether a kiosk can safely be switched off or updated now: either `yes` or the reason why not. If several reasons apply, the
@@ -44,7 +44,7 @@ export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 
       return { kind: 'wrongClock', blockingKiosks: running.filter(hasWrongClock).map(({ id }) => id) };
   }
   // Wait for a membership change to finish, because the old and the new members may need different majorities.
-  if (pending.some(({ op }) => op === 'change') || kiosks.some(isChanging)) return { kind: 'changing' };
+  if (pending.some(({ op }) => op === 'change') || kiosks.some(hasPendingMembershipChange)) return { kind: 'changing' };
   if (kiosk.report?.hasHistory && !others.some(hasWholeLog)) return { kind: 'onlyHistory' };
   return { kind: (kiosk.report?.unreported ?? 0) > 0 ? 'unreported' : 'yes' };
 }
@@ -53,7 +53,7 @@ export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 
 function canVote(kiosk: KioskSummary): boolean {
   const { standing, report } = kiosk;
   if (standing === 'lost' || !isOnline(kiosk) || !isCaughtUp(kiosk) || !report?.isSelling) return false;
-  return report.disk === null || (report.disk !== 'silent' && report.disk >= DISK_FULL_MB);
+  return report.disk === null || (report.disk !== 'silent' && report.disk >= DISK_NEARLY_FULL_MB);
 }
 
 /**
@@ -80,6 +80,6 @@ function areLinked(a: KioskSummary, b: KioskSummary): boolean {
  * Reports whether a membership change for this kiosk is under way or will start automatically. Two changes are automatic: a newly enrolled
  * kiosk adds itself once it is connected, and a stolen member is removed by the others.
  */
-function isChanging(kiosk: KioskSummary): boolean {
+function hasPendingMembershipChange(kiosk: KioskSummary): boolean {
   return kiosk.standing === 'joining' || (kiosk.joining && kiosk.linked) || (kiosk.stolen !== null && isMember(kiosk));
 }

@@ -176,7 +176,7 @@ async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Pr
   const timer = setTimeout(() => controller.abort(), PEER_TIMEOUT_MS);
   try {
     const { socket, peer } = await connectTls({ host, port, keys, signal });
-    const key = checkKey({ keyring, acceptsVouched: () => true, onLostKey: () => undefined }, peer);
+    const key = checkKey({ keyring, acceptsVouched: () => true, onLostKioskHandshake: () => undefined }, peer);
     const why = findKeyRefusal(key)?.message ?? (key.ok && key.kiosk !== id ? `kiosk ${key.kiosk} answers` : null);
     if (why !== null) return { kind: 'wrong-peer', why };
     const request = https.get({ host, port, agent: createAgent(socket) }).on('error', () => undefined);

@@ -31,7 +31,7 @@ export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequ
     const eventsToAsk = missingEvents.map(({ id, downward = false }) => ({ id, downward }));
     return refuse('bad_request', messageFields('recover_asks', site, eventsToAsk, unreachableKiosks));
   }
-  const withheldRanges = deps.engine.tickets.inventory.computeHeldBack(heldBack);
+  const withheldRanges = deps.engine.tickets.inventory.computeHoldBackLimits(heldBack);
   const at = chooseRecoveryTime(deps.engine.guard.lastCommandAt, Date.now());
   deps.driver.input({ type: 'recover', at, ...(withheldRanges.length === 0 ? {} : { heldBack: withheldRanges }) });
   const { generation } = deps.driver.view();

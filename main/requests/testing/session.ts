@@ -15,7 +15,7 @@ export function createSession(tickets: Tickets, overrides: Partial<ClerkSessionD
     kiosk: 1,
     demo: false,
     engine: { tickets, findOpenShift: (clerk) => tickets.shifts.findOpen(1, clerk) },
-    requests: { handle: () => Promise.reject(new Error('unexpected request')), findOpenCommand: () => null },
+    requests: { handle: () => Promise.reject(new Error('unexpected request')), findPendingCommand: () => null },
     driver: { confirm: async () => true, now: () => 0 },
     feed: { changedUrgently: () => {} },
     ...overrides,

@@ -157,7 +157,7 @@ it('a claim that was answered just before a power cut still counts, because it w
     }
   };
   printTwice({});
-  expect(() => printTwice({ rules: { journalsFirst: () => false } }), 'a red variant').toThrow(/two originals/);
+  expect(() => printTwice({ rules: { mustJournalBeforeSending: () => false } }), 'a red variant').toThrow(/two originals/);
   expect(() => printTwice({ rules: { selectInFlight: () => [] } }), 'a red variant').toThrow(/two originals/);
 });
 

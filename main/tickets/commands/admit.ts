@@ -133,7 +133,7 @@ function checkScan<L extends AdmissionState>(state: State, ticket: FoundTicket<L
   if (!ticket.ok) return ticket;
   const { action, event, number, clerk, at, manager } = scan;
   const { pool, reversalRefusal, last } = ticket;
-  if (action === 'in') return checkEntry(state, ticket, scan) ?? ticket;
+  if (action === 'in') return checkMayEnter(state, ticket, scan) ?? ticket;
   if (action === 'out' && pool.spec.reentry !== true) return refuse('admit', 'not_allowed', 'no_reentry', pool.spec.name);
   // Refuse to undo the admission of a refunded ticket. The refund kept the number off sale because the ticket had been used, and an undo
   // would contradict that. The holder can still be checked out.
@@ -183,7 +183,7 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   const key = { sale: sale.row, ticketIndex };
   const reversalRefusal =
     sale.status !== 'live' ? refuseNotLive('admit', sale) : sale.returned[ticketIndex] ? refuseRefunded('admit', sale) : null;
-  const details = { check: findCategoryToCheck(state, item) };
+  const details = { check: findIdCheckCategory(state, item) };
   return { ok: true, pool: item.pool, key, reversalRefusal, details, last: state.admissions.find(key) };
 }
 
@@ -219,7 +219,7 @@ export function wasAdmittedUnreported(state: State, event: string, number: numbe
 }
 
 /** Returns the reason to refuse this ticket at the gate, or null if its holder may enter. */
-function checkEntry(state: State, ticket: FoundTicket<AdmissionState>, { event, number, gate, at }: Scan): Refused | null {
+function checkMayEnter(state: State, ticket: FoundTicket<AdmissionState>, { event, number, gate, at }: Scan): Refused | null {
   const { pool, reversalRefusal, last } = ticket;
   if (reversalRefusal !== null) return reversalRefusal;
   const { spec, cancelled } = pool;
@@ -251,7 +251,7 @@ function findDuplicateAdmission({ reserves, sales, admissions }: State, event: s
 }
 
 /** Returns the name of the ticket's category, such as "Student", if the gate must check the holder's ID. Otherwise it returns null. */
-export function findCategoryToCheck(
+export function findIdCheckCategory(
   { commandsVersion }: State,
   { pool, categoryIndex }: Pick<SaleItem, 'pool' | 'categoryIndex'>,
 ): string | null {

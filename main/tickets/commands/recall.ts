@@ -22,7 +22,7 @@ export interface Demand {
 export function checkAvailability(state: State, { op, without = [] }: RecallingCommand, { pool, n, available }: Demand): Refused | null {
   if (n <= available) return null;
   const { id, name } = pool.spec;
-  const unreachable = findReservesWith(state, [pool]).filter((reserve) => without.includes(reserve.id));
+  const unreachable = listReservesForPools(state, [pool]).filter((reserve) => without.includes(reserve.id));
   const blockedCount = unreachable.reduce((sum, reserve) => sum + listEventNumbers(reserve, id).length, 0);
   const remaining = available + pool.lent - blockedCount;
   if (n <= remaining) return null;
@@ -43,7 +43,7 @@ export function recallIfNeeded(state: State, { op }: RecallingCommand, demands: 
   if (pools.length === 0) return null;
   for (const pool of pools) pool.recall(state.now, state.commandsVersion >= OFFLINE_VERSION ? RECALL_MS : undefined);
   state.inventory.updateDeadline();
-  return refuseAsLent(op, findReservesWith(state, pools));
+  return refuseAsLent(op, listReservesForPools(state, pools));
 }
 
 /** Returns the temporary refusal `lent`, which names the reserves that must be returned before the command can succeed. */
@@ -51,6 +51,6 @@ export function refuseAsLent(op: RecallingCommand['op'], reserves: readonly Rese
   return { ...refuse(op, 'lent', 'lent'), reserves: reserves.map(({ id }) => id) };
 }
 
-function findReservesWith({ reserves }: State, pools: readonly Pool[]): readonly Reserve[] {
+function listReservesForPools({ reserves }: State, pools: readonly Pool[]): readonly Reserve[] {
   return reserves.open.filter((reserve) => pools.some(({ spec }) => listEventNumbers(reserve, spec.id).length > 0));
 }

@@ -119,7 +119,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
     const categoryIndex = pool.ensureCategory(category, price);
     pool.addSoldCount(categoryIndex, tickets.length);
     for (const number of tickets) {
-      const other = claimNumber(state, pool, number);
+      const other = markNumberSold(state, pool, number);
       if (other !== null) notes.push({ kind: 'sold_twice', sale: recordedId, other: formatSaleId(other), event, number });
     }
     return { pool, categoryIndex, price, tickets };
@@ -183,7 +183,7 @@ function chooseRequestId(
  * lost in a recovery.
  * @returns another sale that has the same number, or null
  */
-function claimNumber(state: State, pool: Pool, number: number): Sale | null {
+function markNumberSold(state: State, pool: Pool, number: number): Sale | null {
   const { sales, reserves, inventory } = state;
   if (reserves.takeSold(pool.spec.id, number) || pool.takeIfFree(number)) return null;
   const matcher = new SaleMatcher({ event: inventory.pools.indexOf(pool), ticket: number });

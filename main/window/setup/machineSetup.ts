@@ -45,14 +45,14 @@ async function setUpMachine(): Promise<Installation | null> {
 
 /** Handles `--join`. The user is at a terminal, so an error goes to stderr and ends the process. */
 async function joinFromArguments(join: JoinArguments, argv: readonly string[]): Promise<Installation | null> {
-  const { joinInstalled } = await import('../../pairing/unattended');
+  const { joinFromInstalledApp } = await import('../../pairing/unattended');
   const choices = {
     kioskMode: argv.includes('--kiosk-mode'),
     startAtLogin: argv.includes('--start-at-login'),
     printsAtOnce: argv.includes('--print-at-once'),
     language: null,
   };
-  const result = await joinInstalled(join, choices, await findExpectedSite());
+  const result = await joinFromInstalledApp(join, choices, await findExpectedSite());
   if (result.ok) return result.value;
   exitWithError(result.message);
   return null;

@@ -29,7 +29,7 @@ export function FlowHost({ flow, view, onFlow, onScreen: showScreen }: FlowHostP
   const action = useAction();
   // Don't ask for the PIN here. The Backups dialog prompts for it only in the steps that need it.
   if (flow.kind === 'backups') return <BackupsDialog view={view} onClose={() => onFlow(null)} />;
-  const title = findTitle(flow, view);
+  const title = getFlowTitle(flow, view);
   const onScreen = (screen: FlowScreen) => {
     onFlow(null);
     showScreen(screen);
@@ -97,7 +97,7 @@ function FlowMenu({ kiosk }: { kiosk: KioskSummary }) {
   );
 }
 
-function findTitle(flow: PinProtectedFlow, view: KioskView): string {
+function getFlowTitle(flow: PinProtectedFlow, view: KioskView): string {
   switch (flow.kind) {
     case 'add':
     case 'recover':
