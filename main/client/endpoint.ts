@@ -23,8 +23,8 @@ export interface Endpoint {
 }
 
 /**
- * Opens the socket for local clients, which carries JSON lines and is accessible only to its owner. A socket file left by a killed process
- * is replaced. That is safe, because the lock on the journal ensures that no other process is using this data folder.
+ * Opens the socket for local clients. It carries JSON lines, and only the user who owns it can connect. A socket file left by a killed
+ * process is replaced. That is safe, because the lock on the journal ensures that no other process is using this data folder.
  * @throws Error with a message for the operator if the socket can't be opened
  */
 export async function startEndpoint(dataFolder: string, service: KioskService): Promise<Endpoint> {

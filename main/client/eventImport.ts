@@ -43,14 +43,14 @@ interface GameReport extends CalendarEntry {
   readonly similar?: string;
   /** Set if the site has an event for this game, but the calendar lists it as an away game or at another venue. */
   readonly notHere?: true;
-  /** `chosen` means that the game is still to be imported: this is a dry run, or the import stopped at an error. */
+  /** `chosen` means that the game was selected but not imported, because this is a dry run or the import stopped at an error. */
   outcome: 'imported' | 'chosen' | 'skipped';
 }
 
 interface ImportReport {
   readonly op: 'event';
   readonly dryRun: boolean;
-  /** The entries that pass the filters. */
+  /** The calendar entries that match the import's filters. */
   readonly games: readonly GameReport[];
   /** The ids of upcoming events that were imported earlier but are no longer in the calendar file. */
   readonly missing: readonly string[];

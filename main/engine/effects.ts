@@ -18,7 +18,7 @@ import type { EngineRules } from './rules';
 export interface EngineConfig
   extends Pick<ReplicaConfig, 'self' | 'initialMembers' | 'firstRound' | 'random' | 'bootstrapVersion'>,
     Pick<Required<ReplicaConfig>, 'uid' | 'mayBootstrap' | 'clock' | 'keptSlots' | 'pageBytes' | 'batchesInFlight' | 'supports'> {
-  /** The events, the locality and the first manager from the site file. They are ignored once the site is bootstrapped. */
+  /** This field, `locality` and `manager` come from the site file. They are ignored once the site is bootstrapped. */
   readonly events: readonly EventSpec[];
   readonly locality: Locality;
   readonly manager?: FirstManager | undefined;

@@ -60,7 +60,7 @@ export class Engine {
   /** Once this is set, all requests and reads fail at once. It implies `stopped`. */
   private halted = false;
   private now: Millis = 0;
-  /** The journal append in progress, and the batches that are queued behind it. */
+  /** The batch that is being appended to the journal, or null if no write is in progress. */
   private activeBatch: WriteBatch | null = null;
   private queuedBatches: WriteBatch[] = [];
   /** Messages that may be sent only once their journal records are durable. */
@@ -195,7 +195,7 @@ export class Engine {
     return this.replica.canPropose;
   }
 
-  /** The reason, other than the network, why this kiosk must not sell; null if there is none. */
+  /** Why this kiosk must not sell, apart from network problems; null if there is no reason. */
   get problem(): LocalizedMessage | null {
     return this.guard.problem;
   }
@@ -365,8 +365,8 @@ export class Engine {
   }
 
   /**
-   * Converts the replica's pending output into effects, until there is none left.
-   * @param checkpoint true if a snapshot was just saved. The first batch then restates the older journal records that are still needed
+   * Converts all of the replica's pending output into effects.
+   * @param checkpoint true if a snapshot was just saved. The first batch then rewrites the older journal records that are still needed
    */
   private drain(checkpoint: boolean): void {
     for (let isCheckpoint = checkpoint; ; isCheckpoint = false) {

@@ -127,9 +127,8 @@ export class Escrow {
   }
 
   /**
-   * Inspects an event before the replica gets it. Returns true if the event must be withheld from the replica, which is the case for a
-   * command that depends on offline work or is already being retried. All other purchases go to the replica, but are also tracked here so
-   * that they can be served offline if no leader responds.
+   * Inspects an event before the replica gets it. Returns true to withhold a command that depends on offline work or is already being
+   * retried. Buys that do go to the replica are tracked here too, so that they can be served offline if no leader responds.
    */
   intercept(event: Event): boolean {
     if (event.type === 'propose') return this.seller.intercept(event.command) || this.recalls.intercept(event.command);

@@ -5,8 +5,8 @@ import type { Millis } from '../paxos';
 import type { EngineDeps } from './effects';
 
 /**
- * The minimum time that a fence (a ban on selling) stays in place after its cause was last seen. A peer repeats its refusal to link every
- * two seconds, so this must be longer, or the fence would be lifted between refusals.
+ * The minimum time that a fence (a ban on selling) stays in place after its cause was last seen. A peer that refuses to link does so again
+ * every two seconds. This value must be longer than that, or the fence would be lifted between refusals.
  */
 export const FENCE_MIN_DURATION_MS = 5_000;
 

@@ -6,12 +6,12 @@ import type { Millis } from '../paxos';
 /** A kiosk with a diverged log is assumed to be running for this long after it was last heard from. */
 export const OTHER_LOG_TTL_MS = 15_000;
 /**
- * If a kiosk has been selling for at least this long, it keeps selling when it learns that a peer has started a new log by a forced
- * recovery. If it has only just started, it stops.
+ * Applies when a kiosk learns that a peer has started a new log through a forced recovery. The kiosk keeps selling if it has already been
+ * selling for this long, and stops otherwise.
  */
 export const MIN_ESTABLISHED_MS = 10_000;
 
-/** Timestamps that show when kiosks were selling from a log. They are on the monotonic clock. */
+/** When a log was in use for selling. All times are on the monotonic clock. */
 interface LogUsage {
   /** When the site started selling from this log; null if it has not started. */
   readonly sellingSince: number | null;
@@ -26,7 +26,7 @@ interface RecoveryInfo {
 
 export interface LocalLog extends LogUsage {
   readonly kiosk: KioskId;
-  /** The forced recoveries in this log, oldest first. In each, `before` lists the kiosks that were members until that recovery. */
+  /** The forced recoveries in this log, oldest first. `before` lists the kiosks that were members just before the recovery. */
   readonly recoveries: readonly (RecoveryInfo & { readonly before: readonly KioskId[] })[];
 }
 
@@ -75,7 +75,7 @@ export class OtherLogs {
     return localized('recovery_was_needless', kiosks, localLog.kiosk);
   }
 
-  /** Looks for a peer that has started a newer log by a recovery. Returns a message that names that peer, or null if there is none. */
+  /** Looks for a peer that has started a newer log through a recovery. Returns a message naming that peer, or null if there is none. */
   findNewerLog(localLog: LocalLog, now: Millis): LocalizedMessage | null {
     const newerLog = this.listForks(localLog, now).find(
       ({ localRecovery, peerRecovery }) => localRecovery === undefined && peerRecovery !== undefined,

@@ -59,7 +59,7 @@ export class PendingRequests {
     for (const command of commands) this.inFlight.set(command.requestId, command);
   }
 
-  /** Returns the slot at which an in-flight command was first issued, or null if it is not in flight. A retry must use the same slot. */
+  /** Returns the `issued` slot of an in-flight command, or null if it is not in flight. A retry must carry the same value. */
   findIssuedSlot(id: RequestId): Slot | null {
     return this.inFlight.get(id)?.issued ?? null;
   }
@@ -174,11 +174,11 @@ export class PendingRequests {
       const isLate = now >= deadlineAt;
       const isCutOff = !expectsLeader && now - startedAt >= NO_MAJORITY_MS;
       if (!isLate && !isCutOff) continue;
-      // A request to add a kiosk may be waiting at the leader until the new kiosk has caught up, so it must not be refused.
+      // Do not refuse a request to add a kiosk: the leader may be holding it until the new kiosk has caught up.
       const isWaitingAddition = expectsLeader && isAddMember(command);
       if (this.mayRefuse(command) && !isWaitingAddition) this.giveUp(request, { kind: 'no_majority' });
-      // While the kiosk is offline, commands other than buys and membership changes time out before their deadline, so that the printer and
-      // the clerk can go on to the next customer.
+      // While the kiosk is offline, time out early, so that the printer and the clerk can move on to the next customer. Only buys and
+      // membership changes wait until their deadline.
       else if (isLate || (offline && command.op !== 'buy' && command.op !== 'change')) this.giveUp(request, { kind: 'timeout' });
     }
   }
@@ -230,8 +230,8 @@ export class PendingRequests {
   }
 
   /**
-   * Ends a request without a result. Cancels and requests to add a kiosk continue in the background. Any other command is no longer sent to
-   * the leader, but may still take effect if it is in flight.
+   * Ends a request without a result. A `cancel` or an attempt to add a kiosk continues in the background. Any other command is no longer
+   * sent to the leader, but may still take effect if it is in flight.
    */
   private giveUp(request: PendingRequest, outcome: Outcome): void {
     const { command } = request;

@@ -17,7 +17,7 @@ interface Read {
  */
 export class Reads {
   private readonly pendingReads = new Map<RequestId, Read>();
-  /** When this kiosk was last known to be up to date. It starts as the time of the first tick, and is null before that. */
+  /** When this kiosk was last known to be up to date. Null until the first tick initializes it. */
   private upToDateAt: Millis | null = null;
 
   constructor(private readonly deps: EngineDeps) {}

@@ -17,7 +17,7 @@ interface Recall {
   /** The command as it was last proposed. */
   command: RecallingCommand;
   startedAt: Millis;
-  /** The reserves that the command is waiting for, and when the wait began. It is null while a retry is in flight. */
+  /** The reserves that the command is waiting for, and when the wait began. Null while a retry is in flight. */
   awaited: { readonly reserves: readonly string[]; readonly since: Millis } | null;
 }
 
@@ -80,7 +80,7 @@ export class Recalls {
     const tickets = this.deps.tickets();
     for (const [id, { command, inFlight }] of this.tracked) {
       if (tickets.knownResult(command) !== null) this.forget(id);
-      // Before OFFLINE_VERSION, an `event` command does not recall reserves. Do not retry it, because older kiosks would reject the retry.
+      // Before version OFFLINE_VERSION, an `event` command does not recall reserves. Do not retry it: older kiosks would reject the retry.
       else if (command.op === 'event' && tickets.commandsVersion < OFFLINE_VERSION) continue;
       else if (inFlight && tickets.reserves.state() !== null && this.deps.replica.isSending(id)) this.waitFor(id, []);
     }
@@ -114,8 +114,8 @@ export class Recalls {
     const command = this.tracked.get(id)?.command;
     if (command === undefined) return;
     const now = this.deps.now();
-    // The command will be retried and may take effect, so mark it as in flight. It may not be marked yet, because the `lent` result may
-    // belong to another kiosk's attempt with the same request id.
+    // The command will be retried and may take effect, so mark it as in flight. It is not necessarily marked already, because the `lent`
+    // result could come from another kiosk's attempt with the same request id.
     this.onInFlight(id);
     this.requests.onInFlight(id);
     this.recalls.set(id, { command, startedAt: now, ...this.recalls.get(id), awaited: { reserves, since: now } });

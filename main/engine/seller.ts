@@ -36,7 +36,7 @@ export class Seller {
   private readonly proposed = new Map<RequestId, TimedCommand<BuyCommand | OfflineCommand>>();
   /** The commands that are withheld from the replica, because they depend on offline work in the ledger or on an earlier scan. */
   private deferred: TimedCommand[] = [];
-  /** When a leader was last reachable. It starts as the time of the first tick. */
+  /** When a leader was last reachable. Null until the first tick initializes it. */
   private leaderSeenAt: Millis | null = null;
   /**
    * The offset to add to the monotonic clock to get the site's time, measured when a leader was last reachable. It is null if the local
@@ -101,8 +101,8 @@ export class Seller {
   }
 
   /**
-   * Fills in the fields of a command that depend on the ledger. These mark this kiosk as the sale's owner, and supply the number of a shift
-   * that was opened offline.
+   * Fills in a command's ledger-dependent fields: those that mark this kiosk as the sale's owner, and the number of a shift that was opened
+   * offline.
    */
   withLedgerFields(command: Command): Command {
     const { ledger, deps } = this;
@@ -159,8 +159,8 @@ export class Seller {
       this.leaderSeenAt = now();
       this.clockOffsetMs = Math.abs(replica.clusterTime - config.clock()) > CLOCK_SKEW_MAX_MS ? replica.clusterTime - now() : null;
     } else if (this.fences.isFenced && this.reserve !== null) {
-      // A kiosk that is fenced (barred from selling) also closes its reserve in the ledger, as a second safeguard. If the fence file were
-      // lost, nothing would notice, whereas the loss of a ledger record is detected.
+      // As a second safeguard, a fenced kiosk (one that is barred from selling) also closes its reserve in the ledger. A lost fence file
+      // would go unnoticed, but a lost ledger record is detected.
       this.writer.write({ t: 'closed', reserve: this.reserve.id });
     }
     for (const timedCommand of this.deferred.splice(0)) if (!this.retryDeferred(timedCommand)) this.deferred.push(timedCommand);
@@ -192,8 +192,8 @@ export class Seller {
   }
 
   /**
-   * Reports whether a command is a scan that must wait for the result of another scan of the same ticket. If both were sent, the log could
-   * admit one and the ledger the other, which would look like a conflict.
+   * Reports whether a command is a scan that must wait for the result of another scan of the same ticket. If both were sent at once, one
+   * could be admitted by the log and the other by the ledger, which would look like a conflict.
    */
   private mustWaitForOtherScan(scan: Command): boolean {
     if (scan.op !== 'admit') return false;
@@ -236,7 +236,7 @@ export class Seller {
     return true;
   }
 
-  /** Serves a command offline if it has waited long enough. Returns false if it goes on waiting for a leader. */
+  /** Serves a command offline if it has waited long enough. Returns false if the command must keep waiting for a leader. */
   private serveIfDue({ command, since }: TimedCommand<BuyCommand | OfflineCommand>): boolean {
     const { tickets, now } = this.deps;
     // If the ledger has an unreported command for the same ticket, sale or cash drawer, serve this command at once. Otherwise a leader
@@ -335,7 +335,7 @@ export class Seller {
   }
 }
 
-/** Reports whether a command other than a buy can be executed offline. */
+/** Reports whether a command can be executed offline. It is false for buys, which are handled separately. */
 function isOfflineCommand(command: Command): command is OfflineCommand {
   const { op } = command;
   return op === 'print' || op === 'confirm' || op === 'admit' || (op === 'shift' && command.action.kind === 'open');

@@ -24,7 +24,7 @@ const REEVALUATE_INTERVAL_MS = 100;
  * All times are on the monotonic clock, except `lastCommandAt`.
  */
 export class SplitBrainGuard {
-  /** The reason, other than the network, why this kiosk must not sell; null if there is none. The engine sets it on a failure. */
+  /** Why this kiosk must not sell, apart from network problems; null if there is no reason. The engine also sets it if the kiosk fails. */
   problem: LocalizedMessage | null = null;
   /** The time of the last command logged before this kiosk started, in ms since 1970; null if unknown. */
   lastCommandAt: number | null;
@@ -32,8 +32,8 @@ export class SplitBrainGuard {
   /** Whether the replica is suspended, because the site sells from another log. */
   private isSuspended = false;
   /**
-   * If the kiosk was suspended because of a diverged log when it last exited, it stays suspended after the restart until this time. The
-   * delay gives the kiosks with the other log a chance to reconnect.
+   * If a diverged log had suspended the kiosk before it restarted, it stays suspended until this time. The delay gives the kiosks with the
+   * other log a chance to reconnect.
    */
   private suspendedUntil: Millis = 0;
   private leaderReachedAt: Millis = 0;
@@ -43,8 +43,8 @@ export class SplitBrainGuard {
   /** When the site started selling from this log; null if it has not been seen selling since startup, system sleep or a recovery. */
   private sellingSince: Millis | null = null;
   /**
-   * When this kiosk first saw each recovery, keyed by the recovered incarnation. This is an upper bound on the time of the recovery, whose
-   * own timestamp may come from a wrong wall clock.
+   * When this kiosk first saw each recovery, keyed by the recovered incarnation. The recovery can't have happened later than this, even if
+   * its own timestamp, which comes from a wall clock, says so.
    */
   private readonly seenAt = new Map<Incarnation, Millis>();
 
@@ -61,7 +61,7 @@ export class SplitBrainGuard {
     return this.problem === null && !this.fences.isFenced;
   }
 
-  /** Decides for the first time whether this kiosk may sell. It must run before the replica's first step. */
+  /** Makes the initial decision on whether this kiosk may sell. Call it before the replica's first step. */
   start(): void {
     const now = this.deps.now();
     this.leaderReachedAt = now;
@@ -114,8 +114,8 @@ export class SplitBrainGuard {
   }
 
   /**
-   * Records a peer's log status from a handshake, if its log has diverged from ours. A peer that was removed from the site is ignored,
-   * unless it lost its membership through a recovery.
+   * Records a peer's log status from a handshake, if its log has diverged from ours. Removed peers are ignored, except those that were
+   * dropped by a recovery.
    */
   onPeerLogStatus(from: Identity, status: LogStatus): void {
     const now = this.deps.now();
@@ -167,7 +167,7 @@ export class SplitBrainGuard {
   /**
    * Returns the saved reason why this kiosk was suspended for a diverged log, or null if that reason has expired.
    *
-   * The reason normally expires at `suspendedUntil`. If this is a recovered kiosk and the only member, it stays valid until the kiosk
+   * The reason normally expires at `suspendedUntil`. For a recovered kiosk that is the only member, the reason lasts until the kiosk
    * rejoins the site. Such a kiosk is a majority by itself, so it would otherwise resume selling whenever its network failed.
    */
   private findSavedSuspensionReason(memberCount: number): LocalizedMessage | null {

@@ -77,7 +77,7 @@ export class History {
     return null;
   }
 
-  /** The oldest slot from which the history is complete. It is 1 if no entries are missing. */
+  /** The slot from which the history has no gaps; 1 if no entries are missing. */
   get firstSlot(): Slot {
     return this.archive.last >= Math.max(1, this.base.slot) ? this.archive.firstSlot : this.base.slot + 1;
   }
@@ -125,7 +125,7 @@ export class History {
     return true;
   }
 
-  /** Reports whether `hash` is the state hash before slot `next`. */
+  /** Reports whether `hash` matches the state hash just before slot `next` was applied. */
   private async isHashBefore(hash: string, next: Slot): Promise<boolean> {
     if (next === this.base.slot + 1) return hash === this.base.hash;
     const [entry] = await this.archive.read(next, 1);

@@ -104,8 +104,8 @@ export class Driver {
   /** Gives an event to the engine and executes the effects. Does nothing once the engine has stopped. */
   input(event: Event): void {
     if (this.stopped) return;
-    // Most events must enter the engine after the batched requests: a tick, for example, could time out a request whose retry is still in
-    // the batch. Messages and disk events can't cause a timeout, so they go ahead while the batch keeps filling.
+    // Most events must enter the engine after the batched requests. Otherwise a tick, for example, could time out a request whose retry is
+    // still in the batch. Messages and disk events can't cause a timeout, so they may overtake the batch.
     const mayOvertake = event.type === 'message' || event.type === 'appended' || event.type === 'snapshot-saved';
     this.step(mayOvertake ? [event] : [...this.takeBatch(), event]);
   }
@@ -139,8 +139,8 @@ export class Driver {
   }
 
   /**
-   * Batches the requests that arrive in one turn of the event loop, so that they share a log slot. A slot has about as much overhead as ten
-   * commands. If several requests arrived in this turn, the driver waits another turn for more. A single request is not delayed further.
+   * Batches the requests that arrive in one turn of the event loop, so that they share a log slot, whose overhead equals about ten
+   * commands. If several requests arrived in this turn, the driver waits another turn for more. It does not wait after a single request.
    */
   private collectBatch(previousLength: number): void {
     setImmediate(() => {

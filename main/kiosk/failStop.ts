@@ -61,8 +61,8 @@ export function installFailStop(exit: (status: number) => void = process.exit): 
   for (const stream of [process.stdout, process.stderr]) {
     // Ignore write errors. Desktop sessions redirect these streams to a file, and if that disk is full the kiosk must stay up to report it.
     stream.on('error', () => undefined);
-    // Node's writes to a terminal block, so Ctrl-S would freeze the kiosk. Make them non-blocking. That takes a private API, which has no
-    // effect on Windows.
+    // Node writes to a terminal synchronously, so Ctrl-S would freeze the kiosk. Switch to non-blocking writes. This requires a private
+    // API, which has no effect on Windows.
     if (stream.isTTY) (stream as { _handle?: { setBlocking(on: boolean): void } })._handle?.setBlocking(false);
   }
   process.on('uncaughtException', die);

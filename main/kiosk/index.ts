@@ -244,7 +244,7 @@ class Kiosk implements DriverListener {
     return owner !== null && owner !== config.self.incarnation;
   }
 
-  /** Registers a task that must finish while the kiosk is still running, such as printing. The task receives its time limit in ms. */
+  /** Sets a task, such as printing, that `stop` waits for before it shuts the kiosk down. The task receives its time limit in ms. */
   beforeStop(work: (limitMs: number) => Promise<void>): void {
     this.beforeStopTask = work;
   }

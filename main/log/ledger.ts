@@ -65,19 +65,19 @@ export interface LedgerFault {
   /**
    * What the kiosk must give up:
    * - `reserve`: only its reserve. It appends a `lost` record to the ledger, and remains a voter.
-   * - `folder`: all of its data, which are quarantined.
+   * - `folder`: its whole data folder, which is quarantined.
    */
   readonly discards: 'reserve' | 'folder';
 }
 
-/** Checks a ledger against its counter. Returns null if the ledger can be trusted. */
+/** Checks a ledger for missing records. Returns null if the ledger can be trusted. */
 export function findLedgerFault({ records, expectedCount, isOriginal, journalIsCurrent }: LedgerOnDisk): LedgerFault | null {
   // If the ledger has fewer records than were counted, the whole folder has lost data. Ignore `journalIsCurrent` in this case, because it
   // relies on a high-water mark that is not synced and may be out of date.
   if (records.length < (expectedCount ?? 0)) return { reason: 'lacks records that were written to it', discards: 'folder' };
   if (records.length === 0) return null;
   const discards = journalIsCurrent ? 'reserve' : 'folder';
-  // Accept a copied folder only if the last record is `ended`. The kiosk then has no reserve, so it is safe to move it to another disk.
+  // Accept a copied folder only if the last record is `ended`. The kiosk then has no reserve, so its folder can safely be moved.
   if (!isOriginal && records.at(-1)?.t !== 'ended') return { reason: 'is a copy', discards };
   return expectedCount === null ? { reason: 'has no counter outside the data folder', discards } : null;
 }

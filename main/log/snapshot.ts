@@ -45,7 +45,7 @@ const poolSchema = z.strictObject({
     categories: z.array(categorySchema.extend({ retired: z.literal(true).optional() })).min(1),
   }),
   open: z.boolean(),
-  /** `ended` if sales have ended automatically, and `reopened` if a manager has opened them again since. */
+  /** `ended` if sales were closed automatically; `reopened` if a manager then reopened them. */
   past: z.enum(['ended', 'reopened']).optional(),
   cancelled: z.literal(true).optional(),
   free: rangesSchema,
@@ -63,7 +63,7 @@ const poolSchema = z.strictObject({
       left: z.int().min(0),
       /** When the recall began, in ms since 1970. */
       at: z.int().min(0),
-      /** How long the recall lasts. Older versions omit this, and their recalls last a minute. */
+      /** The duration of the recall. Older versions omit this field, in which case the duration is one minute. */
       ms: z.int().min(1).optional(),
     })
     .optional(),
@@ -100,7 +100,7 @@ const replacementSchema = z.strictObject({
   ticketIndex: rowSchema,
   /** The secret in the new QR code. */
   secret: saleSecretSchema,
-  /** The copy number of the first print with the new code. */
+  /** The copy number of the first printout that carries the new QR code. */
   copy: z.int().min(1),
   slot: z.int().min(1),
   at: z.int().min(0),
@@ -136,11 +136,11 @@ export const snapshotHeadSchema = z.strictObject({
   lastShift: rowSchema,
   /** The kiosks' offline reserves. This field is absent until the site uses reserves. */
   reserves: reservesSchema.optional(),
-  /** For each closed shift, by number, the totals of offline sales that were reported after it closed. Absent if there are none. */
+  /** The totals of offline sales that reached the log after their shift was closed, by shift number. Omitted if there are none. */
   reportedSince: z.array(z.tuple([z.int().min(1), byPaymentSchema])).optional(),
-  /** The enrolled kiosks and the stolen kiosks. This field is absent if there are none. */
+  /** The enrolled kiosks and the stolen kiosks. Omitted if there are none. */
   roster: rosterSchema.optional(),
-  /** The tickets that were replaced. This field is absent if there are none. */
+  /** The tickets that were replaced. Omitted if there are none. */
   replacements: z.array(replacementSchema).readonly().optional(),
   /** The number of the oldest row in each table. */
   firstRows: z.record(z.enum(SNAPSHOT_PART_KINDS).exclude(['head']), rowSchema),

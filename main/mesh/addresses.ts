@@ -74,7 +74,7 @@ export class AddressBook {
   }
 
   /**
-   * Learns addresses that a peer has shared. Unknown kiosks are ignored, because their addresses would be probed until the next restart.
+   * Learns addresses that a peer has shared. It ignores unknown kiosks, whose addresses would otherwise be probed until the next restart.
    */
   learnFromPeer(addresses: readonly PeerAddress[]): void {
     this.learnFromNetwork(addresses.filter(({ kiosk }) => this.trustedAddresses.has(kiosk)));
