@@ -17,7 +17,7 @@ export interface WorkSource {
 /** An acceptor's promise, which may arrive in several pages. */
 interface ReceivedPromise extends PromiseState {
   readonly identity: Identity;
-  /** All of the promise's entries below this slot have arrived. The last page sets this to Infinity. */
+  /** The promise's entries have arrived for all slots below this one. It is Infinity once the last page has arrived. */
   receivedBelow: number;
   complete: boolean;
   commitIndex: Slot;
@@ -63,7 +63,7 @@ export class Leadership {
   private preparedConfigurationSlot: Slot;
   /** Caches the last list of members for which `hasPromiseQuorum` returned true. */
   private preparedMembers: readonly Member[] | null = null;
-  /** The members that have acknowledged the barrier: their commit index on disk is at least `barrierSlot` - 1. See `mayPropose`. */
+  /** The members that have acknowledged the barrier (see `mayPropose`). Each has a commit index of at least `barrierSlot - 1` on disk. */
   private readonly barrierAcks = new Set<VoterKey>();
   private barrierSlot: Slot = 0;
   private barrierLsn: Lsn | null = null;
@@ -75,7 +75,7 @@ export class Leadership {
   /** The nodes to which `announceCommits` will send the current commit index. */
   private readonly commitRecipients = new Set<KioskId>();
   private commitIndexAtTick: Slot = 0;
-  /** The target of a transfer of leadership, and when it was told to campaign. */
+  /** The target of a leadership transfer, and the time at which it was told to campaign. */
   private successor: { readonly kiosk: KioskId; askedAt: Millis | null } | null = null;
 
   /** Starts the campaign: promises the ballot locally and sends Prepare (phase 1a). */
@@ -220,8 +220,8 @@ export class Leadership {
     const { now } = this.core;
     const resendMs = Math.max(RESEND_MS, this.election.responseMs());
     if (now - this.prepareSentAt >= resendMs) this.sendPrepares();
-    // Schedule a Commit for each peer that still has not been sent the previous tick's commit index. This is rare under load, because every
-    // Accept carries the commit index.
+    // Schedule a Commit for each peer that has not yet been sent the commit index as of the previous tick. This is rarely needed under
+    // load, because every Accept carries the commit index.
     for (const { peer } of this.election.allNeighbours())
       if ((this.sentCommitIndexes.get(peer.kiosk) ?? 0) < this.commitIndexAtTick) this.commitRecipients.add(peer.kiosk);
     this.commitIndexAtTick = this.core.log.commitIndex;
@@ -364,7 +364,7 @@ export class Leadership {
     for (const { requestId } of commandsIn(value)) core.out.markInFlight(requestId);
   }
 
-  /** Counts a vote for a slot. The slot is chosen once a majority of the members that decide it has voted in this ballot. */
+  /** Counts a vote for a slot. The slot is chosen once a majority of its configuration has voted in this ballot. */
   private recordVote(slot: Slot, voter: VoterKey): void {
     const proposal = this.inFlight.get(slot);
     if (proposal === undefined) return;
@@ -395,7 +395,7 @@ export class Leadership {
     return this.barrierSlot === configuration.from && this.core.rules.quorum(configuration.members, this.barrierAcks);
   }
 
-  /** Whether this leader has been removed and may now hand over. It may do so once the new members have passed the barrier. */
+  /** Whether this leader has been removed and the new members have passed the barrier, so that it can hand over leadership. */
   get isRemovalComplete(): boolean {
     const configuration = this.core.log.configurations.governing(this.core.log.commitIndex + 1);
     if (configuration === null || isMember(configuration.members, this.core.config.self)) return false;
@@ -446,8 +446,8 @@ export class Leadership {
   }
 
   /**
-   * Reports whether to ask a node for a promise. That is the case if the node is connected, is a member of a current or upcoming
-   * configuration, and has not yet sent a usable promise.
+   * Reports whether a node should be asked for a promise: it is connected, belongs to a current or upcoming configuration, and has not yet
+   * sent a usable promise.
    */
   private needsPromiseFrom(kiosk: KioskId): boolean {
     const neighbour = this.election.neighbour(kiosk);
@@ -485,7 +485,7 @@ export class Leadership {
     }
   }
 
-  /** Sends a node the commit index, unless it has already been sent. */
+  /** Sends the commit index to a node, unless that node has already been sent this index. */
   sendCommitIndex(kiosk: KioskId): void {
     const { commitIndex } = this.core.log;
     if (!this.serving || (this.sentCommitIndexes.get(kiosk) ?? 0) >= commitIndex) return;

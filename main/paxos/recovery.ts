@@ -46,8 +46,8 @@ function chooseRecoveredValue(core: Core, slot: Slot): Value {
 }
 
 /**
- * Adds to `core.unacknowledged` the commands that this node has proposed as leader but not committed. It is called when the leader loses
- * its majority. The commands of local clients are also journaled as pending, so that they are still known after a restart.
+ * Records in `core.unacknowledged` the commands that this node proposed as leader but did not commit. It is called when the leader loses
+ * its majority. Commands from local clients are also journaled as pending, so that they are still known after a restart.
  */
 export function recordUnacknowledged(core: Core): void {
   const { log, config, pending, unacknowledged } = core;

@@ -21,7 +21,7 @@ import { IDLE_TICK_MS, type Millis, SAVE_VOTES_INTERVAL_MS, TICK_MS } from './ti
 import { type App, commandsIn, type Entry, type Identity, type RequestId, type Snapshot } from './values';
 import { buildView, type ReplicaView } from './view';
 
-/** The most entries that one `takeReady` returns, so that replaying a long log does not block everything else. */
+/** The maximum number of entries per `takeReady` call, so that replaying a long log does not block other work. */
 const ENTRIES_PER_READY_MAX = 1_000;
 
 /**
@@ -116,7 +116,7 @@ export class Replica<A extends App = App> {
     return this.core.out.take(committed) as Ready<A>;
   }
 
-  /** Returns the local client's command with this id if it is pending, meaning that it may still take effect. Otherwise returns null. */
+  /** Returns a local client's command if it is still pending (that is, it may yet take effect), or null otherwise. */
   findPending(id: RequestId): A['command'] | null {
     return this.core.pending.get(id) ?? null;
   }
@@ -141,7 +141,7 @@ export class Replica<A extends App = App> {
     return this.election.isSilent(kiosk);
   }
 
-  /** The time on which the members agree, in milliseconds since 1970; see `clusterTime.ts`. */
+  /** The time that the members agree on, in milliseconds since 1970; see `clusterTime.ts`. */
   get clusterTime(): number {
     return this.election.time.now;
   }

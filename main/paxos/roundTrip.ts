@@ -47,7 +47,7 @@ export class RoundTrip {
     if (!isLate) this.gapCount = 0;
     // After SLOW_LINK_GAP_COUNT gaps in a row, assume that the link is really slow, and include late responses in the estimate.
     else if (this.gapCount < SLOW_LINK_GAP_COUNT) return;
-    // If several responses were held up by the same gap, only the newest enters the estimate, because it was delayed the least.
+    // If the same gap delayed several responses, use only the newest for the estimate, because it was delayed the least.
     this.estimate = smooth(wasHeldUp ? this.estimateBeforeGap : this.estimate, ms);
   }
 }

@@ -55,7 +55,7 @@ export class Routing {
   private unsent: QueuedCommand[] = [];
   private retriesCheckedAt: Millis = Number.NEGATIVE_INFINITY;
   private readonly reads = new Map<RequestId, Pick<QueuedCommand, 'sentAt' | 'retryMs'>>();
-  /** For each read that this node has relayed, the node that is waiting for its index. */
+  /** Maps each relayed read to the node that is waiting for its read index. */
   private readonly relayedReads = new Map<RequestId, KioskId>();
   /** The node to which commands were last sent. When it changes, everything is resent at once. */
   private target: KioskId | null = null;
@@ -295,7 +295,7 @@ const RECENT_MAX = 5_000;
 interface WaitingRead {
   readonly id: RequestId;
   readonly from: KioskId;
-  /** The read's commit index, and the heartbeat round in which a majority must confirm it. Null until the leader is up to date. */
+  /** The commit index for this read, and the heartbeat round in which a majority must confirm it. Null until the leader is up to date. */
   confirmation: { readonly index: Slot; readonly round: number } | null;
 }
 

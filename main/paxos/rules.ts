@@ -41,9 +41,7 @@ export const RULES = {
    * A new leader must propose the value found in phase 1, because that value may have been chosen. If there is none, it proposes a no-op.
    */
   valueToRepropose: (adopted: Value | undefined, noOp: Value): Value => adopted ?? noOp,
-  /**
-   * Each slot is decided by the configuration in force for that slot, which need not be the newest. Before the bootstrap, there is none.
-   */
+  /** Each slot is decided by the configuration in force for that slot, which need not be the newest. Returns null before the bootstrap. */
   electorate: (configurations: Configurations, slot: Slot): readonly Member[] | null => configurations.governing(slot)?.members ?? null,
   /** A quorum is a majority of the members. */
   quorum: (members: readonly Member[], voters: ReadonlySet<VoterKey>): boolean => isMajority(members, voters),
@@ -54,7 +52,7 @@ export const RULES = {
   /** A campaign uses a round above every round that this node has used or seen, so that no ballot is used twice. */
   nextRound: (highestRound: number): number => highestRound + 1,
   /**
-   * The first slot of a new configuration is proposed only when all earlier slots are applied at the leader, and a majority of the new
+   * The leader proposes the first slot of a new configuration only after it has applied all earlier slots, and a majority of the new
    * members has acknowledged the barrier.
    */
   mayGovern: (hasAppliedEarlierSlots: boolean, isBarrierComplete: boolean): boolean => hasAppliedEarlierSlots && isBarrierComplete,

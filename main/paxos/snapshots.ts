@@ -23,7 +23,7 @@ interface Download {
   readonly partCount: number;
   /** The parts that have arrived completely. */
   readonly parts: SnapshotPart[];
-  /** The chunks of the next part that have arrived so far. */
+  /** The chunks received so far for the next part. */
   readonly chunks: Uint8Array[];
   requestedAt: Millis;
 }

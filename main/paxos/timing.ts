@@ -8,7 +8,7 @@ export type Millis = number;
 export const ALPHA = 16;
 /** Nodes compare their state hashes at every slot that is a multiple of this. */
 export const HASH_INTERVAL = 64;
-/** A wall clock that is further than this from the median of the members' clocks counts as wrong. */
+/** A wall clock counts as wrong if it differs from the median of the members' clocks by more than this. */
 export const CLOCK_SKEW_MAX_MS: Millis = 60_000;
 /** The normal interval between ticks. Timeouts are checked once per tick, so this is also their resolution. */
 export const TICK_MS: Millis = 50;
@@ -42,14 +42,14 @@ export const ROUND_TRIP_MAX_MS: Millis = 5_000;
  * Until then, each gap is treated as an outage and ignored; see `RoundTrip`.
  */
 export const SLOW_LINK_GAP_COUNT = 3;
-/** If two ticks are more than this many intervals apart, this node itself has stalled, and does not blame its peers for being silent. */
+/** If two ticks are more than this many intervals apart, this node assumes that it has stalled, and excuses its peers' silence. */
 export const STALL_THRESHOLD_TICKS = 2;
 /**
  * How many times in a row this node may extend a peer's timeout to make up for its own stalls. Without a limit, a node that keeps stalling
  * would never replace a dead leader.
  */
 export const TIMEOUT_EXTENSIONS_MAX = 3;
-/** A node delays its campaign by this much for each peer that ranks before it, so that usually only one campaigns. */
+/** A node delays its campaign by this much for each higher-ranked peer, so that usually only one node campaigns. */
 export const CAMPAIGN_STAGGER_MS: Millis = 100;
 /** A Prepare, an Accept or a barrier is resent after this long without a response. */
 export const RESEND_MS: Millis = 150;
@@ -72,7 +72,7 @@ export const SLOW_DISK_MS: Millis = 1_000;
 export const HAND_OVER_TIMEOUT_MS: Millis = 300;
 /** A campaign fails if phase 1 does not complete within this time plus four times the usual response time. */
 export const CAMPAIGN_TIMEOUT_MS: Millis = 1_500;
-/** The initial limit of the random backoff after a failed campaign. It doubles with each failure, up to `CAMPAIGN_BACKOFF_MAX_MS`. */
+/** The initial upper bound of the random backoff after a failed campaign. It doubles with each failure, up to `CAMPAIGN_BACKOFF_MAX_MS`. */
 export const CAMPAIGN_BACKOFF_MS: Millis = 250;
 export const CAMPAIGN_BACKOFF_MAX_MS: Millis = 4_000;
 /** A node can become a member once it is at most this many slots behind the leader. */

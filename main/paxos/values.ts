@@ -14,7 +14,7 @@ export interface App {
   readonly command: Command | ChangeCommand;
   readonly bootstrap: Bootstrap;
   readonly recovery: Recovery;
-  /** The labels that the application gives to the parts of its snapshots. */
+  /** The application's labels for the parts of a snapshot. */
   readonly partKind: string;
 }
 
@@ -76,9 +76,9 @@ export interface ChangeCommand extends Command {
   readonly op: 'change';
   readonly change: Change;
   /**
-   * Set by the leader if the command leaves the members as they are. It is then logged in a batch instead of a configuration entry.
-   * The values are `done` (a transfer of leadership, or the withdrawal of an addition), `already`, `change_pending`, `unknown_kiosk`,
-   * `not_allowed`, `withdrawn`, and whatever the vetoes in `ReplicaConfig` return.
+   * The leader sets this if the command does not change the members. The command is then logged in a batch, not a configuration entry. The
+   * value is `done` (leadership was transferred, or an addition was withdrawn), `already`, `change_pending`, `unknown_kiosk`,
+   * `not_allowed`, `withdrawn`, or the result of a veto in `ReplicaConfig`.
    */
   readonly outcome?: string | undefined;
 }
@@ -149,7 +149,9 @@ export function commandsIn<A extends App = App>(value: Value<NoInfer<A>>): reado
   return [];
 }
 
-/** The application's state after a slot. It replaces the log up to that slot on disk, and is sent to nodes that are far behind. */
+/**
+ * The application's state after a given slot. On disk, it replaces the log up to that slot. It is also sent to nodes that are far behind.
+ */
 export interface Snapshot<A extends App = App> {
   readonly slot: Slot;
   /** The application's state hash at that slot. */
@@ -165,7 +167,7 @@ export interface SnapshotPart<A extends App = App> {
 
 export const SNAPSHOT_PART_BYTES = 128 * 1024;
 
-/** The application's schemas for the types that it extends or restricts. Messages and journal records are validated with them. */
+/** The schemas of the types that the application extends or restricts. They are used to validate messages and journal records. */
 export interface AppSchemas<A extends App> {
   readonly requestId: z.ZodType<RequestId>;
   readonly member: z.ZodType<Member>;

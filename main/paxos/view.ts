@@ -13,7 +13,7 @@ export interface ReplicaView<A extends App = App> {
   readonly role: 'bootstrapping' | 'learner' | 'follower' | 'candidate' | 'leader' | 'removed';
   /** The highest ballot that this node has promised. */
   readonly ballot: Ballot;
-  /** The leader that this node follows, which may be itself, or null. */
+  /** The leader that this node follows (possibly itself), or null if there is none. */
   readonly leader: KioskId | null;
   readonly canPropose: boolean;
   /** Whether this node can reach a majority of the members, counting itself. */
@@ -23,22 +23,22 @@ export interface ReplicaView<A extends App = App> {
   readonly applied: Slot;
   /** The members of the newest committed configuration. */
   readonly members: readonly Member[];
-  /** The first slot that is decided by `members`. */
+  /** The first slot that these members decide. */
   readonly inForceFrom: Slot;
   /** Whether the slot `inForceFrom` is committed. */
   readonly inForce: boolean;
   readonly generation: number;
   /** The id of the recovery that started this generation; see `LogId`. */
   readonly recovery: string;
-  /** The slot from which this incarnation is no longer a member, or null. */
+  /** The first slot in which this incarnation is no longer a member, or null if it has not been removed. */
   readonly removedFrom: Slot | null;
   /** Whether this node has lost its data, and the configuration still lists its old incarnation. It can vote again after `readmit`. */
   readonly lostData: boolean;
   /** How long the oldest unsynced journal record has been waiting. */
   readonly diskMs: Millis;
-  /** How far the local clock is ahead of the cluster time, or 0 if it is close enough. */
+  /** How far the local clock is ahead of the cluster time (negative if behind), or 0 if the difference is within tolerance. */
   readonly clockOffMs: Millis;
-  /** The members whose state hash differs from this node's. It is set only while no hash has a majority. */
+  /** The members whose state hash differs from this node's. Empty unless the hashes disagree and none has a majority. */
   readonly disputedBy: readonly KioskId[];
   /** The progress of catching up, counted in snapshot parts or in slots. It is null unless this node is far behind. */
   readonly fetching: Progress | null;

@@ -28,8 +28,8 @@ export class Claims {
   ) {}
 
   /**
-   * Whether a claim is waiting for its response, which blocks new claims. While the kiosk is offline, claims that need the network don't
-   * count.
+   * Whether new claims are blocked because an earlier claim is waiting for its response. While the kiosk is offline, claims that need the
+   * network are ignored.
    */
   get isWaiting(): boolean {
     return this.nextClaim !== undefined;

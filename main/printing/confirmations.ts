@@ -6,10 +6,10 @@ import { findTicketStatus, hasOldCode, type Jobs, toTicketRef } from './jobs';
 
 /** How long a confirmation is delayed while the rest of the sale prints, so that one request can confirm all its tickets. */
 const CONFIRM_BATCH_MS = 2_000;
-/** The delay before a confirmation that has failed is sent again. */
+/** The delay before a failed confirmation is retried. */
 export const CONFIRM_RETRY_MS = 2_000;
 
-/** The failure reasons which guarantee that the page never reached a printer or a file. */
+/** These failure reasons guarantee that the page never reached a printer or a file. */
 const UNPRINTED_REASONS: ReadonlySet<PrintReason | null> = new Set(['not_rendered', 'not_written', 'not_taken', 'not_sent', 'restarted']);
 
 /** Reports printed tickets to the log, so that no other kiosk offers to print them. */

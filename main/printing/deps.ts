@@ -19,7 +19,7 @@ export interface QueueDeps {
   readonly receiptSpooler: Spooler;
   /** Looks up a sale. Returns null if this kiosk does not know it yet. */
   readonly sale: (id: string) => SaleView | null;
-  /** Whether this kiosk is cancelling the request that made a sale. If so, the queue does not claim the sale's tickets. */
+  /** Whether this kiosk is cancelling the sale with this request id. If so, the queue does not claim the sale's tickets. */
   readonly isBeingCancelled: (requestId: string) => boolean;
   readonly isOffline: () => boolean;
   /** Whether this kiosk owns a sale, which means that it can claim the sale's tickets for printing even while it is offline. */

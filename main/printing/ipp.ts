@@ -9,7 +9,7 @@ import { withTimeout } from '../timeout';
  * client blocks all others (CVE-2025-58436).
  */
 const RESPONSE_TIMEOUT_MS = 5_000;
-/** Submitting a page has a longer timeout, because after a timeout it is unknown whether the page was printed. */
+/** The timeout for submitting a page. It is longer than usual, because a timeout leaves it unknown whether the page was printed. */
 const SUBMIT_TIMEOUT_MS = 10_000;
 const IPP_PORT = 631;
 const SOCKET_PATHS = ['/run/cups/cups.sock', '/var/run/cups/cups.sock', '/private/var/run/cupsd'];

@@ -140,8 +140,7 @@ export class Jobs {
 }
 
 /**
- * Marks a job as failed if it had not reached a printer before a restart. The customer may have left, so a clerk decides whether to print
- * it.
+ * After a restart, marks a job as failed if it never reached a printer. The customer may have left, so a clerk decides whether to print it.
  */
 function failIfUnsent(job: PrintJob): PrintJob {
   return job.state === 'queued' || job.state === 'rendering' ? { ...job, state: 'failed', reason: 'restarted' } : job;
@@ -179,7 +178,7 @@ export function findTicketStatus(sale: SaleView, { event, number }: TicketRef): 
   return null;
 }
 
-/** Reports whether a job's ticket is no longer valid: it was refunded, or it was claimed before the ticket was given a new code. */
+/** Reports whether a job's ticket is no longer valid, because it was refunded, or was replaced after the job claimed it. */
 export function isVoid(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
   return findTicketStatus(sale, ticket)?.void !== false || hasOldCode(sale, ticket);
 }

@@ -29,7 +29,7 @@ const IDLE_POLL_MS = 5_000;
 /** The number of tickets per job, so that each job is one page. A job for the PDF folder holds the whole order instead. */
 const TICKETS_PER_JOB: Readonly<Record<Paper, number>> = { roll80: 1, roll58: 1, sheet: 4 };
 const DONE_JOBS_LISTED = 20;
-/** How many recent print orders have all their jobs listed in the view. A clerk may be watching their progress. */
+/** The view lists every job of this many recent print orders, because a clerk may be watching their progress. */
 const RECENT_ORDERS_LISTED = 10;
 /** The number of sales whose waiting jobs are checked in one round. If there are more, later rounds continue with the rest. */
 const SALES_PER_ROUND = 50;
@@ -78,7 +78,7 @@ export class PrintQueue {
     return { version: this.version, ...this.buildView() };
   }
 
-  /** The printer and paper that the clerk has selected. It falls back to the default if nothing is selected or the printer was removed. */
+  /** The printer and paper that the clerk has selected, or the default if nothing is selected or the printer was removed. */
   get choice(): PrintChoice {
     const saved = this.savedChoice;
     return saved === null || this.printers.isRemoved(saved.printer) ? this.printers.defaultChoice() : this.printers.withLoadedPaper(saved);
@@ -186,7 +186,9 @@ export class PrintQueue {
     this.publish();
   }
 
-  /** Call this when a receipt printer or one of its pages has changed. The printer's state is published at once, even during a round. */
+  /**
+   * Call this when the state of a receipt printer or of one of its pages changes. The printer's state is published at once, even mid-round.
+   */
   async onReceiptPrinterChange(): Promise<void> {
     await this.printers.refresh(this.deps.receiptSpooler);
     this.publish();
@@ -387,7 +389,7 @@ export class PrintQueue {
     if (jobs.length > 0) lane.wake();
   }
 
-  /** Renders a job and submits it. After the job is marked as submitted, its outcome has to be obtained from the spooler. */
+  /** Renders a job and submits it. Once the job is marked as submitted, only the spooler can report its outcome. */
   private async submit(job: PrintJob, subject: SaleView | Slip): Promise<void> {
     let printout: Printout;
     try {

@@ -43,7 +43,7 @@ export function layOutTestPage(language: Language): Slip {
   return { label: 'TEST', head: [], body: [frame(content, 0)] };
 }
 
-/** Breaks a code into two lines after its middle dash, so that it can be printed in large type. */
+/** Splits a code into two lines at its middle dash, so that it can be printed in large type. */
 function splitCode(code: string): readonly string[] {
   const groups = code.split(/(?<=-)/);
   const middle = Math.ceil(groups.length / 2);

@@ -92,7 +92,7 @@ export function frame(blocks: readonly Block[], inset: number): Block {
   };
 }
 
-/** The style of a text inside a frame. */
+/** The style of text inside a frame. */
 export const FRAMED_TEXT = { anchor: 'middle', left: 36, width: SLIP_WIDTH - 72 } as const;
 
 /** Returns a framed word, such as COPY or VOID, in type large enough to read from across a counter. */
@@ -128,7 +128,7 @@ export function measureSlip({ head, body }: Slip): number {
 
 /**
  * Divides a slip into pieces that are no longer than `maxLength`.
- * @param formatPage returns the page number line that ends each piece. It is used only if the slip is divided
+ * @param formatPage formats the page number at the bottom of each piece. It is called only if the slip is divided
  */
 export function divideSlip(slip: Slip, maxLength: number, formatPage: (page: number, count: number) => string): readonly Slip[] {
   if (measureSlip(slip) <= maxLength) return [slip];

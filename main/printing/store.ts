@@ -14,7 +14,7 @@ import { nameIdSchema } from '../../shared/domain/site';
 import { appError, MESSAGE_CODES } from '../../shared/i18n/messages';
 import { Collection } from '../storage/collection';
 
-/** A localized message as it is saved on disk. A message code that this version of the program does not know fails validation. */
+/** A localized message as it is saved on disk. Validation fails if this version of the program does not know the message code. */
 const localizedMessageSchema = z.object({
   code: z.enum(MESSAGE_CODES),
   values: z.array(z.unknown()),
@@ -128,9 +128,9 @@ export class PrintQueueStore {
 }
 
 /**
- * Reports whether a saved job must be dropped if a later update to it may have been lost. That is the case if the job holds a print claim
- * and appears to be unprinted, because the queue would release the claim. If the page had in fact been printed, the next print would then
- * be a second original.
+ * Reports whether a saved job is unsafe to load when its later updates may have been lost. This applies to a job that holds a print claim
+ * and looks unprinted, because the queue would release the claim. If the page had in fact been printed, the next print would be a second
+ * original.
  */
 function isUnsafeIfStale(job: PrintJob): boolean {
   return (job.state === 'rendering' || job.state === 'failed') && isClaimed(job);

@@ -16,7 +16,9 @@ const FIRST_CODE_POINT = ' '.codePointAt(0)!;
 const FALLBACK_WIDTH = 1.05;
 /** The height of a line, as a multiple of the font size. */
 export const LEADING = 1.08;
-/** The size of a QR code's module: exactly 6 dots on an 80 mm roll and 4 on a 58 mm roll, so that all modules are sharp and equal. */
+/**
+ * The size of one QR code module: exactly 6 dots on an 80 mm roll and 4 on a 58 mm roll, so that all modules are sharp and equal in size.
+ */
 const QR_MODULE_DOTS = 6;
 /** The white border that scanners need around a QR code, in modules (ISO 18004). */
 const QUIET_ZONE = 4;
@@ -57,7 +59,7 @@ export function createQrCode(code: string): { readonly sideLength: number; reado
   };
 }
 
-/** Returns an upper bound on the width of a text, in ems (multiples of the font size). */
+/** Returns an upper bound on the width of a string, in ems (multiples of the font size). */
 export function measureText(content: string): number {
   return [...content].reduce((sum, letter) => sum + measureLetter(letter), 0);
 }
@@ -69,7 +71,7 @@ function measureLetter(letter: string): number {
 }
 
 /**
- * Breaks a text into lines that fit `width` by `height` dots. The font shrinks down to `minSize` if necessary, and any text that still does
+ * Breaks text into lines that fit `width` by `height` dots. The font shrinks down to `minSize` if necessary, and any text that still does
  * not fit is truncated.
  */
 export function wrapText(

@@ -24,7 +24,7 @@ export class CashMovements {
     for (let hasGap = false; !hasAll() && next <= lastSlot; ) {
       const to = Math.min(lastSlot, next + SLOTS_PER_READ - 1);
       const entries = await this.history.range(next, to);
-      // After installing a snapshot, a kiosk receives the older entries only later. Don't cache results past a gap in the history, so that
+      // A kiosk that has installed a snapshot may not have the older entries yet. Don't cache results past a gap in the history, so that
       // the missing slots are read again next time.
       hasGap ||= entries.length <= to - next;
       movements = [...movements, ...entries.flatMap((entry) => findMovements(entry, shift))];

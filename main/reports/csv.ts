@@ -61,7 +61,7 @@ export class CsvTable {
 /** Matches text that a spreadsheet would turn into a date, such as the age range `6-12`. */
 const DATE_PATTERN = /^\d+\s?[-/.]\s?\d+/;
 
-/** Prefixes a tab to an id that a spreadsheet would otherwise convert. For example, 12.10 would become 12.1, and "mar-4" a date. */
+/** Prefixes an id with a tab if a spreadsheet would otherwise convert it. For example, 12.10 would become 12.1, and "mar-4" a date. */
 function escapeId(id: string): string {
   return /^(\d|[a-z]{3,9}\W?\d)/i.test(id) ? `\t${id}` : escapeFormula(id);
 }

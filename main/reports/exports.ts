@@ -28,7 +28,7 @@ const SALES_PER_PAGE = 200;
 /** The maximum number of shifts in one file, which is enough for several seasons. */
 const SHIFTS_MAX = 100_000;
 
-/** The methods of `Reports` from which exports are read. */
+/** The methods of `Reports` that supply the data for exports. */
 interface ExportSource {
   search(query: SearchQuery): Promise<SearchPage>;
   report(query: ReportQuery): Promise<SalesReport>;

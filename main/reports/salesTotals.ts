@@ -54,7 +54,7 @@ export class SalesTotals {
   private nextSale = 0;
   private nextReversal = 0;
   private correctionCount = 0;
-  /** Caches the start of the local hour for each quarter of an hour, because time zone lookups are slow. */
+  /** Caches the results of `findHourStart`, keyed by UTC quarter hour, because time zone lookups are slow. */
   private readonly hourStarts = new Map<number, number>();
   private readonly queue = new SerialQueue();
 
@@ -151,7 +151,7 @@ export class SalesTotals {
     }
   }
 
-  /** Returns the start of the site's local hour that contains `at`. Both times are in ms since 1970. */
+  /** Rounds `at` down to the start of the hour in the site's time zone. Both times are in ms since 1970. */
   private findHourStart(at: number): number {
     const quarter = at - (at % QUARTER_HOUR_MS);
     return getOrCreate(this.hourStarts, quarter, () => {

@@ -9,7 +9,7 @@ const WHITE = 0xffff_ffff;
  * Encodes a band (a horizontal strip of a page) as an ESC/POS image command. This takes about 10 ms, so it must not run in the kiosk's
  * worker thread, where it would delay heartbeats.
  * @param dots one bit per dot, row by row. The highest bit is on the left, and 1 is black
- * @param width the number of dots in a row, a multiple of 8
+ * @param width the width of the band in dots, a multiple of 8
  */
 export function encodeBand(dots: Uint8Array, width: number): Uint8Array {
   const pixels = new Uint32Array(dots.length * 8).fill(WHITE);

@@ -22,9 +22,9 @@ const ACK_TIMEOUT_TICKS = 12;
  * sends a page.
  */
 const SETTLE_TICKS = 2;
-/** How long to wait for the first response to GS r after connecting. After that, pages are sent anyway. */
+/** How long to wait for the first response to GS r after connecting. If none arrives, pages are sent anyway. */
 const FIRST_SETTLE_TICKS = 40;
-/** The maximum number of responses to GS r that are treated as left over from earlier connections. */
+/** The maximum number of GS r responses to discard as leftovers from earlier connections. */
 const STALE_RESPONSES_MAX = 8;
 /**
  * The connection is closed if more bytes than this arrive in one tick. No real printer sends that much, and reading it would stall the
@@ -45,7 +45,7 @@ export type PageOutcome = 'printed' | 'sent' | 'lost';
 export interface Page {
   /** The bitmap, with one bit per dot. See `encodeBand` for its layout. */
   readonly dots: Uint8Array;
-  /** The number of dots in a row. */
+  /** The width of the bitmap, in dots. */
   readonly width: number;
   /** Set for the test page, which requests both kinds of acknowledgement (GS ( H and GS r) to detect which one the printer supports. */
   readonly isTest?: true;
@@ -58,7 +58,7 @@ export interface PrinterContext {
   settings: ReceiptPrinterSettings;
   /** The pages that have not been started, oldest first. */
   pendingPages: Page[];
-  /** Whether a page may have been interrupted, leaving the printer in the middle of an image with half a ticket uncut. */
+  /** Whether a page may have been interrupted. If so, the printer may still be waiting for image data, with half a ticket uncut. */
   isInterrupted: boolean;
   /** Whether the printer is known to respond to status polls. */
   respondsToPolls: boolean;
@@ -152,7 +152,7 @@ export class Connection {
   close(): void {
     clearInterval(this.timer);
     const { link, inFlight } = this;
-    // A TCP reset discards undelivered data. After a normal close, the OS would still deliver that data once the cable is plugged back in.
+    // Reset the connection to discard undelivered data. After a normal close, the OS would deliver it once the cable is plugged back in.
     if (link instanceof Socket && !link.destroyed && link.writable && (inFlight !== null || this.silentTicks > 1)) link.resetAndDestroy();
     else link.destroy();
     if (inFlight === null) return;

@@ -6,12 +6,12 @@ const WIDEST_ROW_BYTES = 72;
 
 const toBytes = (...bytes: number[]) => Uint8Array.from(bytes);
 
-/** Zero bytes that complete any image that an earlier connection left unfinished. Outside an image, a printer ignores them. */
+/** Zero bytes, which complete an image if an earlier connection left one unfinished. Otherwise the printer ignores them. */
 export const PADDING = new Uint8Array(BAND_ROWS * WIDEST_ROW_BYTES);
 /** ESC @ resets the printer's settings. GS a then makes it report every change of its state, even while it is not reading its input. */
 export const INITIALIZE = toBytes(0x1b, 0x40, 0x1d, 0x61, 0x0e);
 export const LINE_FEED = toBytes(0x0a);
-/** ESC d moves the end of a page past the tear-off edge of a printer without a cutter. */
+/** ESC d feeds the paper past the tear-off edge, for printers that have no cutter. */
 export const FEED_TO_EDGE = toBytes(0x1b, 0x64, 3);
 /** GS V feeds the paper about 2 mm past the cutter, so that the last line has a margin, and then cuts the paper. */
 export const CUT = toBytes(0x1d, 0x56, 66, 20);

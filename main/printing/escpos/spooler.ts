@@ -17,7 +17,7 @@ import type { Printout, SpooledState, Spooler, Submission, SubmitResult } from '
 import { type BandEncoder, Connection, type Page, type PrinterContext } from './connection';
 import { openLink } from './link';
 
-/** The minimum time between two attempts to connect. A connection that has lasted longer than this is reopened at once. */
+/** The minimum time between connection attempts. If a connection drops after lasting longer than this, it is reopened at once. */
 const RECONNECT_MS = 1_000;
 /** A request to open the drawer is dropped if it can't be sent within this time, because the clerk may have walked away. */
 const PULSE_DEADLINE_MS = 3_000;
