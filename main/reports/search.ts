@@ -44,7 +44,7 @@ export async function searchSales(query: SearchQuery, { tickets: currentTickets,
     return scanned === null || page.sales.length === 0 ? page : { ...page, scanned };
   }
   const matcher = new SaleMatcher({ ...filters, event: eventIndex, ...(text === '' ? {} : { ticket: Number(text) }) });
-  // Only a refund or a corrected payment can make an old row start to match. The cache key includes a counter for each, so that either one
+  // An old row can only become a match through a refund or a payment correction. Their counters are part of the cache key, so either one
   // invalidates the cached gaps (ranges of rows without a match).
   const changeCounters = [filters.status && tickets.reversals.count, filters.payment && tickets.sales.corrections];
   const gaps = emptyRangeCache.get(tickets, [text, event, filters, changeCounters], () => new Map());

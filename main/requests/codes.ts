@@ -10,8 +10,8 @@ import { deriveReserveId, hasUnknownSecret, type Tickets } from '../tickets';
 type VerificationKeys = Pick<SiteFiles, 'keyring'> & { readonly site: Pick<SiteFiles['site'], 'oldTicketKeys' | 'oldTicketsBefore'> };
 
 /**
- * Like `verifyCode`, but also accepts a code printed by version 0.1.0 whose signature can't be checked because the key has been lost. The
- * gate admits such a code only if its secret matches the sale's secret in the log.
+ * Like `verifyCode`, but also accepts a code from version 0.1.0 if the key needed to verify it has been lost. The gate admits such a code
+ * only if its secret matches the sale's secret in the log.
  */
 function verifyAllowingLostKey(text: string, { keyring, site }: VerificationKeys): CodeVerification {
   const result = verifyCode(text, keyring, site.oldTicketKeys);
@@ -33,9 +33,9 @@ export function readCodeAtGate(text: string, { keyring, site }: VerificationKeys
   if (!result.ok) return { ok: false, why: result.said };
   const { ticket, signer } = result;
   const refuse = (why: LocalizedMessage) => ({ ok: false, why }) as const;
-  // Codes printed by version 0.1.0 have no signer, and their signature may be unchecked. Accept them only for sales made before the site
-  // was restored from that version (a sale id starts with its slot). Otherwise the holder of a newer ticket could use its secret to forge
-  // the other tickets of the same sale in the old format.
+  // Codes from version 0.1.0 have no signer, and their signature might not have been verified. Accept them only for sales made before the
+  // site was restored from that version (a sale id starts with its slot). Otherwise the holder of a newer ticket could use its secret to
+  // forge old-format codes for the sale's other tickets.
   if (signer === null && Number.parseInt(ticket.sale, 10) >= (site.oldTicketsBefore ?? Infinity))
     return refuse(localized('old_ticket_unknown', ticket.sale));
   if (tickets.sales.find(ticket.sale) === null) {

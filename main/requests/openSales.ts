@@ -16,7 +16,7 @@ export class OpenSales {
   private currentView: OpenSalesView = { version: 0, unprinted: [], elsewhere: [] };
   private timer: NodeJS.Timeout | undefined;
   private offerTimer: NodeJS.Timeout | undefined;
-  /** For each unprinted sale of another kiosk, the `performance.now` time from which this kiosk offers to print it. */
+  /** When this kiosk starts offering to print each of the other kiosks' unprinted sales, as a `performance.now` time. */
   private offerAt = new Map<string, number>();
 
   constructor(

@@ -151,7 +151,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     const command = action.command!;
     for (let response = firstResponse; ; ) {
       const cancellation = this.findCancellation(command.requestId);
-      // A successful cancellation undoes the sale, even if the last attempt succeeded. Discard its response, and ask the log again.
+      // A successful cancellation undoes the sale, even if the last attempt succeeded. Discard that attempt's response and resubmit.
       if (cancellation !== undefined && (await cancellation.outcome).ok) response = null;
       if (response !== null && isFinal(response)) return response;
       const pause = new Promise((resolve) => setTimeout(resolve, RETRY_MS).unref());
@@ -180,7 +180,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
    * because identical sales are common.
    */
   private duplicatesPendingAction(command: Command): boolean {
-    // All shift commands count as identical, because a clerk who repeats a cash pay-out may word its free-text reason differently.
+    // Treat all shift commands as identical, because a clerk who repeats a cash pay-out may type a different reason.
     const fingerprint = (candidate: Command) => (candidate.op === 'shift' ? candidate.op : commandFingerprint(candidate).toLowerCase());
     const openCommands = [...this.byId.keys()].flatMap((id) => this.findPendingCommand(id) ?? []);
     return (
@@ -300,8 +300,8 @@ export class Submitter {
     timeoutMs = DEFAULT_REQUEST_TIMEOUT_MS,
   ): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
     const { op, requestId } = command;
-    // The command needs a newer log version than this kiosk has applied. The kiosk may only be lagging behind, and the log may already have
-    // the request, so refuse with `no_majority`, which is not a final refusal.
+    // The command needs a newer log version than this kiosk has applied. This kiosk may just be behind, and the request may already be in
+    // the log. So refuse with `no_majority`, which is not final.
     if (this.deps.engine.tickets.requiresNewerVersion(command) && this.deps.engine.tickets.knownResult(command) === null)
       return refusalFactory(op, requestId)('no_majority', messageFields('not_yet'));
     const saveRefusal = await this.outbox.save(command);

@@ -267,7 +267,7 @@ export class Requests implements KioskService {
     const items = event === undefined ? request.items : request.items.map((item) => ({ event, ...item }));
     const resolution = engine.tickets.resolveItems(items, base.at, previousItems);
     if (!resolution.ok) return refusalFactory('buy', requestId)('bad_request', resolution.refusal);
-    // A retry keeps the first payment unless the client gives another.
+    // A retry reuses the pending attempt's payment unless the client specifies a new one.
     const payment = request.payment ?? pendingBuy?.payment;
     const expects = request.expects ?? pendingBuy?.expects;
     const hold = request.hold ?? pendingBuy?.hold;
@@ -290,7 +290,7 @@ export class Requests implements KioskService {
     const { requestId } = command;
     const refusal = await this.submitter.checkReady('buy', requestId);
     if (refusal !== null) return refusal;
-    // The earlier process may already have made this sale through the log. Catch up first, or the offline reserve could sell it again.
+    // The sale may have been committed before the restart. Catch up first, or it could be made a second time from the offline reserve.
     if (restored && !engine.wasServedOffline(requestId) && !(await driver.confirm()))
       return refusalFactory('buy', requestId)('timeout', messageFields('unknown_yet', requestId));
     return this.submitBuy(command);

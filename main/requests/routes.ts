@@ -83,10 +83,7 @@ export interface RouteDeps {
 export type KioskRoutes = ReturnType<typeof createStartupRoutes> & ReturnType<typeof createRunningRoutes>;
 
 const noArgument = z.void();
-/**
- * The argument of a route that needs a manager's PIN. `approval` may be null in the cases in which `ClerkSession.requireManager` waives the
- * PIN.
- */
+/** The argument of a route that needs a manager's PIN. `approval` can be null if `ClerkSession.requireManager` waives the PIN. */
 const approvalArgumentSchema = z.strictObject({ approval: signInSchema.nullable() });
 const pageRequestSchema = requestSchema.refine(
   (request) => !isMutating(request) || request.id !== undefined,
@@ -95,7 +92,7 @@ const pageRequestSchema = requestSchema.refine(
 const shiftNumberSchema = z.int().min(0).max(0xffff_ffff);
 /** If `printer` is null, the pages are saved to a folder as a PDF instead of being printed. */
 const printChoiceSchema = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPER_TYPES) });
-/** Without `tickets`, all tickets of the sale are printed. */
+/** If `tickets` is omitted, all of the sale's tickets are printed. */
 const printRequestSchema = printChoiceSchema.extend({
   sale: saleIdSchema,
   tickets: ticketsSchema.optional(),
@@ -341,7 +338,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       desktop.warmPrintPage();
       const deps = getPrintDeps();
       const mayReprint = hasAccess(session.view(), ['reprint']);
-      // A preview with a valid code could serve as a copy, so printed tickets get a dummy code unless the clerk may reprint.
+      // A preview with a valid code could be used as a copy, so already printed tickets get a dummy code unless the clerk may reprint.
       const encodeTicket: PageDeps['encodeTicket'] = (ticket) =>
         mayReprint || getPrintAccess(id, [ticket]) === PRINT_ACCESS ? deps.encodeTicket(ticket) : 'PREVIEW';
       return renderTicketPreviews(findSale(id), { ...deps, encodeTicket }, kiosk.hasOtherOwner(id));
@@ -363,7 +360,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       },
       z.strictObject({ id: z.string().max(60), decision: z.enum(PRINT_DECISIONS) }),
       async ({ id, decision }) => {
-        // To copy a report, generate it again, because this clerk may not be allowed to see everything that was on the original.
+        // Regenerate a report instead of copying it, because the original may contain figures that this clerk is not allowed to see.
         const report = decision === 'copy' ? queue.find(id)?.report : undefined;
         await (report === undefined ? queue.decide(id, decision) : printShiftReport(report.shift));
       },

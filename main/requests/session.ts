@@ -118,8 +118,8 @@ export class ClerkSession {
     if (permission === 'operator')
       return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
     if (needsFreshPin(request, permission, this.clerks) && !this.deps.demo) {
-      // A manager who changes their own PIN must enter the old one. Changing one's own PIN needs no particular permission, so check the
-      // approval against one of this clerk's manager permissions.
+      // Managers must enter their old PIN to change it. That request needs no specific permission, so the approval is checked against one
+      // of the clerk's manager permissions instead.
       const needs = permission === 'clerk' ? (MANAGER_PERMISSIONS.find((own) => clerk.permissions.includes(own)) ?? 'kiosks') : permission;
       if (approval !== null) return this.checkApproval(clerkRequest, needs, approval);
       return { ...refusal(request, 'not_permitted', messageFields('needs_pin')), needs };
@@ -157,8 +157,8 @@ export class ClerkSession {
   private async isAllowedWithoutClerks(request: Request): Promise<boolean> {
     if (ALWAYS_ALLOWED.has(request.op) || (await this.confirmNoClerks())) return true;
     if (this.clerks.length > 0) return false;
-    // `hasLog` can't be used to bypass the PIN of a manager who was created in the setup assistant. That manager is in slot 1, so a kiosk
-    // of such a site gets here only while its log is empty.
+    // This can't bypass the PIN of a manager created in the setup assistant. That manager is in slot 1, so on such a site `hasLog` is
+    // always false here.
     const hasLog = this.deps.engine.tickets.applied > 0;
     return OPS_NEEDING_MAJORITY.has(request.op) || (hasLog && restoresMajority(request));
   }
@@ -213,7 +213,7 @@ export class ClerkSession {
     const { id, name, pin, float } = DEMO_CLERK;
     const runAsOperator = (request: Request) => this.deps.requests.handle(request, { kind: 'operator' });
     if (this.deps.engine.tickets.clerks.get(id) === undefined) {
-      // All kiosks of the demo use one request id, so only one clerk is created.
+      // All demo kiosks use the same request id, so the clerk is created only once.
       const response = await runAsOperator({
         op: 'clerk',
         action: { kind: 'add', target: id, name, permissions: [...PERMISSIONS], pin },

@@ -31,8 +31,8 @@ export class UnprintedSales {
   }
 
   /**
-   * Returns the newest unprinted sales among `rows`. If a visited sale no longer needs printing, it is removed from `rows`. `catchUp` adds
-   * the sale again if one of its tickets is replaced later.
+   * Returns the newest unprinted sales in `rows`, and removes any sales it finds there that no longer need printing. `catchUp` adds a sale
+   * back if one of its tickets is replaced later.
    */
   private findNewest(rows: number[]) {
     const sales = [];

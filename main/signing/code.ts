@@ -48,7 +48,7 @@ export type CodeVerification =
 const DOMAIN_SEPARATOR = 'quorum-kiosk ticket 3';
 const OLD_DOMAIN_SEPARATOR = 'quorum-kiosk ticket 2';
 /**
- * The length of the site hash in a code. The hash only lets the gate tell another site's ticket from a forgery. Security relies on the
+ * The length of the site hash in a code. The hash serves only to distinguish another site's ticket from a forgery. Security relies on the
  * signature alone.
  */
 const SITE_BYTES = 2;

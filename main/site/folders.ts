@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { isKioskId, NAME_ID_PATTERN } from '../../shared/constants';
 
-/** The name of the site that `npm start` opens. All commands use this site by default. */
+/** The id of the site that `npm start` opens. It is also the fallback in `defaultSiteFile`. */
 const DEMO_SITE = 'demo';
 
 /**
@@ -82,8 +82,8 @@ export function installedSiteFile(site: string, home: string = homeFolder()): st
 }
 
 /**
- * Returns the folder to which a site's folder is moved when this machine leaves the site or is set up again. Its name is not a valid site
- * id, so it can't clash with a site's folder.
+ * Returns the parent folder for former sites. A site's folder is moved there when this machine leaves the site or is set up again.
+ * `_former` is not a valid site id, so it can't clash with a site's folder.
  */
 export function formerSitesFolder(home: string = homeFolder()): string {
   return path.join(home, '_former');

@@ -35,12 +35,12 @@ export type Installation = z.infer<typeof installationSchema>;
 
 export type InstallationChoices = Pick<Installation, 'kioskMode' | 'startAtLogin' | 'language' | 'printsAtOnce'>;
 
-/** The folder in which `install` assembles a site's files before moving them into place. Its name is not a valid site id. */
+/** The folder in which `install` assembles a site's files before moving them into place. No site can have this name. */
 const STAGING_FOLDER = '_unfinished';
 
 /**
- * The name of a copy of installed.json that `install` puts into the site's folder. If installed.json is damaged or missing, the copy shows
- * which folder holds this machine's keys. That matters because the installed app must leave other folders, such as the demo's, alone.
+ * `install` saves a copy of installed.json under this name in the site's folder. If the original is damaged or missing, the copy identifies
+ * the folder that holds this machine's keys. The installed app must not touch any other folder, such as the demo's.
  */
 const INSTALLATION_COPY_FILE = 'installation-copy.json';
 

@@ -50,9 +50,7 @@ export async function writeKeys(siteFolder: string, kiosk: KioskId, keys: Omit<K
   await writeDurably(keysFile(siteFolder, kiosk), JSON.stringify({ ...exportKeys(keys), certificate, backupCode: keys.backupCode }));
 }
 
-/**
- * Reads a kiosk's keys. It reads synchronously, because at start-up, waiting for the thread pool takes longer than reading a small file.
- */
+/** Reads a kiosk's keys synchronously. At startup, reading a small file is faster than waiting for the thread pool. */
 export function readKeys(siteFolder: string, kiosk: KioskId): Result<KioskKeys> {
   const file = keysFile(siteFolder, kiosk);
   try {

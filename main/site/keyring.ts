@@ -6,13 +6,15 @@ import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { verifyEnrolment } from './keys';
 
 /**
- * What a kiosk knows about the site's keys in addition to the site file. It is stored outside the data folder, so that it survives when
- * that folder's data are quarantined.
+ * What a kiosk knows about the site's keys beyond what is in the site file. It is stored outside the data folder, so that it survives a
+ * quarantine.
  */
 export const savedKeyringSchema = z.strictObject({
   enrolments: z.array(enrolmentSchema).max(KIOSK_ID_MAX),
   stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
-  /** The kiosks that the site had before it was restored on a new machine. Their tickets stay valid, but they may never connect again. */
+  /**
+   * The site's kiosks from before it was restored on a new machine. Their tickets stay valid, but the kiosks are not allowed to connect.
+   */
   lost: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
 });
 export type SavedKeyring = z.infer<typeof savedKeyringSchema>;
@@ -127,10 +129,10 @@ export class Keyring {
   }
 
   /**
-   * Pins the enrolments from the log, and returns whether any was new. They must be in log order. One without a valid signature is skipped.
+   * Pins the given enrolments, which must be in log order, and returns true if any were new. Skips those with an invalid signature.
    *
    * A kiosk number can be enrolled twice if a recovery has discarded part of the log. The new enrolment then replaces the old one. The
-   * number's stolen mark is cleared too, because it applied to the old keys.
+   * number is also no longer marked as stolen, because that applied to the old keys.
    */
   learnFromLog(enrolments: readonly Enrolment[]): boolean {
     let hasChanged = false;
@@ -177,9 +179,7 @@ export class Keyring {
     return null;
   }
 
-  /**
-   * Reports whether an enrolment's kiosk number is already taken: by a pinned or lost kiosk, or by different keys that are still `vouched`.
-   */
+  /** Reports whether an enrolment's number belongs to a pinned or lost kiosk, or to a `vouched` kiosk with different keys. */
   private isNumberTaken({ kiosk, signature }: Enrolment): boolean {
     if (this.getPinned(kiosk) !== undefined || this.lost.has(kiosk)) return true;
     return this.trust(kiosk) === 'vouched' && this.vouched.get(kiosk)!.signature !== signature;

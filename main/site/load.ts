@@ -47,7 +47,7 @@ export function siteFileIn(folder: string): string {
 export async function loadSite(file: string): Promise<Result<SiteFile>> {
   let text: string;
   try {
-    // Read synchronously, because during start-up, waiting for the thread pool takes longer than reading a small file.
+    // Read synchronously. At startup, reading a small file is faster than waiting for the thread pool.
     text = readFileSync(file, 'utf8');
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;

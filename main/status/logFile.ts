@@ -3,7 +3,7 @@ import { appendFile, chmod, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { FILE_MODE, FOLDER_MODE, fileSize, makeFolder } from '../storage/files';
 
-/** The log folder inside the data folder. It is not moved when the data are quarantined. */
+/** The subfolder of the data folder that holds the log files. A quarantine leaves it in place. */
 export const LOG_FOLDER = 'logs';
 const LOG_NAME = 'kiosk.log';
 /** The log file is rotated when it exceeds this size. */

@@ -4,7 +4,7 @@ import type { KioskView } from '../../shared/api/service';
 
 /** Screens get a new view at most this often, except for urgent changes. Nobody could read numbers that change faster. */
 export const VIEW_INTERVAL_MS = 1_000;
-/** After an urgent update, the next one waits only this long, so that the peers' next heartbeats show up on screen promptly. */
+/** The shortened interval after an urgent update, so that the peers' next heartbeats show up on screen promptly. */
 export const FOLLOW_UP_VIEW_MS = 200;
 
 /** Publishes the view to the screens. Except for urgent changes, the view is rebuilt at most once every `VIEW_INTERVAL_MS`. */

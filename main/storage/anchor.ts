@@ -9,9 +9,9 @@ import { birthTime, exists, writeDurably } from './files';
 
 /** The fields that a file stores so that a copy of it can be detected. */
 export interface Origin {
-  /** The result of `ensureAnchor`. Files from earlier versions lack it. */
+  /** The anchor's fingerprint, from `ensureAnchor`. Missing in files written by earlier versions. */
   readonly anchor?: unknown;
-  /** The result of `birthTime`. */
+  /** The file's creation time, from `birthTime`. */
   readonly made?: unknown;
 }
 

@@ -82,8 +82,8 @@ class OpenFile {
 }
 
 /**
- * The archive holds every applied entry, in files of about a mebibyte with the same checksummed lines as the journal. It holds no votes, so
- * a damaged file is simply renamed and fetched again from a peer. Only `sync` waits for the disk. The archive does not use NeDB, which
+ * Stores every applied entry, in files of about 1 MiB that use the journal's checksummed line format. The archive holds no votes, so a
+ * damaged file is simply renamed and its entries are fetched from a peer. Only `sync` waits for the disk. NeDB is not used, because it
  * would keep every entry in memory.
  */
 export class Archive {
@@ -183,7 +183,7 @@ export class Archive {
     const last = entries.at(-1)!.slot;
     invariant(last - first + 1 === entries.length, 'inserted history must not have a gap');
     try {
-      // If the new entries come after those in the open file, seal that file, because the slots that follow it go into a new file.
+      // If the new entries come after the open file, seal it. Later slots can't be appended to it without leaving a gap.
       if (this.openFile !== null && this.last < first) await this.seal();
       await writeDurably(path.join(this.folder, sealedName({ first, last })), encodeLines(entries.map(encodeEntry)));
     } catch (error) {

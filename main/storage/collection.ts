@@ -115,7 +115,7 @@ export class Collection<T> {
     return [...new Map(documents.map((document) => [document._id, document])).values()].filter(({ $$deleted }) => !$$deleted);
   }
 
-  /** Removes torn and damaged lines, which NeDB would refuse. */
+  /** Removes torn and damaged lines, because NeDB would refuse to load a file that contains them. */
   private async repair(bytes: Buffer): Promise<void> {
     const { file, log } = this.options;
     const { tail } = scan(bytes);
@@ -132,7 +132,7 @@ export class Collection<T> {
     const { schema, isUnsafeIfStale } = this.options;
     const { tail, payloads } = scan(bytes);
     if (tail === 'whole') return payloads;
-    // Treat a torn write as a lost line too, because it can't be told apart from damage that has zeroed the end of the file.
+    // A torn write also counts as a lost line, because it looks the same as a file whose end was zeroed by corruption.
     const lines = tail === 'torn' ? [...payloads, null] : bytes.toString('latin1').trimEnd().split('\n').map(decodeLine);
     const lastLostIndex = lines.lastIndexOf(null);
     return lines.filter((line, index): line is string => {

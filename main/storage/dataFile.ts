@@ -40,7 +40,7 @@ export class DataFile {
   /** This handle is used only for fsync, because NeDB opens the file by its name for each write. */
   private handle: FileHandle | null = null;
   private pendingWrite: Promise<void> = Promise.resolve();
-  /** The length that the file will have after the newest `insert`. */
+  /** The file offset at which the append group of the latest `insert` ends. */
   private groupEnd = 0;
 
   private constructor(readonly file: string) {}
@@ -111,8 +111,8 @@ export class DataFile {
       // NeDB throws a TypeError when the fsync of its rewrite fails, so translate that into a meaningful error.
       throw error instanceof TypeError ? new Error('fsync failed', { cause: error }) : error;
     });
-    // If NeDB's check for the file's existence fails for any reason, NeDB assumes that the file is missing and overwrites it with an empty
-    // one. Detect that case, and restore the contents.
+    // If NeDB's existence check fails for any reason, NeDB assumes that the file is missing and replaces it with an empty one. Detect this
+    // and restore the contents.
     if (originalContents?.length && linesRead === 0) {
       await writeDurably(file, originalContents);
       throw new Error('the file could not be looked up');

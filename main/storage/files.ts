@@ -75,7 +75,7 @@ export function trackWrite<T>(file: string, write: Promise<T>): Promise<T> {
   return write.finally(() => writesInFlight.delete(file));
 }
 
-/** Returns a file whose write has been in flight for at least this many milliseconds, or null. */
+/** Returns the path of a file whose write has been in flight for at least `ms` milliseconds, or null if there is none. */
 export function findStalledWrite(ms: number): string | null {
   return [...writesInFlight].find(([, startedAt]) => performance.now() - startedAt >= ms)?.[0] ?? null;
 }

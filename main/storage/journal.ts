@@ -73,7 +73,7 @@ export class JournalSummary {
 /** What the store needs to know to decide when a segment can be deleted. */
 export interface SegmentInfo {
   readonly number: number;
-  /** The highest slot that any record in the segment accepts or learns. */
+  /** The highest slot among the segment's `accept` and `learn` records. */
   highestSlot: Slot;
 }
 

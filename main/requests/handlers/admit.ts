@@ -45,8 +45,8 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   // A stolen kiosk can sign tickets that were never sold. A sale id starts with its log slot, so if this kiosk has applied that slot and
   // doesn't know the sale, the ticket is forged.
   if (!isKnown && parseSaleSlot(sale) <= tickets.applied) return refuse('unknown_sale', messageFields('never_made', sale));
-  // A code with an unknown secret may belong to a replacement ticket that this kiosk has not heard of yet. If the kiosk is online and up to
-  // date, it would know of any replacement, so the code is forged.
+  // An unknown secret could belong to a replacement ticket that this kiosk has not heard of yet. But a kiosk that is online and up to date
+  // knows all replacements, so in that case the code is forged.
   const isUnconfirmed = tickets.sale(sale) !== null && hasUnknownSecret(tickets, ticket);
   if (isUnconfirmed && deps.feed.view.connection === 'selling') return refuse('bad_code', messageFields('ticket_forged', sale));
   const at = deps.engine.siteTime;

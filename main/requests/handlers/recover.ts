@@ -14,7 +14,7 @@ export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequ
   const replica = deps.driver.view();
   if (site !== deps.files.site.site) return refuse('bad_request', messageFields('other_site', deps.files.site.site, site));
   if (replica.members.length === 0) return refuse('not_allowed', messageFields('no_log'));
-  // A removed kiosk can never reach a majority, even while the members go on selling, so it can't tell whether a recovery is needed.
+  // A removed kiosk never reaches a majority, even if the site is healthy, so it can't tell whether a recovery is needed.
   if (deps.feed.view.role === 'removed') return refuse('not_allowed', messageFields('recover_removed'));
   if (replica.majority || replica.canPropose) return refuse('not_allowed', messageFields('nothing_to_recover'));
   // Recovery is not possible while this kiosk is catching up, because a snapshot may be about to replace its log.

@@ -12,7 +12,7 @@ const CACHED_RESPONSES_MAX = 1_000;
 /** Adds tickets to the window's print queue. Rejects with an AppError if the queue refuses them. */
 export type EnqueueReprint = (order: Pick<PrintOrder, 'sale' | 'tickets' | 'skipQueued'>) => Promise<unknown>;
 
-/** Adds reprinted and replaced tickets to the window's print queue. The queue claims them in the log, which counts copies. */
+/** Adds reprints and replacement tickets to the window's print queue. The queue claims each one in the log, so that copies are counted. */
 export class Reprinter {
   /** Adds tickets to the print queue. It is null if the kiosk runs without a window. */
   enqueue: EnqueueReprint | null = null;
@@ -22,8 +22,8 @@ export class Reprinter {
   constructor(private readonly deps: HandlerDeps) {}
 
   /**
-   * Queues the tickets that a `replace` command has given new codes. It skips tickets that are already queued or were claimed for printing
-   * after the replacement, so that a repeated request does not print them twice.
+   * Queues the replacement tickets from a `replace` command. A repeated request must not print them twice, so tickets are skipped if they
+   * are already queued or have been claimed for printing since the replacement.
    */
   async printReplacements(response: ReplaceResponse): Promise<ReplaceResponse> {
     const sale = this.deps.engine.sale(response.sale)!;

@@ -55,7 +55,7 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
   for (const step of steps) {
     for (const command of step()) {
       const response = await submitter.submit(command, timeoutMs);
-      // A command such as a ticket scan counts as imported even if the log refuses it, because the log records the refusal.
+      // Other commands, such as ticket scans, count as imported even if they are refused, provided that the log has recorded the refusal.
       if (!response.ok && (command.op === op || engine.tickets.knownResult(command) === null)) return { ...response, op, requestId };
       if (response.ok && response.op === op) reports.push(response);
     }
