@@ -156,7 +156,7 @@ function hasZeroedSector(bytes: Buffer, from: number, to: number): boolean {
 }
 
 /**
- * Reports whether the file is all zeros from some offset in [from, to) to its end. The zeros need not start at a sector boundary, because a
+ * Reports whether the file ends in a run of zeros that starts within [from, to). The run need not start at a sector boundary, because a
  * torn write may have begun in the middle of a sector.
  */
 function endsInZeros(bytes: Buffer, from: number, to: number): boolean {

@@ -7,10 +7,10 @@ import { GITIGNORE } from './gitignore';
 /** A marker file that records why the data in its folder must not be used again. */
 export const RETIRED_FILE = 'journal.retired';
 export const QUARANTINE_FOLDER = 'aside';
-/** The entries that are not moved into quarantine: earlier quarantines, the address for local clients, and log files. */
+/** The files and folders that are never quarantined: earlier quarantines, .gitignore, the address for local clients, and the logs. */
 const NEVER_QUARANTINED = new Set([QUARANTINE_FOLDER, GITIGNORE, 'endpoint', 'logs']);
 
-/** Durably marks a folder's data as unusable. If they are already marked, the earlier reason is kept. @throws the system's error */
+/** Durably marks a folder's data as unusable. If the folder is already marked, the first reason is kept. @throws the system's error */
 export async function retire(folder: string, reason: string): Promise<void> {
   if (await readRetirementReason(folder)) return;
   await writeDurably(path.join(folder, RETIRED_FILE), `${JSON.stringify({ reason })}\n`);

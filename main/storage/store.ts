@@ -431,8 +431,8 @@ interface Marker {
 }
 
 /**
- * Writes `MARKER_FILE`, which distinguishes a folder that has lost its journal from a new folder. The file also records its anchor (see
- * `anchor.ts`), so that a copy of the folder can be detected.
+ * Writes `MARKER_FILE`, which distinguishes a new folder from one that has lost its journal. The file also contains an anchor (see
+ * `anchor.ts`), which is used to detect a copied folder.
  */
 async function writeMarker({ kiosk, uid, folder }: StoreOptions, incarnation: Incarnation): Promise<void> {
   const file = path.join(folder, MARKER_FILE);

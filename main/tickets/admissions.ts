@@ -15,7 +15,7 @@ export interface AdmissionState {
   /** True if this was a re-entry. */
   readonly isReentry: boolean;
   readonly admission: Admission;
-  /** When the holder was checked out, in ms since 1970. It is absent while the holder is inside, and if the time is not known. */
+  /** When the holder was checked out, in ms since 1970. Omitted if the holder is inside or the time is unknown. */
   readonly leftAt?: number;
 }
 

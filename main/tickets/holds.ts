@@ -20,7 +20,7 @@ export class Holds {
     return this.heldTotal;
   }
 
-  /** When the next hold expires, in ms since 1970, or infinity if there is none. */
+  /** When the next hold expires, in ms since 1970, or `Infinity` if there are no holds. */
   get deadline(): number {
     return Math.min(...this.all.map(({ until }) => parseTime(until)));
   }

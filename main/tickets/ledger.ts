@@ -29,7 +29,7 @@ type CommandRecord = Extract<LedgerRecord, { t: 'command' }>;
 export class Ledger {
   /** The number of records. */
   length = 0;
-  /** Whether the ledger is active. It is inactive while it is empty, and while its last record is of type `ended`. */
+  /** Whether the ledger is in use, meaning that it has records and the last one is not of type `ended`. */
   inUse = false;
   /** The offline sales, by sale id. */
   private readonly sales = new Map<string, SaleRecord>();
@@ -275,7 +275,7 @@ export class Ledger {
     return item === undefined ? result : { ...result, check: findIdCheckCategory(this.state(), item) };
   }
 
-  /** Returns the result of a request that the ledger already has, or null if its id is unknown here. */
+  /** Returns the result of a request that the ledger has already executed, or null if the request id is unknown. */
   knownResult(command: Command): CommandResult | null {
     const record = this.commands.get(command.requestId);
     if (record !== undefined)
@@ -369,7 +369,7 @@ export class Ledger {
     const { shifts } = this.state();
     const result = this.state().findStoredResult(opening)?.result;
     if (result === undefined) return null;
-    // If the log refused to open the shift, it is because the clerk already had an open one, so use that shift instead.
+    // The log refuses to open a shift only if the clerk already has one open. In that case, use the existing shift.
     return result.ok && result.op === 'shift' ? result.shift : (shifts.findOpen(kiosk, clerk)?.shift ?? null);
   }
 

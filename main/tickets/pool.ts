@@ -114,8 +114,8 @@ export class Pool {
   }
 
   /**
-   * Starts a recall, which suspends lending so that returned tickets go to the waiting buyer. It lasts for `ms`, or until `remaining`
-   * increases.
+   * Starts a recall, which suspends lending so that returned tickets go to the waiting buyer. The recall ends after `ms` milliseconds, or
+   * as soon as `remaining` increases.
    */
   recall(now: number, ms: number | undefined): void {
     this.recalled = { left: this.remaining, at: now, ms };
@@ -161,24 +161,24 @@ export class Pool {
     return this.spec.capacity + countNumbers(this.gaps);
   }
 
-  /** The last ticket number, in selling order, that is no longer free. If all are free, it is the first number to be sold. */
+  /** The last ticket number taken, in selling order. If none is taken, returns the first number in that order. */
   get lastTaken(): number {
     if (!this.downward) return Math.max(1, this.highestTaken);
     const [first, count] = this.free[0] ?? [1, 0];
     return Math.min(this.highestNumber, first === 1 ? count + 1 : 1);
   }
 
-  /** Whether sales have ended automatically. */
+  /** Whether sales were closed automatically at their scheduled end. */
   get ended(): boolean {
     return this.salesEndState === 'ended';
   }
 
-  /** When sales will end automatically, in ms since 1970. It is null if the event is not on sale, or if no end is scheduled. */
+  /** When sales will end automatically, in ms since 1970. Null if the event is not on sale or no end is scheduled. */
   get salesEnd(): number | null {
     return this.open && this.salesEndState === undefined ? getSalesEndTime(this.spec) : null;
   }
 
-  /** The next time at which sales end, a hold expires or a recall ends, in ms since 1970. It is infinity if there is none. */
+  /** The pool's next deadline (the end of sales, of a hold or of a recall), in ms since 1970, or `Infinity` if there is none. */
   get deadline(): number {
     return Math.min(this.salesEnd ?? Number.POSITIVE_INFINITY, this.holds.deadline, this.recallEnd);
   }
@@ -306,8 +306,8 @@ export class Pool {
   takeIfFree(number: number): boolean {
     const excess = number - this.highestNumber;
     if (excess > 0 || this.gaps.some(([first, count]) => number >= first && number < first + count)) {
-      // The number no longer exists, because the capacity was lowered. Raise the capacity to include it. Any other numbers that this adds
-      // are held back from sale.
+      // This number was removed when the capacity was lowered, so raise the capacity to include it again. If that adds other numbers too,
+      // hold them back from sale.
       this.spec = { ...this.spec, capacity: this.spec.capacity + Math.max(1, excess) };
       this.heldBack += Math.max(0, excess - 1);
       this.gaps = subtractRange(this.gaps, number, number);
@@ -326,7 +326,7 @@ export class Pool {
     return this.soldTwice.includes(number);
   }
 
-  /** Returns the index of a category, even a retired one. If it does not exist because a recovery lost it, it is added as retired. */
+  /** Returns the index of a category, which may be retired. A category that was lost in a recovery is added back as retired. */
   ensureCategory(id: string, price: number): number {
     const { categories } = this.spec;
     const index = categories.findIndex((category) => category.id === id);
@@ -574,7 +574,7 @@ export class Inventory {
     return null;
   }
 
-  /** The earliest `deadline` of any pool, in ms since 1970. It is infinity if there is none. */
+  /** The earliest `deadline` of any pool, in ms since 1970, or `Infinity` if there is none. */
   get deadline(): number {
     return this.nextDeadline;
   }

@@ -72,7 +72,7 @@ export function refuseUnknownSale(op: Command['op'], sale: string): Refused {
   return refuse(op, 'unknown_sale', 'unknown_sale', sale);
 }
 
-/** Refuses a command on a refunded ticket in a partly refunded sale. */
+/** Refuses a command because its ticket was refunded. Use it when the sale still has other valid tickets. */
 export function refuseRefunded(op: Command['op'], sale: Sale): Refused {
   return refuse(op, 'already_void', 'ticket_refunded', formatSaleId(sale));
 }

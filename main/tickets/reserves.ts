@@ -7,7 +7,7 @@ import type { Inventory, Pool } from './pool';
 
 /** How long a kiosk is banned from borrowing a reserve once its removal has begun. */
 const REMOVAL_BAN_MS = 60_000;
-/** How long an alarm is shown, unless it is resolved sooner. If a ticket was sold twice, the alarm also stays until the event is over. */
+/** How long an unresolved alarm is shown. An alarm about a ticket that was sold twice stays at least until the event is over. */
 export const ALARM_DURATION_MS = 24 * 60 * 60 * 1_000;
 /**
  * How many sale ids are set aside for each reserve. This is more than the number of commands in a batch, so the id of an offline sale can't
@@ -23,9 +23,7 @@ export function formatOfflineSaleId(reserve: string, nth: number): string {
   return `${slot}.${Number(index) * IDS_PER_RESERVE + nth}`;
 }
 
-/**
- * Returns the id of the reserve from which an offline sale was made, such as 12.3 for 12.3001. For an online sale, no such reserve exists.
- */
+/** Returns the id of an offline sale's reserve, such as 12.3 for sale 12.3001. For an online sale, the result matches no reserve. */
 export function deriveReserveId(sale: string): string {
   const [slot, index] = sale.split('.');
   return `${slot}.${Math.floor(Number(index) / IDS_PER_RESERVE)}`;
@@ -149,7 +147,7 @@ export class Reserves {
     return shares;
   }
 
-  /** Returns the next time at which a kiosk's ban on borrowing expires, in ms since 1970, or infinity if there is none. */
+  /** Returns when the next ban on borrowing expires, in ms since 1970, or `Infinity` if no kiosk is banned. */
   findDeadline(now: number): number {
     let next = Number.POSITIVE_INFINITY;
     for (const { leavingUntil } of this.current.borrowers) if (leavingUntil > now) next = Math.min(next, leavingUntil);
@@ -175,7 +173,7 @@ export class Reserves {
     if (borrower !== undefined) borrower.leavingUntil = now + REMOVAL_BAN_MS;
   }
 
-  /** Lets a kiosk borrow again, because its removal or addition has completed. */
+  /** Lifts a kiosk's ban on borrowing once the kiosk has been added to or removed from the membership. */
   onMembershipChanged(kiosk: KioskId): void {
     const borrower = this.borrower(kiosk);
     if (borrower !== undefined) borrower.leavingUntil = 0;

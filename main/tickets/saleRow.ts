@@ -87,7 +87,7 @@ function equalsText(view: DataView, at: number, text: Uint8Array): boolean {
   return true;
 }
 
-/** Returns the offset of the sale's lines, which follow the clerk and the tickets' claims. */
+/** Returns the byte offset of a sale's line items. They come after the clerk and the print claims in the row. */
 function findLinesOffset(view: DataView, clerkOffset: number): number {
   const claimsOffset = clerkOffset + 2 + view.getUint16(clerkOffset);
   return claimsOffset + 2 + view.getUint16(claimsOffset);

@@ -75,7 +75,7 @@ export interface NewSale {
   readonly shift: number | null;
   /** The secret that is embedded in the codes of the sale's tickets; 0 if there is none. */
   readonly secret: number;
-  /** How many tickets for the first item's event were left after this sale. */
+  /** The number of tickets left after this sale. If the sale covers several events, this refers to the first item's event. */
   readonly remaining: number;
   readonly items: readonly SaleItem[];
 }
@@ -229,7 +229,7 @@ export class Sales {
     return receipts;
   }
 
-  /** Releases the last claim of the receipt, because nothing was printed. */
+  /** Undoes the receipt's most recent print claim. Call it when nothing was printed. */
   unclaimReceipt({ row, status, receipts }: Sale): void {
     this.rows.setByte(row, ROW_OFFSETS.status, packStatus(status, receipts - 1));
   }
@@ -241,7 +241,7 @@ export class Sales {
     return previousClaims;
   }
 
-  /** Releases the last claim of a ticket, because nothing was printed. */
+  /** Undoes a ticket's most recent print claim. Call it when nothing was printed. */
   unclaim(sale: Sale, ticketIndex: number): void {
     this.updateClaimsByte(sale, ticketIndex, 0, sale.claims[ticketIndex]! - 1);
   }

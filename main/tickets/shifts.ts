@@ -114,7 +114,7 @@ export class Shifts {
     else if (shift !== null) addAdjustment(this.reportedSince, shift, sale);
   }
 
-  /** Removes a cancelled sale from a shift. If the shift is closed, its report can't change, so an adjustment is listed instead. */
+  /** Subtracts a cancelled sale from a shift's totals. A closed shift's totals are final, so it gets an adjustment instead. */
   subtractSale(shift: number | null, sale: Transaction): void {
     if (this.open.has(shift)) this.addToTotals(shift, 'sold', sale, -1);
     else if (shift !== null) addAdjustment(this.cancelledSince, shift, sale);

@@ -116,7 +116,7 @@ export async function startKioskInWorker(
       void updateScreenshot?.();
     },
     onMenuTexts(texts) {
-      // A window in kiosk mode has no menu.
+      // In `counter` mode, the window has no menu.
       if (mode !== 'counter') setupMenu(texts, stop);
     },
     onStopping: armShutdownWatchdog,

@@ -1,7 +1,7 @@
 import type { Catalogue } from '../../shared/i18n/catalogue';
 import { Menu, nativeTheme } from './electron';
 
-/** Sets the application menu. It is small, because clerks find everything on the screen. Call it again when the language changes. */
+/** Sets the application menu. Call it again when the language changes. The menu is minimal, because clerks use the on-screen controls. */
 export function setupMenu(texts: Catalogue['menu'], stop: () => void): void {
   const themeItem = (label: string, source: 'system' | 'light' | 'dark') => ({
     label,

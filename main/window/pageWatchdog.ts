@@ -16,9 +16,9 @@ const ERR_ABORTED = -3;
 /** The minimum time between kills of the GPU process. Chromium exits if that process dies several times in quick succession. */
 const GPU_KILL_INTERVAL_MS = 600_000;
 const NETWORK_SERVICE = 'network.mojom.NetworkService';
-/** The number of pings per requested animation frame. Drawing a frame costs far more than a ping, so most pings don't request one. */
+/** Only every nth ping requests an animation frame, because drawing a frame costs far more than a ping. */
 const PINGS_PER_FRAME = 3;
-/** The GPU process counts as hung after this many pings without the requested frame. */
+/** The GPU process counts as hung if a requested animation frame has still not arrived after this many pings. */
 const MISSED_FRAMES_MAX = 5;
 /**
  * The script that each ping runs in the page. It requests an animation frame every PINGS_PER_FRAME pings, and evaluates to true if the

@@ -21,7 +21,7 @@ interface FoundTicket<L = LastAdmission> {
   readonly reversalRefusal: Refused | null;
   /** Extra fields to copy into the result of a successful scan. */
   readonly details: Pick<AdmitResult, 'check' | 'unreported'>;
-  /** The last admission with this ticket, or null if there was none. */
+  /** The ticket's most recent admission, or null if there is none. */
   readonly last: L | null;
 }
 
@@ -145,7 +145,7 @@ function checkScan<L extends AdmissionState>(state: State, ticket: FoundTicket<L
   return last.admission.clerk === clerk ? ticket : refuse('admit', 'too_late', 'undo_other', last.admission.clerk);
 }
 
-/** Raises an alarm for the manager, because an offline gate has admitted somebody whose scan the log refuses. */
+/** Raises an alarm for the manager when the log refuses a scan that an offline gate had already accepted. */
 function raiseAlarm({ reserves, now }: State, { sale, event, number, kiosk, at }: AdmitCommand, { first }: Refused): void {
   const fields = { sale, event, number, scan: { kiosk, at } };
   const note: Note =
@@ -213,7 +213,7 @@ export function deriveUnreportedKey({ inventory }: State, event: string, number:
   return { sale: 2 ** 31 + inventory.ids.indexOf(event) * MAX_CAPACITY + number, ticketIndex: 0 };
 }
 
-/** Reports whether a gate has admitted a ticket with this number whose offline sale is not in the log yet. */
+/** Reports whether a gate has admitted this ticket number while the ticket's offline sale is still unreported. */
 export function wasAdmittedUnreported(state: State, event: string, number: number): boolean {
   return state.admissions.find(deriveUnreportedKey(state, event, number)) !== null;
 }
@@ -235,8 +235,8 @@ function checkMayEnter(state: State, ticket: FoundTicket<AdmissionState>, { even
 }
 
 /**
- * For a number that was sold twice, returns the admission of whichever unrefunded ticket was used, or null if neither was. The two tickets
- * together admit only one person.
+ * If a ticket number was sold twice, the two tickets together admit only one person. Returns the admission of whichever ticket was used, or
+ * null if neither was. Refunded tickets are ignored.
  */
 function findDuplicateAdmission({ reserves, sales, admissions }: State, event: string, number: number): LastAdmission | null {
   const ids = reserves.alarms.flatMap(({ note }) =>

@@ -74,7 +74,7 @@ function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity
   return refuseBelow(pool.spec.capacity - remaining, remaining < pool.remaining ? 'below_lent' : 'below_sold');
 }
 
-/** Applies all changes to an event and returns null, or changes nothing and returns the refusal. */
+/** Changes an event atomically. Returns null on success, or a refusal if any of the changes is not allowed. */
 function applyChange(pool: Pool, action: EventChange, now: number): CommandResult | null {
   const { name, starts, ends, salesEnd, capacity, categories, prices = [], quotas = [], idChecks } = action;
   const duplicate = findDuplicateId(categories ?? []);

@@ -32,7 +32,7 @@ export const print = {
     const copies = ticketIndexes.map((ticketIndex) => sales.claim(sales.find(id)!, ticketIndex));
     const replacements = ticketIndexes.filter((ticketIndex, index) => {
       const replacement = listReplacements(sale, ticketIndex).at(-1);
-      // Don't count a print that was made offline before the kiosk knew of the replacement, because that page has the old code.
+      // An offline print doesn't count as the replacement if the kiosk did not know of the replacement yet: it has the old code.
       return replacement !== undefined && replacement.copy === copies[index] && (offline === undefined || issued >= replacement.slot);
     }).length;
     return { ok: true, op: 'print', sale: id, copies, ...(replacements > 0 && { replacements }), slot };

@@ -114,7 +114,7 @@ function toPrinterView({ name, displayName }: PrinterInfo, defaultPrinter: strin
   return { name, label: displayName || name, isDefault: name === defaultPrinter, state: 'untold', detail: null };
 }
 
-/** Asks Windows for the name of the default printer, which Electron no longer reports since version 36. Returns null if it is unknown. */
+/** Asks Windows for the name of the default printer, because Electron 36 and later don't report it. Returns null if it is unknown. */
 async function findWindowsDefaultPrinter(): Promise<string | null> {
   const script = '[Console]::OutputEncoding = [Text.Encoding]::UTF8; (Get-CimInstance Win32_Printer -Filter "Default = TRUE").Name';
   return runCommand('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script], LIST_TIMEOUT_MS).then(
