@@ -62,7 +62,7 @@ export async function openWindow({ folder, title, kioskMode }: WindowSpec): Prom
     log(`this kiosk will not restart after a crash: ${handOverError}`);
     app.requestSingleInstanceLock();
   }
-  // Prevents Electron's default menu. A window in kiosk mode gets no menu at all.
+  // Disable Electron's default menu, so that a window in kiosk mode has no menu at all.
   Menu.setApplicationMenu(null);
   await app.whenReady();
   setupSession();
@@ -80,8 +80,8 @@ export async function openWindow({ folder, title, kioskMode }: WindowSpec): Prom
 }
 
 /**
- * Creates the window and loads the page. Unless `mayClose` returns true, closing the window kills the process at once, so that someone
- * trying the demo can simulate a power cut. A window in kiosk mode refuses to close instead.
+ * Creates the window and loads the page. If `mayClose` returns true, the window closes normally. Otherwise a window in kiosk mode refuses
+ * to close, and closing any other window kills the process at once, which lets the demo simulate a power cut.
  */
 function createKioskWindow({ folder, title, kioskMode }: WindowSpec, mayClose: () => boolean): BrowserWindow {
   const tile = readNumberSwitch('window-tile');

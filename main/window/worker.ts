@@ -30,7 +30,7 @@ import { watchMainThread } from './threadWatchdog';
 
 interface StartOptions {
   readonly args: KioskArguments;
-  /** This machine's installation, or null if the command line names the kiosk. */
+  /** This machine's installation, or null if the kiosk was specified on the command line. */
   readonly installation: Installation | null;
   readonly mode: WindowMode;
   readonly systemLanguage: Language;
@@ -83,10 +83,10 @@ const functions: KioskThread = {
   start,
   call(route, argument) {
     runningKiosk?.onActivity();
-    // A page that calls a route may have lost its last result, for example in a reload, so the next update must not be a patch.
+    // The page may have lost this route's last result, for example in a reload, so send the next update in full rather than as a patch.
     publisher.reset(route);
-    // This call may return a transient state that is gone before the next regular check for changes. That check would then send nothing and
-    // leave the page stuck on the transient state, so publish the view again after a short delay.
+    // This call may return a short-lived state that the next periodic check for changes never sees. The page would then be stuck showing
+    // that state, so publish the view again after a short delay.
     if (route === 'view') setTimeout(() => void publisher.publish(route), VIEW_INTERVAL_MS);
     return router(route, argument);
   },
@@ -234,7 +234,7 @@ function publishQueue(queue: PrintQueue): void {
   });
 }
 
-/** Throws the error that tells the clerk that a PDF could not be made. The main thread has already logged the cause. */
+/** Reports a failed PDF to the clerk. The main thread has already logged the cause. */
 function throwPdfFailed(): never {
   throw appError('pdf_failed');
 }

@@ -13,8 +13,8 @@ PAB PEN PGK PHP PKR PLN PYG QAR RON RSD RUB RWF SAR SBD SCR SDG SEK SGD SHP SLE 
 UAH UGX USD UYU UZS VES VND VUV WST XAF XCD XCG XOF XPF YER ZAR ZMW ZWG`.split(/\s/);
 
 /**
- * Ids that a site can't use, because the id becomes the name of its folder. They are the names of the app's other folders, and the file
- * names that Windows reserves.
+ * Ids that a site can't use, because its folder is named after its id. The list covers the app's other folders and the file names that
+ * Windows reserves.
  */
 const RESERVED_IDS = ['assistant', 'tools', 'demo', 'con', 'prn', 'aux', 'nul', ...[...'123456789'].flatMap((n) => [`com${n}`, `lpt${n}`])];
 

@@ -8,7 +8,7 @@ export interface ConsoleLine {
 
 export const EMPTY_LINE: ConsoleLine = { text: '', historyIndex: null, draft: '' };
 
-/** Returns the line with new text. Editing a recalled command changes neither the history nor the draft. */
+/** Returns `line` with its text replaced. Editing a recalled command changes neither the history nor the draft. */
 export function editLine(line: ConsoleLine, text: string): ConsoleLine {
   return { ...line, text, draft: line.historyIndex === null ? text : line.draft };
 }

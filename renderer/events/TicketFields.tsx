@@ -17,7 +17,7 @@ export function createNewEventForm(events: readonly EventState[], site: Locality
 interface TicketFieldsProps {
   readonly form: EventForm;
   readonly currency: string;
-  /** The event being edited. It is null or omitted for a new event. */
+  /** The event being edited. Null or omitted for a new event. */
   readonly event?: EventState | null;
   readonly onChange: (patch: Partial<EventForm>) => void;
 }

@@ -30,7 +30,7 @@ interface ApprovalDialogProps extends Pick<PinDialogProps, 'needs' | 'texts'> {
 
 /** Asks somebody with the required permission to approve a single request with their PIN. This does not sign them in. */
 export function ApprovalDialog({ request, onEnd, ...props }: ApprovalDialogProps) {
-  /** Closing the dialog can't cancel a request in flight. In that case, `onEnd` is not called until the response arrives. */
+  /** Closing the dialog can't cancel a request in flight, so `onEnd` is then deferred until the response arrives. */
   const state = useRef({ isSending: false, wasClosed: false }).current;
   const close = () => {
     state.wasClosed = true;

@@ -13,7 +13,7 @@ export interface ValidTicket {
   readonly categoryName: string;
   readonly price: number;
   readonly used: boolean;
-  /** The ticket's last replacement, if it has had any. */
+  /** The ticket's most recent replacement, if any. */
   readonly replacement: ReplacementView | undefined;
 }
 

@@ -36,7 +36,7 @@ interface VoidDialogProps {
   readonly reason?: string;
   /** If set, only this event's tickets are selected initially. */
   readonly event?: string;
-  /** Tickets that the clerk has already scanned. If any are given, they form the initial selection, except for superseded codes. */
+  /** Tickets that the clerk has already scanned. If there are any, only those whose code is still current are selected initially. */
   readonly scans?: readonly ScannedTicket[];
   readonly onClose: () => void;
 }
@@ -53,7 +53,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
     return eventTickets.length === tickets.length ? 'all' : eventTickets.map(ticketKey);
   });
   const { run, busy, error, setError, dialog } = useAction(onClose);
-  /** The initial selection, or null if it came from scans. The first scan replaces this selection instead of adding to it. */
+  /** The default selection, which the first scan replaces rather than extends. Null if the dialog was opened with scanned tickets. */
   const defaultChoice = useRef(scans.length === 0 ? choice : null).current;
   const addScan = async (text: string) => {
     const { scanned } = await call('search', { text, limit: 1 });

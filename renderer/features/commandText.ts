@@ -13,7 +13,7 @@ import { messages } from '../messages';
 import { formatFullDate, formatMoney } from '../ui/format';
 import { findLineNames, findName, formatSoldItems } from './orderText';
 
-/** The site's settings and names that are needed to describe a command. */
+/** The site data needed to describe a command. */
 export interface SiteContext {
   readonly currency: string;
   readonly timeZone: string;
@@ -113,7 +113,7 @@ export function describeResult<O extends Op>(command: CommandView<O>, result: Re
   return COMMAND_TEXTS[command.op].done(result, site, command);
 }
 
-/** Summarizes the `print` and `confirm` commands that printed a sale's original tickets, for one log row. `commands` must not be empty. */
+/** Summarizes the first printing of a sale's tickets (its `print` and `confirm` commands) as one log row. `commands` must not be empty. */
 export function describePrintRun(commands: readonly LoggedCommand[], site: SiteContext): { text: string; outcome: string } {
   const texts = messages.commands;
   const claims = commands.filter((command) => command.op === 'print');

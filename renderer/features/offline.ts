@@ -46,7 +46,7 @@ export function isGateConflict({ code }: KioskView['warnings'][number]): boolean
   return code.startsWith('note_admitted_');
 }
 
-/** Counts an event's unsold tickets that are held in reserve by lost or unreachable kiosks. Returns the count and those kiosks. */
+/** Counts an event's unsold tickets that are in lost reserves or in the reserves of unreachable kiosks. Also returns those kiosks' ids. */
 export function countUnreachableTickets(view: KioskView, event: string): { readonly n: number; readonly kiosks: readonly number[] } {
   const holders = (view.connection === 'selling' && !isOffline(view) ? view.reserves : [])
     .filter(({ state, kiosk }) => state === 'lost' || (state === 'open' && mightBeOffline(view, kiosk)))

@@ -19,7 +19,7 @@ export function formatOrderLine(n: number, event: string, category: string): str
 
 type OrderLine = Omit<CartLine, 'price'>;
 
-/** Returns the event name and category name of an order line. An unknown name falls back to the id. */
+/** Returns the event name and category name of an order line. If a name is not found, the id is used instead. */
 export function findLineNames({ event, category }: Omit<OrderLine, 'n'>, events: readonly EventState[]) {
   const categories = events.find(({ id }) => id === event)?.categories ?? [];
   return { eventName: findName(events, event), categoryName: findName(categories, category) };
@@ -83,7 +83,7 @@ export function spansSeveralEvents(items: readonly { readonly event: string }[])
   return items.some(({ event }) => event !== items[0]?.event);
 }
 
-/** Returns the name of the clerk or event with this id, or the id itself if the list does not have it. */
+/** Returns the name of the item with this id. Falls back to the id if the item is not in the list. */
 export function findName(list: readonly { readonly id: string; readonly name: string }[], id: string): string {
   return list.find((item) => item.id === id)?.name ?? id;
 }

@@ -33,7 +33,7 @@ export function findPrintStage(jobs: readonly PrintJob[], jobCount: number): Pri
 /** The reasons that leave a job's outcome uncertain: it reached the printer, but may or may not have been printed. */
 const UNCERTAIN_REASONS: readonly (PrintReason | null)[] = ['cancelled', 'aborted', 'vanished', 'not_told', 'no_proof'];
 
-/** Whether it is uncertain if a job was printed, so that the clerk has to check. */
+/** Whether the clerk has to check a job because it may or may not have been printed. */
 export function mayHavePrinted(job: PrintJob): boolean {
   return needsClerk(job) && UNCERTAIN_REASONS.includes(job.reason);
 }

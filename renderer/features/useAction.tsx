@@ -39,8 +39,8 @@ function isDelayedAction(id: string): boolean {
 }
 
 /**
- * Returns the text to show while a request's outcome is unknown. A removed or faulty kiosk can't find out the outcome, so its text tells
- * the clerk to ask at another kiosk.
+ * Returns the text to show while a request's outcome is unknown. If this kiosk is removed or faulty, it will never learn the outcome, so
+ * the text tells the clerk to ask at another kiosk.
  */
 export function getCheckingText(): string {
   const role = getCached('view')?.role;
@@ -52,8 +52,8 @@ function useDelayedActions(): readonly ActionView[] {
 }
 
 /**
- * Returns the delayed actions that no screen is waiting for. This happens when the action's dialog was closed, the page was reloaded or the
- * kiosk was restarted.
+ * Returns the delayed actions that no screen is waiting for, because their dialog was closed, the page was reloaded or the kiosk was
+ * restarted.
  */
 export function useUnwatchedActions(): readonly ActionView[] {
   const actions = useDelayedActions();
@@ -100,7 +100,7 @@ export interface Action {
   /** Stops waiting for delayed requests. They keep running, and their outcomes appear in the Messages dialog. Unmounting also detaches. */
   detach(): void;
   readonly busy: boolean;
-  /** The request in flight if it is taking longer than usual, or null otherwise. */
+  /** The request in flight if it is taking longer than usual; otherwise null. */
   readonly delayed: ActionView | null;
   readonly error: DisplayError | null;
   setError(error: DisplayError | null): void;

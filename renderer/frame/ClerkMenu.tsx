@@ -13,7 +13,7 @@ interface ClerkMenuProps {
   readonly onClose: () => void;
 }
 
-/** The signed-in clerk's menu. It opens the shift, the readiness check or the settings, locks the screen, or signs the clerk out. */
+/** The signed-in clerk's menu, with items for the shift, the readiness check, the settings, locking the screen and signing out. */
 export function ClerkMenu({ name, session, onScreen, onSettings, onClose }: ClerkMenuProps) {
   const renderItem = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
     <button
@@ -47,7 +47,7 @@ export function ClerkMenu({ name, session, onScreen, onSettings, onClose }: Cler
   );
 }
 
-/** Returns a label for the clerk's shift. A shift that was opened offline has no number yet, which is represented by 0. */
+/** Returns a label for the clerk's shift. A shift opened offline has the number 0 until it gets a real one. */
 export function describeShift(shift: SessionView['shift']): string {
   if (shift === null) return messages.clerkMenu.noShift;
   return shift.shift === 0 ? messages.reserve.shift : messages.clerkMenu.shift(shift.shift);

@@ -46,7 +46,7 @@ export function StartFailure({ error }: { error: DisplayError }) {
   );
 }
 
-/** A button that repeats the machine's setup. It is shown only if the kiosk's keys or site file are missing or damaged. */
+/** A button for setting up the machine again. It is shown only if the kiosk's keys or site file are missing or damaged. */
 function SetUpAgainButton() {
   const isOffered = useQuery({ ...routeQuery('maySetUpAgain'), refetchInterval: SET_UP_POLL_MS }).data === true;
   const [isAsking, setAsking] = useState(false);

@@ -153,7 +153,7 @@ function createOfflineNotice(view: KioskView): Notice {
   };
 }
 
-/** Returns a notice about sales that can't be printed now. An offline kiosk can print the sales it makes offline, but not earlier ones. */
+/** Returns a notice about sales that can't be printed now. While offline, a kiosk can print only the sales that it makes offline. */
 export function listUnprintableNotices(view: KioskView, saleCount: number): readonly Notice[] {
   if (saleCount === 0 || !isOffline(view)) return [];
   return [{ id: 'unprintable', kind: 'waiting', title: messages.reserve.unprintable(saleCount), text: messages.reserve.unprintableText }];
@@ -179,7 +179,7 @@ export function listPrinterNotices(queue: PrintQueueView | null, showPrinters: (
     });
 }
 
-/** Formats the log's notes on offline sales as sentences. Notes with the same cause, such as a price change, share a sentence. */
+/** Turns the log's notes about offline sales into sentences. Notes with the same cause, such as a price change, share a sentence. */
 export function formatNotes(notes: readonly Note[]): string {
   const groups = groupBy(selectNotesToShow(notes), (note) =>
     JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null }),

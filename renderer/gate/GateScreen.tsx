@@ -252,7 +252,7 @@ export function GateScreen({ view }: { view: KioskView }) {
   );
 }
 
-/** Returns the title and the text that are shown while there is no result. */
+/** Returns the title and text to show while there is no scan result. */
 function describeIdleState(isReading: boolean, isBusy: boolean): [title: string, text: string] {
   if (isReading) return [messages.gate.reading, messages.gate.readingText];
   return isBusy ? [messages.actions.checking, messages.result.sellingHint] : [messages.gate.ready, messages.gate.readyText];

@@ -231,8 +231,8 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
 const MS_PER_HOUR = 60 * 60 * 1_000;
 
 /**
- * Returns a hold's default expiry in ISO 8601. This is half an hour before the event starts, or the end of sales if the start time is still
- * to be announced. The expiry is at least an hour after `now` (ms since 1970), unless sales end sooner.
+ * Returns a hold's default expiry in ISO 8601 format. A hold expires half an hour before the event starts or, if the start time is still to
+ * be announced, when sales end. It lasts at least an hour from `now` (ms since 1970), unless sales end sooner.
  */
 export function getDefaultHoldExpiry(event: EventTimes, now: number): string {
   const beforeStart = event.starts === undefined ? 0 : parseTime(event.starts) - MS_PER_HOUR / 2;

@@ -5,7 +5,7 @@ interface DateFieldProps {
   readonly label: string;
   readonly type?: 'date' | 'datetime-local';
   readonly timeZone: string;
-  /** `2026-11-28` or `2026-11-28T19:00` in the site's time zone; empty for none. */
+  /** A date (`2026-11-28`) or a date and time (`2026-11-28T19:00`) in the site's time zone. Empty if not set. */
   readonly value: string;
   /** Text that describes the default value. It is shown while the field is empty. */
   readonly placeholder?: string | undefined;

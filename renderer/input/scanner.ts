@@ -8,8 +8,8 @@ const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
 /** If the average pause between keys is shorter than this, the input is too fast for a person and must come from a scanner. */
 const FAST_PAUSE_MS = 35;
 /**
- * The longest average pause between keys that is expected of a slow Bluetooth scanner. A good typist is just as fast, so at this speed the
- * text must also look like a code to count as a scan.
+ * The longest average pause between keys expected from a slow Bluetooth scanner. A good typist is just as fast, so at this speed the text
+ * counts as a scan only if it also looks like a code.
  */
 const SLOW_PAUSE_MS = 130;
 /** The minimum and the typical number of digits in a product barcode. */
@@ -31,7 +31,7 @@ const EXTRA_TERMINATORS_MAX = 2;
 
 type Key = Pick<KeyboardEvent, 'key' | 'code' | 'timeStamp'> & Partial<Pick<KeyboardEvent, 'ctrlKey' | 'repeat'>>;
 
-/** Returns the letter or digit that this physical key has on a US keyboard, or an empty string for any other key. */
+/** Returns the letter or digit on this physical key in the US layout, or an empty string if it has neither. */
 function getUsLayoutCharacter({ key, code }: Key): string {
   return key.length === 1 || key === 'Dead' ? (/^(?:Key|Digit|Numpad)([A-Z\d])$/.exec(code)?.[1] ?? '') : '';
 }
@@ -49,7 +49,7 @@ export interface TypingState {
 export const INITIAL_TYPING_STATE: TypingState = { at: Number.NEGATIVE_INFINITY, digits: 0, scanner: false };
 
 /**
- * Returns the state after a key press. A letter, or more digits than a quantity can have, marks the input as coming from a scanner until
+ * Returns the state after a key press. After a letter, or a number too long to be a quantity, all input is attributed to a scanner until
  * the next pause.
  */
 export function trackTyping(state: TypingState, key: Key): TypingState {

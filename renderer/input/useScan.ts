@@ -6,7 +6,7 @@ import { type ExpectedInput, INITIAL_TYPING_STATE, type ScannedText, ScanReader,
 import { writeField } from './writeField';
 
 interface ScanOptions {
-  /** Set if people type nothing but ticket and sale numbers on this screen, so that even a short or slow scan can be recognised. */
+  /** True if only ticket and sale numbers are typed by hand on this screen. This allows even a short or slow scan to be recognised. */
   readonly numbersOnly?: boolean;
   /** Called when a scan has been recognised, and again when it is over. */
   readonly onScanningChange?: (isReading: boolean) => void;
@@ -99,7 +99,7 @@ function getExpectedInput(element: Element | null): ExpectedInput {
 async function deliver({ us, local }: ScannedText): Promise<void> {
   const findHandler = () => (isDialogOpen() ? dialogHandler : (screen?.onCode ?? null));
   if (findHandler() === null) return screen?.onScanIgnored?.();
-  // If the two keyboard layouts decode to different codes, check the signature to find out which one is right.
+  // If the two keyboard layouts yield different codes, check the signature to find out which one is right.
   const verification = us === local ? null : await send({ op: 'verify', code: local });
   findHandler()?.(verification === null || (!verification.ok && verification.reason === 'bad_code') ? us : local);
 }

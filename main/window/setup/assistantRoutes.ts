@@ -39,7 +39,7 @@ const choices = machineChoicesSchema;
 const typedTextSchema = z.string().max(300);
 const noArgument = z.void();
 
-/** Creates the routes of the setup assistant. They need no sign-in, because this machine has no site, and therefore no clerks, yet. */
+/** Creates the routes of the setup assistant. They need no sign-in, because there are no clerks until a site is set up. */
 export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, onFinish, log }: AssistantDeps) {
   let inspected: InspectedBackup | null = null;
   let isSettingUp = false;
@@ -110,7 +110,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
 
     /** Lists the backups and old data folders, except the partial folder of an interrupted restore. */
     findBackups: route('anyone', noArgument, async () => (await findBackups()).filter((backup) => backup.path !== restoredDataFolder())),
-    /** Asks for a folder, and returns the backups in it, or null if none was chosen. */
+    /** Asks for a folder and returns the backups in it. Returns null if the user cancels. */
     browseBackups: route('anyone', noArgument, async () => {
       const folder = await chooseFolder();
       return folder === undefined ? null : findBackupsIn(folder);

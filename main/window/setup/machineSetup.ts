@@ -33,8 +33,8 @@ export async function resolveInstalledKiosk(
 }
 
 /**
- * Returns this machine's installation. If there is none, it creates one from unattended.json, or else runs the setup assistant. On failure
- * it ends the process and returns null.
+ * Returns this machine's installation. If there is none, creates one from unattended.json or, failing that, runs the setup assistant. On
+ * failure, ends the process and returns null.
  */
 async function setUpMachine(): Promise<Installation | null> {
   const result = await findInstallation();

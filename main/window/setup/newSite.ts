@@ -9,7 +9,9 @@ import { EMPTY_KEYRING } from '../../site/keyring';
 import { enrolRoot, generateKeys } from '../../site/keys';
 
 const FIRST_KIOSK = 1;
-/** The placeholder host of a machine without a network. Other kiosks later find it by mDNS, or at the address in its invitation. */
+/**
+ * The placeholder host name for a machine with no network. Other kiosks later find the machine by mDNS or from its invitation's address.
+ */
 const UNKNOWN_HOST = 'quorum-kiosk.local';
 
 /** Returns the address of a site's first kiosk. It is never a loopback address, which would hide the kiosk from other machines. */

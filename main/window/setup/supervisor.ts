@@ -23,7 +23,7 @@ const SETUP_FLAGS = ['--kiosk-mode', '--start-at-login', '--print-at-once'];
 /** These flags are passed to the unit's first run only, not to restarts. */
 const FIRST_RUN_FLAGS = ['--rejoin'];
 
-/** Reports whether systemd has started this process, and will restart it after a crash. */
+/** Reports whether this process is run by systemd, which restarts it after a crash. */
 export function isSupervised(): boolean {
   return process.env[SUPERVISED_VARIABLE] !== undefined;
 }

@@ -1,4 +1,4 @@
-// The dialog in which every guided flow is shown, and the components and hooks that several flows share.
+// The dialog that hosts every guided flow, plus the components and hooks that the flows share.
 
 import { CircleCheckBig } from 'lucide-react';
 import { createContext, type ReactNode, useContext, useState } from 'react';
@@ -104,8 +104,8 @@ export function MajorityWarning() {
 }
 
 /**
- * Returns `fields`, a ticket number input for each event, and `numbers`, the values entered. The fields start empty, and `numbers` is null
- * until every field is valid.
+ * Provides one ticket number input per event (`fields`) and the values entered (`numbers`). The inputs start empty, and `numbers` is null
+ * until all of them are valid.
  */
 export function useTicketNumberFields(events: readonly { readonly event: string; readonly label: string }[]) {
   const [texts, setTexts] = useState<ReadonlyMap<string, string>>(new Map());

@@ -20,11 +20,11 @@ export function StolenFlow({ id }: { id: number }) {
   const [checkedIds, checkbox] = useCheckedKiosks();
   const [wasLogged, setWasLogged] = useState(false);
   const [isMissing, setIsMissing] = useState(false);
-  /** The invited kiosks that were already listed when the manager confirmed the lockout. They are not listed again afterwards. */
+  /** The kiosks invited by the stolen one that the manager saw before confirming the lockout. They are not listed again. */
   const [reviewed, setReviewed] = useState<readonly number[]>([]);
   const isRetired = useIsRetired();
   const isLost = view.lostKiosks.includes(id);
-  // The kiosk may be missing from the list if it dates from before the site was restored from a backup.
+  // The kiosk is not necessarily in the list, because it may predate a restore from backup.
   const kiosk = view.kiosks.find((other) => other.id === id);
   const stolen = kiosk?.stolen ?? (wasLogged ? 'logged' : null);
   const name = kiosk === undefined ? messages.common.kiosk(id) : describeKiosk(kiosk);

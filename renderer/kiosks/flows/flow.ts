@@ -41,7 +41,7 @@ export function findFlowForMessage({ code, values }: LocalizedMessage): Flow | n
   }
 }
 
-/** Returns the flow that may get a kiosk selling again, or null if there is none. */
+/** Returns a flow that could get this kiosk selling again, or null if there is none. */
 export function findRemedyFlow(view: KioskView): Flow | null {
   if (view.why?.kind === 'no_sales') return { kind: 'leave' };
   const flow = view.why !== null && 'said' in view.why ? findFlowForMessage(view.why.said) : null;
@@ -74,7 +74,7 @@ export function findMemberWithLongerLog({ kiosks }: KioskView): KioskSummary | u
   return ahead.toSorted((a, b) => b.commitIndex! - a.commitIndex!)[0];
 }
 
-/** Returns the kiosk that has joined under the same name as `old` in order to replace it. If there are several, it returns the newest. */
+/** Returns the replacement for `old`: the newest kiosk that has joined later under the same name. */
 export function findSuccessor({ kiosks }: KioskView, old: KioskSummary): KioskSummary | undefined {
   return kiosks.findLast((kiosk) => kiosk.id > old.id && kiosk.name === old.name && !kiosk.stolen && (isMember(kiosk) || kiosk.joining));
 }
@@ -102,8 +102,8 @@ export function findJoinProgress({ applied, kiosks }: KioskView, id: KioskId): J
 }
 
 /**
- * Reports whether a reserve can be written off, which requires it to be lost. A write-off can also be repeated, because the manager may
- * have entered too high a number for the last ticket sold.
+ * Reports whether a reserve can be written off. Only a lost reserve can. It can be written off more than once, because the manager may have
+ * overestimated the number of the last ticket sold.
  */
 export function canWriteOff({ warnings }: KioskView, { id, state }: Pick<ReserveView, 'id' | 'state'>): boolean {
   return (
