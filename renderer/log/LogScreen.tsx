@@ -256,7 +256,7 @@ interface LogToolbarProps {
   /** The current filter: an event id, a value returned by `toKindFilter`, or null to show all entries. */
   readonly filter: string | null;
   readonly onFilter: (filter: string | null) => void;
-  /** Jumps to the newest entry. Null if that entry is already visible. */
+  /** A callback that scrolls to the newest entry, or null if that entry is already visible. */
   readonly onNewest: (() => void) | null;
   readonly onOldest: (() => void) | null;
   readonly onJump: (slot: number) => void;

@@ -13,7 +13,7 @@ export interface OpenSales {
   readonly elsewhere: readonly RemoteSale[];
 }
 
-/** Returns the delayed actions that no screen shows, and the unprinted sales other than `printingSale`. */
+/** Returns the delayed actions that are not shown on any screen, and all unprinted sales except `printingSale`. */
 export function useOpenSales(mayPrint: boolean, printingSale: string | null): OpenSales {
   const actions = useUnwatchedActions();
   const { unprinted = [], elsewhere = [] } = useQuery({ ...routeQuery('openSales'), enabled: mayPrint }).data ?? {};

@@ -244,8 +244,8 @@ interface PreviewsProps {
   /** Whether the jobs are held up by the printer, for example because it has no paper. */
   readonly isStalled: boolean;
   /**
-   * Whether to label the tickets that were printed earlier. It is false while a job is waiting for a majority of the kiosks, because the
-   * label would suggest that the job is done.
+   * Whether to label tickets that have already been printed. False while a job is waiting for a majority of the kiosks, because the labels
+   * would suggest that the job is done.
    */
   readonly showsPrintedLabels: boolean;
   readonly findJobs: (ticket: TicketPreview) => readonly PrintJob[];

@@ -13,7 +13,7 @@ import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 import { SegmentedControl } from '../ui/fields';
 
-/** Lists the printers with their states. A clerk selects and tests them, and a manager adds and edits receipt printers. */
+/** Lists the printers and their states. Clerks can select and test a printer. Managers can also add and edit receipt printers. */
 export function Printers({ queue: { printers, choice }, session }: { queue: PrintQueueView; session: SessionView }) {
   const choose = useCall('printChoice');
   /** The printer being edited. It is null while a new printer is being added, and undefined while the dialog is closed. */

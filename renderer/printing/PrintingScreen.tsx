@@ -19,7 +19,7 @@ interface PrintingScreenProps {
 /** Shows this kiosk's printers and print jobs, and lists the sales with unprinted tickets, including sales from other kiosks. */
 export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: PrintingScreenProps) {
   const blockedJobs = queue.jobs.filter(needsClerk);
-  /** The unprinted sales, except those that are already listed with a print job that needs attention. */
+  /** The unprinted sales, except those already listed in `blockedJobs`. */
   const otherUnprintedSales = unprinted.filter(({ sale }) => !blockedJobs.some((job) => job.sale === sale));
   const activeJobs = queue.jobs.filter(isInProgress);
   const finishedJobs = queue.jobs.filter(({ state }) => state === 'done').reverse();

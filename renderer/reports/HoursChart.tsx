@@ -17,7 +17,7 @@ const HOURS_PER_DAY = 24;
 const TICK_STEPS_HOURS = { hour: [1, 2, 3, 6, 12, 24], day: [24, 48, 168, 336, 720] } as const;
 /** The height of the time axis, with room for two lines: the hour and the date. */
 const AXIS_HEIGHT_PX = 42;
-/** The margin at each end of the time axis, as a fraction of the period (an hour or a day) that one bar covers. */
+/** The margin at each end of the time axis, as a fraction of one bar's interval (an hour or a day). */
 const MARGIN_RATIO = 0.5;
 /** The line height of the labels above a bar. */
 const LINE_HEIGHT_PX = 18;

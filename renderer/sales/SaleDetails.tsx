@@ -151,7 +151,7 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   const isReplaced = (number: number) => findReplacements(sale, { event, number }).length > 0;
   const isScanned = (number: number) =>
     scans.some((scan) => scan.event === event && scan.number === number && !findSupersedingReplacement(sale, scan));
-  // Show no print count for a replaced ticket, because the count includes its old codes, which may never have been printed.
+  // Hide the print count if a ticket has been replaced, because the count includes its old codes, which may never have been printed.
   const claims = Math.max(...item.printed);
   const isUnfinished = claims > 0 && item.confirmed.some((isIssued, index) => !isIssued && item.states[index] !== 'void');
   const printText = tickets.some(isReplaced) ? '' : ` · ${isUnfinished ? messages.sales.unfinished : messages.sales.printed(claims)}`;

@@ -19,7 +19,7 @@ interface PinnedEnd {
   readonly queryKey: string;
   /** The pagination cursor at which the list ends. */
   readonly until: number;
-  /** The expected number of rows at the time the list was pinned. */
+  /** The estimated length of the list when it was pinned: the rows already loaded, plus one page. */
   readonly rowCount: number;
 }
 

@@ -31,7 +31,7 @@ export interface ResultPanelProps {
   readonly school: string;
   readonly onPrint: (sale: string) => void;
   readonly onUndo: (sale: string) => void;
-  /** Sells the part of a refused order that is still available. */
+  /** Retries a refused order with only the tickets that are still available. */
   readonly onRetry: (cart: Cart) => void;
   /** Puts a refused order back into the cart. */
   readonly onChange: (cart: Cart) => void;

@@ -25,7 +25,7 @@ import { cashPart, EXACT_CASH, type Tender, toPayment, toTender } from './tender
 import type { OrderEditor } from './useOrder';
 import { canBeginSale } from './useSale';
 
-/** The maximum lengths, in characters, of a word and of a price in a narrow category button. */
+/** The longest word and the longest price, in characters, that fit on a narrow category button. */
 const WORD_LENGTH_MAX = 8;
 const PRICE_LENGTH_MAX = 7;
 
@@ -39,7 +39,7 @@ interface OrderDraft {
   readonly hold: string | undefined;
 }
 
-/** The Sell screen. It reports a sale as sold only once it is recorded in the log or, while offline, in the kiosk's own ledger. */
+/** The Sell screen. A sale is confirmed only after it is recorded in the log or, while offline, in the kiosk's own ledger. */
 export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps) {
   const { category, cart, hold } = order;
   const events = addHoldToStock(getEventsWithLocalStock(view), hold?.id);

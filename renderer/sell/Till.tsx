@@ -22,11 +22,11 @@ interface TillProps {
   readonly events: readonly EventState[];
   readonly school: string;
   readonly disabledReason: DisabledReason | null;
-  /** The main button. Give it `aria-describedby="sell-why"` to associate it with the hint that the till shows over it. */
+  /** The main button. Give it `aria-describedby="sell-why"` to link it to the hint that this component displays. */
   readonly children: ReactNode;
 }
 
-/** Shows the total and the payment options above the Sell button. They stay in the same position whatever is in the cart. */
+/** Shows the total and the payment options above the Sell button. Their position does not depend on the cart's contents. */
 export function Till({ view, order, events, school, disabledReason, children }: TillProps) {
   const { cart, event, category, tender, setTender, setCart } = order;
   const { currency } = view.site;

@@ -2,9 +2,7 @@ import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
 
 export const QUICK_QUANTITIES = [1, 2, 3, 4, 5, 6, 8, 10] as const;
 
-/**
- * The maximum number of digits in a quantity. The clerk can still type a number above the ticket limit, and is then told about the limit.
- */
+/** The maximum number of digits in a quantity. The clerk can still type a number above the ticket limit, and then sees a warning. */
 const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
 
 /** The number of tickets that the clerk is entering. A value of 0 means that nothing has been entered yet. */

@@ -99,7 +99,7 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
   return isUnderpaid(tender, roundToCoins(totalPrice(cart), currency)) ? 'short_cash' : null;
 }
 
-/** Returns a warning if unreachable kiosks hold tickets for the event and the rest of its stock is low. Otherwise returns null. */
+/** Returns a warning if the event's stock is low once the reserves of unreachable kiosks are excluded. Otherwise returns null. */
 export function findTileWarning(view: KioskView, event: EventState): string | null {
   return canBeSold(event) && getStockLevel(withoutUnreachableReserves(view, event)) !== 'plenty' ? describeUnreachable(view, event) : null;
 }

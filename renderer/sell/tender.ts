@@ -41,8 +41,8 @@ export function toTender(payment: Payment): Tender {
 }
 
 /**
- * Small banknotes, such as a dollar bill, are not suggested. A note counts as small if it is worth less than `SMALL_NOTE_RATIO` times the
- * largest note, and also less than `SMALL_NOTE_UNITS` whole units of the currency.
+ * Small banknotes, such as a dollar bill, are not suggested. A note is small if it is below both limits: `SMALL_NOTE_RATIO` of the largest
+ * note, and `SMALL_NOTE_UNITS` whole currency units.
  */
 const SMALL_NOTE_RATIO = 1 / 40;
 const SMALL_NOTE_UNITS = 5;

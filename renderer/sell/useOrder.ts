@@ -12,7 +12,7 @@ import type { Quantity } from './quantity';
 import { EXACT_CASH } from './tender';
 
 const MS_PER_MINUTE = 60_000;
-/** After a sale, the next upcoming event is selected again if it starts within this time. */
+/** After a sale, the selection returns to the default event if that event starts within this period. */
 const PRESELECT_WINDOW_MS = 24 * 60 * MS_PER_MINUTE;
 
 export type OrderEditor = ReturnType<typeof useOrder>;
@@ -39,8 +39,8 @@ export function useOrder(allEvents: readonly EventState[]) {
   const holds = allEvents.flatMap((owner) => (owner.holds ?? []).map((hold) => ({ event: owner.id, hold })));
   const activeHold = holds.find(({ hold }) => hold.id === holdId) ?? null;
   /**
-   * Sets the cart and the hold that it draws on. The hold is deselected if the cart has no tickets for the hold's event, so that the next
-   * customer does not get the held tickets.
+   * Sets the cart and its hold. Clears the hold if the cart has no tickets for the held event, so that the next customer does not get the
+   * held tickets.
    */
   const updateCart = (next: Cart, hold: string | undefined) => {
     const holdEvent = holds.find((entry) => entry.hold.id === hold)?.event;
@@ -70,7 +70,7 @@ export function useOrder(allEvents: readonly EventState[]) {
     },
     /** The hold that the tickets in the cart come from, or null. */
     hold: activeHold?.hold ?? null,
-    /** True if the cart was filled from a hold that no longer exists, because it was sold, was released or has expired. */
+    /** True if the cart was filled from a hold that has since expired or been sold or released. */
     holdEnded: holdId !== null && activeHold === null,
     /** Adds all tickets of a hold to the cart. If the cart was filled from another hold, it is emptied first. */
     takeHold: ({ id, categories }: EventState, hold: Hold) => {
@@ -83,7 +83,7 @@ export function useOrder(allEvents: readonly EventState[]) {
       setHoldId(hold.id);
       setTender(EXACT_CASH);
     },
-    /** Replaces the cart, for example with the items of a refused order. Setting an empty cart prepares for the next sale. */
+    /** Replaces the cart, for example with the items of a refused order. An empty cart also resets the order for the next sale. */
     setCart: (next: Cart, hold?: string) => {
       setTyping(false);
       updateCart(next, hold ?? activeHold?.hold.id);

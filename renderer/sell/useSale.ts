@@ -32,10 +32,7 @@ export type SaleState =
   | { readonly kind: 'cancelling'; readonly pending: PendingSale }
   /** The log confirms that the sale did not go through and never will. */
   | { readonly kind: 'cancelled'; readonly pending: PendingSale }
-  /**
-   * The sale succeeded. `fresh` is true if it was just made, so that its tickets should be printed, and false if it was restored by a
-   * reload.
-   */
+  /** The sale succeeded. `fresh` is true for a new sale, whose tickets should be printed, and false for one restored after a reload. */
   | { readonly kind: 'sold'; readonly sold: CompletedSale; readonly fresh: boolean; readonly printed: boolean }
   /** The last sale has been refunded. */
   | { readonly kind: 'undone'; readonly sold: CompletedSale }
@@ -54,8 +51,8 @@ export function stateAfterResponse(pending: PendingSale, response: Response): Sa
 }
 
 /**
- * After a `not_enough` refusal, returns the cart reduced to the tickets that are still available. Returns null if there is nothing to
- * offer. The refusal reports the stock of only one event, so an order for several events is reduced using the stock in `events`.
+ * After a `not_enough` refusal, returns the cart reduced to the available tickets, or null if there is nothing to offer. A refusal reports
+ * the stock of only one event, so for a multi-event order the stock is read from `events`.
  */
 export function reduceToAvailable(state: SaleState, events: readonly Pick<EventState, 'id' | 'remaining'>[]): Cart | null {
   if (state.kind !== 'refused' || state.refusal.reason !== 'not_enough') return null;
@@ -102,7 +99,7 @@ export function stateAfterSaleUpdate(state: SaleState, sale: SaleView): SaleStat
   return printed === state.printed && isUnchanged ? state : { ...state, printed, sold: isUnchanged ? state.sold : sold };
 }
 
-/** Reports whether a new sale can begin, which requires that no sale is waiting for a response. */
+/** Reports whether a new sale can begin. Returns false while another sale is waiting for a response. */
 export function canBeginSale(state: SaleState): boolean {
   return toPendingSale(state) === null;
 }
@@ -176,9 +173,9 @@ export function useSale(view: KioskView, isOrdering: boolean) {
     agreed: useKiosksWithSlot(view.kiosks, state.kind === 'sold' ? state.sold.slot : null),
     /** True if a refusal arrived while the clerk was entering the next order. It stays true until the clerk dismisses the refusal. */
     hasUnseenRefusal: unseenRefusal === state,
-    /** True if the last sale was undone at this kiosk, which means that this clerk must give the money back. */
+    /** True if the last sale was undone at this kiosk, so this clerk must return the money. */
     undoneHere: state.kind === 'undone' && state.sold.sale === undoneSaleId,
-    /** The dialog that shows "Checking" while an undo is delayed. */
+    /** The "Checking" dialog, which is shown if an undo is slow to complete. */
     dialog: refund.dialog,
     begin(order: Order) {
       // Ignore the call if a sale is already pending, so that a double tap does not sell twice.
@@ -191,7 +188,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
       if (response?.ok === false) toast(refusalError(response));
     },
     dismiss: () => canBeginSale(state) && transition({ kind: 'idle' }),
-    /** Undoes a sale without asking for a reason. Resolves with true if the undo was refused and the refund dialog should open instead. */
+    /** Undoes a sale without asking the clerk for a reason. Resolves to true if the undo is refused and the refund dialog should open. */
     async undo(sale: string) {
       const response = await refund.run({ op: 'void', sale, undo: true });
       if (!response?.ok || response.op !== 'void') return response?.ok === false && response.reason !== 'already_void';

@@ -12,8 +12,8 @@ import { ErrorCode, refusalError } from '../ui/errors';
 const STOP_REQUEST = { op: 'stop' } as const;
 
 /**
- * A button that quits the app in kiosk mode, even from a locked screen. It asks for the PIN of somebody who may manage kiosks.
- * The button is hidden in a normal window.
+ * A button that quits the app, even from a locked screen. It asks for the PIN of a clerk with permission to manage kiosks. It is shown only
+ * in `counter` mode.
  */
 export function ExitButton({ view: { session }, className }: { view: KioskView; className: string }) {
   const [step, setStep] = useState<'asking' | Response | null>(null);

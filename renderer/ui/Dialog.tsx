@@ -79,7 +79,7 @@ interface DialogActionsProps {
   readonly closeKind?: 'primary';
   /** Gives the focus to the button that closes the dialog. Set this if the dialog's first button is a risky one. */
   readonly focusClose?: boolean;
-  /** The label of the confirm button. Without it, there is no such button. */
+  /** The label of the confirm button. If omitted, the button is not shown. */
   readonly confirm?: string | undefined;
   readonly danger?: boolean;
   readonly disabled?: boolean;

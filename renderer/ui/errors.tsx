@@ -4,11 +4,11 @@ import { describeError, type LocalizedMessage } from '../../shared/i18n/messages
 import { messages } from '../messages';
 import { capitalize } from './format';
 
-/** An error in a form that can be displayed to the clerk. */
+/** An error, ready to be displayed to the clerk. */
 export interface DisplayError {
-  /** A language-independent code that the clerk can quote to support. It is null for input errors, which the clerk can correct alone. */
+  /** A language-independent code that the clerk can quote to support. Null for input errors, which the clerk can fix without help. */
   readonly code: string | null;
-  /** Returns the reason and the remedy in the current language. */
+  /** Returns the error message, including how to fix the problem, in the current language. */
   readonly format: () => string;
 }
 

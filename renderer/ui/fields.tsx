@@ -22,7 +22,7 @@ export function TextField({ label, className = '', onValue, ...props }: TextFiel
 }
 
 interface SearchBoxProps extends Omit<TextFieldProps, 'label'> {
-  /** The visible label. Without one, set `aria-label`. */
+  /** The visible label. If you omit it, set `aria-label`. */
   readonly label?: string;
   readonly icon?: LucideIcon;
 }

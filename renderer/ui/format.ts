@@ -24,8 +24,8 @@ export function formatMoneyParts(cents: number, currency: string): Intl.NumberFo
 }
 
 /**
- * Formats an amount in cents the way a clerk would type it. For example, 1250 in dollars is "12.50" in English and "12,50" in German. In
- * yen, it is "1250".
+ * Formats an amount in cents the way a clerk would type it. For example, $12.50 becomes "12.50" in English and "12,50" in German, and ¥1250
+ * becomes "1250".
  */
 export function formatTypedAmount(cents: number, currency: string): string {
   return formatPlainAmount(cents, currency).replace('.', decimalSeparator());
@@ -70,7 +70,7 @@ export interface EventDate {
   /** The abbreviated month, or "Today" if the event is today. */
   readonly month: string;
   readonly day: string;
-  /** Weekday and time, with the year if it is not the current one. */
+  /** The weekday and time. Includes the year if the event is not in the current year. */
   readonly when: string;
 }
 
@@ -90,7 +90,7 @@ export function formatEventDate(starts: string, timeZone: string, now: Date, all
   };
 }
 
-/** Formats an ISO 8601 time in full, with weekday, date and time of day. With `allDay`, it says that the time is to be announced. */
+/** Formats an ISO 8601 time with weekday, date and time of day. If `allDay` is set, the time of day is shown as "to be announced". */
 export function formatFullDate(isoTime: string, timeZone: string, allDay?: true): string {
   if (allDay) return messages.events.withoutTime(dateFormat({ timeZone, dateStyle: 'full' }).format(new Date(isoTime)));
   return dateFormat({ timeZone, dateStyle: 'full', timeStyle: 'short' }).format(new Date(isoTime));

@@ -6,13 +6,13 @@ import type { KioskId } from '../ballot';
  */
 export interface FoundBackup {
   readonly path: string;
-  /** The name to display. For a backup file, it is the file name. For a data folder, it includes the name of the enclosing site folder. */
+  /** The display name: a backup's file name, or a label for a data folder that includes the name of its site folder. */
   readonly name: string;
   /** The name of the drive, or null for a data folder. */
   readonly drive: string | null;
-  /** When it was last written, in ms since 1970. */
+  /** When the backup was last written, in ms since 1970. */
   readonly at: number;
-  /** True if the backup code is needed to open it. */
+  /** True if the backup can be opened only with the backup code. */
   readonly isEncrypted: boolean;
 }
 
@@ -40,7 +40,10 @@ export interface BackupSummary {
    * a backup from version 0.1.0.
    */
   readonly fingerprint: string | null;
-  /** The kiosk that signed the backup, then the one that enrolled it, and so on. It is empty if `fingerprint` is null. */
+  /**
+   * The chain of trust: the kiosk that signed the backup, then the kiosk that enrolled the signer, and so on. Empty if `fingerprint` is
+   * null.
+   */
   readonly chain: readonly TrustChainLink[];
   readonly sales: number;
   /** The events that have tickets left. */

@@ -9,7 +9,7 @@ export const UPDATE_CHANNEL = 'kiosk:update';
 
 /** A function of the main process that a page can call. */
 export interface Route<Argument = never, Result = unknown> {
-  /** Who may call it. This may depend on the argument. */
+  /** Who may call the route. This can depend on the argument. */
   readonly access: Access | ((argument: Argument) => Access);
   readonly schema: z.ZodType;
   /** Handles a call. To refuse the call with a message for the clerk, it throws an `AppError`. */
@@ -50,9 +50,7 @@ export interface TicketPreview {
   readonly svg: string;
   /** The copy number that the next print would have: 0 is the original, and n is marked "COPY n". */
   readonly copy: number;
-  /**
-   * True if this kiosk must print a copy even though the ticket has never been claimed, because only another kiosk may print the original.
-   */
+  /** True if the original has not been claimed yet, but only another kiosk may print it. This kiosk then prints a copy. */
   readonly lacksOriginal: boolean;
   /** True if the ticket is known to have been printed. */
   readonly isPrinted: boolean;

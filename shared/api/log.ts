@@ -42,8 +42,8 @@ export interface LogEntryView {
   readonly events?: readonly { readonly id: string; readonly capacity: number }[];
   readonly generation?: number;
   /**
-   * For a recovery entry: the tickets that are withheld because they may already have been sold. For each event, these are the numbers up
-   * to `upTo`, in the order in which the event sells them.
+   * For a recovery entry: the tickets withheld because they might already have been sold. For each event, this covers all ticket numbers up
+   * to `upTo`, in selling order.
    */
   readonly heldBack?: readonly { readonly event: string; readonly upTo: number }[];
   /** For a version entry: the command version that later entries may use. */

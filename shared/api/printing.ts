@@ -15,7 +15,7 @@ export type PrintState = (typeof PRINT_STATES)[number];
 
 /** Why a job has failed, is waiting, or has an unknown outcome. */
 export const PRINT_REASONS = [
-  /** The claim to print the job's tickets or receipt was refused. The job's `detail` says why. */
+  /** The print claim for the job's tickets or receipt was refused. The job's `detail` says why. */
   'refused',
   /** The job is waiting for a majority of the kiosks, because it must be claimed in the log before it is printed. */
   'no_majority',
@@ -106,7 +106,7 @@ export interface PrintJob {
   readonly report?: { readonly shift: number; readonly z: number | null } | undefined;
   /** The clerk on whose behalf the tickets are claimed for printing. */
   readonly clerk: string;
-  /** The tickets to print. A job covers one sheet, one PDF file, or a single ticket on roll paper. Empty for a receipt or a report. */
+  /** The tickets to print, or an empty list for a receipt or report. A job covers one sheet, one PDF file, or one ticket on roll paper. */
   readonly tickets: readonly PrintJobTicket[];
   /** The copy number of a receipt: 0 is the original, and n is marked "COPY n". */
   readonly copy: number | null;
@@ -168,7 +168,7 @@ export function toPrinterSummary({ printers, choice }: PrintQueueView): PrinterS
 export const PRINT_DECISIONS = ['copy', 'printed', 'drop'] as const;
 export type PrintDecision = (typeof PRINT_DECISIONS)[number];
 
-/** Reports whether a job is still on its way to being printed: it is not done, and is not waiting for a clerk's decision. */
+/** Reports whether a job is in progress: it is neither done nor waiting for a clerk's decision. */
 export function isInProgress({ state }: Pick<PrintJob, 'state'>): boolean {
   return state === 'queued' || state === 'rendering' || state === 'submitted' || state === 'printing';
 }

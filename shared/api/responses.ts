@@ -45,11 +45,11 @@ export interface Refusal {
   readonly requestId?: RequestId;
   readonly reason: Reason;
   readonly message: string;
-  /** The translatable form of `message`: a code and its parameters. It is absent if the refusal is specific to the command-line client. */
+  /** The translatable form of `message`: a code and its parameters. Omitted if the refusal is specific to the command-line client. */
   readonly said?: LocalizedMessage;
   /** For `not_permitted`: the permission that a manager needs in order to approve the request. */
   readonly needs?: Permission;
-  /** For `sold_out` and `not_enough`: how many tickets of the event are available. It is absent if a quota caused the refusal. */
+  /** For `sold_out` and `not_enough`: the number of tickets available for the event. Omitted if a quota caused the refusal. */
   readonly remaining?: number;
   /** For a refusal at the gate: the ticket, if its code or number could be read. */
   readonly ticket?: { readonly sale: string; readonly event: string; readonly number: number };

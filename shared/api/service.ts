@@ -35,11 +35,11 @@ export interface KioskSummary {
   readonly standing: 'member' | 'joining' | 'learner' | 'removed' | 'lost' | 'none';
   readonly leader: boolean;
   readonly self: boolean;
-  /** True if the local kiosk is connected to this one. */
+  /** True if the kiosk is connected to the local kiosk. */
   readonly linked: boolean;
   /** The commit index that the kiosk last reported, or null if it is not responding. */
   readonly commitIndex: Slot | null;
-  /** How many slots the kiosk is behind the most up-to-date one, or null if it is not connected. */
+  /** How many slots the kiosk lags behind the most up-to-date kiosk, or null if it is not connected. */
   readonly lag: number | null;
   /** The approximate time since the last message from the kiosk, in ms. It is null if none has arrived since the local kiosk started. */
   readonly heardMs: number | null;
@@ -49,16 +49,14 @@ export interface KioskSummary {
   readonly report: KioskReport | null;
   /** How the kiosk was enrolled, or null if it is the kiosk that created or restored the site. */
   readonly enrolment: {
-    /** The kiosk that enrolled it. */
+    /** The kiosk that performed the enrolment. */
     readonly by: KioskId;
-    /** The clerk who enrolled it, or null if the enrolment is not in the log. */
+    /** The clerk who enrolled the kiosk, or null if the enrolment is not in the log. */
     readonly clerk: string | null;
-    /** When it was enrolled, in ms since 1970, or null if the enrolment is not in the log. */
+    /** When the kiosk was enrolled, in ms since 1970, or null if the enrolment is not in the log. */
     readonly at: number | null;
   } | null;
-  /**
-   * The kiosks that this one has enrolled, directly or indirectly. The list omits the local kiosk and kiosks that are already locked out.
-   */
+  /** The kiosks that were enrolled by this kiosk, directly or indirectly. Omits the local kiosk and any that are already locked out. */
   readonly enrolled: readonly KioskId[];
   /** True if the kiosk has been enrolled and will request membership as soon as it connects. */
   readonly joining: boolean;
@@ -75,7 +73,7 @@ export interface PendingRequestView {
   readonly op: Command['op'];
   /** When the request was made, in ms since 1970 by this kiosk's clock. */
   readonly at: number;
-  /** For a `cancel`: the request to cancel. */
+  /** For a `cancel` request: the id of the request being cancelled. */
   readonly target: string | null;
 }
 
@@ -110,7 +108,7 @@ export interface KioskView {
   readonly appVersion: string;
   /** How far this machine's clock is ahead of the site's time, in ms, rounded to whole minutes. */
   readonly clockOffMs: number;
-  /** Requests that this kiosk has sent and that have no response yet. */
+  /** The requests sent by this kiosk that are still awaiting a response. */
   readonly pending: readonly PendingRequestView[];
   /** True if this kiosk has lost its data. It may still sell, but has no vote until it is readmitted. */
   readonly lostData: boolean;
@@ -145,9 +143,7 @@ export interface SaleView {
   /** The time of the sale according to the log, in ms since 1970. */
   readonly at: number;
   readonly status: SaleStatus;
-  /**
-   * Set for an offline sale that has not reached the log yet. In that case, `slot` is the slot in which this kiosk was lent its reserve.
-   */
+  /** Set for an offline sale that has not reached the log yet. `slot` then refers to the log entry that lent this kiosk its reserve. */
   readonly unreported?: true;
   readonly total: number;
   readonly payment: PaymentDetails;
@@ -167,7 +163,7 @@ export interface SaleView {
     readonly total: number;
     readonly items: readonly SoldItem[];
   }[];
-  /** The replacements issued for the sale's lost tickets, oldest first. The field is absent if there are none. */
+  /** The replacements issued for the sale's lost tickets, oldest first. Omitted if there are none. */
   readonly replacements?: readonly ReplacementView[];
   readonly items: readonly {
     readonly event: string;
@@ -188,7 +184,7 @@ export interface SaleView {
     /** Whether each ticket is known to have been printed. */
     readonly confirmed: readonly boolean[];
     readonly states: readonly TicketState[];
-    /** The numbers of the tickets whose latest admission was manual, without a scan. The field is absent if there are none. */
+    /** The numbers of the tickets that were last admitted manually, without a scan. Omitted if there are none. */
     readonly manual?: readonly number[];
   }[];
 }
@@ -199,13 +195,13 @@ export interface GateTicket {
   readonly event: string;
   readonly number: number;
   /**
-   * The version of a ticket that has been replaced: 0 for the original, 1 for the first replacement, and so on. The lookup returns each
-   * version as a separate result.
+   * Set if the ticket has been replaced: 0 for the original, 1 for the first replacement, and so on. The lookup returns a separate result
+   * for each of these.
    */
   readonly replacement?: number;
   /** The name of the category. */
   readonly category: string;
-  /** Set if the gate would admit the ticket, and its holder must show an ID. */
+  /** Set if the ticket is valid for entry but requires an ID check. */
   readonly needsId?: true;
   /** Why the gate would refuse the ticket, as far as this kiosk knows, or null if the gate would admit it. */
   readonly refusal: AppliedRefusalReason | null;

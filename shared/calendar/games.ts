@@ -1,6 +1,6 @@
 import type { CalendarEntry } from './entry';
 
-/** Where a game is played. `elsewhere` is neutral ground, or any place other than the usual one. */
+/** Where a game is played. `elsewhere` is neutral ground, or any other location that is not the usual home ground. */
 export type Venue = 'home' | 'away' | 'elsewhere';
 
 /** Where and against whom a game is played. */
@@ -92,7 +92,7 @@ export function countOccurrences(texts: readonly string[]): [text: string, count
   return [...counts].sort((a, b) => b[1] - a[1]);
 }
 
-/** Returns the most frequent text, or null if there is a tie. */
+/** Returns the most frequent string, or null if the list is empty or there is a tie. */
 function findMostFrequent(texts: readonly string[]): string | null {
   const [first, second] = countOccurrences(texts);
   return first === undefined || first[1] === second?.[1] ? null : first[0];

@@ -141,8 +141,8 @@ export function canImport({ status }: Game): boolean {
 }
 
 /**
- * Reports whether a game already exists as an event, but the calendar lists it as an away game or at another venue. Events don't store a
- * venue, so the game's `status` can't show that the venue has changed.
+ * Reports whether the calendar lists an existing event as an away game or at another venue. Events don't store a venue, so the game's
+ * `status` does not reflect a change of venue.
  */
 export function isListedElsewhere(game: Game): boolean {
   if (game.status !== 'unchanged' && game.status !== 'moved' && game.status !== 'typed') return false;
