@@ -1,4 +1,4 @@
-// This file must not import schemas, because the page loads it at start-up.
+// The page loads this file at start-up, so it must not import schemas.
 
 export const KIOSK_ID_MAX = 255;
 

@@ -82,7 +82,7 @@ export interface AdmitResult extends AppliedResult<'admit'> {
   readonly sale: string;
   readonly event: string;
   readonly number: number;
-  /** The ticket's category (such as Student) if gate staff should check the holder's ID, and otherwise null. */
+  /** The ticket's category (such as Student) if gate staff should check the holder's ID, or null if no check is needed. */
   readonly check: string | null;
   /** How many people are inside now. */
   readonly inside: number;

@@ -132,7 +132,7 @@ export const buy = {
     commandText: ({ items }) => `buy ${items.map((item) => `${item.n} ${item.event}`).join(' + ')}`,
     resultText({ sale, tickets, items }) {
       if (new Set(items.map(({ event }) => event)).size <= 1) return `sale ${sale}, ${formatTickets(tickets)}`;
-      // Each event numbers its own tickets, so name the event of each item.
+      // Ticket numbers are unique only within an event, so name each item's event.
       return `sale ${sale}, ${items.map((item) => `${item.event} ${formatTickets(item.tickets)}`).join(', ')}`;
     },
   }),

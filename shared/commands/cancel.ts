@@ -15,7 +15,9 @@ export type CancelRequest = z.infer<typeof requestSchema>;
 export type CancelCommand = z.infer<typeof commandSchema>;
 export interface CancelResult extends AppliedResult<'cancel'> {
   readonly target: RequestId;
-  /** The id of the cancelled sale, or null if the target request had not sold anything. Either way, the request will never sell again. */
+  /**
+   * The id of the cancelled sale, or null if the target request had not sold anything. Either way, a retry of that request sells nothing.
+   */
   readonly sale: string | null;
   readonly items: readonly SoldItem[];
 }

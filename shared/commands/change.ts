@@ -54,7 +54,7 @@ export interface ChangeResponse {
   readonly requestId: RequestId;
   readonly kiosk: KioskId;
   readonly members: readonly KioskId[];
-  /** The slot at which the new member list takes effect. It is absent if the membership did not need to change. */
+  /** The slot at which the new member list takes effect. Omitted if the membership did not need to change. */
   readonly inForce?: Slot;
 }
 

@@ -9,8 +9,8 @@ const fields = {
   sale: saleIdSchema,
   ...printTargetFields,
   /**
-   * The copy number that was granted for each ticket. Set only if printing failed, to release those print claims. If a ticket has been
-   * claimed again in the meantime, its claim is not released.
+   * Set only if printing failed. It identifies the print claims to release, by the copy number that was granted for each ticket. A claim is
+   * not released if its ticket has since been claimed again.
    */
   missing: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY).optional(),
 };

@@ -37,7 +37,7 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
     kind: z.literal('change'),
     event: nameIdSchema,
     name: eventSchema.shape.name.optional(),
-    /** In `starts`, `ends` and `salesEnd`, null clears the current value. */
+    /** Set `starts`, `ends` or `salesEnd` to null to clear its current value. */
     starts: timeChangeSchema,
     ends: timeChangeSchema,
     salesEnd: timeChangeSchema,
@@ -45,7 +45,7 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
     allDay: eventSchema.shape.allDay,
     /** Links the event to an entry of a calendar. */
     uid: eventSchema.shape.uid,
-    /** The new capacity. It can't be less than the number of tickets sold or held, but it may be less than the highest ticket number. */
+    /** The new capacity. It must cover all sold and held tickets, but is allowed to be lower than the highest ticket number. */
     capacity: eventSchema.shape.capacity.optional(),
     reentry: eventSchema.shape.reentry,
     keep: eventSchema.shape.keep,

@@ -71,8 +71,8 @@ export const offlineFields = {
  */
 export const ownerFields = {
   /**
-   * The issuing kiosk's incarnation, which is compared with that of the sale's owner. A kiosk that may have lost its print records omits
-   * this field. That kiosk is then granted only copies, so it can't print an original twice.
+   * The issuing kiosk's incarnation, which is compared with that of the sale's owner. A kiosk omits this field if it might have lost its
+   * print records. It is then granted only copies, so it can't print an original twice.
    */
   incarnation: incarnationSchema.optional(),
 };

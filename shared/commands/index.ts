@@ -88,7 +88,7 @@ export function findLoggedDefinition(op: KnownLoggedDefinition['op']): EntryDefi
   return loggedDefinitionsByOp.get(op)!;
 }
 
-/** Reports whether a command changes the state of the site. Such requests have an id. */
+/** Reports whether a command changes the state of the site. Only requests for such commands have an `id` field. */
 export function changesState(op: string): boolean {
   return 'id' in (definitionsByOp.get(op)?.request.shape ?? {});
 }

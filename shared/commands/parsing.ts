@@ -54,7 +54,7 @@ export function splitOptions(words: readonly string[], allowed: readonly string[
   return { positional, options };
 }
 
-/** Parses an argument that may be absent, in which case the result is undefined. */
+/** Parses an optional argument. Returns undefined if the argument is absent. */
 export function parseOptional<T>(text: string | undefined, parse: (text: string) => T): T | undefined {
   return text === undefined ? undefined : parse(text);
 }

@@ -17,8 +17,8 @@ export interface PrintResult extends AppliedResult<'print'> {
   /** The copy number of each ticket, or of the receipt: 0 is the original, and n is marked "COPY n". */
   readonly copies: readonly number[];
   /**
-   * How many of the pages are replacement tickets being printed for the first time. They have a copy number above 0, but are not marked as
-   * copies. The field is absent if there are none.
+   * How many pages are first prints of replacement tickets; omitted if there are none. Such a page has a copy number above 0, but is not
+   * marked as a copy.
    */
   readonly replacements?: number;
 }

@@ -10,8 +10,8 @@ const requestSchema = z.strictObject({
   /** The site's id, which the operator must type to confirm the recovery. */
   site: nameIdSchema,
   /**
-   * For each event, the last ticket number that the lost kiosks may have sold, or 0 if they sold none. That is the highest number, or the
-   * lowest if the event is being sold from the top down.
+   * For each event, the last ticket number that the lost kiosks may have sold, or 0 if they sold none. "Last" normally means the highest,
+   * but means the lowest if the event's tickets are sold in descending order.
    */
   heldBack: z
     .array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) }))
@@ -22,8 +22,8 @@ const requestSchema = z.strictObject({
 });
 
 /**
- * The tickets that a recovery withholds from sale, because they may have been sold in the lost part of the log. For each event, every
- * unsold number that comes before `upTo` in selling order is withheld, and so is `upTo` itself.
+ * The tickets that a recovery withholds from sale, because they may have been sold in the lost part of the log. For each event, these are
+ * all unsold numbers up to and including `upTo`, in selling order.
  */
 export const heldBackRangesSchema = z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(1).max(MAX_CAPACITY) })).max(200);
 export type HeldBackRanges = z.infer<typeof heldBackRangesSchema>;

@@ -33,7 +33,7 @@ export interface ReplaceResponse extends ResponseTo<ReplaceResult> {
 /** Gives lost or stolen tickets new codes, and prints them. From then on, gates refuse the old codes. */
 export const replace = {
   op: 'replace',
-  // The `reprint` permission is enough: a reprint creates a second valid ticket, which is riskier than replacing the first.
+  // The `reprint` permission is enough, because replacing a ticket is less risky than reprinting it: a reprint leaves two valid copies.
   permission: 'reprint',
   notDone: 'changed',
   request: requestSchema,

@@ -23,7 +23,7 @@ export interface ReprintResponse {
    * The expected copy number of each ticket, where 0 is the original. The actual number is higher if another kiosk claims the ticket first.
    */
   readonly copies: readonly number[];
-  /** How many of the pages are expected to be replacement tickets being printed for the first time. It is absent if none are. */
+  /** How many pages are expected to be first prints of replacement tickets. Omitted if zero. */
   readonly replacements?: number;
 }
 

@@ -31,9 +31,9 @@ export type AppliedRefusalReason =
   | 'already_used'
   /** The ticket's holder is not currently checked in. */
   | 'not_inside'
-  /** For an undo: it came too late, or from a different clerk. For a hold: its deadline is in the past, or after sales end. */
+  /** An undo came too late or from a different clerk, or a hold's deadline is in the past or after the end of sales. */
   | 'too_late'
-  /** The ticket is for an event that this gate is not admitting now. The ticket stays valid. */
+  /** This gate is not currently accepting tickets for the ticket's event. The ticket stays valid. */
   | 'wrong_event'
   | 'bad_code'
   /** The scanned code is no longer valid, because the ticket has been replaced. */
@@ -50,7 +50,7 @@ export type CommandResult =
       readonly message: string;
       /** The same message as a code with values, so that the user interface can translate it. */
       readonly said: LocalizedMessage;
-      /** For `sold_out` and `not_enough`: how many tickets of the event are available. It is absent if a quota caused the refusal. */
+      /** For `sold_out` and `not_enough`: how many tickets are available for the event. Omitted if a quota caused the refusal. */
       readonly remaining?: number;
       /** For `lent`: the ids of the reserves that are being recalled. */
       readonly reserves?: readonly string[];

@@ -15,7 +15,7 @@ const requestSchema = z.strictObject({
   from: slotSchema.optional(),
   /** The maximum number of log entries to list. */
   last: z.int().min(1).max(SHOW_ENTRIES_MAX).optional(),
-  /** By default, the kiosk first checks with a majority that it is up to date. The client turns this off for pages after the first. */
+  /** By default, the kiosk first asks a majority to confirm that its log is up to date. The client does this only for the first page. */
   confirm: z.literal(false).optional(),
 });
 
@@ -34,9 +34,9 @@ export interface ShowSummary {
     readonly leader: KioskId | null;
     readonly applied: Slot;
     readonly hash: string;
-    /** The reserves that are lent to kiosks. It is absent if there are none. */
+    /** The reserves that are lent to kiosks. Omitted if there are none. */
     readonly reserves?: readonly ReserveView[];
-    /** Messages about problems with reserves or offline sales. It is absent if there are none. */
+    /** Messages about problems with reserves or offline sales. Omitted if there are none. */
     readonly alarms?: readonly string[];
   };
   readonly firstSlot: Slot;

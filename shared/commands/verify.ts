@@ -15,11 +15,11 @@ export interface VerifyResponse {
   readonly sale: string;
   readonly event: string;
   readonly number: number;
-  /** The ticket's category if gate staff should check the holder's ID, and otherwise null. */
+  /** The ticket's category if gate staff should check the holder's ID, or null if no check is needed. */
   readonly check: string | null;
   /**
-   * What the ticket was checked against. It is `log` normally, and `signature` if the sale or replacement has not reached this kiosk's log
-   * yet, so that only the code's signature could be verified.
+   * What the ticket was checked against: normally `log`. If the sale or replacement has not reached this kiosk's log yet, only the code's
+   * signature can be verified, and the value is `signature`.
    */
   readonly checked: 'signature' | 'log';
   /** Set if the ticket was sold offline and its sale is not in the log yet. */

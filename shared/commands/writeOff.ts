@@ -12,8 +12,8 @@ const fields = {
   op: z.literal('write-off'),
   reserve: reserveIdSchema,
   /**
-   * For each event, the highest ticket number that the kiosk sold, or 0 if it sold none. The value `stolen` means that a thief has the
-   * kiosk, so no tickets are freed.
+   * For each event, the highest ticket number that the kiosk sold, or 0 if it sold none. If the kiosk was stolen, the value is `stolen`
+   * instead of a list, and no tickets are freed.
    */
   soldUpTo: z.union([
     z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) })).max(MAX_RESERVE_TOTAL),

@@ -1,6 +1,6 @@
 import type { Day } from './day';
 
-// This file must not import schemas, because the page loads it at start-up.
+// The page loads this file at start-up, so it must not import schemas.
 
 const HOUR_MS = 60 * 60 * 1_000;
 const DEFAULT_DURATION_MS = 3 * HOUR_MS;

@@ -17,7 +17,7 @@ export const holdSchema = z.strictObject({
 export type Hold = z.infer<typeof holdSchema>;
 
 export interface CategoryState extends CategorySpec {
-  /** How many more tickets the category's quota allows. It is absent if there is no quota. */
+  /** How many more tickets the category's quota allows. Omitted if there is no quota. */
   readonly left?: number;
 }
 
@@ -27,16 +27,16 @@ export interface EventState extends Omit<EventSpec, 'categories'> {
   readonly sold: number;
   readonly remaining: number;
   readonly open: boolean;
-  /** How many ticket holders are currently inside. It is absent if nobody is. */
+  /** How many ticket holders are currently inside. Omitted if zero. */
   readonly inside?: number;
   /** Set if sales have ended automatically. */
   readonly ended?: true;
   readonly cancelled?: true;
-  /** The event's holds, oldest first, or absent if there are none. Held tickets do not count toward `remaining`. */
+  /** The event's holds, oldest first. Omitted if there are none. Held tickets do not count toward `remaining`. */
   readonly holds?: readonly Hold[];
   /** Set if a manager reopened the event after it was over. Its sales then no longer end automatically. */
   readonly reopened?: true;
-  /** How many of the remaining tickets are lent to kiosks as reserves. It is absent if none are. */
+  /** How many of the remaining tickets are lent to kiosks as reserves. Omitted if zero. */
   readonly lent?: number;
   /** How many tickets are withheld from sale because they may have been sold by a lost kiosk or in a lost part of the log. */
   readonly heldBack?: number;

@@ -11,8 +11,8 @@ export const fenceSchema = z.object({
   /** The slot at which this kiosk's removal took effect. */
   removedFrom: z.int().optional(),
   /**
-   * The highest commit index known when the fence was lifted, or absent if it has not been lifted. The kiosk stays fenced until it has
-   * caught up to that slot.
+   * Set once the fence is lifted, to the highest commit index known at that time. The kiosk stays fenced until it has caught up to that
+   * slot.
    */
   liftedAt: z.int().optional(),
 });

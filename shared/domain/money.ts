@@ -21,14 +21,14 @@ function getDecimalPlaces(currency: string): number {
 }
 
 /**
- * Returns how many cents make one unit of the currency, for example 1 for yen and 1000 for dinars. All amounts are whole numbers of the
- * currency's smallest unit, which this code calls a cent whatever the currency.
+ * Returns how many cents make one unit of the currency, for example 1 for yen and 1000 for dinars. In this code, a "cent" is the smallest
+ * unit of any currency, and all amounts are whole numbers of cents.
  */
 export function centsPerUnit(currency: string): number {
   return 10 ** getDecimalPlaces(currency);
 }
 
-/** The value of the smallest coin in cents, for the currencies in which it is more than one cent. */
+/** The value of each currency's smallest coin, in cents. Currencies that are not listed default to 1. */
 const SMALLEST_COINS: Readonly<Record<string, number>> = {
   AUD: 5,
   CAD: 5,

@@ -22,6 +22,6 @@ export interface PaymentDetails {
   readonly given: number;
   /** Cash returned from the drawer. */
   readonly change: number;
-  /** How much more than the total the customer paid because of cash rounding. It is negative if they paid less. */
+  /** The amount that cash rounding added to the total. It is negative if the total was rounded down. */
   readonly rounding: number;
 }

@@ -30,8 +30,8 @@ export const reserveSchema = z.strictObject({
       /** The ticket numbers that have not been reported as sold, in ascending order. */
       tickets: z.array(ticketNumberSchema),
       /**
-       * Ticket numbers that may have been recalled and sold in the part of the log that was lost in a recovery. They never return to the
-       * pool.
+       * Ticket numbers whose status is unknown after a recovery: they may have been recalled and sold in the lost part of the log. They
+       * never return to the pool.
        */
       unsure: z.array(ticketNumberSchema),
     }),
@@ -78,8 +78,8 @@ export const reserveSaleSchema = z.strictObject({
   /** What the selling kiosk has printed for this sale. */
   marks: salePrintStateSchema,
   /**
-   * Set if the kiosk first sent the request to the leader, gave up waiting, and then sold offline. If the first attempt was committed after
-   * all, its sale is cancelled when this one is reported.
+   * Set if the kiosk first sent the request to the leader, gave up waiting, and then sold offline. If the first attempt turns out to have
+   * been committed, reporting this offline sale cancels the earlier sale.
    */
   gaveUp: z.literal(true).optional(),
   /** Set if the selling kiosk owns the sale. The owner reports what it prints in separate commands. Added in command version 3. */
@@ -96,7 +96,7 @@ const sale = saleIdSchema;
 const scanSchema = z.strictObject({ kiosk: kioskIdSchema, at: z.int().min(0) });
 const scannedFields = { sale, event: nameIdSchema, number: z.int().min(1), scan: scanSchema };
 
-/** A conflict or change that was found when an offline sale or scan was reported. `describeNote` turns it into a message. */
+/** A conflict or change found while recording an offline sale or scan in the log. `describeNote` turns it into a message. */
 const noteSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('sold_twice'), sale, other: sale, event: nameIdSchema, number: ticketNumberSchema }),
   /**
@@ -119,8 +119,8 @@ export const reservesSchema = z.strictObject({
   /** All reserves that are not settled, oldest first. */
   all: z.array(reserveSchema),
   /**
-   * One record per kiosk that has borrowed tickets. `newest` is the id of its newest reserve, which may already be settled. While a kiosk
-   * is being removed, `leavingUntil` is the log time until which it is refused new reserves.
+   * One record per kiosk that has borrowed tickets. `newest` is the id of its newest reserve, which might already be settled. A kiosk that
+   * is being removed gets no new reserves until the log time `leavingUntil`.
    */
   borrowers: z.array(z.strictObject({ kiosk: kioskIdSchema, newest: reserveIdSchema, leavingUntil: z.int().min(0) })),
   /** The notes that need a manager's attention. `at` is the log time at which the alarm was raised. */
@@ -147,7 +147,7 @@ export interface ReserveView {
 
 /** A kiosk's view of its own reserve, and of its offline sales and scans. */
 export interface LocalReserveView {
-  /** True if the kiosk can't reach a leader and sells from its reserve. */
+  /** True if the kiosk can't reach a leader and is selling from its reserve. */
   readonly alone: boolean;
   /** How many tickets of each event the kiosk can still sell offline. Events without a reserve are omitted. */
   readonly left: readonly { readonly event: string; readonly n: number }[];

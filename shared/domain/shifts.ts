@@ -47,7 +47,7 @@ export interface ShiftView {
     readonly difference: number;
     /** Sales that are included in the totals but were cancelled after the shift was closed, or null if there are none. */
     readonly cancelledSince: TotalsByPaymentKind | null;
-    /** Offline sales that were reported after the shift was closed, and so are not in the totals. It is absent if there are none. */
+    /** Offline sales that were reported after the shift was closed, and so are not in the totals. Omitted if there are none. */
     readonly reportedSince?: TotalsByPaymentKind;
   } | null;
 }
@@ -91,7 +91,7 @@ export function toBlindReport(report: ShiftReport): BlindShiftReport {
   return { ...toShiftHeader(report), float, movements, hasAllMovements, totals: null, expected: null, closed: null };
 }
 
-/** The result of closing a shift, in cents. */
+/** The result of closing a shift. Amounts are in cents. */
 export interface DrawerCount {
   /** The number of the Z report. These numbers are consecutive across the whole site. */
   readonly z: number;

@@ -21,7 +21,7 @@ export const siteIdSchema = nameIdSchema;
 export const categorySchema = z.strictObject({
   id: nameIdSchema,
   name: z.string().min(1).max(80),
-  /** The price in cents of the site's currency. It is 0 for a free ticket. */
+  /** The price in cents, or 0 for a free ticket. */
   price: z.int().min(0).max(MAX_PRICE_CENTS),
   /** The maximum number of tickets in this category. Without a quota, only the event's capacity limits sales. */
   quota: z.int().min(1).max(MAX_CAPACITY).optional(),
@@ -108,7 +108,7 @@ export const siteSchema = z
     oldTicketKeys: z.array(publicKeySchema).max(16).optional(),
     /** The slot at which the site was restored from version 0.1.0. Old ticket codes are valid only for sales before this slot. */
     oldTicketsBefore: z.int().min(1).optional(),
-    /** The certificates that version 0.1.0 had revoked. The field is ignored, and is allowed only so that old site files still parse. */
+    /** The certificates revoked by version 0.1.0. The field is ignored; it exists only so that old site files still parse. */
     revoked: z.array(z.string()).optional(),
   })
   .superRefine((site, context) => {

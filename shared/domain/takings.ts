@@ -1,4 +1,4 @@
-// This file must not import schemas, because the page loads it at start-up.
+// The page loads this file at start-up, so it must not import schemas.
 import { type PaymentKind, roundToCoins } from './money';
 import type { PaymentDetails } from './payment';
 

@@ -1,4 +1,4 @@
-// This file imports no text catalogues, so it is cheap to import from schemas and from the window's start-up code.
+// This file imports no text catalogues, so that schemas and the window's start-up code can load it cheaply.
 
 /** The languages of screens, tickets and exports. Each has a folder here, and an entry in `CATALOGUES`. */
 export const LANGUAGES = ['en', 'de'] as const;

@@ -31,7 +31,7 @@ const SKEW_WARNING_MS = 5_000;
 export const SKEW_BAD_MS = 300_000;
 const MS_PER_SECOND = 1_000;
 
-/** The checks for each kiosk, in display order. A check returns null if the kiosk has not reported the facts that the check needs. */
+/** The checks for each kiosk, in display order. A check returns null if the kiosk has not reported the necessary data. */
 export const KIOSK_CHECKS = {
   links: checkLinks,
   version: withReport(checkVersion),

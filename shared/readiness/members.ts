@@ -23,7 +23,7 @@ export function isCaughtUp({ lag }: KioskSummary): boolean {
   return lag !== null && lag <= LAG_MAX_SLOTS;
 }
 
-/** The message codes that mean that the site split after a recovery, and that this kiosk is on the obsolete side. */
+/** These message codes mean that the site split after a recovery and this kiosk is on the obsolete side. */
 const SUPERSEDED_CODES: readonly string[] = ['recovery_was_needless', 'recovered_twice', 'older_generation'];
 
 /** Reports whether this kiosk has stopped selling because the site has continued elsewhere, without it. */

@@ -26,7 +26,7 @@ export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 
   if (!isOnline(kiosk)) return { kind: 'unreachable' };
   const members = kiosks.filter(isMember);
   const others = members.filter(({ id }) => id !== kiosk.id);
-  // A kiosk without a vote can't affect the majority, so it skips these checks.
+  // Skip these checks for a kiosk without a vote, because it can't affect the majority.
   if (isMember(kiosk) && kiosk.standing !== 'lost') {
     if (members.length <= 2) return { kind: members.length === 1 ? 'onlyKiosk' : 'twoKiosks' };
     const majority = Math.floor(members.length / 2) + 1;
@@ -36,8 +36,8 @@ export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 
     // At least one remaining voter must be able to lead. A leader needs direct links to a majority, counting itself.
     const canLead = (leader: KioskSummary) => voters.filter((voter) => voter === leader || areLinked(leader, voter)).length >= majority;
     if (!voters.some(canLead)) return { kind: 'weakLinks' };
-    // The site's time is the median of the running members' clocks (the earlier one, if there are two). Switching a kiosk off can therefore
-    // make a wrong clock the median. A clock with a dead battery is years behind, which would stop all kiosks from selling.
+    // The site's time is the median of the running members' clocks (the earlier of the middle two, for an even count). Switching a kiosk
+    // off can therefore make a wrong clock the median. If that clock is years behind because of a dead battery, all kiosks stop selling.
     const running = others.filter((other) => isOnline(other) && other.standing !== 'lost');
     const byClock = running.toSorted((a, b) => getClockOffsetMs(a) - getClockOffsetMs(b));
     if (hasWrongClock(byClock[(byClock.length - 1) >> 1]!))

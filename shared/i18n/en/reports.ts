@@ -6,7 +6,7 @@ export const shift = {
   closeFor: (n: number) => `Count and close shift ${n}`,
   z: (n: number) => `Z report ${n}`,
   numbered: (n: number) => `Shift ${n}`,
-  /** The clerk's name and the shift's number. A shift that was opened offline has no number (0) until it is reported to the log. */
+  /** The clerk's name and the shift's number. `n` is 0 if the shift was opened offline and is not in the log yet. */
   owner: (name: string, n: number) => (n === 0 ? name : `${name}, shift ${n}`),
   you: (name: string) => `${name} (you)`,
   since: (at: string) => `since ${at}`,
