@@ -5,7 +5,7 @@ import { LOOKUP_INTERVAL_MS } from './settings';
 /** Resolves host names in the background. If the name service fails or hangs, the last result is used. */
 export class HostResolver {
   private readonly cache = new Map<string, readonly string[]>();
-  /** When each name may be looked up again. A lookup occupies a thread until it ends, so only one runs at a time for each name. */
+  /** The time at which each name's next lookup is due. A lookup blocks a thread, so only one runs at a time per name. */
   private readonly dueAt = new Map<string, number>();
 
   /** Returns the cached addresses of a host, which may be an empty list. If a refresh is due, it starts a lookup in the background. */

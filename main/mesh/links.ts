@@ -24,8 +24,8 @@ const DISCOVERY_DELAY_MS = 500;
 /** A linked kiosk counts as running if it was heard from within this time. That is long enough for the slow heartbeats of an idle site. */
 const PEER_SILENCE_TIMEOUT_MS = 3_000;
 /**
- * After a site is restored from a backup, its old kiosks are considered lost. A lost kiosk is assumed to be running for this long after its
- * last TLS handshake with this kiosk. A running kiosk redials every few seconds, so this leaves a wide margin.
+ * A lost kiosk (one that predates a restore from backup) counts as running for this long after its last TLS handshake with this kiosk. A
+ * running kiosk redials every few seconds, so this leaves a wide margin.
  */
 const LOST_KIOSK_TTL_MS = 15_000;
 
@@ -80,7 +80,7 @@ export class Links {
     this.learnMembers();
   }
 
-  /** Starts listening and dialling, and shortly afterwards mDNS discovery. @throws Error if listening fails permanently */
+  /** Starts listening and dialling. mDNS discovery starts shortly afterwards. @throws Error if listening fails permanently */
   async open(): Promise<void> {
     await this.startMesh();
     if (this.closePromise === null) this.discoveryTimer = setTimeout(() => void this.startDiscovery(), DISCOVERY_DELAY_MS);
@@ -143,7 +143,7 @@ export class Links {
         if (this.reports.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
         driver.input({ type: 'message', from, message });
       },
-      // The message may announce that this kiosk has stopped selling. Wait until that state is saved in the fence file before logging it.
+      // The message might say that this kiosk has stopped selling, so log it only after that state is saved in the fence file.
       onRefused: (message) => void driver.flushFences().then(() => log(message)),
     });
     // If `close` was called while the mesh was starting, for example because the kiosk failed, close the new mesh too.
@@ -198,9 +198,7 @@ export class Links {
     if (value.kind === 'configuration') for (const { kiosk } of value.members) this.joiningKiosks.delete(kiosk);
   }
 
-  /**
-   * Learns the members' addresses from the application's state. `onApplied` would miss them if their log entries are covered by a snapshot.
-   */
+  /** Learns the members' addresses from the application's state. This is needed because `onApplied` never sees entries in a snapshot. */
   learnMembers(): void {
     this.addresses.learn(this.deps.engine.tickets.memberships.flatMap(({ members }) => members));
   }
@@ -217,8 +215,8 @@ export class Links {
     const { change } = command;
     const { kind, kiosk } = change;
     if (kind === 'add' || kind === 'readmit') this.joiningKiosks.add(kiosk);
-    // A new address is normally dialled at once, because the site may need that kiosk for a majority. Skip this if the kiosk is still
-    // linked.
+    // Ignore an address change while the kiosk is still linked. Otherwise use the new address at once, because the site may need that kiosk
+    // for a majority.
     if (kind === 'address' && this.mesh?.linkedKiosks().includes(kiosk)) return;
     if ((kind !== 'add' && kind !== 'address') || change.host === undefined || change.port === undefined) return;
     this.addresses.learn([{ kiosk, name: this.addresses.get(kiosk)?.name ?? `Kiosk ${kiosk}`, host: change.host, port: change.port }]);
@@ -230,10 +228,10 @@ export class Links {
   }
 
   /**
-   * Reports whether a kiosk may link although its key is only vouched for by another kiosk, and is not in the site file or the log.
+   * Reports whether a vouched peer may link. Another kiosk vouches for such a peer's key, but the key is not in the site file or the log.
    *
-   * Normally such a kiosk must be a member or be in the process of being added. While no leader is reachable, any vouched kiosk may link,
-   * because this kiosk may have missed the peer's enrolment and may need the peer for a majority.
+   * Normally the peer must be a member or about to become one. While no leader is reachable, any vouched peer is accepted, because this
+   * kiosk might have missed its enrolment and might need it for a majority.
    */
   private acceptsVouched(kiosk: KioskId): boolean {
     const { engine, driver } = this.deps;
@@ -256,8 +254,8 @@ export class Links {
   }
 
   /**
-   * Refuses a second machine that runs with the same kiosk id. The incarnation that is a member wins, or else the one that linked first.
-   * Without this, the two machines would keep taking the link from each other.
+   * Refuses a second machine with the same kiosk id, so that the two don't keep taking the link from each other. If one of the two
+   * incarnations is a member, it wins. Otherwise the one that linked first wins.
    */
   private refuseDuplicate({ kiosk, incarnation }: Hello): LinkRefusal | null {
     const { engine } = this.deps;

@@ -32,7 +32,7 @@ export interface LinkRefusal {
   readonly isStolen?: boolean;
   /** True if another machine is already linked under the refused kiosk's id. */
   readonly isDouble?: boolean;
-  /** The status of the refusing kiosk's log. It is present if the link was refused because the two kiosks have different logs. */
+  /** The status of the refusing kiosk's log. Present only if the link was refused because the two kiosks have different logs. */
   readonly standing?: LogStatus;
 }
 
@@ -44,9 +44,9 @@ export interface MeshOptions {
   buildDynamicHello(to: KioskId): LogStatus & Pick<Hello, 'remembers'>;
   /** Returns the reason to refuse a link with this peer, or null to accept it. */
   findLinkRefusal(hello: Hello): LinkRefusal | null;
-  /** Reports whether a kiosk may link now although its key is not yet in the site file or the log (see `vouched` in `Trust`). */
+  /** Reports whether to accept a kiosk whose key is vouched for but is not yet in the site file or the log (see `vouched` in `Trust`). */
   acceptsVouched(kiosk: KioskId): boolean;
-  /** Called when `acceptsVouched` has refused a kiosk, so that the operator can see that kiosk and add it. */
+  /** Called when `acceptsVouched` refuses a kiosk. This lets the operator see that kiosk and add it. */
   onUnlisted(hello: Hello): void;
   /** Called after each TLS handshake with a lost kiosk (one that predates a restore from backup). */
   onLostKioskHandshake(kiosk: KioskId): void;

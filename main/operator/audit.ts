@@ -19,8 +19,8 @@ export interface AuditResult {
   /** Errors other than `finding`. Any of them fails the audit. */
   readonly problems: readonly string[];
   /**
-   * Set if another of the audited histories is longer: `source` names the longest one, and `slots` is how far ahead it is. This is not an
-   * error, because a running kiosk may lag a little.
+   * Set if another audited history is longer. `source` names the longest one, and `slots` is how far ahead that one is. Being behind is not
+   * an error, because a running kiosk can lag a little.
    */
   readonly behind: { readonly source: string; readonly slots: number } | null;
   /** The result of the signature check, or `none` for a data folder, which is unsigned. */
@@ -61,7 +61,7 @@ async function compare(readers: readonly HistoryReader[]): Promise<readonly Audi
 
 /** Reads and verifies one history, one slot per `step`. */
 class HistoryReader {
-  /** The entry that the last `step` has read. It is undefined if this history has ended, or has diverged at an earlier slot. */
+  /** The entry read by the last call to `step`. Undefined if this history has ended, or diverged at an earlier slot. */
   current: { readonly hash: unknown } | undefined;
   reading = true;
   readonly verifier = new HistoryVerifier();

@@ -27,9 +27,7 @@ const INTERACTIVE_TIMEOUT_MS = 20_000;
  */
 const RETRY_MS = 15 * MINUTE_MS;
 const RETRY_MS_BY_CODE: Partial<Record<MessageCode, number>> = { backup_target_missing: MINUTE_MS, backup_target_silent: 60 * MINUTE_MS };
-/**
- * The maximum number of backups in the `BackupRecord`. Older entries are dropped, as they probably refer to USB sticks no longer in use.
- */
+/** The maximum number of backups in the `BackupRecord`. Older ones are forgotten, as they are probably on USB sticks no longer in use. */
 const RECORDED_BACKUPS_MAX = 2_000;
 
 type JobValue<Name extends keyof BackupJobs> = Extract<Awaited<ReturnType<BackupJobs[Name]>>, { ok: true }>['value'];

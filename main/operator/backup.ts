@@ -77,7 +77,8 @@ export function describeTargetError(error: unknown): LocalizedMessage {
 
 /** Yields the entries of a data folder's history. After the last one, it throws a HistoryError if the history is incomplete. */
 async function* readFullHistory(data: string): AsyncGenerator<AppliedEntry> {
-  // The history must reach the snapshot's slot. Read the snapshot first, because a running kiosk may write a newer one meanwhile.
+  // The archive must extend at least to the snapshot's slot. Read the snapshot first, because a running kiosk may write a newer one while
+  // the archive is being read.
   const snapshot = await new SnapshotFolder(data).readLatestManifest();
   let lastSlot = 0;
   const archive = readArchive(data);

@@ -43,9 +43,9 @@ const headerSchema = z.object({
   /** The id and app version of the kiosk that wrote the backup. */
   kiosk: kioskIdSchema,
   version: z.string(),
-  /** When the backup was written, in ms since 1970 by that kiosk's clock. */
+  /** When the backup was written, in ms since 1970 by the kiosk's clock. */
   at: z.int(),
-  /** The kiosk's keyring. Backups of version 0.1.0 (formats 1 and 2) lack it, because they are signed with a key that all kiosks shared. */
+  /** The kiosk's keyring. Absent in backups from version 0.1.0 (formats 1 and 2), which were signed with a key that all kiosks shared. */
   keyring: savedKeyringSchema.optional(),
   /** The public keys that verify tickets printed by version 0.1.0, copied from the site file. */
   oldTicketKeys: z.array(publicKeySchema).optional(),
@@ -61,7 +61,7 @@ const trailerSchema = z.strictObject({
   hash: z.string().length(64),
   /** SHA-256 of all earlier lines, in hexadecimal. */
   digest: z.string().length(64),
-  /** Ed25519 signature in base64, over the site and the fields above; null if the kiosk had no key. */
+  /** The Ed25519 signature of the site's uid and the fields above, in base64. Null if the kiosk had no key. */
   signature: z.string().nullable(),
 });
 export type BackupTrailer = z.infer<typeof trailerSchema>;

@@ -21,13 +21,13 @@ const recordSchema = z.object({
   target: z.string().nullable(),
   isOnOwnDisk: z.boolean().default(false),
   /**
-   * The verified backups, in the order in which they were made. That differs from the order of `at` if the clock was set back. Only backups
-   * in this list are ever deleted automatically.
+   * The verified backups, in order of creation. They are not necessarily sorted by `at`, because the clock can be set back. Only backups in
+   * this list are ever deleted automatically.
    */
   good: z.array(verifiedBackupSchema),
   /**
-   * The number of closed shifts in the last verified backup. It is null if the target has no backup yet. It is also null if the kiosk was
-   * offline during the last backup, which may therefore lack the other kiosks' sales.
+   * The number of closed shifts in the last verified backup. Null if the target has no backup yet, or if the last backup was made offline
+   * and so might lack the other kiosks' sales.
    */
   closedShifts: z.int().nullable(),
 });
@@ -48,7 +48,7 @@ export function readBackupRecord(file: string): BackupRecord {
   }
 }
 
-/** Returns the backups that the retention policy no longer keeps. `backups` must be in order of creation. The newest is always kept. */
+/** Returns the backups to delete under the retention policy. The newest is always kept. `backups` must be in order of creation. */
 export function selectObsolete(backups: readonly VerifiedBackup[]): readonly VerifiedBackup[] {
   const findDay = ({ at }: VerifiedBackup) => Math.floor(at / DAY_MS);
   const latestDays = [...new Set(backups.map(findDay).reverse())];

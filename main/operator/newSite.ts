@@ -74,8 +74,8 @@ export async function inspectBackup(
     header !== null && header.keyring === undefined ? new Keyring(uid, []) : keyring,
     kiosk,
   );
-  // `oldTicketKeys` is an empty list if the keys that verify tickets of version 0.1.0 can't be found. Such tickets are then checked against
-  // the sale's secret in the log, instead of by their signature.
+  // If the ticket keys of version 0.1.0 can't be found, `oldTicketKeys` is an empty list. Tickets from that version are then checked
+  // against the sale's secret in the log, instead of by their signature.
   const foundKeys = oldSite === null ? [] : await readOldTicketKeys(oldSiteFolder);
   const oldTicketKeys = header?.oldTicketKeys ?? oldSite?.oldTicketKeys ?? (fingerprint === null ? [...foundKeys] : undefined);
   // Show the fingerprint and the signer only for a signed backup. A data folder is not signed, so the keys in it could be forged.

@@ -15,7 +15,7 @@ import { planImports } from './offlineSales';
 import { type HistorySource, openSourceOfSite } from './source';
 import type { TrustAnchor } from './trustAnchor';
 
-/** A folder with only these entries counts as empty. A new disk or a failed start may leave them behind. */
+/** A folder counts as empty if it contains only these files and folders. A new disk or a failed start can leave them behind. */
 const IGNORED_FILES = ['lost+found', '.DS_Store', '.gitignore', 'logs', 'window'];
 const BATCH_SIZE = 1_000;
 
@@ -34,8 +34,8 @@ export interface RestoreResult extends Pick<AuditResult, 'offline' | 'notes'> {
   /** The slot of the recovery entry that starts this generation. */
   readonly slot: number;
   /**
-   * For each event, the ticket numbers that are withheld because lost kiosks may have sold them: all numbers up to `upTo`, plus the next
-   * `inReserves`. `inReserves` is the maximum number of tickets that the kiosks' offline reserves could have held.
+   * The ticket numbers that are withheld because lost kiosks may have sold them. For each event, these are all numbers up to `upTo`, plus
+   * `inReserves` more (the most that the kiosks' offline reserves could have held).
    */
   readonly heldBack: readonly { readonly event: string; readonly upTo: number; readonly inReserves: number }[];
 }
@@ -154,7 +154,7 @@ export async function writeDataFolder({ data, source, audit, self, soldUpTo }: W
       batch.push({ slot: tickets.applied, ballot, value: entryValue, results, hash: tickets.hash });
     };
     apply(value);
-    // Import the offline sales after the recovery entry. Placed before it, they could conflict with entries that the old generation
+    // Import the offline sales after the recovery entry. If they came before it, they could conflict with entries that the old generation
     // committed after the backup was made.
     for (const imports of planImports(tickets, end.offline)) apply(imports);
     await store.archive.append(batch);

@@ -49,7 +49,7 @@ export async function openSource(name: string, code: string | null = null): Prom
   }
 }
 
-/** Like `openSource`, but if `code` is null, it tries `siteCode`, the code with which the site's automatic backups are encrypted. */
+/** Like `openSource`, but falls back to `siteCode` if `code` is null. `siteCode` decrypts the site's automatic backups. */
 export async function openSourceOfSite(name: string, code: string | null, siteCode: string | null): Promise<Result<HistorySource>> {
   const source = await openSource(name, code ?? siteCode);
   return source.ok || code !== null ? source : openSource(name);
@@ -62,8 +62,8 @@ export async function readOwner(data: string): Promise<{ readonly uid: string; r
 }
 
 /**
- * Returns the folder in which to look for the site file that belongs to a backup or a data folder. This is normally the parent of `source`.
- * Quarantined data lies inside a kiosk's data folder, so for such data it is the parent of that data folder.
+ * Returns the folder in which to look for the site file of a backup or a data folder. This is normally the parent of `source`. If `source`
+ * is quarantined inside a kiosk's data folder, the parent of that data folder is returned.
  */
 export function findSiteFolder(source: string): string {
   const parent = path.dirname(source);

@@ -8,9 +8,9 @@ import { buildKeyring, EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site
 import { encodeSigningKey, formatFingerprint } from '../site/keys';
 import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backupFile';
 
-/** The file in which version 0.1.0 kept the current public keys for verifying tickets. */
+/** The file in which version 0.1.0 kept its active public keys for verifying tickets. */
 const OLD_KEYS_FILE = 'tickets.pub';
-/** The file in which version 0.1.0 kept the public keys that the site had stopped using. */
+/** The file in which version 0.1.0 kept its retired public keys. */
 const RETIRED_KEYS_FILE = 'tickets.old.pub';
 const PUBLIC_KEY_PATTERN = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY-----/g;
 
@@ -119,9 +119,9 @@ export function checkSignature(header: BackupHeader, trailer: BackupTrailer, anc
   const signer = traceSigner(keyring, header.kiosk);
   const pins = anchor.keyring.enrolments.map(({ kiosk }) => kiosk);
   const pinIndex = signer.chain.findIndex((kiosk) => pins.includes(kiosk));
-  // A thief can use a stolen key to sign backups and to enrol more kiosks. So follow the chain from the signer to the first pinned kiosk
-  // (one that the anchor knows), and reject the backup if any of these kiosks, including the first and last, is stolen. A stolen kiosk
-  // further up the chain does not matter, because the pinned kiosk was enrolled before the theft was reported.
+  // A thief can use a stolen key to sign backups and to enrol more kiosks. So reject the backup if any kiosk in the chain is stolen, from
+  // the signer up to and including the first pinned kiosk (one that the anchor knows). A stolen kiosk further up the chain does not matter,
+  // because the pinned kiosk was enrolled before the theft was reported.
   const stolenKiosk = (pinIndex < 0 ? [header.kiosk] : signer.chain.slice(0, pinIndex + 1)).find((kiosk) => stolen.includes(kiosk));
   if (stolenKiosk !== undefined)
     return fail(`kiosk ${stolenKiosk} was STOLEN, so the thief may have made this backup: use one of another kiosk`, signer);

@@ -48,8 +48,8 @@ export async function handleInvite(
 }
 
 /**
- * Returns the addresses at which this kiosk listens, as host:port. If it listens only on loopback or has no network address, the host in
- * the site file is returned.
+ * Returns this kiosk's network addresses, as host:port. Falls back to its host in the site file if the kiosk listens only on loopback or
+ * has no network address.
  */
 export function listAddresses({ self, files, links }: Pick<HandlerDeps, 'self' | 'files' | 'links'>): readonly string[] {
   const hosts = chooseListenHost(files.site, self) === undefined ? listLocalIpAddresses() : [];
@@ -81,8 +81,8 @@ async function enrolJoiner(
   if (deps.feed.view.role === 'removed') return 'used';
   // Check for a majority first, because a failed enrolment invalidates the code.
   if (!(await driver.confirm())) return 'no_majority';
-  // If the joiner runs on this machine, give it this kiosk's host, and a port that no other kiosk here is configured to use. The joiner
-  // can't check that itself, because the port of a stopped kiosk looks free.
+  // A joiner on this machine gets the same host as this kiosk, and a port that is not assigned to another local kiosk. The joiner can't
+  // pick the port itself, because the port of a stopped kiosk looks free.
   const host = isLoopback(address) ? self.host : address;
   const neighbours = host === self.host ? links.addresses.all().filter((other) => other.host === host) : [];
   const port = ports.find((candidate) => !neighbours.some((other) => other.port === candidate)) ?? ports[0]!;
@@ -106,7 +106,7 @@ function buildWelcome(joiner: PeerAddress & Pick<KioskSpec, 'name'>, { self, fil
     const { kiosk: _, ...keys } = keyring.get(id)!;
     return { id, name, host, port, priority: site.kiosks.find((spec) => spec.id === id)?.priority ?? 0, keys };
   });
-  // Addresses in a site file must be unique. A new kiosk may reuse the address of the kiosk that it replaces, so keep the later entry.
+  // Addresses in a site file must be unique, but a new kiosk can have the address of the kiosk that it replaces. Keep only the later one.
   const kiosks = [...new Map(specs.map((spec) => [`${spec.host} ${spec.port}`, spec])).values()].sort((a, b) => a.id - b.id);
   return { kiosk, site: { ...site, kiosks, members: [self.id] }, keyring: keyring.export(), backupCode: files.keys.backupCode };
 }

@@ -22,7 +22,7 @@ export const INVITATION_MS = 10 * 60_000;
 
 type Reason = JoinRefusal['refusal'];
 
-/** A machine that wants to join, and has proved that it knows the pairing code. `address` is the IP address from which it has connected. */
+/** A machine that wants to join and has proved that it knows the pairing code. `address` is the IP address that it connected from. */
 export type Joiner = PublicKeys & Pick<JoinRequest, 'name' | 'ports'> & { readonly address: string };
 
 /** Enrols a joiner in the replicated log. Returns the welcome message to send to it, or the reason why it was not enrolled. */
@@ -128,7 +128,7 @@ export class Inviter {
     return channel.read(joinRequestSchema);
   }
 
-  /** Enrols an authenticated joiner. If that fails, the code can be used again only if it is certain that the enrolment had no effect. */
+  /** Enrols an authenticated joiner. After a failure, the code stays valid only if the enrolment definitely had no effect. */
   private async admit(invitation: Invitation, request: JoinRequest, link: string, address: string): ReturnType<EnrolHandler> {
     if (!this.isOpen(invitation) || invitation.isEnrolling) return 'used';
     if (request.site !== null && request.site !== this.deps.site) return 'other_site';

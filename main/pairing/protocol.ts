@@ -48,9 +48,7 @@ export const joinRequestSchema = z.object({
 });
 export type JoinRequest = z.infer<typeof joinRequestSchema>;
 
-/**
- * Step 4, on failure: the inviter's refusal. With `unconfirmed`, the enrolment may still have succeeded, so the code can't be used again.
- */
+/** Step 4, on failure: the inviter's refusal. `unconfirmed` means that the enrolment might have succeeded, so the code can't be reused. */
 export const refusalSchema = z.object({
   refusal: z.enum(['used', 'other_site', 'other_version', 'no_majority', 'full', 'unconfirmed']),
   site: siteIdSchema,
@@ -63,8 +61,8 @@ export type JoinRefusal = z.infer<typeof refusalSchema>;
 export const welcomeSchema = z.object({
   kiosk: kioskIdSchema,
   /**
-   * The joiner's site file, with all kiosks at their current addresses. Its `members` lists only the inviter. The joiner is thus not an
-   * initial member, and never tries to bootstrap the site.
+   * The joiner's site file, with all kiosks at their current addresses. The `members` field lists only the inviter, so the joiner is not an
+   * initial member and never tries to bootstrap the site.
    */
   site: siteSchema,
   keyring: savedKeyringSchema,

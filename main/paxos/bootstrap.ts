@@ -63,7 +63,7 @@ export class Bootstrapper {
   }
 
   /**
-   * Drives the bootstrap, and runs after every step. It signs the bootstrap entry once all initial members are connected, resends the
+   * Advances the bootstrap. Called after every step. It signs the bootstrap entry once all initial members are connected, resends the
    * signature periodically, and commits slot 1 once all members have signed.
    */
   advance(): void {

@@ -8,8 +8,8 @@ import { FORWARD_LAG_SLOTS_MAX, type Millis } from './timing';
 import type { Identity } from './values';
 
 /**
- * Fetches committed entries for slots that this node has missed, or in which it accepted a value from another ballot. The entries arrive in
- * pages, and any node can supply them. A node that keeps up with the leader commits through `Replica.onCommit` instead.
+ * Fetches the committed entries that this node lacks, either because it missed them or because it accepted a value from another ballot. Any
+ * node can supply them, in pages. A node that keeps up with the leader commits through `Replica.onCommit` instead.
  */
 export class CatchUp {
   /** The page request in flight. There is at most one. */

@@ -10,8 +10,8 @@ import { type ChangeCommand, type ConfigurationEntry, MEMBERS_MAX, type Member, 
 const ADDITIONS_GRACE_MS = 2 * FORWARD_RETRY_MS;
 
 /**
- * What the leader proposes for a change command: a new configuration if the membership changes, and otherwise a list of commands with
- * `outcome` filled in. Those commands go into an ordinary batch.
+ * What the leader proposes for a change command. If the membership changes, this is a new configuration. Otherwise it is a list of commands
+ * with `outcome` filled in, which go into an ordinary batch.
  */
 type Plan = ConfigurationEntry | readonly ChangeCommand[];
 
@@ -19,7 +19,7 @@ type Plan = ConfigurationEntry | readonly ChangeCommand[];
 export interface ChangeQueue {
   /** Returns the queued commands that would add the given node. */
   pendingAdditions(kiosk: KioskId): readonly ChangeCommand[];
-  /** Reports whether a command that cancels this request is proposed but not yet applied. */
+  /** Reports whether a cancellation of this request has been proposed but not yet applied. */
   isBeingCancelled(id: RequestId): boolean;
 }
 

@@ -15,8 +15,9 @@ export class ChunkSizer {
   }
 
   /**
-   * Adjusts the chunk size after a response has arrived `ms` after its request.
-   * @param usualMs how long a small response may take on this link
+   * Adjusts the chunk size to the latest response time.
+   * @param ms how long the response took
+   * @param usualMs the expected time for a small response on this link
    */
   onArrival(ms: Millis, usualMs: Millis): void {
     this.timeoutCount = 0;

@@ -77,13 +77,15 @@ export interface ReplicaConfig<A extends App = App> {
   /** Like `vetoRemoval`, but for adding a new member or readmitting one. It is called repeatedly while the command is queued. */
   readonly vetoAddition?: (addition: ConfigurationEntry<A>['command']) => string | null;
   /**
-   * Reports whether only the node that submitted a command has to learn at once that it is committed. The others then learn it with
-   * the next Accept, or within two ticks, which saves one message per node and slot. The default is false.
+   * Reports whether only the submitting node needs immediate notice that this command is committed. The other nodes then find out with the
+   * next Accept, or within two ticks. This saves one message per node and slot. The default is false.
    */
   readonly notifiesOriginOnly?: (command: A['command']) => boolean;
   /**
-   * Reports whether a forced recovery should discard this command if this node proposed it as leader but never saw it chosen. No client has
-   * been told that such a command succeeded, and a surviving majority may have chosen another value for its slot. The default is false.
+   * Reports whether a forced recovery should discard this command. The default is false.
+   *
+   * This applies only to commands that this node proposed as leader but never saw chosen. No client has been told that they succeeded, and
+   * a surviving majority may have chosen other values for their slots.
    */
   readonly discardsOnRecovery?: (command: A['command']) => boolean;
 }

@@ -53,8 +53,8 @@ export function governsFrom({ slot, kind }: Pick<MembershipEntry, 'slot' | 'kind
 /**
  * Returns the membership that a committed value sets, or null if it sets none.
  *
- * A configuration entry is ignored if the previous configuration is not yet in force. A single leader never proposes such an entry. It can
- * still appear in the log if two leaders each proposed a configuration, because their successor has to propose both again.
+ * A configuration entry is ignored if the previous configuration is not yet in force. A single leader never causes this. But two successive
+ * leaders may each propose a configuration, and the next leader must then re-propose both.
  * @param previous the newest configuration below `slot`
  */
 export function toMembershipEntry(

@@ -41,10 +41,7 @@ export class Core {
   suspendedByApp = false;
   /** The members whose state hash differs from this node's. It is set only while neither state has a majority; see `DivergenceCheck`. */
   disputedBy: readonly KioskId[] = [];
-  /**
-   * The highest commit index that is saved in a `chosen` journal record or in a snapshot. A node may acknowledge a barrier only for slots
-   * up to this one.
-   */
+  /** The highest commit index saved in a `chosen` journal record or in a snapshot. The node must not acknowledge a barrier beyond it. */
   savedCommitIndex: Slot;
   /**
    * The commit index in the latest `accept` record written since startup. Once that record is on disk, the node can replay the log at least
@@ -61,11 +58,11 @@ export class Core {
   readonly observedVotes: ObservedVotes;
   /** The oldest slot in the application's archive of applied entries. */
   firstSlot: Slot = 1;
-  /** Set while a snapshot is being installed. The commit index must not move meanwhile, or it could pass the snapshot. */
+  /** True while a snapshot is being installed. The commit index must not advance meanwhile, or it could pass the snapshot's slot. */
   installing = false;
   /** The id of the log that this node has started to fetch. The node must not switch to another fork of the log; see `follow`. */
   private followedLog: LogId | null;
-  /** The promised ballot and the last slot that were on disk at startup. */
+  /** The promised ballot and the log's last slot, as read from disk at startup. */
   readonly atStartup: { readonly ballot: Ballot; readonly slot: Slot };
   /** The highest slot in which this node has voted since startup. */
   lastVotedSlot: Slot = 0;
@@ -131,9 +128,7 @@ export class Core {
     return this.isBootstrapped ? this.fetchedLogId : { generation: 0, recovery: '' };
   }
 
-  /**
-   * The id of the log that this node is fetching. The node may not yet have received the recovery entry that starts that log's generation.
-   */
+  /** The id of the log that this node is fetching. It may be of a later generation than the entries received so far. */
   get fetchedLogId(): LogId {
     const { generation, recovery } = this.log.configurations;
     return this.followedLog !== null && this.followedLog.generation > generation ? this.followedLog : { generation, recovery };
@@ -223,7 +218,7 @@ export class Log {
     return this.baseSlot;
   }
 
-  /** The highest slot such that it and all slots below it are chosen. It never decreases. */
+  /** The last slot of the log's contiguous chosen prefix. It never decreases. */
   get commitIndex(): Slot {
     return this.committedSlot;
   }

@@ -136,7 +136,7 @@ export class Election {
     return this.neighbours.get(kiosk);
   }
 
-  /** Returns the neighbour with this kiosk id, or undefined if it is not connected or is a different incarnation. */
+  /** Returns the neighbour with this kiosk id and incarnation, or undefined if it is not connected. */
   findLinkedNeighbour(identity: Identity): Neighbour | undefined {
     const neighbour = this.neighbours.get(identity.kiosk);
     return neighbour !== undefined && sameIdentity(neighbour.peer, identity) ? neighbour : undefined;
@@ -255,9 +255,7 @@ export class Election {
     return leader?.status?.connected === true;
   }
 
-  /**
-   * Returns the peer that is the leader or candidate of the promised ballot, or null if there is none or it is suspected to have failed.
-   */
+  /** Returns the peer that claims the promised ballot, as leader or candidate. Returns null if there is none or it seems to have failed. */
   leaderNeighbour(): Neighbour | null {
     const neighbour = this.findLinkedNeighbour(this.core.promised);
     if (neighbour === undefined || this.isSuspected(neighbour) || neighbour.status === null) return null;
@@ -298,7 +296,7 @@ export class Election {
 
   /**
    * Starts a heartbeat round and returns its number. A response to this round proves that the peer was reachable after the round began.
-   * @param isRoutine true for a periodic round, which skips a peer if its link is slow and it was pinged recently
+   * @param isRoutine true for a periodic round. Such a round skips peers on slow links if they were pinged recently
    */
   startRound(isRoutine = false): number {
     this.round += 1;
@@ -345,8 +343,8 @@ export class Election {
   }
 
   /**
-   * Returns the nodes that confirm that `ballot` has not been superseded. A peer confirms this if it had promised no higher ballot when it
-   * responded to `round` or a later round. This node is included if it has promised no higher ballot.
+   * Returns the nodes that have promised nothing higher than `ballot`. A peer counts only if it said so in response to `round` or a later
+   * round. This node is judged by its current promise.
    */
   confirmingVoters(round: number, ballot: Ballot): ReadonlySet<VoterKey> {
     const voters = new Set<VoterKey>();
@@ -360,8 +358,8 @@ export class Election {
   }
 
   /**
-   * Records that the sender of a Prepare or an Accept is the leader or candidate of the promised ballot. Without this record, this node
-   * might start an election before the sender's next heartbeat arrives.
+   * Records that the sender of a Prepare or an Accept claims the promised ballot, as leader or candidate. Otherwise this node might start
+   * an election before the sender's next heartbeat arrives.
    */
   onClaim(from: Identity): void {
     const neighbour = this.findLinkedNeighbour(from);
@@ -419,8 +417,8 @@ export class Election {
       if (neighbour.lastRound >= this.leaderlessRound) responders.push(neighbour);
       else if (!this.isSuspected(neighbour)) awaitedCount += 1;
     }
-    // Wait briefly until every peer that still seems alive has responded to `leaderlessRound`. Responses to earlier rounds don't count,
-    // because they may date from before the leader was lost.
+    // Give the peers that still seem alive a moment to respond to `leaderlessRound`. Responses to earlier rounds don't count, because they
+    // may date from before the leader was lost.
     if (awaitedCount > 0 && this.core.now - this.leaderlessSince < Math.max(HEARTBEAT_MS, this.responseMs())) return false;
     const reachableResponders = responders.filter((neighbour) => this.reaches(neighbour));
     if (reachableResponders.some((neighbour) => neighbour.status?.content === true)) return false;
@@ -470,8 +468,8 @@ export class Election {
     if (previous !== null && (compareBallots(status.promised, previous.promised) < 0 || status.chosen < previous.chosen)) return;
     neighbour.status = status;
     neighbour.heardAt = this.core.now;
-    // Allow for the time in transit. Otherwise each heartbeat would make the last activity look a little more recent, and the cluster
-    // would never become idle.
+    // Subtract the time that the status spent in transit. Otherwise each heartbeat would make the last activity look a little more recent,
+    // and the cluster would never become idle.
     this.onActivity(this.core.now - status.quietMs - neighbour.roundTrip.timeoutMs);
     this.core.observeBallot(status.promised);
   }

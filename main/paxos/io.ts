@@ -41,25 +41,25 @@ export type Input<A extends App = App> =
   /** All journal records up to and including `lsn` are on disk. */
   | { readonly type: 'durable'; readonly lsn: Lsn }
   /**
-   * The application has applied the log up to `slot`. The leader proposes at most ALPHA slots beyond this. To have diverging states
-   * detected, report every multiple of HASH_INTERVAL together with a hash of the state.
+   * The application has applied the log up to `slot`. The leader proposes at most ALPHA slots beyond this. To enable divergence detection,
+   * report every slot that is a multiple of HASH_INTERVAL, and include a hash of the state.
    */
   | { readonly type: 'applied'; readonly slot: Slot; readonly hash?: string }
   /**
-   * This snapshot is on disk. The replica compacts its log and offers the snapshot to nodes that are far behind. It also journals its
-   * pending commands and observed votes again, so that the older journal records can be deleted.
+   * The application has saved this snapshot. The replica compacts its log and offers the snapshot to nodes that are far behind. It also
+   * rewrites its pending commands and observed votes to the journal, so that the older journal records can be deleted.
    */
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot<A> }
   /** The snapshot from `Ready.install` is on disk, and the application has been restored from it. */
   | { readonly type: 'installed'; readonly start: LogStart }
   /**
-   * Saves the commit index to the journal, unless the saved one already covers `slot`, which must be committed. After a restart, the node
-   * can then apply the log up to that slot without contacting any peer.
+   * Saves the commit index to the journal, so that after a restart the node can apply the log up to `slot` without contacting any peer.
+   * `slot` must be committed. Nothing is written if the saved commit index is already at least `slot`.
    */
   | { readonly type: 'save-commit-index'; readonly slot: Slot }
   /**
-   * The application's archive of applied entries is complete from `firstSlot` on. Until this input is given, the replica assumes slot 1.
-   * The leader removes a member only if a majority of the remaining members has archived the whole log.
+   * The application's archive of applied entries starts at `firstSlot` (1 by default). The leader removes a member only if a majority of
+   * the remaining members has archived the whole log.
    */
   | { readonly type: 'history'; readonly firstSlot: Slot }
   /** Forces a new generation with this node as its only member; see `recovery.ts`. The other fields go into the recovery entry. */
@@ -68,10 +68,7 @@ export type Input<A extends App = App> =
   | { readonly type: 'activity' }
   /** The machine is about to sleep or has just woken up. The replica treats all peers as unreachable, so a leader steps down. */
   | { readonly type: 'slept' }
-  /**
-   * Suspends or resumes the replica. A suspended replica only exchanges heartbeats. Use it if a recovery may have superseded this node's
-   * log.
-   */
+  /** Suspends or resumes the replica. Suspend it if a recovery may have superseded its log. It then only exchanges heartbeats. */
   | { readonly type: 'suspend'; readonly on: boolean }
   /** The node is shutting down. A leader finishes the slots in flight and then transfers leadership. */
   | { readonly type: 'leave' };
@@ -88,7 +85,7 @@ export interface Ready<A extends App = App> {
   readonly committed: readonly Entry<A>[];
   /** Confirmed reads. Each may be served once the slot `index` is applied. */
   readonly reads: readonly { readonly id: RequestId; readonly index: Slot }[];
-  /** Commands that have just been sent or appended to this node's log. They may take effect, so they must not be reported as failed. */
+  /** Commands that were just sent to the leader or appended to the log. They might take effect, so don't report them as failed. */
   readonly inFlight: readonly RequestId[];
   /** A snapshot from a peer. Write it to disk, restore the application from it, and report `installed`. */
   readonly install: Snapshot<A> | null;

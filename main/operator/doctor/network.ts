@@ -80,8 +80,8 @@ export async function checkPort(site: SiteFile, self: KioskSpec, keys: Keys | nu
 }
 
 /**
- * Checks that the kiosk's host in the site file resolves to this machine. Only the other kiosks depend on that host name, because this
- * kiosk listens on all interfaces.
+ * Checks that the kiosk's host in the site file resolves to this machine. The other kiosks need that host to reach it. The kiosk itself
+ * listens on all interfaces.
  */
 export async function checkAddress(site: SiteFile, self: KioskSpec): Promise<Check> {
   const name = 'address';
