@@ -2,7 +2,7 @@ import path from 'node:path';
 import type { Command } from 'commander';
 import { audit, formatReport, isVerified } from '../operator/audit';
 import { readCodeFile } from '../operator/encryptedFile';
-import { type HistorySource, openSourceOfSite } from '../operator/source';
+import { type HistorySource, openSourceWithSiteCode } from '../operator/source';
 import { loadTrustAnchor, NO_TRUST_ANCHOR } from '../operator/trustAnchor';
 import { loadSite } from '../site/load';
 import { FAILURE_STATUS, print, USAGE_STATUS, unwrap } from './command';
@@ -40,7 +40,8 @@ async function auditHistories(histories: readonly string[], { site: siteFile, fi
       : await loadTrustAnchor(path.dirname(siteFile), unwrap(await loadSite(siteFile), USAGE_STATUS));
   const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false), USAGE_STATUS);
   const sources: HistorySource[] = [];
-  for (const history of histories) sources.push(unwrap(await openSourceOfSite(parsePath(history), code, site.backupCode), USAGE_STATUS));
+  for (const history of histories)
+    sources.push(unwrap(await openSourceWithSiteCode(parsePath(history), code, site.backupCode), USAGE_STATUS));
   const results = await audit(sources, { ...site, fingerprint: fingerprint ?? null });
   for (const result of results) print(json ? JSON.stringify(result) : formatReport(result));
   if (!results.every(isVerified)) process.exitCode = FAILURE_STATUS;

@@ -160,7 +160,7 @@ export function formatImport(response: ImportResponse): string {
   const lines = games
     .filter(({ status }) => status !== 'past')
     .map((game) => {
-      const note = `${explainGame(game)}${game.notHere ? '; check its place: the calendar does not list it as a home game' : ''}`;
+      const note = `${describeGameStatus(game)}${game.notHere ? '; check its place: the calendar does not list it as a home game' : ''}`;
       const columns = [game.outcome.padEnd(8), game.status.padEnd(9), formatStart(game).padEnd(25), game.name];
       return `${columns.join('  ')}${game.place && ` (${game.place})`}${note && `: ${note}`}`;
     });
@@ -177,7 +177,7 @@ export function formatImport(response: ImportResponse): string {
   ].join('\n');
 }
 
-function explainGame({ status, venue, event, from, sold, similar, outcome }: GameReport): string {
+function describeGameStatus({ status, venue, event, from, sold, similar, outcome }: GameReport): string {
   const soldText = sold ? `, with ${sold} sold` : '';
   if (from !== undefined) return `${event} from ${formatStart(from)}${soldText}${outcome === 'skipped' ? '; --moves applies this' : ''}`;
   if (status === 'cancelled') return event === undefined ? '' : `${event} was left as it is${soldText}; see event cancel`;

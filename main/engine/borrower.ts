@@ -35,7 +35,7 @@ export class Borrower {
   }
 
   /** Whether everything in the ledger has been reported to the log, and this kiosk holds no reserve that it could still return. */
-  get hasReturnedAll(): boolean {
+  get hasReturnedReserves(): boolean {
     const { ledger } = this;
     const holdsReserve = this.heldReserves.some(({ id, state }) => state === 'open' && !ledger.isLost(id));
     return (
@@ -112,7 +112,7 @@ export class Borrower {
       this.writer.write({ t: 'closed', reserve: reserveToClose.id });
       return null;
     }
-    if (ledger.inUse && heldReserves.length === 0 && shares.size === 0 && this.hasReturnedAll) this.writer.write({ t: 'ended' });
+    if (ledger.inUse && heldReserves.length === 0 && shares.size === 0 && this.hasReturnedReserves) this.writer.write({ t: 'ended' });
     return this.nextSettleCommand();
   }
 

@@ -46,11 +46,11 @@ export interface EngineView extends Omit<ReplicaView<Shop>, 'role' | 'bootstrap'
   readonly bootstrap: BootstrapWait | null;
 }
 
-export function describeReplica({ role, bootstrap, ...view }: ReplicaView<Shop>): EngineView {
-  return { ...view, role: role === 'bootstrapping' ? 'founding' : role, bootstrap: bootstrap && describeBootstrap(bootstrap) };
+export function toEngineView({ role, bootstrap, ...view }: ReplicaView<Shop>): EngineView {
+  return { ...view, role: role === 'bootstrapping' ? 'founding' : role, bootstrap: bootstrap && toBootstrapWait(bootstrap) };
 }
 
-function describeBootstrap(status: BootstrapStatus<Shop>): BootstrapWait {
+function toBootstrapWait(status: BootstrapStatus<Shop>): BootstrapWait {
   switch (status.kind) {
     case 'joining':
       return { kind: 'connecting' };

@@ -17,7 +17,7 @@ import { commandsIn, type Shop, type Value } from '../log/values';
 import { type Entry, type Envelope, HASH_INTERVAL, type Identity, type Input, type Lsn, type Millis, type Ready, Replica } from '../paxos';
 import { createOpenShift, type Tickets, toShiftView } from '../tickets';
 import { isAutomatic } from './automatic';
-import { COMMAND_TRAITS, createBootstrapCompleter, describeReplica, type EngineView } from './consensus';
+import { COMMAND_TRAITS, createBootstrapCompleter, type EngineView, toEngineView } from './consensus';
 import type { Effect, EngineConfig, EngineDeps, Event, StopReason } from './effects';
 import { Escrow } from './escrow';
 import { Fences } from './fences';
@@ -220,7 +220,7 @@ export class Engine {
   }
 
   view(now: Millis): EngineView {
-    const view = describeReplica(this.replica.view(now));
+    const view = toEngineView(this.replica.view(now));
     return { ...view, pending: this.escrow.pendingCommands(view.pending) };
   }
 

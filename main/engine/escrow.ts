@@ -112,8 +112,8 @@ export class Escrow {
     return this.seller.owns(sale);
   }
 
-  get hasReturnedAll(): boolean {
-    return this.borrower.hasReturnedAll;
+  get hasReturnedReserves(): boolean {
+    return this.borrower.hasReturnedReserves;
   }
 
   isHolderReachable(reserve: Reserve): boolean {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LogStatus } from '../log/messages';
-import { type LocalLog, MIN_ESTABLISHED_MS, OTHER_LOG_TTL_MS, OtherLogs } from './otherLogs';
+import { type LocalLog, MIN_SELLING_MS, OTHER_LOG_TTL_MS, OtherLogs } from './otherLogs';
 
 const HOUR = 3_600_000;
 const NEVER_RECOVERED = { generation: 1, recovery: '', openMs: null, soldMs: null, recoveries: [] };
@@ -52,14 +52,14 @@ describe('if a site has two logs', () => {
   });
 
   it('exactly one side holds back, whenever the old members came back', () => {
-    for (const openMs of [0, 5_000, MIN_ESTABLISHED_MS - 1, MIN_ESTABLISHED_MS, HOUR / 4, HOUR]) {
+    for (const openMs of [0, 5_000, MIN_SELLING_MS - 1, MIN_SELLING_MS, HOUR / 4, HOUR]) {
       const returnedStatus = { ...NEVER_RECOVERED, openMs };
       const recoveredReason = withPeerLogs([2, returnedStatus], [3, returnedStatus]).findReasonToStop(RECOVERED);
       const { findReasonToStop, clock } = withPeerLogs([1, recoveredLog(HOUR / 2)]);
       const oldMemberReason = findReasonToStop({ ...OLD_MEMBER, sellingSince: clock.now - openMs });
       const sellingSides = [recoveredReason, oldMemberReason].filter((reason) => reason === null);
       expect(sellingSides, String(openMs)).toHaveLength(1);
-      expect(oldMemberReason === null).toBe(openMs >= MIN_ESTABLISHED_MS);
+      expect(oldMemberReason === null).toBe(openMs >= MIN_SELLING_MS);
     }
   });
 

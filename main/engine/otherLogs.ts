@@ -9,7 +9,7 @@ export const OTHER_LOG_TTL_MS = 15_000;
  * Applies when a kiosk learns that a peer has started a new log through a forced recovery. The kiosk keeps selling if it has already been
  * selling for this long, and stops otherwise.
  */
-export const MIN_ESTABLISHED_MS = 10_000;
+export const MIN_SELLING_MS = 10_000;
 
 /** When a log was in use for selling. All times are on the monotonic clock. */
 interface LogUsage {
@@ -89,7 +89,7 @@ export class OtherLogs {
   private listForks(localLog: LocalLog, now: Millis) {
     for (const [kiosk, { heardAt }] of this.peerLogs) if (now - heardAt > OTHER_LOG_TTL_MS) this.peerLogs.delete(kiosk);
     return [...this.peerLogs].map(([kiosk, other]) => {
-      const fork = firstDifference(localLog.recoveries, other.recoveries);
+      const fork = findFirstDifference(localLog.recoveries, other.recoveries);
       return { kiosk, other, fork, localRecovery: localLog.recoveries[fork], peerRecovery: other.recoveries[fork] };
     });
   }
@@ -100,16 +100,16 @@ export function haveLogsDiverged(a: LogStatus, b: LogStatus): boolean {
   return a.generation > 0 && b.generation > 0 && (a.generation !== b.generation || a.recovery !== b.recovery);
 }
 
-function firstDifference(a: readonly RecoveryInfo[], b: readonly RecoveryInfo[]): number {
+function findFirstDifference(a: readonly RecoveryInfo[], b: readonly RecoveryInfo[]): number {
   const differingIndex = a.findIndex(({ incarnation }, index) => incarnation !== b[index]?.incarnation);
   return differingIndex === -1 ? a.length : differingIndex;
 }
 
 /**
  * Reports whether kiosks kept selling from a log after a recovery at `recoveredAt`. Kiosks that started selling after the recovery count
- * only once they have been selling for `MIN_ESTABLISHED_MS`.
+ * only once they have been selling for `MIN_SELLING_MS`.
  */
 function wasUsedSince({ sellingSince, lastCommandAt }: LogUsage, recoveredAt: number, now: number): boolean {
   if (lastCommandAt !== null && lastCommandAt > recoveredAt) return true;
-  return sellingSince !== null && (sellingSince < recoveredAt || now - sellingSince >= MIN_ESTABLISHED_MS);
+  return sellingSince !== null && (sellingSince < recoveredAt || now - sellingSince >= MIN_SELLING_MS);
 }

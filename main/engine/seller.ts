@@ -312,7 +312,7 @@ export class Seller {
     if (offlineSale !== undefined && (loggedSale === null ? !deps.replica.canPropose : loggedSale.requestId !== target))
       return refuse('cancel', 'not_allowed', 'sold_alone', offlineSale.sale);
     const id = offlineSale?.sale ?? (loggedSale === null ? '' : formatSaleId(loggedSale));
-    const marks = ledger.findPrintMarks(id);
+    const marks = ledger.findPrintState(id);
     const isClaimed = marks !== null && (marks.receipts > 0 || marks.claims.some((claims) => claims > 0));
     return deps.rules.mayCancel(isClaimed) ? null : refuse('cancel', 'printed', 'printed', id);
   }

@@ -7,7 +7,7 @@ import { commandsIn } from '../log/values';
 import type { Identity, Millis } from '../paxos';
 import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
-import { haveLogsDiverged, type LocalLog, MIN_ESTABLISHED_MS, OTHER_LOG_TTL_MS, OtherLogs } from './otherLogs';
+import { haveLogsDiverged, type LocalLog, MIN_SELLING_MS, OTHER_LOG_TTL_MS, OtherLogs } from './otherLogs';
 
 /** If a disk write takes longer than this, the kiosk stops selling and reports the problem until the write completes. */
 export const DISK_STALL_MS = 800;
@@ -72,7 +72,7 @@ export class SplitBrainGuard {
   /** Returns the status of this kiosk's log, which is sent to peers in the handshake. */
   logStatus(now: Millis): LogStatus {
     const { generation, recovery } = this.deps.replica.view(now);
-    const { sellingSince, lastCommandAt, recoveries } = this.describeLocalLog(now);
+    const { sellingSince, lastCommandAt, recoveries } = this.buildLocalLog(now);
     return {
       generation,
       recovery,
@@ -119,7 +119,7 @@ export class SplitBrainGuard {
    */
   onPeerLogStatus(from: Identity, status: LogStatus): void {
     const now = this.deps.now();
-    const wasDropped = this.describeLocalLog(now).recoveries.some(({ before: formerMembers }) => formerMembers.includes(from.kiosk));
+    const wasDropped = this.buildLocalLog(now).recoveries.some(({ before: formerMembers }) => formerMembers.includes(from.kiosk));
     if ((this.deps.replica.findRemovalSlot(from) !== null && !wasDropped) || !haveLogsDiverged(status, this.logStatus(now))) return;
     this.otherLogs.record(from.kiosk, status, now);
     this.reevaluate();
@@ -136,7 +136,7 @@ export class SplitBrainGuard {
     const { kiosk } = config.self;
     const now = this.deps.now();
     const previousProblem = this.problem;
-    const localLog = this.describeLocalLog(now);
+    const localLog = this.buildLocalLog(now);
     const { disputedBy, canPropose, diskMs, members } = replica.view(now);
     this.evaluatedAt = now;
     if (canPropose) this.leaderReachedAt = now;
@@ -176,7 +176,7 @@ export class SplitBrainGuard {
     return isFinal || this.deps.now() < this.suspendedUntil ? reason : null;
   }
 
-  private describeLocalLog(now: Millis): LocalLog {
+  private buildLocalLog(now: Millis): LocalLog {
     const { config, tickets } = this.deps;
     const { memberships } = tickets();
     // The wall clock can be changed at any time, so times are converted to the monotonic clock before they are compared.
@@ -204,7 +204,7 @@ export class SplitBrainGuard {
  * known command, it returns a time shortly after that command instead. All times are in ms since 1970.
  */
 export function chooseRecoveryTime(lastCommandAt: number | null, now: number): number {
-  return lastCommandAt === null || lastCommandAt < now ? now : lastCommandAt + MIN_ESTABLISHED_MS;
+  return lastCommandAt === null || lastCommandAt < now ? now : lastCommandAt + MIN_SELLING_MS;
 }
 
 /** Returns the time of the newest command in the journal; null if there is none since the last snapshot. */

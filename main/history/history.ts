@@ -120,13 +120,13 @@ export class History {
       hash = chainHash(hash, slot, value, results);
       if (hash !== expectedHash) return false;
     }
-    if (!(await this.isHashBefore(hash, firstSlot)) || (entries[0]!.slot === 1) !== (message.before === INITIAL_HASH)) return false;
+    if (!(await this.matchesHashBefore(hash, firstSlot)) || (entries[0]!.slot === 1) !== (message.before === INITIAL_HASH)) return false;
     await this.writes.run(() => this.archive.insert(entries));
     return true;
   }
 
   /** Reports whether `hash` matches the state hash just before slot `next` was applied. */
-  private async isHashBefore(hash: string, next: Slot): Promise<boolean> {
+  private async matchesHashBefore(hash: string, next: Slot): Promise<boolean> {
     if (next === this.base.slot + 1) return hash === this.base.hash;
     const [entry] = await this.archive.read(next, 1);
     return entry !== undefined && chainHash(hash, next, entry.value, entry.results) === entry.hash;

@@ -143,7 +143,7 @@ class Kiosk implements DriverListener {
         this.links.tick();
         this.checkBlockers();
       },
-      onSiteChange: (site) => this.links.learnSite(site),
+      onSiteChange: (site) => this.links.learnSiteAddresses(site),
       log,
     });
     this.history = new History(store.archive, { slot, hash }, (error) => this.driver.fail(error));
@@ -293,7 +293,7 @@ class Kiosk implements DriverListener {
       case 'installed': {
         const { slot, hash } = effect.snapshot;
         this.history.setSnapshotBase({ slot, hash });
-        this.links.learnMembers();
+        this.links.learnMemberAddresses();
         this.syncRoster();
         this.options.log(`this kiosk was far behind and continues from the state of slot ${slot}; older history follows`);
         this.links.historyExchange.tick();
@@ -345,7 +345,7 @@ class Kiosk implements DriverListener {
   /** Updates the keyring with the log's enrolments and thefts, and adds the enrolled kiosks' addresses to the address book. */
   private syncRoster(): void {
     void syncKeyringWithLog({ files: this.files, engine: this.engine });
-    this.links.learnEnrolled();
+    this.links.learnEnrolledAddresses();
   }
 
   /**
@@ -407,7 +407,7 @@ class Kiosk implements DriverListener {
       while (!this.hasFailed && isBusy() && performance.now() < deadline) await sleep(STOP_POLL_MS);
     };
     driver.input({ type: 'stopping' });
-    await waitWhile(() => engine.canPropose && !engine.escrow.hasReturnedAll, RESERVE_RETURN_TIMEOUT_MS);
+    await waitWhile(() => engine.canPropose && !engine.escrow.hasReturnedReserves, RESERVE_RETURN_TIMEOUT_MS);
     driver.input({ type: 'leave' });
     await waitWhile(() => driver.view().role === 'leader' && driver.view().members.length > 1, HAND_OVER_TIMEOUT_MS);
     clearInterval(this.housekeepingTimer);

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { StorageError, Store, type StoreOptions } from '../storage';
-import { LOCK_POLL_MS, LOCK_WAIT_MS, OPEN_WARNING_MS } from './timing';
+import { LOCK_POLL_MS, LOCK_WAIT_MS, SLOW_OPEN_WARNING_MS } from './timing';
 
 /** Opens the data folder, and logs a warning if that takes too long. @throws StorageError */
 export async function openStore(options: StoreOptions, log: (line: string) => void): Promise<Store> {
   const warningTimer = setTimeout(() => {
     log(`still waiting for the disk with ${options.folder}: if this goes on, check the disk`);
-  }, OPEN_WARNING_MS);
+  }, SLOW_OPEN_WARNING_MS);
   try {
     return await openWhenUnlocked(options, log);
   } finally {

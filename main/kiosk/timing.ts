@@ -11,7 +11,7 @@ export const KEPT_SLOTS = 512;
 /** How many batches may be in flight at once. With two, the next batch is proposed while the disks are writing the previous one. */
 export const BATCHES_IN_FLIGHT = 2;
 /** A warning is logged if opening the data folder takes longer than this. With a million sales it takes about two seconds. */
-export const OPEN_WARNING_MS = 10_000;
+export const SLOW_OPEN_WARNING_MS = 10_000;
 /** `stop` waits at most this long for the kiosk's offline reserve to be returned to the site. */
 export const RESERVE_RETURN_TIMEOUT_MS = 1_500;
 /** `stop` waits at most this long for the hand-over of leadership. */

@@ -129,7 +129,7 @@ export function chooseListenHost({ kiosks }: SiteFile, self: KioskSpec): string 
 }
 
 /** Tests whether a port can be bound, on all interfaces if `host` is omitted. Returns the system's error, or null on success. */
-export async function tryListen(port: number, host?: string): Promise<NodeJS.ErrnoException | null> {
+export async function probePort(port: number, host?: string): Promise<NodeJS.ErrnoException | null> {
   const server = net.createServer().listen(port, host);
   const error = await once(server, 'listening').then(
     () => null,

@@ -2,7 +2,13 @@ import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import { describe, expect, it, vi } from 'vitest';
 import { ConnectionLimiter } from './connectionLimiter';
-import { ADDRESSES_MAX, HANDSHAKES_BURST, HANDSHAKES_PER_SECOND, UNAUTHENTICATED_MAX, UNAUTHENTICATED_PER_ADDRESS } from './settings';
+import {
+  HANDSHAKES_BURST,
+  HANDSHAKES_PER_SECOND,
+  TRACKED_ADDRESSES_MAX,
+  UNAUTHENTICATED_MAX,
+  UNAUTHENTICATED_PER_ADDRESS_MAX,
+} from './settings';
 
 let lastPort = 1_000;
 
@@ -35,7 +41,7 @@ function createLimiter() {
 describe('the connection limiter', () => {
   it('closes the oldest stranger for a new one, silent ones first', () => {
     const { limiter, floodingAddresses, connect, startHandshake } = createLimiter();
-    const sockets = Array.from({ length: UNAUTHENTICATED_PER_ADDRESS }, () => connect());
+    const sockets = Array.from({ length: UNAUTHENTICATED_PER_ADDRESS_MAX }, () => connect());
     expect(startHandshake(sockets[0]!)).toBe(true);
     connect();
     connect();
@@ -43,7 +49,7 @@ describe('the connection limiter', () => {
     expect(sockets.filter(({ destroyed }) => destroyed)).toEqual([sockets[1], sockets[2]]);
     expect(floodingAddresses).toEqual(['10.0.0.1', '10.0.0.1']);
     expect(connect('10.0.0.2').destroyed).toBe(false);
-    expect(limiter.size).toBe(UNAUTHENTICATED_PER_ADDRESS + 1);
+    expect(limiter.size).toBe(UNAUTHENTICATED_PER_ADDRESS_MAX + 1);
   });
 
   it('limits the handshakes per second of one address after a burst; silent connections cost none', () => {
@@ -94,12 +100,12 @@ describe('the connection limiter', () => {
 
   it('remembers a bounded number of addresses', () => {
     const { limiter, connect, startHandshake } = createLimiter();
-    for (let index = 0; index < 4 * ADDRESSES_MAX; index += 1) {
+    for (let index = 0; index < 4 * TRACKED_ADDRESSES_MAX; index += 1) {
       const socket = connect(`10.${index >> 16}.${(index >> 8) & 255}.${index & 255}`);
       startHandshake(socket);
       limiter.markAuthenticated(socket as unknown as Socket);
     }
     const { buckets, kioskAddresses } = limiter as unknown as Record<'buckets' | 'kioskAddresses', { readonly size: number }>;
-    expect([buckets.size, kioskAddresses.size, limiter.size]).toEqual([ADDRESSES_MAX, ADDRESSES_MAX, 0]);
+    expect([buckets.size, kioskAddresses.size, limiter.size]).toEqual([TRACKED_ADDRESSES_MAX, TRACKED_ADDRESSES_MAX, 0]);
   });
 });

@@ -1,5 +1,11 @@
 import type { Socket } from 'node:net';
-import { ADDRESSES_MAX, HANDSHAKES_BURST, HANDSHAKES_PER_SECOND, UNAUTHENTICATED_MAX, UNAUTHENTICATED_PER_ADDRESS } from './settings';
+import {
+  HANDSHAKES_BURST,
+  HANDSHAKES_PER_SECOND,
+  TRACKED_ADDRESSES_MAX,
+  UNAUTHENTICATED_MAX,
+  UNAUTHENTICATED_PER_ADDRESS_MAX,
+} from './settings';
 
 /** A connection whose peer has not yet proved that it belongs to the site. */
 interface PendingConnection {
@@ -44,7 +50,7 @@ export class ConnectionLimiter {
     const address = peerAddress(socket);
     const pendingConnections = [...this.connections.values()];
     const sameAddress = pendingConnections.filter((other) => other.address === address);
-    if (sameAddress.length >= UNAUTHENTICATED_PER_ADDRESS) this.evictOldest(sameAddress);
+    if (sameAddress.length >= UNAUTHENTICATED_PER_ADDRESS_MAX) this.evictOldest(sameAddress);
     else if (!this.kioskAddresses.has(address)) {
       const unknownOrigin = pendingConnections.filter((other) => !this.kioskAddresses.has(other.address));
       if (unknownOrigin.length >= UNAUTHENTICATED_MAX) this.evictOldest(unknownOrigin);
@@ -108,7 +114,7 @@ export class ConnectionLimiter {
 
 function dropOldestIfFull(addresses: Map<string, unknown> | Set<string>): void {
   const [oldest] = addresses.keys();
-  if (oldest !== undefined && addresses.size >= ADDRESSES_MAX) addresses.delete(oldest);
+  if (oldest !== undefined && addresses.size >= TRACKED_ADDRESSES_MAX) addresses.delete(oldest);
 }
 
 /** Returns the IP address of a connection's other end, or `unknown` if the connection was closed too early to tell. */

@@ -77,7 +77,7 @@ export class Links {
       onChange: () => feed.changedUrgently(FOLLOW_UP_VIEW_MS),
     });
     this.historyExchange = new HistoryExchange(history, driver, this, log);
-    this.learnMembers();
+    this.learnMemberAddresses();
   }
 
   /** Starts listening and dialling. mDNS discovery starts shortly afterwards. @throws Error if listening fails permanently */
@@ -188,7 +188,7 @@ export class Links {
     this.mesh?.closeDisallowedLinks();
   }
 
-  learnSite(site: SiteFile): void {
+  learnSiteAddresses(site: SiteFile): void {
     this.addresses.learnFromSite(site);
   }
 
@@ -199,11 +199,11 @@ export class Links {
   }
 
   /** Learns the members' addresses from the application's state. This is needed because `onApplied` never sees entries in a snapshot. */
-  learnMembers(): void {
+  learnMemberAddresses(): void {
     this.addresses.learn(this.deps.engine.tickets.memberships.flatMap(({ members }) => members));
   }
 
-  learnEnrolled(): void {
+  learnEnrolledAddresses(): void {
     this.addresses.learnFromEnrolled(this.deps.engine.tickets.roster.enrolled);
   }
 

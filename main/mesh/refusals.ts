@@ -1,5 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
-import { MESSAGE_BYTES_MAX, PEER_TEXT_CHARS_MAX, REFUSAL_LOG_INTERVAL_MS, REFUSALS_MAX } from './settings';
+import { LOGGED_REFUSALS_MAX, MESSAGE_BYTES_MAX, PEER_TEXT_CHARS_MAX, REFUSAL_LOG_INTERVAL_MS } from './settings';
 
 /** Logs each distinct refusal at most once a minute, because a refused kiosk retries every two seconds. */
 export class RefusalLog {
@@ -11,7 +11,7 @@ export class RefusalLog {
   add(message: string, key = message): void {
     const now = performance.now();
     for (const [oldKey, at] of this.reportedAt) if (now - at >= REFUSAL_LOG_INTERVAL_MS) this.reportedAt.delete(oldKey);
-    if (this.reportedAt.has(key) || this.reportedAt.size >= REFUSALS_MAX) return;
+    if (this.reportedAt.has(key) || this.reportedAt.size >= LOGGED_REFUSALS_MAX) return;
     this.reportedAt.set(key, now);
     this.log(message);
   }

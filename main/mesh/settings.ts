@@ -40,9 +40,9 @@ export const CLOSE_GRACE_MS = 500;
  * characters, and a character may take three bytes.
  */
 export const MESSAGE_BYTES_MAX = 1_000_000;
-/** Within this interval, each distinct refusal is logged only once, and at most `REFUSALS_MAX` refusals are logged in total. */
+/** Within this interval, each distinct refusal is logged only once, and at most `LOGGED_REFUSALS_MAX` refusals are logged in total. */
 export const REFUSAL_LOG_INTERVAL_MS = 60_000;
-export const REFUSALS_MAX = 100;
+export const LOGGED_REFUSALS_MAX = 100;
 /** Text from a peer is truncated to this length before it is logged. */
 export const PEER_TEXT_CHARS_MAX = 200;
 export const HELLO_EVENT = 'hello';
@@ -54,14 +54,14 @@ export const LINK_REFUSED_EVENT = 'turned-away';
 /** The maximum number of unauthenticated connections from all unknown addresses together. */
 export const UNAUTHENTICATED_MAX = 64;
 /** The maximum number of unauthenticated connections from a single address. */
-export const UNAUTHENTICATED_PER_ADDRESS = 24;
+export const UNAUTHENTICATED_PER_ADDRESS_MAX = 24;
 /** An incoming connection that sends nothing for this long after it opens is closed. */
 export const FIRST_BYTE_TIMEOUT_MS = 3_000;
 /** How many TLS handshakes one address may start per second, after an initial burst. Each takes about a millisecond. */
 export const HANDSHAKES_PER_SECOND = 10;
 export const HANDSHAKES_BURST = 40;
 /** The maximum number of addresses that the connection limiter tracks. */
-export const ADDRESSES_MAX = 1_024;
+export const TRACKED_ADDRESSES_MAX = 1_024;
 /** The maximum size of an HTTP request's headers, in bytes. A kiosk sends about 400. */
 export const REQUEST_HEADER_BYTES_MAX = 4_096;
 /** A removed kiosk stays linked this long, so that it learns of its removal. */

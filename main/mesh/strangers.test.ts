@@ -8,7 +8,7 @@ import { PROTOCOL_VERSION } from '../../shared/constants';
 import { admit } from './admission';
 import { at, listen, makeHello, makeMessage, makeSiteKeys, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
 import { RefusalLog } from './refusals';
-import { HELLO_EVENT, MESSAGE_EVENT, REFUSAL_LOG_INTERVAL_MS, REFUSALS_MAX, SELECT_LINK_EVENT } from './settings';
+import { HELLO_EVENT, LOGGED_REFUSALS_MAX, MESSAGE_EVENT, REFUSAL_LOG_INTERVAL_MS, SELECT_LINK_EVENT } from './settings';
 import { tlsOptions } from './tls';
 
 const keys = await makeSiteKeys();
@@ -218,7 +218,7 @@ describe('refusals', () => {
     vi.advanceTimersByTime(REFUSAL_LOG_INTERVAL_MS);
     refusals.add('a');
     expect(logLines).toEqual(['a', 'b', 'a']);
-    for (let index = 0; index < 2 * REFUSALS_MAX; index += 1) refusals.add(`flood ${index}`);
-    expect(logLines).toHaveLength(2 + REFUSALS_MAX);
+    for (let index = 0; index < 2 * LOGGED_REFUSALS_MAX; index += 1) refusals.add(`flood ${index}`);
+    expect(logLines).toHaveLength(2 + LOGGED_REFUSALS_MAX);
   });
 });

@@ -20,7 +20,7 @@ import {
   LINK_REFUSED_EVENT,
   REMOVED_GRACE_MS,
   SELECT_LINK_EVENT,
-  UNAUTHENTICATED_PER_ADDRESS,
+  UNAUTHENTICATED_PER_ADDRESS_MAX,
 } from './settings';
 import { connectTls, PAIRING_PROTOCOL, tlsOptions } from './tls';
 
@@ -175,7 +175,7 @@ it('a machine that wants to pair is handed over unread, and counts as a stranger
   setMaxListeners(0, controller.signal);
   const authenticated = await connect();
   const evicted = once(await connect(), 'close');
-  for (let count = 0; count < UNAUTHENTICATED_PER_ADDRESS; count += 1) await connect();
+  for (let count = 0; count < UNAUTHENTICATED_PER_ADDRESS_MAX; count += 1) await connect();
   await evicted;
   expect([authenticated.destroyed, peers[0]!.link]).toEqual([false, derivePublicKeys(keys).link]);
 });
@@ -225,7 +225,7 @@ describe('a stranger', () => {
     network.onCleanup(() => {
       isDone = true;
     });
-    for (let count = 0; count < 3 * UNAUTHENTICATED_PER_ADDRESS; count += 1) connect();
+    for (let count = 0; count < 3 * UNAUTHENTICATED_PER_ADDRESS_MAX; count += 1) connect();
     await listener.waitForRefusal(/turned away connections from 127\.0\.0\.1: too many at once that show no key of this site/);
     const dialer = await network.startMesh(1, keys1, { peers: [at(2, listener)] });
     await Promise.all([listener.waitForLinks('+1'), dialer.waitForLinks('+2')]);
@@ -233,7 +233,7 @@ describe('a stranger', () => {
     const closedBefore = closedCount;
     await expect
       .poll(() => closedCount, { timeout: 2 * FIRST_BYTE_TIMEOUT_MS })
-      .toBeGreaterThanOrEqual(closedBefore + UNAUTHENTICATED_PER_ADDRESS);
+      .toBeGreaterThanOrEqual(closedBefore + UNAUTHENTICATED_PER_ADDRESS_MAX);
     expect([listener.links, dialer.links]).toEqual([['+1'], ['+2']]);
   });
 

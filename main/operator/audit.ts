@@ -134,7 +134,7 @@ class HistoryReader {
       this.problems.push(end.what);
       return;
     }
-    const { added, notes } = this.verifier.addOffline(end.offline);
+    const { added, notes } = this.verifier.addOfflineSales(end.offline);
     this.offline = added;
     this.notes.push(...notes.map((note) => toEnglish(describeNote(note))));
     for (const kiosk of this.verifier.reserveHolders)

@@ -7,7 +7,7 @@ import type { KioskLocation } from '../site/load';
 import { type Result, toFailure } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { APP_VERSION } from '../version';
-import { HistoryError, mayReplace, writeBackupFile } from './backupFile';
+import { HistoryError, mayOverwriteWithBackup, writeBackupFile } from './backupFile';
 import { readOfflineSales } from './offlineSales';
 import { readOwner } from './source';
 
@@ -48,7 +48,7 @@ export async function writeBackup(
   // A damaged keyring must not prevent a backup. The log entries in the backup contain the same keys.
   const keyring = buildKeyring(site, saved.ok ? saved.value : EMPTY_KEYRING).export();
   try {
-    if (!(await mayReplace(file))) return toFailure(`${file} exists and is not a backup: choose another name`);
+    if (!(await mayOverwriteWithBackup(file))) return toFailure(`${file} exists and is not a backup: choose another name`);
     const header = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keyring, oldTicketKeys, oldTicketsBefore };
     const result = await writeBackupFile(
       file,

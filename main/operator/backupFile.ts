@@ -126,7 +126,7 @@ export async function writeBackupFile(
 }
 
 /** Reports whether a backup may overwrite the file, that is, whether the file is missing, empty, or itself a backup. */
-export async function mayReplace(file: string): Promise<boolean> {
+export async function mayOverwriteWithBackup(file: string): Promise<boolean> {
   if (!(await fileSize(file)) || (await isEncryptedFile(file))) return true;
   const lines = readLines(createReadStream(file));
   const firstLine = await lines.next().catch(() => null);

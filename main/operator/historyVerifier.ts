@@ -111,7 +111,7 @@ export class HistoryVerifier {
    * Adds offline sales to the totals by importing them in the same way as `restore`. Call it after the last entry.
    * @returns how many sales were added, and notes on conflicts with the log, such as a ticket number that was sold twice
    */
-  addOffline(sales: readonly ReserveSale[]): { readonly added: number; readonly notes: readonly Note[] } {
+  addOfflineSales(sales: readonly ReserveSale[]): { readonly added: number; readonly notes: readonly Note[] } {
     const { tickets, sales: salesBefore } = this;
     const results = this.slots === 0 ? [] : planImports(tickets, sales).flatMap((value) => tickets.apply(tickets.applied + 1, value));
     for (const result of results) this.addToTotals(result);

@@ -15,7 +15,7 @@ import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/fi
 import { type AuditResult, auditOne } from './audit';
 import type { SiteMetadata } from './historyVerifier';
 import { type RestoreResult, writeDataFolder } from './restore';
-import { findSiteFolder, isUnfinished, openSource, UNFINISHED_FILE } from './source';
+import { findSiteFolder, isUnfinished, openSource, RESTORE_MARKER_FILE } from './source';
 import {
   loadTrustAnchor,
   NO_TRUST_ANCHOR,
@@ -138,7 +138,7 @@ export async function restoreAsNewSite(
   const site: SiteFile = { site: siteId, uid, ...locality, kiosks: [{ id: kiosk, ...member, keys: pin }], members: [kiosk], events };
 
   const folder = dataFolderFor(kiosk);
-  const marker = path.join(folder, UNFINISHED_FILE);
+  const marker = path.join(folder, RESTORE_MARKER_FILE);
   const source = await openSource(backup, code);
   if (!source.ok) return source;
   try {

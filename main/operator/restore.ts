@@ -12,7 +12,7 @@ import { Tickets } from '../tickets';
 import { type AuditResult, auditOne, formatReport, isVerified } from './audit';
 import type { HistoryEnd } from './backupFile';
 import { planImports } from './offlineSales';
-import { type HistorySource, openSourceOfSite } from './source';
+import { type HistorySource, openSourceWithSiteCode } from './source';
 import type { TrustAnchor } from './trustAnchor';
 
 /** A folder counts as empty if it contains only these files and folders. A new disk or a failed start can leave them behind. */
@@ -50,7 +50,7 @@ export async function restore(
 ): Promise<Result<RestoreResult>> {
   const folderProblem = await checkEmpty(data);
   if (folderProblem !== null) return toFailure(folderProblem);
-  const source = await openSourceOfSite(backup, code, anchor.backupCode);
+  const source = await openSourceWithSiteCode(backup, code, anchor.backupCode);
   if (!source.ok) return source;
   const { result: audit } = await auditOne(source.value, anchor);
   if (!isVerified(audit)) {
@@ -61,7 +61,7 @@ export async function restore(
   if (problem !== null) return toFailure(problem);
 
   // The audit has consumed the entries, so they are read again.
-  const reopened = await openSourceOfSite(backup, code, anchor.backupCode);
+  const reopened = await openSourceWithSiteCode(backup, code, anchor.backupCode);
   if (!reopened.ok) return reopened;
   const { id: kiosk, name, host, port, priority } = spec;
   const self = { kiosk, name, host, port, priority };

@@ -10,7 +10,7 @@ import { type BackupHeader, createOpenFailure, type HistoryEnd, openBackupFile }
 import { readOfflineSales } from './offlineSales';
 
 /** A marker file that exists in a data folder while a restore is writing it. The history in such a folder may be incomplete. */
-export const UNFINISHED_FILE = 'journal.restoring';
+export const RESTORE_MARKER_FILE = 'journal.restoring';
 
 /** A history to verify, read from either a backup or a kiosk's data folder. The folder may belong to a running kiosk. */
 export interface HistorySource {
@@ -50,7 +50,7 @@ export async function openSource(name: string, code: string | null = null): Prom
 }
 
 /** Like `openSource`, but falls back to `siteCode` if `code` is null. `siteCode` decrypts the site's automatic backups. */
-export async function openSourceOfSite(name: string, code: string | null, siteCode: string | null): Promise<Result<HistorySource>> {
+export async function openSourceWithSiteCode(name: string, code: string | null, siteCode: string | null): Promise<Result<HistorySource>> {
   const source = await openSource(name, code ?? siteCode);
   return source.ok || code !== null ? source : openSource(name);
 }
@@ -72,7 +72,7 @@ export function findSiteFolder(source: string): string {
 
 /** Reports whether a restore is writing the data folder, or was interrupted while doing so. */
 export function isUnfinished(data: string): Promise<boolean> {
-  return exists(path.join(data, UNFINISHED_FILE));
+  return exists(path.join(data, RESTORE_MARKER_FILE));
 }
 
 async function* readFolderEntries(data: string, uid: string): AsyncGenerator<unknown, HistoryEnd> {

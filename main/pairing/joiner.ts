@@ -4,7 +4,7 @@ import { joinerNameSchema } from '../../shared/commands/invite';
 import { COMMANDS_VERSION, KIOSK_NAME_LENGTH_MAX, PROTOCOL_VERSION } from '../../shared/constants';
 import { hostSchema, portSchema, siteSchema } from '../../shared/domain/site';
 import { AppError, appError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import { formatAddress, isLoopback, tryListen } from '../mesh/addresses';
+import { formatAddress, isLoopback, probePort } from '../mesh/addresses';
 import type { Address } from '../mesh/options';
 import { connectTls, type LinkKeys, PAIRING_PROTOCOL } from '../mesh/tls';
 import { MEMBERS_MAX } from '../paxos';
@@ -199,6 +199,6 @@ function buildFiles({ kiosk, site, keyring, backupCode }: Welcome, keys: Private
 /** Returns the first `count` ports that are free on this machine, starting at `BASE_PORT`. */
 export async function findFreePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
-  for (let port = BASE_PORT; ports.length < count; port++) if ((await tryListen(port))?.code !== 'EADDRINUSE') ports.push(port);
+  for (let port = BASE_PORT; ports.length < count; port++) if ((await probePort(port))?.code !== 'EADDRINUSE') ports.push(port);
   return ports;
 }

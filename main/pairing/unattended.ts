@@ -25,8 +25,8 @@ const UNATTENDED_FILE =
  * The maximum number of attempts to join from unattended.json. Only `TRANSIENT_ERRORS` are retried. They are likely right after boot, when
  * the network may not be up yet.
  */
-const BOOT_ATTEMPTS = 5;
-const BOOT_RETRY_MS = 2_000;
+const JOIN_ATTEMPTS_MAX = 5;
+const JOIN_RETRY_MS = 2_000;
 const TRANSIENT_ERRORS: readonly MessageCode[] = ['join_unreachable', 'join_nobody_found', 'join_no_majority'];
 
 /** The format of unattended.json. A relative `codeFile` path is resolved against the folder that contains unattended.json. */
@@ -77,8 +77,8 @@ export async function joinFromUnattendedFile(
   const args = { address, name, codeFile: path.resolve(path.dirname(file), codeFile) };
   for (let attempt = 1; ; attempt++) {
     const result = await joinFromInstalledApp(args, choices, expectedSite, home);
-    if (result.ok || attempt === BOOT_ATTEMPTS || !TRANSIENT_ERRORS.includes(result.said.code)) return result;
-    await sleep(BOOT_RETRY_MS);
+    if (result.ok || attempt === JOIN_ATTEMPTS_MAX || !TRANSIENT_ERRORS.includes(result.said.code)) return result;
+    await sleep(JOIN_RETRY_MS);
   }
 }
 

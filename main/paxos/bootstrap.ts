@@ -1,6 +1,6 @@
 import type { Ballot, KioskId } from '../../shared/ballot';
 import { canonicalJson } from '../hash';
-import { sameIdentity } from './configurations';
+import { isSameIdentity } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
 import { HEARTBEAT_MS, type Millis } from './timing';
@@ -85,7 +85,7 @@ export class Bootstrapper {
 
   onSign(from: Identity, bootstrap: Bootstrap): void {
     const { core } = this;
-    if (core.isBootstrapped || !bootstrap.members.some((member) => sameIdentity(member, from))) return;
+    if (core.isBootstrapped || !bootstrap.members.some((member) => isSameIdentity(member, from))) return;
     this.signatures.set(from.kiosk, canonicalJson(bootstrap));
     const selfEntry = bootstrap.members.find((member) => member.kiosk === core.config.self.kiosk);
     const conflict = this.findConflict(from.kiosk, bootstrap, selfEntry);

@@ -86,7 +86,7 @@ export class CatchUp {
   private belongsToLocalLog({ generation, recovery }: MessageOf<'log-page'>): boolean {
     const { core } = this;
     if (!core.isBootstrapped && !this.snapshots.isBusy) core.follow({ generation, recovery });
-    const log = core.fetchedLogId;
+    const log = core.targetLogId;
     return log.generation === generation && log.recovery === recovery;
   }
 

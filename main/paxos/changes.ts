@@ -1,5 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
-import { sameIdentity } from './configurations';
+import { isSameIdentity } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
 import type { Leadership } from './leadership';
@@ -48,7 +48,7 @@ export function planChange(
       if (member !== undefined) {
         if (isChangePending) return null;
         const neighbour = election.neighbour(change.kiosk);
-        const hasLostData = neighbour !== undefined && !sameIdentity(neighbour.peer, member);
+        const hasLostData = neighbour !== undefined && !isSameIdentity(neighbour.peer, member);
         return withOutcome(hasLostData ? 'not_allowed' : 'already');
       }
       const veto = members.length >= MEMBERS_MAX ? 'not_allowed' : core.config.vetoAddition(command);
@@ -76,7 +76,7 @@ export function planChange(
     }
     case 'leader': {
       if (member === undefined) return withOutcome('unknown_kiosk');
-      if (sameIdentity(member, core.config.self)) return withOutcome('already');
+      if (isSameIdentity(member, core.config.self)) return withOutcome('already');
       if (isChangePending) return withOutcome('change_pending');
       return findReadyNode(core, election, change.kiosk) === null ? withOutcome('not_allowed') : withOutcome('done');
     }
@@ -121,7 +121,7 @@ function findReadyNode(core: Core, election: Election, kioskId: KioskId): Member
  */
 function majorityHasFullHistory(core: Core, election: Election, remainingMembers: readonly Member[]): boolean {
   const withFullHistory = remainingMembers.filter((member) => {
-    if (sameIdentity(member, core.config.self)) return core.firstSlot === 1;
+    if (isSameIdentity(member, core.config.self)) return core.firstSlot === 1;
     return election.findLinkedNeighbour(member)?.status?.firstSlot === 1;
   });
   return 2 * withFullHistory.length > remainingMembers.length;

@@ -10,12 +10,12 @@ export function voterKey({ kiosk, incarnation }: Identity): VoterKey {
   return `${kiosk}:${incarnation}`;
 }
 
-export function sameIdentity(a: Identity, b: Identity): boolean {
+export function isSameIdentity(a: Identity, b: Identity): boolean {
   return a.kiosk === b.kiosk && a.incarnation === b.incarnation;
 }
 
 export function isMember(members: readonly Member[], identity: Identity): boolean {
-  return members.some((member) => sameIdentity(member, identity));
+  return members.some((member) => isSameIdentity(member, identity));
 }
 
 /** Returns the size of the smallest majority. Any two majorities share a member, which is what makes Paxos safe. */

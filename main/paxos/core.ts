@@ -125,11 +125,11 @@ export class Core {
 
   /** The id of the log that this node has. Its generation is 0 if the node has no log yet. */
   get logId(): LogId {
-    return this.isBootstrapped ? this.fetchedLogId : { generation: 0, recovery: '' };
+    return this.isBootstrapped ? this.targetLogId : { generation: 0, recovery: '' };
   }
 
   /** The id of the log that this node is fetching. It may be of a later generation than the entries received so far. */
-  get fetchedLogId(): LogId {
+  get targetLogId(): LogId {
     const { generation, recovery } = this.log.configurations;
     return this.followedLog !== null && this.followedLog.generation > generation ? this.followedLog : { generation, recovery };
   }

@@ -1,6 +1,6 @@
 import { type Ballot, compareBallots, isSameBallot, type KioskId } from '../../shared/ballot';
 import { ClusterTime } from './clusterTime';
-import { sameIdentity, type VoterKey, voterKey } from './configurations';
+import { isSameIdentity, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
 import type { Peer } from './io';
 import type { PeerStatus } from './messages';
@@ -139,7 +139,7 @@ export class Election {
   /** Returns the neighbour with this kiosk id and incarnation, or undefined if it is not connected. */
   findLinkedNeighbour(identity: Identity): Neighbour | undefined {
     const neighbour = this.neighbours.get(identity.kiosk);
-    return neighbour !== undefined && sameIdentity(neighbour.peer, identity) ? neighbour : undefined;
+    return neighbour !== undefined && isSameIdentity(neighbour.peer, identity) ? neighbour : undefined;
   }
 
   allNeighbours(): readonly Neighbour[] {
@@ -434,7 +434,7 @@ export class Election {
     const { self } = this.core.config;
     const { isLocalClockWrong } = this.time;
     return reachableResponders.filter(({ peer, status }) => {
-      if (status?.connected !== true || status.slow || !this.core.voters.some((member) => sameIdentity(member, peer))) return false;
+      if (status?.connected !== true || status.slow || !this.core.voters.some((member) => isSameIdentity(member, peer))) return false;
       if (status.wrongClock !== isLocalClockWrong) return isLocalClockWrong;
       return peer.priority > self.priority || (peer.priority === self.priority && peer.kiosk < self.kiosk);
     }).length;

@@ -62,7 +62,7 @@ export class Leadership {
   /** The slot of the newest configuration whose members have been sent a Prepare. */
   private preparedConfigurationSlot: Slot;
   /** Caches the last list of members for which `hasPromiseQuorum` returned true. */
-  private preparedMembers: readonly Member[] | null = null;
+  private promiseQuorumMembers: readonly Member[] | null = null;
   /** The members that have acknowledged the barrier (see `mayPropose`). Each has a commit index of at least `barrierSlot - 1` on disk. */
   private readonly barrierAcks = new Set<VoterKey>();
   private barrierSlot: Slot = 0;
@@ -130,17 +130,17 @@ export class Leadership {
 
   /** Reports whether this request is proposed but not yet applied. */
   isProposing(requestId: string): boolean {
-    return this.someProposed((value) => commandsIn(value).some((command) => command.requestId === requestId));
+    return this.isAnyProposed((value) => commandsIn(value).some((command) => command.requestId === requestId));
   }
 
   /** Reports whether a command that cancels this request is proposed but not yet applied. */
   isCancelling(requestId: string): boolean {
-    return this.someProposed((value) => commandsIn(value).some((command) => this.core.config.cancels(command) === requestId));
+    return this.isAnyProposed((value) => commandsIn(value).some((command) => this.core.config.cancels(command) === requestId));
   }
 
   /** Reports whether a value of this kind is proposed but not yet applied. */
   isProposingKind(kind: Value['kind']): boolean {
-    return this.someProposed((value) => value.kind === kind);
+    return this.isAnyProposed((value) => value.kind === kind);
   }
 
   /**
@@ -204,7 +204,7 @@ export class Leadership {
   onDisconnected(kiosk: KioskId): void {
     for (const [voter, promise] of this.promises) {
       if (promise.identity.kiosk !== kiosk || voter === voterKey(this.core.config.self)) continue;
-      if (!this.isPromiseValid(promise)) this.promises.delete(voter);
+      if (!this.isPromiseUsable(promise)) this.promises.delete(voter);
     }
   }
 
@@ -244,7 +244,7 @@ export class Leadership {
    */
   advance(): void {
     if (!this.core.rules.mayChoose(this.core.installing)) return;
-    this.skipChosen();
+    this.skipChosenSlots();
     this.prepareNewMembers();
     this.advanceBarrier();
     const proposals: Proposal[] = [];
@@ -262,7 +262,7 @@ export class Leadership {
       this.propose(slot, value);
       proposals.push({ slot, value });
       this.nextSlot += 1;
-      this.skipChosen();
+      this.skipChosenSlots();
     }
     this.advanceHandOver();
     if (proposals.length > 0) this.sendToElectorates(proposals);
@@ -277,7 +277,7 @@ export class Leadership {
     for (const kiosk of peers) this.sentCommitIndexes.set(kiosk, this.core.log.commitIndex);
   }
 
-  private someProposed(predicate: (value: Value) => boolean): boolean {
+  private isAnyProposed(predicate: (value: Value) => boolean): boolean {
     for (let slot = this.core.applied + 1; slot < this.nextSlot; slot += 1) {
       const value = this.core.log.get(slot)?.value;
       if (value !== undefined && predicate(value)) return true;
@@ -309,18 +309,18 @@ export class Leadership {
     return this.core.rules.ownVoteCounts(this.core.out.isDurable(lsn));
   }
 
-  private isPromiseValid(promise: PromiseState): boolean {
+  private isPromiseUsable(promise: PromiseState): boolean {
     return this.core.rules.promiseCounts(promise, this.core.log.commitIndex);
   }
 
   /** Reports whether a majority of these members has sent a usable promise; see `promiseCounts` in `rules.ts`. */
   private hasPromiseQuorum(members: readonly Member[]): boolean {
     // A true result can be cached, because a usable promise is never discarded and the commit index only grows.
-    if (this.preparedMembers === members) return true;
+    if (this.promiseQuorumMembers === members) return true;
     const voters = new Set<VoterKey>();
-    for (const promise of this.promises.values()) if (this.isPromiseValid(promise)) voters.add(promise.voter);
+    for (const promise of this.promises.values()) if (this.isPromiseUsable(promise)) voters.add(promise.voter);
     if (!this.core.rules.quorum(members, voters)) return false;
-    this.preparedMembers = members;
+    this.promiseQuorumMembers = members;
     return true;
   }
 
@@ -374,7 +374,7 @@ export class Leadership {
     this.core.log.choose(slot);
   }
 
-  private skipChosen(): void {
+  private skipChosenSlots(): void {
     while (this.core.log.isChosen(this.nextSlot)) this.nextSlot += 1;
     for (const slot of this.inFlight.keys()) if (this.core.log.isChosen(slot)) this.inFlight.delete(slot);
     for (const slot of this.adopted.keys()) if (slot <= this.core.log.commitIndex) this.adopted.delete(slot);
@@ -388,7 +388,7 @@ export class Leadership {
   private mayPropose(configuration: Configuration): boolean {
     if (configuration.slot === 1 || this.core.log.commitIndex >= configuration.from) return true;
     if (!isMember(configuration.members, this.core.config.self)) return false;
-    return this.core.rules.mayGovern(this.core.applied >= configuration.from - 1, this.isBarrierComplete(configuration));
+    return this.core.rules.mayStartConfiguration(this.core.applied >= configuration.from - 1, this.isBarrierComplete(configuration));
   }
 
   private isBarrierComplete(configuration: Configuration): boolean {
@@ -455,7 +455,7 @@ export class Leadership {
     const configurations = this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1);
     if (!configurations.some(({ members }) => isMember(members, neighbour.peer))) return false;
     const promise = this.promises.get(voterKey(neighbour.peer));
-    return promise === undefined || !this.isPromiseValid(promise);
+    return promise === undefined || !this.isPromiseUsable(promise);
   }
 
   private sendPrepare(kiosk: KioskId, from: Slot): void {

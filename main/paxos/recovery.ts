@@ -1,6 +1,6 @@
 import type { Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
-import { sameIdentity } from './configurations';
+import { isSameIdentity } from './configurations';
 import type { Core } from './core';
 import { commandsIn, NO_OP, type Recovery, type Value } from './values';
 
@@ -38,7 +38,7 @@ export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>): void {
 function chooseRecoveredValue(core: Core, slot: Slot): Value {
   const stored = core.log.get(slot);
   if (stored === undefined || stored.value.kind === 'configuration') return NO_OP;
-  if (stored.value.kind !== 'batch' || !sameIdentity(stored.ballot, core.config.self)) return stored.value;
+  if (stored.value.kind !== 'batch' || !isSameIdentity(stored.ballot, core.config.self)) return stored.value;
   const commands = stored.value.commands.filter(
     (command) => !core.config.discardsOnRecovery(command) || !core.unacknowledged.has(command.requestId),
   );
@@ -53,7 +53,7 @@ export function recordUnacknowledged(core: Core): void {
   const { log, config, pending, unacknowledged } = core;
   for (let slot = log.commitIndex + 1; slot <= log.last; slot += 1) {
     const stored = log.get(slot);
-    if (stored === undefined || !sameIdentity(stored.ballot, config.self)) continue;
+    if (stored === undefined || !isSameIdentity(stored.ballot, config.self)) continue;
     for (const command of commandsIn(stored.value)) {
       unacknowledged.add(command.requestId);
       if (command.kiosk !== config.self.kiosk || pending.has(command.requestId)) continue;

@@ -513,7 +513,7 @@ export class Replica<A extends App = App> {
       if (core.isSettled(command)) core.pending.delete(id);
       else core.write({ t: 'pending', command });
     }
-    if (core.fetchedLogId.generation > core.log.configurations.generation) core.write({ t: 'follow', ...core.fetchedLogId });
+    if (core.targetLogId.generation > core.log.configurations.generation) core.write({ t: 'follow', ...core.targetLogId });
     for (const vote of core.observedVotes.all()) core.write({ t: 'peer', ...vote });
   }
 

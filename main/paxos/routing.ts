@@ -1,7 +1,7 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { CatchUp } from './catchUp';
 import { type ChangeQueue, planChange } from './changes';
-import { sameIdentity } from './configurations';
+import { isSameIdentity } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
 import type { Lsn } from './io';
@@ -290,7 +290,7 @@ function markSentIfDue(queued: Pick<QueuedCommand, 'sentAt' | 'retryMs'>, now: M
 /**
  * The capacity of `WorkQueue.recent` and of `WorkQueue.older`. The leader uses these maps to drop late duplicates of committed requests.
  */
-const RECENT_MAX = 5_000;
+const RECENT_REQUESTS_MAX = 5_000;
 
 interface WaitingRead {
   readonly id: RequestId;
@@ -359,7 +359,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     this.commands.delete(command.requestId);
     this.changes.delete(command.requestId);
     this.recent.set(command.requestId, { kiosk: command.kiosk, issued: command.issued, at: command.at });
-    if (this.recent.size < RECENT_MAX) return;
+    if (this.recent.size < RECENT_REQUESTS_MAX) return;
     this.older = this.recent;
     this.recent = new Map();
   }
@@ -422,7 +422,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     const { self, supports, logVersion } = this.core.config;
     if (supports <= logVersion() || this.leadership?.isChangePending === true) return null;
     const commonVersion = this.core.voters.reduce((version, member) => {
-      const supportedVersion = sameIdentity(member, self) ? supports : (this.election.findLinkedNeighbour(member)?.peer.supports ?? 0);
+      const supportedVersion = isSameIdentity(member, self) ? supports : (this.election.findLinkedNeighbour(member)?.peer.supports ?? 0);
       return Math.min(version, supportedVersion);
     }, supports);
     return commonVersion > logVersion() && this.leadership?.isProposingKind('version') !== true

@@ -55,7 +55,8 @@ export const RULES = {
    * The leader proposes the first slot of a new configuration only after it has applied all earlier slots, and a majority of the new
    * members has acknowledged the barrier.
    */
-  mayGovern: (hasAppliedEarlierSlots: boolean, isBarrierComplete: boolean): boolean => hasAppliedEarlierSlots && isBarrierComplete,
+  mayStartConfiguration: (hasAppliedEarlierSlots: boolean, isBarrierComplete: boolean): boolean =>
+    hasAppliedEarlierSlots && isBarrierComplete,
 };
 
 export type Rules = typeof RULES;

@@ -3,7 +3,7 @@ import { ChunkSizer } from './chunkSizer';
 import type { Core } from './core';
 import type { Election } from './election';
 import type { MessageOf } from './messages';
-import { type Millis, SNAPSHOT_PINNED_MS } from './timing';
+import { type Millis, SNAPSHOT_RETENTION_MS } from './timing';
 import { type Identity, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from './values';
 
 /** The progress of a transfer, counted in snapshot parts or in slots. */
@@ -125,7 +125,7 @@ export class SnapshotExchange {
 
   tick(): void {
     const { now } = this.core;
-    for (const [slot, { requestedAt }] of this.pinned) if (now - requestedAt > SNAPSHOT_PINNED_MS) this.pinned.delete(slot);
+    for (const [slot, { requestedAt }] of this.pinned) if (now - requestedAt > SNAPSHOT_RETENTION_MS) this.pinned.delete(slot);
     const { download } = this;
     if (
       download === null ||

@@ -63,7 +63,7 @@ export const FORWARD_RETRY_MAX_MS: Millis = 8_000;
 /** The maximum number of commands in one `forward` message. This keeps the message much smaller than a page of the log. */
 export const FORWARD_COMMANDS_MAX = 16;
 /** An old snapshot is kept for this long after the last request for it, so that an interrupted transfer can resume. */
-export const SNAPSHOT_PINNED_MS: Millis = 10 * 60_000;
+export const SNAPSHOT_RETENTION_MS: Millis = 10 * 60_000;
 /** The interval at which the votes observed from peers are journaled. */
 export const SAVE_VOTES_INTERVAL_MS: Millis = 1_000;
 /** A leader hands leadership over to another member if a journal write takes longer than this. */

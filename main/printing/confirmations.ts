@@ -5,7 +5,7 @@ import { needsNetwork, type QueueDeps } from './deps';
 import { findTicketStatus, hasOldCode, type Jobs, toTicketRef } from './jobs';
 
 /** How long a confirmation is delayed while the rest of the sale prints, so that one request can confirm all its tickets. */
-const CONFIRM_BATCH_MS = 2_000;
+const CONFIRM_BATCH_DELAY_MS = 2_000;
 /** The delay before a failed confirmation is retried. */
 export const CONFIRM_RETRY_MS = 2_000;
 
@@ -78,7 +78,7 @@ export class Confirmations {
       if (needsNetwork(this.deps, saleId)) continue;
       const saleJobs = printedJobs.filter(({ sale }) => sale === saleId);
       const hasUnfinishedJobs = this.jobs.unfinishedForSale(saleId).length > 0;
-      if (hasUnfinishedJobs && saleJobs.every((job) => now - this.printedAt.get(job.id)! < CONFIRM_BATCH_MS)) continue;
+      if (hasUnfinishedJobs && saleJobs.every((job) => now - this.printedAt.get(job.id)! < CONFIRM_BATCH_DELAY_MS)) continue;
       if (!(await this.confirm(saleId, saleJobs))) {
         this.retryAt = performance.now() + CONFIRM_RETRY_MS;
         return;

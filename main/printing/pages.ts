@@ -2,7 +2,7 @@ import type { TicketPreview } from '../../shared/api/ipc';
 import type { PrintJob } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
 import {
-  chooseSheet,
+  chooseSheetSize,
   DOTS_PER_MM,
   type PageSize,
   type Paper,
@@ -80,7 +80,7 @@ export function renderJob(job: PrintJob, subject: SaleView | Slip, deps: PageDep
       : job.kind === 'receipt'
         ? [layOutReceipt(subject, requireCopyNumber(job), deps)]
         : job.tickets.map((ticket) => layOutClaimedTicket(ticket, subject, deps));
-  return renderSlips(slips, { paper: job.paper, sheet: chooseSheet(deps.site), language: deps.language }, render);
+  return renderSlips(slips, { paper: job.paper, sheet: chooseSheetSize(deps.site), language: deps.language }, render);
 }
 
 /** Makes a printable document. On a roll, each slip is one page. A sheet holds four tickets, or a long slip in two columns. */

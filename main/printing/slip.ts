@@ -1,4 +1,4 @@
-import { box, escapeXml, INK_COLOR, LEADING, line, measureText, PAPER_COLOR, type TextStyle, text, wrapText } from './svg';
+import { box, escapeXml, INK_COLOR, LINE_HEIGHT, line, measureText, PAPER_COLOR, type TextStyle, text, wrapText } from './svg';
 
 /**
  * The layout of a ticket, receipt or report: a single column of blocks, with no fixed length. The same layout is used for all printers.
@@ -45,7 +45,7 @@ export function paragraph(content: string, style: ParagraphStyle = {}): Block {
   const { size = MIN_FONT_SIZE, maxHeight = Number.POSITIVE_INFINITY, left = MARGIN, width = CONTENT_WIDTH, anchor } = style;
   const wrapped = wrapText(content, width, maxHeight, size, MIN_FONT_SIZE);
   const x = left + (anchor === 'end' ? width : anchor === 'middle' ? width / 2 : 0);
-  const leading = roundUp(wrapped.size * LEADING, GRID_DOTS);
+  const leading = roundUp(wrapped.size * LINE_HEIGHT, GRID_DOTS);
   const baseline = roundUp(wrapped.size * 0.85, GRID_DOTS);
   return {
     height: wrapped.lines.length * leading + 2 * GRID_DOTS,

@@ -15,7 +15,7 @@ const GLYPH_WIDTHS = [
 const FIRST_CODE_POINT = ' '.codePointAt(0)!;
 const FALLBACK_WIDTH = 1.05;
 /** The height of a line, as a multiple of the font size. */
-export const LEADING = 1.08;
+export const LINE_HEIGHT = 1.08;
 /**
  * The size of one QR code module: exactly 6 dots on an 80 mm roll and 4 on a 58 mm roll, so that all modules are sharp and equal in size.
  */
@@ -84,11 +84,11 @@ export function wrapText(
   const words = content.split(/[ \t\n]+/).filter((word) => word !== '');
   for (let fontSize = size; fontSize > minSize; fontSize -= 2) {
     const lines = breakLines(words, width / fontSize);
-    if (words.every((word) => measureText(word) * fontSize <= width) && lines.length * fontSize * LEADING <= height)
+    if (words.every((word) => measureText(word) * fontSize <= width) && lines.length * fontSize * LINE_HEIGHT <= height)
       return { size: fontSize, lines };
   }
   const lines = breakLines(words, width / minSize);
-  const maxLines = Math.floor(height / (minSize * LEADING));
+  const maxLines = Math.floor(height / (minSize * LINE_HEIGHT));
   const visibleLines = lines.slice(0, maxLines);
   if (lines.length > maxLines) visibleLines[maxLines - 1] = truncate(lines.slice(maxLines - 1).join(' '), width, minSize);
   return { size: minSize, lines: visibleLines };

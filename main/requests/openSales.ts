@@ -17,7 +17,7 @@ export class OpenSales {
   private timer: NodeJS.Timeout | undefined;
   private offerTimer: NodeJS.Timeout | undefined;
   /** When this kiosk starts offering to print each of the other kiosks' unprinted sales, as a `performance.now` time. */
-  private offerAt = new Map<string, number>();
+  private offerTimes = new Map<string, number>();
 
   constructor(
     private readonly kiosk: Pick<RunningKiosk, 'service' | 'unprinted'>,
@@ -83,13 +83,13 @@ export class OpenSales {
   private findRemoteSales(unprintedSales: readonly SaleRef[], view: KioskView): readonly RemoteSale[] {
     const now = performance.now();
     const sales = unprintedSales.filter(({ kiosk }) => kiosk !== view.kiosk.id);
-    this.offerAt = new Map(sales.map(({ sale }) => [sale, this.offerAt.get(sale) ?? now + REMOTE_OFFER_DELAY_MS]));
-    const upcomingOfferTimes = [...this.offerAt.values()].filter((at) => at > now);
+    this.offerTimes = new Map(sales.map(({ sale }) => [sale, this.offerTimes.get(sale) ?? now + REMOTE_OFFER_DELAY_MS]));
+    const upcomingOfferTimes = [...this.offerTimes.values()].filter((at) => at > now);
     clearTimeout(this.offerTimer);
     if (upcomingOfferTimes.length > 0) this.offerTimer = setTimeout(() => this.refreshSoon(), Math.min(...upcomingOfferTimes) - now);
     return sales
       .map((ref) => ({ ...ref, away: !view.kiosks.some(({ id, linked }) => id === ref.kiosk && linked) }))
-      .filter(({ sale, away }) => away || this.offerAt.get(sale)! <= now)
+      .filter(({ sale, away }) => away || this.offerTimes.get(sale)! <= now)
       .slice(0, UNPRINTED_LISTED_MAX);
   }
 }

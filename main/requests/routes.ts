@@ -16,7 +16,7 @@ import { gateQuerySchema } from '../../shared/commands/admit';
 import { backupTargetSchema } from '../../shared/commands/backups';
 import { ticketsSchema } from '../../shared/commands/fields';
 import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
-import { chooseSheet, PAPER_TYPES, type Sheet } from '../../shared/domain/paper';
+import { chooseSheetSize, PAPER_TYPES, type Sheet } from '../../shared/domain/paper';
 import { toBlindReport } from '../../shared/domain/shifts';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { LANGUAGES } from '../../shared/i18n/languages';
@@ -312,7 +312,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     exportPdf: route(['sell', 'reports'], nameIdSchema, async (name) => {
       lastExport = {
         clerk: currentClerkId(),
-        file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf(chooseSheet(getPrintDeps().site))),
+        file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf(chooseSheetSize(getPrintDeps().site))),
       };
       return lastExport.file;
     }),
@@ -395,7 +395,11 @@ export function createRunningRoutes(deps: RouteDeps) {
       const { printer, paper } = queue.view().choice;
       if (printer === null) throw appError('sheet_needs_printer');
       const { site, language } = getPrintDeps();
-      return printPage(drivers, printer, layOutRecoverySheet(kiosk.recoverySheet, language), { paper, sheet: chooseSheet(site), language });
+      return printPage(drivers, printer, layOutRecoverySheet(kiosk.recoverySheet, language), {
+        paper,
+        sheet: chooseSheetSize(site),
+        language,
+      });
     }),
 
     /** In the demo, simulates unplugging this kiosk's network cable, or plugging it back in. */

@@ -155,7 +155,7 @@ export class ClerkSession {
    * clerks, because this kiosk's log may be behind.
    */
   private async isAllowedWithoutClerks(request: Request): Promise<boolean> {
-    if (ALWAYS_ALLOWED.has(request.op) || (await this.confirmNoClerks())) return true;
+    if (OPS_ALLOWED_IF_CLERKS_UNKNOWN.has(request.op) || (await this.confirmNoClerks())) return true;
     if (this.clerks.length > 0) return false;
     // This can't bypass the PIN of a manager created in the setup assistant. That manager is in slot 1, so on such a site `hasLog` is
     // always false here.
@@ -303,7 +303,7 @@ export class ClerkSession {
 }
 
 /** The operations that are allowed even before this kiosk knows whether the site has clerks. */
-const ALWAYS_ALLOWED: ReadonlySet<Operation> = new Set(['show', 'status', 'help', 'verify', 'cancel', 'stop', 'exit']);
+const OPS_ALLOWED_IF_CLERKS_UNKNOWN: ReadonlySet<Operation> = new Set(['show', 'status', 'help', 'verify', 'cancel', 'stop', 'exit']);
 /**
  * These operations are also allowed before this kiosk knows whether the site has clerks. That is safe, because they can't succeed without a
  * majority.

@@ -38,7 +38,7 @@ export class UnprintedSales {
     const sales = [];
     while (rows.length > 0 && sales.length < UNPRINTED_LISTED_MAX) {
       const sale = this.engine.tickets.sales.read(rows.pop()!);
-      if (needsPrinting({ ...sale, ...this.engine.escrow.ledger.findPrintMarks(formatSaleId(sale)) })) sales.push(sale);
+      if (needsPrinting({ ...sale, ...this.engine.escrow.ledger.findPrintState(formatSaleId(sale)) })) sales.push(sale);
     }
     rows.push(...sales.map(({ row }) => row).reverse());
     return sales;

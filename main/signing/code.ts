@@ -51,10 +51,10 @@ const OLD_DOMAIN_SEPARATOR = 'quorum-kiosk ticket 2';
  * The length of the site hash in a code. The hash serves only to distinguish another site's ticket from a forgery. Security relies on the
  * signature alone.
  */
-const SITE_BYTES = 2;
+const SITE_HASH_BYTES = 2;
 const SECRET_BYTES = 4;
 /** The size of a code's header: the site's hash, the sale's secret, and one byte for the number of the signing kiosk. */
-const HEADER_BYTES = SITE_BYTES + SECRET_BYTES + 1;
+const HEADER_BYTES = SITE_HASH_BYTES + SECRET_BYTES + 1;
 const SIGNATURE_BYTES = 64;
 /** No valid code is this long, so longer texts are refused without decoding. */
 const CODE_LENGTH_MAX = 400;
@@ -87,7 +87,7 @@ export function verifyCode(code: string, keyring: Keyring, oldKeys?: readonly st
   const payload = Buffer.from(bytes.subarray(0, -SIGNATURE_BYTES));
   const contents = unpack(payload, isOld);
   if (contents === null) return unreadable;
-  if (!payload.subarray(0, SITE_BYTES).equals(hashSite(uid)))
+  if (!payload.subarray(0, SITE_HASH_BYTES).equals(hashSite(uid)))
     return { ok: false, reason: 'other_site', ...messageFields('code_of_other_site') };
   const { signer } = contents;
   if (signer !== null && (keyring.trust(signer) === 'unknown' || keyring.get(signer) === undefined))
@@ -106,7 +106,7 @@ function buildSignedMessage(separator: string, uid: string, payload: Uint8Array)
 }
 
 function hashSite(uid: string): Buffer {
-  return createHash('sha256').update(uid).digest().subarray(0, SITE_BYTES);
+  return createHash('sha256').update(uid).digest().subarray(0, SITE_HASH_BYTES);
 }
 
 /** Encodes a code's payload: the header, three varints (the ticket number, and the sale's slot and index), and the event id. */
@@ -124,7 +124,7 @@ function pack({ event, number, sale, secret }: TicketCode, uid: string, signer: 
  * comes before the varints
  */
 function unpack(payload: Buffer, isOld: boolean): SignedTicket | null {
-  const secret = payload.readUInt32BE(SITE_BYTES);
+  const secret = payload.readUInt32BE(SITE_HASH_BYTES);
   const signerOrLength = payload[HEADER_BYTES - 1]!;
   const varintsStart = HEADER_BYTES + (isOld ? signerOrLength : 0);
   let offset = varintsStart;

@@ -151,7 +151,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   {
     name: 'proposes in the new configuration before its members hold all earlier slots',
     firstSeed: 5,
-    rules: { mayGovern: () => true },
+    rules: { mayStartConfiguration: () => true },
     caughtBy: /held first:/,
   },
   {

@@ -42,7 +42,7 @@ export async function createSite(options: CreateOptions): Promise<Result<SiteFil
   const { folder } = options;
   const file = siteFileIn(folder);
   if (await exists(file)) return toFailure(`there is a site in ${folder} already; choose another folder, or remove that one`);
-  const draft = draftSite(options);
+  const draft = buildDraftSite(options);
   const parsed = parseSite(JSON.stringify(draft));
   if (!parsed.ok) return toFailure(`no site can be made of this: ${parsed.message}`);
   // This marker file exists while a site is being created. If an interrupted run has left it behind, creation may start over.
@@ -144,7 +144,7 @@ export function generateUid(): string {
   return randomBytes(UID_BYTES).toString('hex');
 }
 
-function draftSite(options: CreateOptions): SiteFile {
+function buildDraftSite(options: CreateOptions): SiteFile {
   const { from, currency, timeZone } = options;
   const kiosks = Array.from({ length: options.kiosks }, (_, index): KioskSpec => {
     const id = index + 1;

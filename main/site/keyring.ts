@@ -45,7 +45,7 @@ export interface Identity {
 /** The public keys of a site's kiosks, as known to one kiosk. This class does no I/O. */
 export class Keyring {
   private sitePins = new Map<KioskId, Enrolment>();
-  private readonly logPins: Map<KioskId, Enrolment>;
+  private readonly pinnedByLog: Map<KioskId, Enrolment>;
   /** Enrolments from peers' TLS certificates. They are not saved, because a peer presents them again whenever it connects. */
   private readonly vouched = new Map<KioskId, Enrolment>();
   private readonly stolen: Set<KioskId>;
@@ -57,7 +57,7 @@ export class Keyring {
     saved: SavedKeyring = EMPTY_KEYRING,
   ) {
     this.setSitePins(sitePins);
-    this.logPins = indexByKiosk(saved.enrolments);
+    this.pinnedByLog = indexByKiosk(saved.enrolments);
     this.stolen = new Set(saved.stolen);
     this.lost = new Set(saved.lost);
   }
@@ -121,7 +121,7 @@ export class Keyring {
 
   /** Returns all pinned enrolments, including those of stolen and lost kiosks. */
   listPinned(): readonly Enrolment[] {
-    return [...new Map([...this.sitePins, ...this.logPins]).values()];
+    return [...new Map([...this.sitePins, ...this.pinnedByLog]).values()];
   }
 
   setSitePins(enrolments: readonly Enrolment[]): void {
@@ -137,9 +137,9 @@ export class Keyring {
   learnFromLog(enrolments: readonly Enrolment[]): boolean {
     let hasChanged = false;
     for (const enrolment of enrolments) {
-      const previous = this.logPins.get(enrolment.kiosk);
+      const previous = this.pinnedByLog.get(enrolment.kiosk);
       if (previous?.signature === enrolment.signature || this.findSigner(enrolment) === undefined) continue;
-      this.logPins.set(enrolment.kiosk, enrolment);
+      this.pinnedByLog.set(enrolment.kiosk, enrolment);
       if (previous !== undefined) this.stolen.delete(enrolment.kiosk);
       hasChanged = true;
     }
@@ -155,7 +155,7 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    return { enrolments: [...this.logPins.values()], stolen: [...this.stolen], lost: [...this.lost] };
+    return { enrolments: [...this.pinnedByLog.values()], stolen: [...this.stolen], lost: [...this.lost] };
   }
 
   /** Like `serialize`, but includes the pins of the site file. The result is sent to a joining kiosk, or stored in a backup. */
@@ -164,7 +164,7 @@ export class Keyring {
   }
 
   private getPinned(kiosk: KioskId | null): Enrolment | undefined {
-    return kiosk === null ? undefined : (this.logPins.get(kiosk) ?? this.sitePins.get(kiosk));
+    return kiosk === null ? undefined : (this.pinnedByLog.get(kiosk) ?? this.sitePins.get(kiosk));
   }
 
   /**

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
-import { LOG_BYTES_MAX, LOG_FOLDER, LOGS_KEPT, LogFile } from './logFile';
+import { LOG_BYTES_MAX, LOG_FOLDER, LogFile, ROTATED_LOGS_MAX } from './logFile';
 
 const folder = () => tempPath(LOG_FOLDER);
 const read = (name: string) => readFileSync(path.join(folder(), name), 'utf8');
@@ -47,7 +47,7 @@ describe('the log file', () => {
     const file = new LogFile(tempPath());
     const line = 'x'.repeat(64 * 1024);
     const linesPerFile = Math.ceil(LOG_BYTES_MAX / line.length);
-    const lineCount = (LOGS_KEPT + 3) * (linesPerFile + 1);
+    const lineCount = (ROTATED_LOGS_MAX + 3) * (linesPerFile + 1);
     for (let number = 0; number < lineCount; number += 1) file.write(`${number} ${line}`);
     file.write('end');
     await waitForSuffix('end\n');
@@ -70,7 +70,7 @@ describe('the log file', () => {
     file.write('x'.repeat(LOG_BYTES_MAX + 1));
     await waitForSuffix('x\n');
     // Make the rotation fail by putting a folder where the oldest log file would be, so that it can't be deleted.
-    mkdirSync(path.join(folder(), `kiosk.${LOGS_KEPT}.log`));
+    mkdirSync(path.join(folder(), `kiosk.${ROTATED_LOGS_MAX}.log`));
     file.write('next');
     await waitForSuffix('next\n');
     expect(statSync(path.join(folder(), 'kiosk.log')).size).toBeGreaterThan(LOG_BYTES_MAX);

@@ -9,7 +9,7 @@ const LOG_NAME = 'kiosk.log';
 /** The log file is rotated when it exceeds this size. */
 export const LOG_BYTES_MAX = 1024 * 1024;
 /** The number of rotated log files to keep. */
-export const LOGS_KEPT = 5;
+export const ROTATED_LOGS_MAX = 5;
 
 /** A kiosk's log file. Lines are written in the background, because the disk may hang. A line that can't be written is dropped. */
 export class LogFile {
@@ -66,8 +66,8 @@ export class LogFile {
 
   /** Renames kiosk.log to kiosk.1.log and so on, and deletes the oldest. */
   private async rotate(): Promise<void> {
-    await rm(this.filePath(rotatedName(LOGS_KEPT)), { force: true });
-    for (let number = LOGS_KEPT - 1; number >= 1; number -= 1)
+    await rm(this.filePath(rotatedName(ROTATED_LOGS_MAX)), { force: true });
+    for (let number = ROTATED_LOGS_MAX - 1; number >= 1; number -= 1)
       await rename(this.filePath(rotatedName(number)), this.filePath(rotatedName(number + 1))).catch(() => undefined);
     await rename(this.filePath(LOG_NAME), this.filePath(rotatedName(1)));
   }

@@ -9,8 +9,8 @@ import { FILE_MODE, FOLDER_MODE, nullIfMissing, syncFolder, TEMP_SUFFIX, writeDu
 import { encodeLines, escapeNonAscii, lineBytes, scan, writeLine } from './line';
 
 export const ARCHIVE_FOLDER = 'archive';
-const SEALED_NAME = /^(\d{12})-(\d{12})\.db$/;
-const OPEN_NAME = /^(\d{12})-open\.db$/;
+const SEALED_FILE_PATTERN = /^(\d{12})-(\d{12})\.db$/;
+const OPEN_FILE_PATTERN = /^(\d{12})-open\.db$/;
 /** A file is sealed, that is, closed permanently, when it reaches either of these limits. */
 const FILE_BYTES_MAX = 1024 * 1024;
 const FILE_ENTRIES_MAX = 4_096;
@@ -106,9 +106,9 @@ export class Archive {
     // Sync the folder, because directory entries that a killed process created may not be durable yet.
     await syncFolder(archive.folder);
     for (const name of (await readdir(archive.folder)).sort()) {
-      const [, first, last] = SEALED_NAME.exec(name) ?? [];
+      const [, first, last] = SEALED_FILE_PATTERN.exec(name) ?? [];
       if (first !== undefined && last !== undefined) archive.sealedFiles.push({ first: Number(first), last: Number(last) });
-      else if (OPEN_NAME.test(name)) await archive.sealLeftover(name);
+      else if (OPEN_FILE_PATTERN.test(name)) await archive.sealLeftover(name);
       else if (name.endsWith(TEMP_SUFFIX)) await rm(path.join(archive.folder, name));
     }
     archive.sealedFiles.sort((a, b) => a.first - b.first || b.last - a.last);
@@ -240,7 +240,7 @@ export class Archive {
    */
   private async sealLeftover(name: string): Promise<void> {
     const file = path.join(this.folder, name);
-    const first = Number(OPEN_NAME.exec(name)![1]);
+    const first = Number(OPEN_FILE_PATTERN.exec(name)![1]);
     const entries = decodeEntries(await readFile(file), first);
     if (entries.length > 0) await this.insert(entries);
     await rm(file, { force: true });
@@ -358,7 +358,7 @@ export async function* readArchive(dataFolder: string): AsyncGenerator<AppliedEn
 
 async function listFiles(folder: string): Promise<readonly ArchiveFile[]> {
   const files = (await readdir(folder)).flatMap((name): ArchiveFile[] => {
-    const [, first, last] = SEALED_NAME.exec(name) ?? OPEN_NAME.exec(name) ?? [];
+    const [, first, last] = SEALED_FILE_PATTERN.exec(name) ?? OPEN_FILE_PATTERN.exec(name) ?? [];
     return first === undefined ? [] : [{ name, first: Number(first), last: last === undefined ? null : Number(last) }];
   });
   // Sort by last slot, highest first, so that of two overlapping files the one that reaches further is used. The open file sorts last.

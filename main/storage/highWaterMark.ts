@@ -82,7 +82,7 @@ export class HighWaterMark {
  * keeps the kiosk from bootstrapping the site again and selling the same tickets twice.
  */
 export async function writeSalesMarker(folder: string, dataFolder: string, uid: string): Promise<void> {
-  for (const file of markPaths(folder, dataFolder, salesMarkName(uid))) {
+  for (const file of markPaths(folder, dataFolder, salesMarkerName(uid))) {
     const isWritten = await makeFolder(path.dirname(file), FOLDER_MODE)
       .then(() => createDurably(file, ''))
       .then(
@@ -95,11 +95,11 @@ export async function writeSalesMarker(folder: string, dataFolder: string, uid: 
 
 /** Reports whether `writeSalesMarker` has been called for a site on this machine. */
 export async function hasSalesMarker(folder: string, dataFolder: string, uid: string): Promise<boolean> {
-  const files = markPaths(folder, dataFolder, salesMarkName(uid));
+  const files = markPaths(folder, dataFolder, salesMarkerName(uid));
   return (await Promise.all(files.map((file) => exists(file).catch(() => false)))).includes(true);
 }
 
-function salesMarkName(uid: string): string {
+function salesMarkerName(uid: string): string {
   return `sales-${uid}`;
 }
 

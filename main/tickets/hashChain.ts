@@ -43,12 +43,12 @@ export class HashChain {
     const { newestHash } = this;
     return () => {
       if (entry === undefined) return newestHash;
-      if (entry.hash === '') this.computeThrough(entry);
+      if (entry.hash === '') this.computeHashesUpTo(entry);
       return entry.hash;
     };
   }
 
-  private computeThrough(last: PendingEntry): void {
+  private computeHashesUpTo(last: PendingEntry): void {
     for (const entry of this.pending.splice(0, this.pending.indexOf(last) + 1)) {
       this.newestHash = chainHash(this.newestHash, entry.slot, entry.value, entry.results);
       entry.hash = this.newestHash;

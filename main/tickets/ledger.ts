@@ -294,14 +294,14 @@ export class Ledger {
    * should use the replicated state.
    */
   view(id: string): SaleView | null {
-    const marks = this.findPrintMarks(id);
+    const marks = this.findPrintState(id);
     if (marks === null) return null;
     const sale = { ...this.findSale(id)!, ...marks };
-    return sale.row === NO_ROW.row ? { ...toSaleView(sale, [], () => undefined), unreported: true } : this.state().view(sale);
+    return sale.row === UNSTORED_SALE_FIELDS.row ? { ...toSaleView(sale, [], () => undefined), unreported: true } : this.state().view(sale);
   }
 
   /** Returns the print state of a sale that is unreported or has unreported print commands. For any other sale it returns null. */
-  findPrintMarks(id: string): SalePrintState | null {
+  findPrintState(id: string): SalePrintState | null {
     const commands = this.listUnreported(deriveSubject({ op: 'print', sale: id }));
     const sale = commands.length > 0 || this.unreportedSale(id) !== null ? this.findSale(id) : null;
     return sale === null ? null : replayPrints(sale, commands).marks;
@@ -388,12 +388,21 @@ export class Ledger {
     if (items.length < offlineSale.items.length) return null;
     const returned = offlineSale.marks.claims.map(() => false);
     const { sale: offlineId, marks } = offlineSale;
-    return { ...offlineSale, ...marks, ...NO_ROW, offlineId, slot: parseSaleSlot(offlineId), status: 'live', items, returned };
+    return {
+      ...offlineSale,
+      ...marks,
+      ...UNSTORED_SALE_FIELDS,
+      offlineId,
+      slot: parseSaleSlot(offlineId),
+      status: 'live',
+      items,
+      returned,
+    };
   }
 }
 
 /** Placeholders for the fields that a sale gets only when it is stored in the sales table. */
-const NO_ROW = { row: -1, index: 0, claimsOffset: 0, replacements: [] };
+const UNSTORED_SALE_FIELDS = { row: -1, index: 0, claimsOffset: 0, replacements: [] };
 
 /**
  * Returns a command's subject: a key that identifies the cash drawer, ticket or printout that it affects, such as "drawer anna". A

@@ -64,7 +64,7 @@ export function refuseCancelled({ op, requestId }: Command): CommandResult {
   return refuse(op, 'cancelled', 'cancelled', requestId);
 }
 
-export function refuseWithdrawn(): CommandResult {
+export function refuseWithdrawnChange(): CommandResult {
   return refuse('change', 'withdrawn', 'withdrawn');
 }
 

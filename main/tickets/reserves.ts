@@ -148,7 +148,7 @@ export class Reserves {
   }
 
   /** Returns when the next ban on borrowing expires, in ms since 1970, or `Infinity` if no kiosk is banned. */
-  findDeadline(now: number): number {
+  findNextBanExpiry(now: number): number {
     let next = Number.POSITIVE_INFINITY;
     for (const { leavingUntil } of this.current.borrowers) if (leavingUntil > now) next = Math.min(next, leavingUntil);
     return next;

@@ -49,7 +49,7 @@ export interface SaleCriteria {
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 /** The size in bytes of a sale line, excluding its ranges: event (2), category (2), price (4), number of ranges (2). */
-const LINE_BYTES = 10;
+const LINE_ITEM_BYTES = 10;
 /** The size in bytes of a range of ticket numbers: first number (4), count (2). */
 const RANGE_BYTES = 6;
 
@@ -77,7 +77,7 @@ export class SaleMatcher {
     if (this.clerk === null && event === undefined && ticket === undefined) return true;
     const clerkOffset = at + ROW_OFFSETS.id + 1 + view.getUint8(at + ROW_OFFSETS.id);
     if (this.clerk !== null && !equalsText(view, clerkOffset, this.clerk)) return false;
-    return (event === undefined && ticket === undefined) || hasTicket(view, findLinesOffset(view, clerkOffset), event, ticket);
+    return (event === undefined && ticket === undefined) || hasTicket(view, findLineItemsOffset(view, clerkOffset), event, ticket);
   }
 }
 
@@ -88,7 +88,7 @@ function equalsText(view: DataView, at: number, text: Uint8Array): boolean {
 }
 
 /** Returns the byte offset of a sale's line items. They come after the clerk and the print claims in the row. */
-function findLinesOffset(view: DataView, clerkOffset: number): number {
+function findLineItemsOffset(view: DataView, clerkOffset: number): number {
   const claimsOffset = clerkOffset + 2 + view.getUint16(clerkOffset);
   return claimsOffset + 2 + view.getUint16(claimsOffset);
 }
@@ -96,9 +96,9 @@ function findLinesOffset(view: DataView, clerkOffset: number): number {
 function hasTicket(view: DataView, itemsOffset: number, event: number | undefined, ticket: number | undefined): boolean {
   let at = itemsOffset + 1;
   for (let line = view.getUint8(itemsOffset); line > 0; line -= 1) {
-    const rangeCount = view.getUint16(at + LINE_BYTES - 2);
+    const rangeCount = view.getUint16(at + LINE_ITEM_BYTES - 2);
     const isEventMatch = event === undefined || view.getUint16(at) === event;
-    at += LINE_BYTES;
+    at += LINE_ITEM_BYTES;
     if (isEventMatch && ticket === undefined) return true;
     for (let range = 0; range < rangeCount; range += 1, at += RANGE_BYTES) {
       const first = view.getUint32(at);
@@ -131,14 +131,14 @@ export function readSaleReportFields({ view, at }: Row): SaleReportFields | null
   invariant(payment !== undefined, 'a sale was paid in no known way');
   const clerkOffset = at + ROW_OFFSETS.id + 1 + view.getUint8(at + ROW_OFFSETS.id);
   const clerk = decoder.decode(new Uint8Array(view.buffer, view.byteOffset + clerkOffset + 2, view.getUint16(clerkOffset)));
-  const itemsOffset = findLinesOffset(view, clerkOffset);
+  const itemsOffset = findLineItemsOffset(view, clerkOffset);
   let offset = itemsOffset + 1;
   const lines = Array.from({ length: view.getUint8(itemsOffset) }, () => {
     const event = view.getUint16(offset);
     const category = view.getUint16(offset + 2);
     const price = view.getUint32(offset + 4);
     const rangeCount = view.getUint16(offset + 8);
-    offset += LINE_BYTES;
+    offset += LINE_ITEM_BYTES;
     let tickets = 0;
     for (let range = 0; range < rangeCount; range += 1, offset += RANGE_BYTES) tickets += view.getUint16(offset + 4);
     return { event, category, tickets, cents: price * tickets };

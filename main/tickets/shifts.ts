@@ -50,7 +50,7 @@ export class Shifts {
     readonly reportedSince: Map<number, TotalsByPaymentKind>,
   ) {
     this.open = new Map(open.map((shift) => [shift.shift, shift]));
-    for (let row = 0; row < closed.count; row += 1) this.closedRows.set(this.readClosed(row).shift, row);
+    for (let row = 0; row < closed.count; row += 1) this.closedRows.set(this.readClosedShift(row).shift, row);
   }
 
   /** The number of the most recently opened shift, or 0 if there is none. */
@@ -89,7 +89,7 @@ export class Shifts {
     const open = this.open.get(shift);
     if (open !== undefined) return toShiftView(open);
     const row = this.closedRows.get(shift);
-    return row === undefined ? null : this.readClosed(row);
+    return row === undefined ? null : this.readClosedShift(row);
   }
 
   /** Returns up to `limit` shifts, newest first. If `before` is not null, only shifts with lower numbers are included. */
@@ -161,7 +161,7 @@ export class Shifts {
     return { ok: true, op: 'shift', shift: shift.shift, expected, closed: { z, expected, counted, difference }, slot };
   }
 
-  private readClosed(row: number): ShiftView {
+  private readClosedShift(row: number): ShiftView {
     const stored = JSON.parse(new RowReader(this.closed.read(row)).text()) as StoredShift;
     const cancelledSince = this.cancelledSince.get(stored.shift) ?? null;
     const reportedSince = this.reportedSince.get(stored.shift);

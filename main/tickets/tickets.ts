@@ -31,7 +31,14 @@ import { enrol, stolen } from './commands/roster';
 import { HashChain, INITIAL_HASH } from './hashChain';
 import { INITIAL_COMMANDS_VERSION, mapTables, packHead, type SnapshotHead, TABLE_KINDS, type TableKind, unpackHead } from './head';
 import { Inventory, Pool } from './pool';
-import { refuseCancelled, refuseExpired, refuseReusedId, refuseWithdrawn, unknownCategoryMessage, unknownEventMessage } from './refusals';
+import {
+  refuseCancelled,
+  refuseExpired,
+  refuseReusedId,
+  refuseWithdrawnChange,
+  unknownCategoryMessage,
+  unknownEventMessage,
+} from './refusals';
 import { Reserves } from './reserves';
 import { ResultTable, type StoredResult } from './resultTable';
 import { Reversals } from './reversals';
@@ -233,7 +240,7 @@ export class Tickets implements State {
    * proposes an empty batch, to advance the log's time.
    */
   get deadline(): number | null {
-    const next = Math.min(this.inventory.deadline, this.reserves.findDeadline(this.time));
+    const next = Math.min(this.inventory.deadline, this.reserves.findNextBanExpiry(this.time));
     return Number.isFinite(next) ? next : null;
   }
 
@@ -447,7 +454,7 @@ export class Tickets implements State {
   private findEarlierResult(command: Command): CommandResult | null {
     const sale = this.sales.findByRequest(command.requestId);
     if (sale !== null) {
-      if (sale.status === 'never') return command.op === 'change' ? refuseWithdrawn() : refuseCancelled(command);
+      if (sale.status === 'never') return command.op === 'change' ? refuseWithdrawnChange() : refuseCancelled(command);
       if (command.op !== 'buy' || !hasSameItems(sale, command.items)) return refuseReusedId(command);
       if (sale.status === 'cancelled') return refuseCancelled(command);
       return toBuyResult(sale);

@@ -29,13 +29,13 @@ export function keepTiled(window: TiledWindow, tile: number, screen: Rectangle, 
   }
   const isLowerOpen = () => isProcessRunning(pidFile(tile + COLUMN_COUNT));
   const watcher = watch(folder, { persistent: false }, () => {
-    if (!window.isDestroyed() && isLowerOpen() && isNear(window.getBounds(), fullBounds)) halve();
+    if (!window.isDestroyed() && isLowerOpen() && hasSimilarBounds(window.getBounds(), fullBounds)) halve();
   });
   watcher.on('error', () => watcher.close());
   if (isLowerOpen()) halve();
 }
 
-function isNear(a: Rectangle, b: Rectangle): boolean {
+function hasSimilarBounds(a: Rectangle, b: Rectangle): boolean {
   return (['x', 'y', 'width', 'height'] as const).every((key) => Math.abs(a[key] - b[key]) <= PLACEMENT_TOLERANCE_PX);
 }
 

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { MachineChoices, SiteTemplate } from '../../shared/api/assistant';
 import { isPrinterUsable, type PrinterView } from '../../shared/api/printing';
 import { isReceiptPrinter, type ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
-import { chooseSheet, type Sheet } from '../../shared/domain/paper';
+import { chooseSheetSize, type Sheet } from '../../shared/domain/paper';
 import { routeQuery, useCall } from '../api/queries';
 import { listPaperOptions } from '../features/paperOptions';
 import { ReceiptPrinterDialog } from '../features/ReceiptPrinterDialog';
@@ -43,7 +43,7 @@ export function useMachineSetup(template: SiteTemplate | null, site: { readonly 
     choices: { ...choices, printer: isRemoved ? printer : choices.printer, paper: receipt?.paper ?? choices.paper },
     refresh: () => void refetch(),
     printers,
-    sheet: chooseSheet(site ?? new Intl.DateTimeFormat().resolvedOptions()),
+    sheet: chooseSheetSize(site ?? new Intl.DateTimeFormat().resolvedOptions()),
     update: (change) => setChanges({ ...changes, ...change }),
   };
 }

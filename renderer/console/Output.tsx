@@ -2,7 +2,7 @@ import { type CSSProperties, memo } from 'react';
 import { formatTimestamp } from '../ui/format';
 
 /** Output with more lines than this is shown as plain text, because formatting each line would be slow. */
-const LINES_MAX = 500;
+const FORMATTED_LINES_MAX = 500;
 /** Matches a UTC time that stands alone as a word. Times in JSON or in quotes don't match. */
 const UTC_TIME = /(?<=^|\s)\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g;
 
@@ -10,7 +10,7 @@ const UTC_TIME = /(?<=^|\s)\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g;
 export const Output = memo(function Output({ text, timeZone }: { text: string; timeZone: string }) {
   const localize = (part: string) => part.replace(UTC_TIME, (time) => formatTimestamp(Date.parse(time), timeZone));
   const lines = text.split(/(?<=\n)/);
-  if (lines.length > LINES_MAX) return localize(text);
+  if (lines.length > FORMATTED_LINES_MAX) return localize(text);
   return lines.map((line, row) => (
     <span
       // biome-ignore lint/suspicious/noArrayIndexKey: the lines never move

@@ -34,7 +34,7 @@ export function RefundDue({ refund: { cash, card }, currency, isPlanned }: { ref
 }
 
 /** Shows a toast with the amount of a completed refund. It stays until the next tap. */
-export function toastRefund(refund: Refund, currency: string): void {
+export function showRefundToast(refund: Refund, currency: string): void {
   toast(
     <span className="refund-toast flex-column">
       {messages.voiding.done} <RefundDue refund={refund} currency={currency} />

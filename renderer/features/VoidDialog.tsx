@@ -13,7 +13,7 @@ import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError, messageError, toDisplayError } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { formatTimestamp } from '../ui/format';
-import { RefundDue, toastRefund } from './LargeAmount';
+import { RefundDue, showRefundToast } from './LargeAmount';
 import { OfflineDialog } from './OfflineDialog';
 import { isOffline } from './offline';
 import {
@@ -93,7 +93,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
     });
     if (!response?.ok) return;
     onClose();
-    toastRefund({ cash, card }, view.site.currency);
+    showRefundToast({ cash, card }, view.site.currency);
   };
   const describeNextStep = () => {
     if (selection.length === 0) return messages.voiding.chooseTickets;
@@ -105,7 +105,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
     <Dialog className="refund-dialog" title={messages.voiding.title(sale.sale)} onClose={onClose}>
       <div className="refund-summary flex-column" data-ready={isValid}>
         <RefundDue refund={{ cash, card }} currency={view.site.currency} isPlanned />
-        <OldCodeWarning sale={sale} scans={scans} view={view} />
+        <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
         {unscannedReplacements.length > 0 && (
           <p className="dialog-warning">
             {messages.voiding.replaced(formatTicketRanges(unscannedReplacements.map(({ number }) => number)), unscannedReplacements.length)}
@@ -140,7 +140,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
 }
 
 /** Shows a warning if a scanned code belongs to a ticket that has since been replaced. The warning includes the time of the replacement. */
-export function OldCodeWarning({ sale, scans, view }: { sale: SaleView; scans: readonly ScannedTicket[]; view: KioskView }) {
+export function ReplacedCodeWarning({ sale, scans, view }: { sale: SaleView; scans: readonly ScannedTicket[]; view: KioskView }) {
   const replacement = scans.flatMap((scan) => findSupersedingReplacement(sale, scan) ?? []).at(-1);
   if (replacement === undefined) return null;
   return (

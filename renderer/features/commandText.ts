@@ -63,7 +63,7 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
       const texts = messages.commands;
       return receipt ? texts.printReceipt(sale) : texts.printTickets(messages.common.tickets(n), sale);
     },
-    done: (result, _site, command) => messages.commands.cleared(describePrints(result, command)),
+    done: (result, _site, command) => messages.commands.cleared(describePrintResult(result, command)),
   },
   confirm: {
     request: ({ n, sale, receipt, missing }) => {
@@ -169,7 +169,7 @@ function describeOfflineSalesReport(
   );
 }
 
-function describePrints(result: ResultView<'print'>, { receipt }: CommandView<'print'>): string {
+function describePrintResult(result: ResultView<'print'>, { receipt }: CommandView<'print'>): string {
   if (!receipt && (result.copies.length > 1 || result.replacements)) return formatPrintKinds(result, messages.commands.prints);
   const [copy = 0] = result.copies;
   return copy === 0 ? messages.commands.original : messages.print.copy(copy);

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { chooseSheet, PAPER_TYPES, type Paper, type Sheet } from '../../shared/domain/paper';
+import { chooseSheetSize, PAPER_TYPES, type Paper, type Sheet } from '../../shared/domain/paper';
 import { useRoute } from '../api/queries';
 import { messages } from '../messages';
 
@@ -11,5 +11,5 @@ export function listPaperOptions(sheet: Sheet): readonly { readonly value: Paper
 /** Returns the paper type options, with A4 or US Letter chosen from the site's time zone and currency. */
 export function usePaperOptions() {
   const { timeZone = 'UTC', currency } = useRoute('view').data?.site ?? {};
-  return listPaperOptions(useMemo(() => chooseSheet({ timeZone, currency }), [timeZone, currency]));
+  return listPaperOptions(useMemo(() => chooseSheetSize({ timeZone, currency }), [timeZone, currency]));
 }

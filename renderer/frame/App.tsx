@@ -44,8 +44,8 @@ import {
   listUnprintableNotices,
   type Notice,
   sortProblemsFirst,
-  useGateNotices,
-  useReportNotices,
+  useGateConflictNotices,
+  useOfflineReportNotices,
 } from './notices';
 import { NavRail } from './Rail';
 import { listAllowedScreens, type Page } from './screens';
@@ -83,7 +83,7 @@ function Kiosk({ view }: { view: KioskView }) {
   const [setUpOpen, setSetUpOpen] = useState(false);
   const [{ lockMinutes }] = useSettings();
   const activity = useKioskActivity(view);
-  const reportNotices = [...useGateNotices(view), ...useReportNotices(view.reserve?.reported ?? null)];
+  const reportNotices = [...useGateConflictNotices(view), ...useOfflineReportNotices(view.reserve?.reported ?? null)];
   const till = useQuery({ ...routeQuery('till'), enabled: hasAccess(view.session, ['sell']) });
   // The screen never locks automatically on a site without clerks or in the demo, because nobody would know a PIN to unlock it.
   useAutoLock(lockMinutes, view.session.state === 'signed_in' && !view.session.demo);

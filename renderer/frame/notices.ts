@@ -114,7 +114,7 @@ export function listBackupNotices(view: KioskView, now: number, onFlow: (flow: F
  * Returns a single notice for all tickets that an offline gate admitted in error. A clerk can dismiss the notice, but the Gate screen keeps
  * listing the tickets.
  */
-export function useGateNotices({ warnings }: KioskView): readonly Notice[] {
+export function useGateConflictNotices({ warnings }: KioskView): readonly Notice[] {
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
   const conflicts = warnings.filter(isGateConflict).map((warning) => `${capitalize(messages.formatMessage(warning))}.`);
   const unseen = conflicts.filter((text) => !dismissed.includes(text));
@@ -223,7 +223,7 @@ const getDismissalKey = ({ reserve, sales, notes }: OfflineReport) => `reported 
  * Returns notices for offline sales that have reached the log. If the report has notes, such as a warning about a changed price, its notice
  * stays until a clerk dismisses it.
  */
-export function useReportNotices(latestReport: OfflineReport | null): readonly Notice[] {
+export function useOfflineReportNotices(latestReport: OfflineReport | null): readonly Notice[] {
   const [reports, setReports] = useState<readonly OfflineReport[]>([]);
   const dismiss = (report: OfflineReport) => {
     sessionStorage.setItem(getDismissalKey(report), 'seen');

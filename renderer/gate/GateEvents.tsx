@@ -24,7 +24,7 @@ export function GateEvents({ view, events }: { readonly view: KioskView; readonl
         {events.map((event) => (
           <li key={event.id}>
             <EventLine event={event} timeZone={view.site.timeZone} />
-            <strong className="gate-inside numeric">{messages.gate.inside(formatNumber(countInside(view, event)))}</strong>
+            <strong className="gate-inside numeric">{messages.gate.inside(formatNumber(countGuestsInside(view, event)))}</strong>
           </li>
         ))}
         {events.length === 0 && <li className="gate-none">{messages.gate.none}</li>}
@@ -34,7 +34,7 @@ export function GateEvents({ view, events }: { readonly view: KioskView; readonl
 }
 
 /** Returns how many people are inside: the count in the log, adjusted by this gate's scans that are not in the log yet. */
-function countInside({ reserve }: KioskView, { id, inside = 0 }: EventState): number {
+function countGuestsInside({ reserve }: KioskView, { id, inside = 0 }: EventState): number {
   return Math.max(0, inside + (reserve?.inside.find(({ event }) => event === id)?.n ?? 0));
 }
 

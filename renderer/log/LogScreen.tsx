@@ -98,7 +98,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
     lastRender.current = { filter, rows };
     if (list.current === null || previous.filter !== filter || offset < rowPx / 2) return;
     const row = Math.floor(offset / rowPx);
-    const rowShift = rows.rowAt(previous.rows.slotsAt(row).to) - row;
+    const rowShift = rows.findRowOfSlot(previous.rows.slotsAt(row).to) - row;
     if (rowShift !== 0) list.current.scrollTop = offset + rowShift * rowPx;
   });
 
@@ -106,7 +106,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   // filter loads more entries.
   useEffect(() => {
     if (targetSlot === null || search.searching) return;
-    virtualizer.scrollToIndex(rows.rowAt(targetSlot), { align: 'start' });
+    virtualizer.scrollToIndex(rows.findRowOfSlot(targetSlot), { align: 'start' });
     setTargetSlot(null);
   }, [targetSlot, search.searching, rows, virtualizer]);
 

@@ -1,6 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { LoggedCommand } from '../../shared/api/log';
-import { addFolds, createFilteredRows, createFoldedRows, findAnchor, findLogSection, listNeededSlots, NO_OPS, ROWS_MAX } from './rows';
+import {
+  addFolds,
+  createFilteredRows,
+  createFoldedRows,
+  findAnchor,
+  findLogSection,
+  listNeededSlots,
+  NO_OPS,
+  SECTION_ROWS_MAX,
+} from './rows';
 
 const noOps = (...slots: number[]) => slots.map((slot) => ({ slot, kind: 'no-op', commands: [] }) as const);
 
@@ -38,12 +47,12 @@ it('puts every slot of a section into exactly one row', () => {
   const rows = createFoldedRows({ newest: 11, oldest: 2 }, addFolds([], noOps(1, 2, 3, 5, 6, 7, 10, 11, 12, 14, 15)));
   const ranges = Array.from({ length: rows.count }, (_, row) => rows.slotsAt(row));
   expect(ranges.map(({ from, to }) => `${from}-${to}`)).toEqual(['10-11', '9-9', '8-8', '5-7', '4-4', '2-3']);
-  expect([11, 10, 9, 8, 7, 6, 5, 4, 3, 2].map(rows.rowAt)).toEqual([0, 0, 1, 2, 3, 3, 3, 4, 5, 5]);
+  expect([11, 10, 9, 8, 7, 6, 5, 4, 3, 2].map(rows.findRowOfSlot)).toEqual([0, 0, 1, 2, 3, 3, 3, 4, 5, 5]);
   expect(createFoldedRows({ newest: 0, oldest: 1 }, []).count).toBe(0);
 });
 
 it('finds the next older match of a filter', () => {
-  expect([10, 9, 8, 4].map(createFilteredRows([9, 6, 4]).rowAt)).toEqual([0, 0, 1, 2]);
+  expect([10, 9, 8, 4].map(createFilteredRows([9, 6, 4]).findRowOfSlot)).toEqual([0, 0, 1, 2]);
 });
 
 const ROW_PX = 72;
@@ -54,13 +63,13 @@ describe('the listed section of the log', () => {
     expect(findLogSection(1, 100_000, null)).toEqual({ newest: 100_000, oldest: 1 });
     expect(findLogSection(500, 1_000, null)).toEqual({ newest: 1_000, oldest: 500 });
     expect(findLogSection(1, 0, null)).toEqual({ newest: 0, oldest: 1 });
-    expect(ROWS_MAX * ROW_PX).toBeLessThan(BROWSER_MAX_PX);
+    expect(SECTION_ROWS_MAX * ROW_PX).toBeLessThan(BROWSER_MAX_PX);
   });
 
   it('leaves out the oldest of a million entries', () => {
     const { newest, oldest } = findLogSection(1, 1_000_000, null);
     expect(newest).toBe(1_000_000);
-    expect(newest - oldest + 1).toBe(ROWS_MAX);
+    expect(newest - oldest + 1).toBe(SECTION_ROWS_MAX);
   });
 
   it('moves for a slot outside of it, and stays for one inside', () => {

@@ -5,7 +5,7 @@ import type { Slot } from '../../shared/ballot';
 import type { SlotRange } from './useLogFilter';
 
 /** Browsers limit a scrolling area to 2^25 px, so a long log is shown in sections of this many rows. */
-export const ROWS_MAX = 400_000;
+export const SECTION_ROWS_MAX = 400_000;
 
 /** The slots in the scrolling list, from `newest` down to `oldest`. */
 interface LogSection {
@@ -19,14 +19,14 @@ interface LogSection {
  */
 export function findLogSection(firstSlot: Slot, applied: Slot, anchor: Slot | null): LogSection {
   const newest = Math.min(anchor ?? applied, applied);
-  return { newest, oldest: Math.max(firstSlot, newest - ROWS_MAX + 1) };
+  return { newest, oldest: Math.max(firstSlot, newest - SECTION_ROWS_MAX + 1) };
 }
 
 /** Returns an anchor for `findLogSection` such that the listed section contains `slot`. The current anchor is kept if possible. */
 export function findAnchor(slot: Slot, firstSlot: Slot, applied: Slot, anchor: Slot | null): Slot | null {
   const { newest, oldest } = findLogSection(firstSlot, applied, anchor);
   if (slot >= oldest && slot <= newest) return anchor;
-  const next = slot + ROWS_MAX / 2;
+  const next = slot + SECTION_ROWS_MAX / 2;
   return next >= applied ? null : next;
 }
 
@@ -93,7 +93,7 @@ export interface Rows {
   readonly count: number;
   slotsAt(row: number): RowSlots;
   /** Returns the row that shows `slot`. If the slot is not listed, returns the row of the nearest older slot. */
-  rowAt(slot: Slot): number;
+  findRowOfSlot(slot: Slot): number;
 }
 
 /** Returns the rows for a section of the log, with each fold collapsed into one row. */
@@ -101,7 +101,8 @@ export function createFoldedRows({ newest, oldest }: LogSection, folds: Folds): 
   const visibleFolds = folds
     .map(({ from, to, group }) => ({ from: Math.max(from, oldest), to: Math.min(to, newest), group }))
     .filter(({ from, to }) => from < to);
-  const rowAt = (slot: Slot) => visibleFolds.reduce((row, { from, to }) => row - Math.max(0, to - Math.max(from, slot)), newest - slot);
+  const findRowOfSlot = (slot: Slot) =>
+    visibleFolds.reduce((row, { from, to }) => row - Math.max(0, to - Math.max(from, slot)), newest - slot);
   const slotsAt = (row: number) => {
     let slot = newest - row;
     for (const fold of visibleFolds) {
@@ -110,7 +111,7 @@ export function createFoldedRows({ newest, oldest }: LogSection, folds: Folds): 
     }
     return { from: slot, to: slot };
   };
-  return { count: rowAt(oldest) + 1, slotsAt, rowAt };
+  return { count: findRowOfSlot(oldest) + 1, slotsAt, findRowOfSlot };
 }
 
 /** Returns one row per slot. `slots` must be in descending order. */
@@ -118,6 +119,6 @@ export function createFilteredRows(slots: readonly Slot[]): Rows {
   return {
     count: slots.length,
     slotsAt: (row) => ({ from: slots[row] ?? 0, to: slots[row] ?? 0 }),
-    rowAt: (slot) => slots.findLastIndex((other) => other > slot) + 1,
+    findRowOfSlot: (slot) => slots.findLastIndex((other) => other > slot) + 1,
   };
 }

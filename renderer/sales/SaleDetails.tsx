@@ -9,7 +9,7 @@ import { isOffline } from '../features/offline';
 import { findName, formatCount, groupByEvent } from '../features/orderText';
 import { findSupersedingReplacement } from '../features/TicketChoice';
 import { useAction } from '../features/useAction';
-import { OldCodeWarning, VoidDialog } from '../features/VoidDialog';
+import { ReplacedCodeWarning, VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
@@ -47,7 +47,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
           <span className={`chip ${sale.status === 'live' ? 'chip-member' : 'chip-removed'}`}>{messages.sales.statuses[sale.status]}</span>
         )}
       </header>
-      <OldCodeWarning sale={sale} scans={scans} view={view} />
+      <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
       {sale.unreported && <p className="dialog-warning">{messages.reserve.unreported}</p>}
       <div className="details-body">
         <div className="stack">

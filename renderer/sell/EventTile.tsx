@@ -9,7 +9,7 @@ import { canBeSold, getStockLevel, type StockLevel } from '../features/stock';
 import { messages } from '../messages';
 import { formatEventDate, formatFullDate, formatNumber } from '../ui/format';
 import { EventName } from './EventName';
-import { findTileWarning } from './sellCheck';
+import { findReserveWarning } from './sellCheck';
 
 interface EventTileProps {
   readonly event: EventState;
@@ -21,7 +21,7 @@ interface EventTileProps {
 
 /** An event's button, styled as a ticket. The stub shows the date, and the body shows the name and the number of tickets left. */
 export function EventTile({ event, view, school, selected, onSelect }: EventTileProps) {
-  const reserveWarning = findTileWarning(view, event);
+  const reserveWarning = findReserveWarning(view, event);
   const stock = getStockLevel(event);
   const phase = getEventPhase(event, siteTime());
   return (

@@ -6,7 +6,7 @@ import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { formatMoney, formatNarrowMoney } from '../ui/format';
+import { formatMoney, formatWrappableMoney } from '../ui/format';
 import { cashPart, suggestCashAmounts, type Tender } from './tender';
 
 /** How many banknote buttons fit between the "Exact" and "Other amount" buttons, depending on the length of the longest label. */
@@ -64,8 +64,8 @@ export function PaymentPanel({ tender, total, currency, onTender }: PaymentPanel
               onClick={() => onTender({ kind: 'cash', given: note })}
             >
               <FittedLabel
-                text={formatNarrowMoney(note, currency, true)}
-                longest={formatNarrowMoney(cashAmounts.at(-1)!, currency, true)}
+                text={formatWrappableMoney(note, currency, true)}
+                longest={formatWrappableMoney(cashAmounts.at(-1)!, currency, true)}
               />
             </ToggleButton>
           ))}
@@ -76,7 +76,7 @@ export function PaymentPanel({ tender, total, currency, onTender }: PaymentPanel
             onClick={() => setKeypadOpen(true)}
           >
             {isCustomAmount ? (
-              <FittedLabel text={formatNarrowMoney(givenCents, currency, true)} />
+              <FittedLabel text={formatWrappableMoney(givenCents, currency, true)} />
             ) : (
               <>
                 <Keyboard />

@@ -112,7 +112,7 @@ function ResultContent(props: ResultPanelProps) {
       return (
         <>
           <ResultHeading icon={Undo2} title={messages.result.undone} />
-          {sale.undoneHere && total > 0 && <RefundDue refund={computeRefund(payment, total, 0, currency)} currency={currency} />}
+          {sale.wasUndoneHere && total > 0 && <RefundDue refund={computeRefund(payment, total, 0, currency)} currency={currency} />}
           <p>{messages.result.undoneText}</p>
           <p className="result-id">{messages.result.sale(state.sold.sale)}</p>
         </>

@@ -11,7 +11,7 @@ import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
 import { isDialogOpen } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
-import { formatMoney, formatNarrowMoney, formatNumber } from '../ui/format';
+import { formatMoney, formatNumber, formatWrappableMoney } from '../ui/format';
 import { CartList } from './CartList';
 import { ChargeDialog } from './ChargeDialog';
 import { type Cart, totalPrice } from './cart';
@@ -139,7 +139,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
             >
               <span className="choice-name clamp">{other.name}</span>
               <span className="choice-price bold numeric">
-                {other.price === 0 ? messages.sell.free : formatNarrowMoney(other.price, currency)}
+                {other.price === 0 ? messages.sell.free : formatWrappableMoney(other.price, currency)}
                 {other.left !== undefined && ` · ${messages.events.left(formatNumber(other.left))}`}
               </span>
             </ToggleButton>

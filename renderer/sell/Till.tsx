@@ -6,7 +6,7 @@ import { roundToCoins } from '../../shared/domain/money';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { formatMoney } from '../ui/format';
-import { countTickets, findShortage, totalPrice, withCurrentPrices } from './cart';
+import { countTickets, findUnderstockedEvent, totalPrice, withCurrentPrices } from './cart';
 import { EventName } from './EventName';
 import { PaymentPanel } from './PaymentPanel';
 import { type DisabledReason, findCartWarning } from './sellCheck';
@@ -37,7 +37,7 @@ export function Till({ view, order, events, school, disabledReason, children }: 
   const change = changeDue(tender, cashDue);
   const isRounded = tender.kind === 'cash' && cashDue !== total;
   const repricedCart = withCurrentPrices(cart, events);
-  const understockedEvent = findShortage(cart, events);
+  const understockedEvent = findUnderstockedEvent(cart, events);
   const shortageWarning = understockedEvent && messages.sell.onlyLeft(understockedEvent.remaining);
   const warning = disabledReason === null ? (findCartWarning(view, cart, events) ?? shortageWarning) : null;
   return (

@@ -60,7 +60,7 @@ export function limitCart(cart: Cart, event: string, limit: number): Cart {
 }
 
 /** Returns the first event in `events` that has fewer tickets left than the cart needs, or null if there is no shortage. */
-export function findShortage(cart: Cart, events: readonly EventState[]): EventState | null {
+export function findUnderstockedEvent(cart: Cart, events: readonly EventState[]): EventState | null {
   for (const [id, n] of countsByEvent(cart)) {
     const event = events.find((other) => other.id === id);
     if (event !== undefined && n > event.remaining) return event;

@@ -6,7 +6,7 @@ import { roundToCoins } from '../../shared/domain/money';
 import { countUnreachableTickets, isOffline, lacksReserve } from '../features/offline';
 import { canBeSold, getStockLevel } from '../features/stock';
 import { messages } from '../messages';
-import { type Cart, countTickets, findCategory, findShortage, hasNewPrice, totalPrice } from './cart';
+import { type Cart, countTickets, findCategory, findUnderstockedEvent, hasNewPrice, totalPrice } from './cart';
 import { isUnderpaid, type Tender } from './tender';
 import type { SaleState } from './useSale';
 
@@ -92,7 +92,7 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
   if (cart.length === 0) return 'no_quantity';
   if (cart.some((line) => findCategory(line, events) === undefined)) return 'not_for_sale';
   if (offline && cart.some((line) => findCategory(line, events)?.quota !== undefined)) return 'quota_offline';
-  if (offline && findShortage(cart, events) !== null) return 'few_here';
+  if (offline && findUnderstockedEvent(cart, events) !== null) return 'few_here';
   if (hasNewPrice(cart, events)) return 'new_price';
   if (countTickets(cart) > MAX_TICKETS_PER_BUY) return 'too_many';
   if (cart.length > MAX_ITEMS_PER_BUY) return 'too_many_lines';
@@ -100,14 +100,14 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
 }
 
 /** Returns a warning if the event's stock is low once the reserves of unreachable kiosks are excluded. Otherwise returns null. */
-export function findTileWarning(view: KioskView, event: EventState): string | null {
+export function findReserveWarning(view: KioskView, event: EventState): string | null {
   return canBeSold(event) && getStockLevel(withoutUnreachableReserves(view, event)) !== 'plenty' ? describeUnreachable(view, event) : null;
 }
 
 /** Returns a warning if the cart needs tickets from the reserves of unreachable kiosks, and otherwise null. */
 export function findCartWarning(view: KioskView, cart: Cart, events: readonly EventState[]): string | null {
   const reachableStock = events.map((event) => withoutUnreachableReserves(view, event));
-  const understockedEvent = findShortage(cart, reachableStock);
+  const understockedEvent = findUnderstockedEvent(cart, reachableStock);
   const warning = understockedEvent && describeUnreachable(view, understockedEvent);
   return understockedEvent && warning && `${messages.reserve.available(understockedEvent.remaining)}: ${warning}`;
 }

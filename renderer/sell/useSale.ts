@@ -8,7 +8,7 @@ import type { EventState } from '../../shared/domain/events';
 import { invariant } from '../../shared/invariant';
 import { useSaleView } from '../api/queries';
 import { getReplicationState } from '../features/AgreementDots';
-import { toastRefund } from '../features/LargeAmount';
+import { showRefundToast } from '../features/LargeAmount';
 import { isOffline } from '../features/offline';
 import { playSound } from '../features/sound';
 import { listValidItems } from '../features/TicketChoice';
@@ -174,7 +174,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
     /** True if a refusal arrived while the clerk was entering the next order. It stays true until the clerk dismisses the refusal. */
     hasUnseenRefusal: unseenRefusal === state,
     /** True if the last sale was undone at this kiosk, so this clerk must return the money. */
-    undoneHere: state.kind === 'undone' && state.sold.sale === undoneSaleId,
+    wasUndoneHere: state.kind === 'undone' && state.sold.sale === undoneSaleId,
     /** The "Checking" dialog, which is shown if an undo is slow to complete. */
     dialog: refund.dialog,
     begin(order: Order) {
@@ -193,7 +193,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
       const response = await refund.run({ op: 'void', sale, undo: true });
       if (!response?.ok || response.op !== 'void') return response?.ok === false && response.reason !== 'already_void';
       setUndoneSaleId(sale);
-      if (visibleSaleId.current !== sale) toastRefund(response.refund, view.site.currency);
+      if (visibleSaleId.current !== sale) showRefundToast(response.refund, view.site.currency);
       return false;
     },
   };

@@ -5,7 +5,7 @@ import { applyAmountKey, parseTypedAmount } from '../input/amount';
 import { Keypad } from '../input/Keypad';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
-import { formatExampleAmount, formatMoney, formatNarrowMoney } from '../ui/format';
+import { formatExampleAmount, formatMoney, formatWrappableMoney } from '../ui/format';
 
 /** The text typed into each field of the cash count, keyed by the face value of the note or coin in cents. */
 export type CashCounts = Readonly<Record<number, string>>;
@@ -74,9 +74,9 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
       n,
       `× ${n}`,
       <>
-        <span className="count-face">{formatNarrowMoney(faceValue, currency, true)}</span>
+        <span className="count-face">{formatWrappableMoney(faceValue, currency, true)}</span>
         <span className="count-entry flex-row">{counts[faceValue]}</span>
-        <span className="count-amount note">{n > 0 && `= ${formatNarrowMoney(faceValue * n, currency, true)}`}</span>
+        <span className="count-amount note">{n > 0 && `= ${formatWrappableMoney(faceValue * n, currency, true)}`}</span>
       </>,
     );
   };

@@ -21,7 +21,7 @@ function formatKiosk({ shift, view }: ShiftProps): string {
   return view.kiosks.find(({ id }) => id === shift.kiosk)?.name ?? `Kiosk ${shift.kiosk}`;
 }
 
-function formatHours({ shift: { openedAt, closed }, view }: ShiftProps): string {
+function formatShiftHours({ shift: { openedAt, closed }, view }: ShiftProps): string {
   const span = formatTimeRange(openedAt, closed?.at ?? null, view.site.timeZone);
   return closed ? span : messages.shift.since(span);
 }
@@ -41,7 +41,7 @@ export function ShiftSummary(props: ShiftProps) {
       <h3>{findName(props.view.session.clerks, props.shift.clerk)}</h3>
       <StateChip shift={props.shift} />
       <p className="note">
-        {formatKiosk(props)} · <span>{formatHours(props)}</span>
+        {formatKiosk(props)} · <span>{formatShiftHours(props)}</span>
       </p>
     </div>
   );
@@ -60,7 +60,7 @@ export function ShiftPicker({ shifts, shown, view, onSelect }: ShiftListProps) {
   if (!shifts?.length) return null;
   const options = shifts.map((shift) => ({
     value: String(shift.shift),
-    label: `${formatClerkName({ shift, view })} · ${formatShiftNumber(shift)} · ${formatHours({ shift, view })}`,
+    label: `${formatClerkName({ shift, view })} · ${formatShiftNumber(shift)} · ${formatShiftHours({ shift, view })}`,
   }));
   const isListed = shifts.some(({ shift }) => shift === shown);
   return (
@@ -94,7 +94,7 @@ export function ShiftList({ shifts, shown, view, onSelect }: ShiftListProps) {
                 <span>
                   {formatShiftNumber(shift)} · {formatKiosk({ shift, view })}
                 </span>
-                <span>{formatHours({ shift, view })}</span>
+                <span>{formatShiftHours({ shift, view })}</span>
               </span>
               <span className="row-amount flex-column numeric">
                 <StateChip shift={shift} />

@@ -61,7 +61,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
           <PrintJobRow key={latestJob.id} jobs={[latestJob]} view={view} queue={queue} />
         </ul>
       )}
-      {shift.closed === null && <UnreportedWarning shift={shift} view={view} />}
+      {shift.closed === null && <UnreportedSalesWarning shift={shift} view={view} />}
       {shift.totals === null ? (
         <>
           <dl className="shift-results cluster">
@@ -165,7 +165,7 @@ function CashMovements({ shift, view: { site, session } }: ShiftReportProps) {
 }
 
 /** Shows a warning if an open shift's report may be missing offline sales that are not in the log yet. */
-function UnreportedWarning({ shift, view }: ShiftReportProps) {
+function UnreportedSalesWarning({ shift, view }: ShiftReportProps) {
   const queries = useQueries({ queries: (view.reserve?.unreported ?? []).map((id) => routeQuery('sale', id)) });
   // Show no amount until all sales are loaded, because a partial sum would be wrong.
   const sales = queries.every(({ isSuccess }) => isSuccess) ? queries.flatMap(({ data }) => data ?? []) : [];

@@ -14,7 +14,7 @@ export function formatMoney(cents: number, currency: string, short = false): str
 }
 
 /** Like `formatMoney`, but allows a line break between the currency and the amount, for narrow buttons. */
-export function formatNarrowMoney(cents: number, currency: string, short = false): string {
+export function formatWrappableMoney(cents: number, currency: string, short = false): string {
   return formatMoney(cents, currency, short).replaceAll('\u00a0', ' ');
 }
 

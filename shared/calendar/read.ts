@@ -1,6 +1,6 @@
 import ICAL from 'ical.js';
 import { EVENT_NAME_LENGTH_MAX, UID_LENGTH_MAX } from '../constants';
-import { toLocalIso, toWallClock, wallTimeToEpoch } from '../domain/day';
+import { fromWallClock, toLocalIso, toWallClock } from '../domain/day';
 import { appError } from '../i18n/messages';
 import { CALENDAR_BYTES_MAX, CALENDAR_MEGABYTES_MAX, type Calendar, type CalendarEntry, formatGeneratedUidPrefix } from './entry';
 import { findTimeZone } from './timeZones';
@@ -13,7 +13,7 @@ const HORIZON_MS = 366 * DAY_MS;
 /** Matches the win/loss marker, such as [W], that sports feeds put before the name of a finished game. */
 const RESULT_PREFIX = /^\[[WLTDN]\]\s*/;
 /** Matches a trailing "Presented by" with no sponsor after it. Feeds from Sidearm Sports append it even to games without a sponsor. */
-const EMPTY_SPONSOR = / - Presented by:?$/i;
+const EMPTY_SPONSOR_SUFFIX = / - Presented by:?$/i;
 const CANCELLED_WORDS = '(?:cancell?ed|postponed|abgesagt)';
 const CANCELLED_IN_NAME = new RegExp(`^[[(*]*${CANCELLED_WORDS}\\b[\\])*:\\s–-]*|[\\s,–-]+[[(*]*${CANCELLED_WORDS}[\\])*]*$`, 'i');
 /** Matches a word such as "Cancelled" that stands alone on a line, or ends a line after a comma. "Cancelled if it rains" does not match. */
@@ -217,7 +217,7 @@ class EntryReader {
       const isAllDay = midnight % DAY_MS === 0 && (isTimeTba || !hasEnd || days >= 1);
       if (!isAllDay) return { starts: format(at), ...(hasEnd ? { ends: format(at + durationMs) } : {}) };
     }
-    const formatDay = (day: number) => format(wallTimeToEpoch(midnight + day * DAY_MS, this.siteZone));
+    const formatDay = (day: number) => format(fromWallClock(midnight + day * DAY_MS, this.siteZone));
     return { starts: formatDay(0), allDay: true, ...(hasEnd && days > 1 ? { ends: formatDay(days) } : {}) };
   }
 
@@ -255,7 +255,7 @@ class EntryReader {
       // incomplete or outdated rules.
       const known = hasRules && !tzid.includes('/') ? null : findTimeZone(tzid);
       if (known === null && !hasRules) throw new Error('unknown time zone');
-      this.zones.set(tzid, (wall) => (known === null ? wall - own.utcOffset(toIcalTime(wall)) * 1_000 : wallTimeToEpoch(wall, known)));
+      this.zones.set(tzid, (wall) => (known === null ? wall - own.utcOffset(toIcalTime(wall)) * 1_000 : fromWallClock(wall, known)));
     }
     return this.zones.get(tzid)!;
   }
@@ -274,7 +274,7 @@ function readText(component: ICAL.Component, name: string): string {
 }
 
 function readSummary(event: ICAL.Component): string {
-  return readText(event, 'summary').replace(RESULT_PREFIX, '').replace(EMPTY_SPONSOR, '');
+  return readText(event, 'summary').replace(RESULT_PREFIX, '').replace(EMPTY_SPONSOR_SUFFIX, '');
 }
 
 /**

@@ -38,7 +38,7 @@ export function toWallClock(at: number, timeZone: string): number {
  * Converts a wall-clock time back to ms since 1970; the inverse of `toWallClock`. A time that does not exist because the clocks go forward
  * is moved forward too, so 02:30 becomes 03:30.
  */
-export function wallTimeToEpoch(wallTime: number, timeZone: string): number {
+export function fromWallClock(wallTime: number, timeZone: string): number {
   const refineGuess = (at: number) => wallTime - (toWallClock(at, timeZone) - at);
   // The first guess may use the UTC offset from the wrong side of a daylight saving change, so a second pass corrects it.
   const firstGuess = refineGuess(wallTime);
@@ -54,7 +54,7 @@ export interface Day {
 
 /** Returns the day that begins at `midnight`, which is a wall-clock time as returned by `toWallClock`. */
 function toDay(midnight: number, timeZone: string): Day {
-  return { from: wallTimeToEpoch(midnight, timeZone), to: wallTimeToEpoch(midnight + MS_PER_DAY, timeZone) };
+  return { from: fromWallClock(midnight, timeZone), to: fromWallClock(midnight + MS_PER_DAY, timeZone) };
 }
 
 /** Returns the calendar day, in the given time zone, that lies `daysAgo` days before `now`. */
@@ -89,7 +89,7 @@ export function findNextTimeOfDay(time: string, now: number, timeZone: string): 
 
 /** Converts the value of a `datetime-local` input to ISO 8601, with the time zone's UTC offset on that date. */
 export function fromDateTimeInput(localTime: string, timeZone: string): string {
-  return toLocalIso(wallTimeToEpoch(Date.parse(`${localTime}:00Z`), timeZone), timeZone);
+  return toLocalIso(fromWallClock(Date.parse(`${localTime}:00Z`), timeZone), timeZone);
 }
 
 /** Formats a time, in ms since 1970, as ISO 8601 with the time zone's UTC offset at that moment. Seconds are set to zero. */

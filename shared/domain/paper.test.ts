@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { chooseSheet } from './paper';
+import { chooseSheetSize } from './paper';
 
 it.each([
   ['America/Los_Angeles', 'USD', 'letter'],
@@ -15,5 +15,5 @@ it.each([
   ['Etc/GMT+5', 'CAD', 'letter'],
   ['UTC', 'EUR', 'a4'],
 ])('a site in %s that charges %s prints on %s', (timeZone, currency, sheet) => {
-  expect(chooseSheet({ timeZone, currency })).toBe(sheet);
+  expect(chooseSheetSize({ timeZone, currency })).toBe(sheet);
 });

@@ -30,7 +30,7 @@ const LETTER_COUNTRIES = ['BZ', 'CA', 'CL', 'CO', 'CR', 'GT', 'MX', 'NI', 'PA', 
  * Returns the usual sheet size in the site's country. The country is inferred from the time zone, or from the currency if the zone belongs
  * to no country (UTC, for example).
  */
-export function chooseSheet({ timeZone, currency = '' }: { readonly timeZone: string; readonly currency?: string | undefined }): Sheet {
+export function chooseSheetSize({ timeZone, currency = '' }: { readonly timeZone: string; readonly currency?: string | undefined }): Sheet {
   // Resolve an alias such as US/Pacific to its canonical name, which is what `listCountryZones` returns.
   const zone = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
   const isGeographicZone = zone.includes('/') && !zone.startsWith('Etc/');

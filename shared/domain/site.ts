@@ -148,10 +148,10 @@ export function listPinnedEnrolments({ kiosks }: SiteFile): readonly Enrolment[]
   return kiosks.flatMap(({ id, keys }) => (keys === undefined ? [] : [{ kiosk: id, ...keys }]));
 }
 
-export type SiteResult = { ok: true; site: SiteFile } | { ok: false; message: string };
+export type ParseSiteResult = { ok: true; site: SiteFile } | { ok: false; message: string };
 
 /** Parses a site file. An error message gives the path of the invalid field, for example `events[0].capacity: ...`. */
-export function parseSite(text: string): SiteResult {
+export function parseSite(text: string): ParseSiteResult {
   let json: unknown;
   try {
     json = JSON.parse(text);

@@ -23,12 +23,12 @@ export interface KioskFacts {
 }
 
 /** Thresholds for free disk space. A season with a million sales needs about 500 MB at each kiosk. */
-const SPACE_WARNING_MB = 2_000;
-const SPACE_BAD_MB = 200;
+const FREE_SPACE_WARNING_MB = 2_000;
+const FREE_SPACE_CRITICAL_MB = 200;
 const MB_PER_GB = 1_000;
 /** Thresholds for clock skew. A wrong clock affects the times in reports, and the time at which an offline kiosk stops selling an event. */
 const SKEW_WARNING_MS = 5_000;
-export const SKEW_BAD_MS = 300_000;
+export const SKEW_CRITICAL_MS = 300_000;
 const MS_PER_SECOND = 1_000;
 
 /** The checks for each kiosk, in display order. A check returns null if the kiosk has not reported the necessary data. */
@@ -50,15 +50,15 @@ export type CheckName = keyof typeof KIOSK_CHECKS;
 export function checkClock(offsetMs: number, { ready: { clock } }: ReadinessTexts): Finding {
   if (Math.abs(offsetMs) <= SKEW_WARNING_MS) return good(clock.good);
   const what = (offsetMs > 0 ? clock.ahead : clock.behind)(formatMs(offsetMs));
-  return (Math.abs(offsetMs) > SKEW_BAD_MS ? bad : warning)(what, clock.remedy);
+  return (Math.abs(offsetMs) > SKEW_CRITICAL_MS ? bad : warning)(what, clock.remedy);
 }
 
 /** Checks a kiosk's free disk space, in MB. `silent` means that the disk does not respond. */
 export function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }: ReadinessTexts): Finding {
   if (freeMb === 'silent') return bad(disk.unresponsive, disk.unresponsiveRemedy);
   const what = disk.free(freeMb < MB_PER_GB ? `${freeMb} MB` : `${(freeMb / MB_PER_GB).toLocaleString(locale)} GB`);
-  if (freeMb >= SPACE_WARNING_MB) return good(what);
-  return (freeMb < SPACE_BAD_MB ? bad : warning)(what, disk.fullRemedy);
+  if (freeMb >= FREE_SPACE_WARNING_MB) return good(what);
+  return (freeMb < FREE_SPACE_CRITICAL_MB ? bad : warning)(what, disk.fullRemedy);
 }
 
 /** Checks a kiosk's printer. `printer` is null if the kiosk has no window. */

@@ -1,6 +1,6 @@
 import type { KioskSummary } from '../api/service';
 import type { KioskId } from '../ballot';
-import { type SiteFacts, SKEW_BAD_MS } from './checks';
+import { type SiteFacts, SKEW_CRITICAL_MS } from './checks';
 import { isCaughtUp, isMember, isOnline } from './members';
 
 /** A disk with less free space than this may fill up while another kiosk is off. */
@@ -69,7 +69,7 @@ function getClockOffsetMs({ report }: KioskSummary): number {
 }
 
 function hasWrongClock(kiosk: KioskSummary): boolean {
-  return Math.abs(getClockOffsetMs(kiosk)) > SKEW_BAD_MS;
+  return Math.abs(getClockOffsetMs(kiosk)) > SKEW_CRITICAL_MS;
 }
 
 function areLinked(a: KioskSummary, b: KioskSummary): boolean {

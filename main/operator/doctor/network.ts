@@ -10,7 +10,7 @@ import * as texts from '../../../shared/i18n/en';
 import { checkClock, checkPrinter } from '../../../shared/readiness/checks';
 import { findEndpoint } from '../../client/address';
 import { Connection } from '../../client/connection';
-import { chooseListenHost, isLoopback, tryListen } from '../../mesh/addresses';
+import { chooseListenHost, isLoopback, probePort } from '../../mesh/addresses';
 import { checkKey, findKeyRefusal } from '../../mesh/admission';
 import { connectTls, createAgent } from '../../mesh/tls';
 import { CupsSpooler, type Spooler } from '../../printing';
@@ -68,7 +68,7 @@ export async function checkPort(site: SiteFile, self: KioskSpec, keys: Keys | nu
     const result = await probe({ ...self, host: host ?? LOCAL_HOST }, keys);
     if (result.kind === 'response') return goodCheck(name, `${port} is this kiosk's`);
   }
-  const error = await tryListen(port, host);
+  const error = await probePort(port, host);
   if (error === null) return goodCheck(name, `${port} is free`);
   if (error.code === 'EADDRINUSE')
     return badCheck(

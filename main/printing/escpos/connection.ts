@@ -88,7 +88,7 @@ export class Connection {
   /** The printer's current fault, or null if it has none. It is undefined until the printer first reports its state. */
   private fault: escpos.Fault | null | undefined;
   /** Whether the printer reports changes of its state without being polled (GS a). */
-  private reportsChanges = false;
+  private hasAutomaticStatus = false;
   /**
    * Whether data may be waiting in the printer's input buffer. A printer with a fault stops reading its input, so it does not answer a poll
    * that is queued behind such data.
@@ -134,7 +134,7 @@ export class Connection {
       return this.fault === undefined ? (this.printer.respondsToPolls ? 'unreachable' : 'untold') : (this.fault ?? 'ready');
     if (this.fault && this.hasBacklog) return this.fault;
     // A printer without automatic status reports stops responding when its paper runs out in the middle of a page.
-    return this.inFlight !== null && !this.reportsChanges ? 'faulty' : 'unreachable';
+    return this.inFlight !== null && !this.hasAutomaticStatus ? 'faulty' : 'unreachable';
   }
 
   /** Starts the next page or drawer pulse if possible. It polls the printer first, in case the cable has just been pulled. */
@@ -193,7 +193,7 @@ export class Connection {
     this.silentTicks = 0;
     if (response.kind === 'state') {
       this.fault = response.fault;
-      if (response.isAutomatic) this.reportsChanges = true;
+      if (response.isAutomatic) this.hasAutomaticStatus = true;
       else this.printer.respondsToPolls = true;
       if (inFlight !== null) return;
       if (response.fault === null) this.hasBacklog = false;

@@ -18,7 +18,7 @@ import { type BandEncoder, Connection, type Page, type PrinterContext } from './
 import { openLink } from './link';
 
 /** The minimum time between connection attempts. If a connection drops after lasting longer than this, it is reopened at once. */
-const RECONNECT_MS = 1_000;
+const RECONNECT_INTERVAL_MS = 1_000;
 /** A request to open the drawer is dropped if it can't be sent within this time, because the clerk may have walked away. */
 const PULSE_DEADLINE_MS = 3_000;
 /** How long `test` waits for a printer's first response. */
@@ -223,7 +223,7 @@ export class ReceiptSpooler implements Spooler {
 
   private connect(printer: Printer): void {
     const link = (this.deps.openLink ?? openLink)(parsePrinterAddress(printer.settings.address)!);
-    const retryAt = performance.now() + RECONNECT_MS;
+    const retryAt = performance.now() + RECONNECT_INTERVAL_MS;
     let failure: Printer['failure'] = 'unreachable';
     const onChange = () => {
       const state = printer.connection?.state ?? printer.failure;

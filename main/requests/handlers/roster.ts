@@ -42,7 +42,7 @@ export async function enrolKiosk(
   for (let takenNumber = 0; ; ) {
     if (engine.problem !== null) return { ok: false, why: engine.problem };
     const earlier = engine.tickets.roster.findByKey({ link, signing });
-    const kiosk = earlier?.kiosk ?? Math.max(takenNumber, findHighestNumber(deps)) + 1;
+    const kiosk = earlier?.kiosk ?? Math.max(takenNumber, findHighestKioskId(deps)) + 1;
     if (kiosk > KIOSK_ID_MAX) return { ok: false, why: localized('numbers_used_up') };
     const command: EnrolCommand = {
       op: 'enrol',
@@ -101,7 +101,7 @@ export async function handleStolen(command: StolenCommand, submitter: Submitter,
 }
 
 /** Returns the highest number that a kiosk of this site has ever had, as far as this kiosk knows. */
-function findHighestNumber({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): KioskId {
+function findHighestKioskId({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): KioskId {
   const { enrolments, stolen, lost } = files.keyring.export();
   const { roster, memberships } = engine.tickets;
   const kiosks = [...enrolments, ...roster.enrolled.map(({ enrolment }) => enrolment), ...memberships.flatMap(({ members }) => members)];

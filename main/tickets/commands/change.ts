@@ -1,5 +1,5 @@
 import type { ChangeCommand } from '../../../shared/commands/change';
-import { refuse, refuseWithdrawn } from '../refusals';
+import { refuse, refuseWithdrawnChange } from '../refusals';
 import type { CommandHandler } from './handler';
 import { refuseAsLent } from './recall';
 
@@ -27,7 +27,7 @@ export const change: CommandHandler<ChangeCommand> = {
           reserves.open.filter((reserve) => reserve.kiosk === kiosk),
         );
       case 'withdrawn':
-        return refuseWithdrawn();
+        return refuseWithdrawnChange();
       case 'not_allowed':
         if (kind !== 'remove' && roster.isStolen(kiosk)) return refuse('change', 'not_allowed', 'kiosk_stolen', kiosk);
         return refuse('change', 'not_allowed', 'change_not_allowed', kind, kiosk);

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { type AssistantState, type MachineChoices, machineChoicesSchema, newSiteSchema } from '../../../shared/api/assistant';
 import { MAX_CAPACITY } from '../../../shared/constants';
-import { chooseSheet, SHEET_FORMATS, type Sheet } from '../../../shared/domain/paper';
+import { chooseSheetSize, SHEET_FORMATS, type Sheet } from '../../../shared/domain/paper';
 import { listPinnedEnrolments, nameIdSchema } from '../../../shared/domain/site';
 import { AppError, appError } from '../../../shared/i18n/messages';
 import { findBackups, findBackupsIn } from '../../operator/findBackups';
@@ -69,7 +69,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
         .saveChoice({ printer, paper })
         .then(() => store.saveReceiptPrinters(drivers.receipt.spooler.settings))
         .catch((error: Error) => log(`the printer could not be saved: ${error.message}`));
-      return { installation, sheet, sheetSize: chooseSheet(site), choices: machineChoices };
+      return { installation, sheet, sheetSize: chooseSheetSize(site), choices: machineChoices };
     } catch (error) {
       isSettingUp = false;
       throw error;
