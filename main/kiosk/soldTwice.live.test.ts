@@ -181,6 +181,8 @@ describe('nothing is sold twice', () => {
 
   it('by kiosks that lost all their data: they found no new site, and can be restored from old data', async () => {
     const site = await LiveSite.open();
+    // A restore reads the archive, which is written a moment after the journal.
+    await expect.poll(() => readAllFiles(path.join(site.dataFolder(3), 'archive'))).toContain([...site.sold.keys()].at(-1));
     await site.killKiosks(THREE_KIOSKS);
     // Hide the data folders, as if their disks had not been mounted.
     for (const kiosk of THREE_KIOSKS) await rename(site.dataFolder(kiosk), `${site.dataFolder(kiosk)}-old`);
