@@ -2,7 +2,7 @@ import { type Message, messageSchema } from '../../main/log/messages';
 import type { Random } from '../../main/simulator/random';
 import type { Command } from '../../shared/commands';
 import { GOOD_REPORT } from '../../shared/testing/kioskReport';
-import { LOCALITY } from '../../shared/testing/locality';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 
 const BALLOT = { round: 3, priority: 0, kiosk: 2, incarnation: '0123456789abcdef' };
 const STATUS = {
@@ -52,7 +52,7 @@ export const SAMPLES: readonly Message[] = [
   { t: 'forward', commands: [COMMAND], hops: 0 },
   { t: 'read', id: 'r', hops: 0 },
   { t: 'read-index', id: 'r', index: 4 },
-  { t: 'sign', founding: { kind: 'founding', uid: 'uid00000', locality: LOCALITY, members: [MEMBER], events: [EVENT] } },
+  { t: 'sign', founding: { kind: 'founding', uid: 'uid00000', locality: VENUE_SETTINGS, members: [MEMBER], events: [EVENT] } },
   { t: 'hand-over', ballot: BALLOT, chosen: 4 },
   { t: 'history-request', to: 4, bytes: 1_000 },
   { t: 'history-page', to: 4, before: 'a'.repeat(64), entries: [] },

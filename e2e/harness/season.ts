@@ -7,7 +7,7 @@ import { Store } from '../../main/storage';
 import { Tickets } from '../../main/tickets';
 import type { KioskId } from '../../shared/ballot';
 import { COMMANDS_VERSION } from '../../shared/constants';
-import { pickLocality } from '../../shared/domain/site';
+import { pickVenueSettings } from '../../shared/domain/site';
 import type { Site } from './site';
 
 /** Entries per write to the archive, as in a busy kiosk. */
@@ -31,7 +31,7 @@ export async function writeSeason(files: Site, kiosk: KioskId, slotCount: number
     const bootstrap: Bootstrap = {
       kind: 'founding',
       uid,
-      locality: pickLocality(site.value),
+      locality: pickVenueSettings(site.value),
       members: [{ kiosk, incarnation: store.incarnation, name, host, port, priority }],
       events,
       version: COMMANDS_VERSION,

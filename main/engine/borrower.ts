@@ -49,8 +49,8 @@ export class Borrower {
     this.inFlight = null;
     if (result.ok && result.op === 'lend') {
       this.lastLoan = { reserve: result.reserve, shares };
-      // If the ledger has lost records, write `resumed` to mark the ledger as complete from this slot on. The records were lost in an
-      // earlier run, before this `lend` was proposed, so none of them can refer to this slot or a later one.
+      // If the ledger has lost records, write `resumed` to mark it as complete from this `lend` onward. That is safe because the
+      // records were lost before the `lend` was proposed, so none of them can refer to its reserve or to a later one.
       if (this.ledger.mustResume) this.writer.write({ t: 'resumed', reserve: result.reserve ?? `${result.slot}.1` });
     }
     if (command.op !== 'settle' || !result.ok || result.op !== 'settle' || result.sales.length + result.notes.length === 0) return;

@@ -3,7 +3,7 @@
 import type { BootstrapWait } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import type { Role } from '../../shared/commands/status';
-import type { EventSpec, FirstManager, Locality } from '../../shared/domain/site';
+import type { EventSpec, FirstManager, VenueSettings } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { canonicalJson } from '../hash';
 import type { Bootstrap, Shop } from '../log/values';
@@ -20,10 +20,10 @@ export const COMMAND_TRAITS = {
   discardsOnRecovery: ({ op }) => op === 'buy' || op === 'hold',
 } satisfies Partial<ReplicaConfig<Shop>>;
 
-/** Returns the callback that writes the site's events, locality and first manager into slot 1. */
+/** Returns the callback that writes the site's events, venue settings and first manager into slot 1. */
 export function createBootstrapCompleter(
   specs: readonly EventSpec[],
-  locality: Locality,
+  venueSettings: VenueSettings,
   manager?: FirstManager,
 ): Required<ReplicaConfig<Shop>>['completeBootstrap'] {
   // Omit `keep` (the maximum reserve size) here. A later command adds it to the log, once every kiosk understands that setting.
@@ -31,7 +31,7 @@ export function createBootstrapCompleter(
   return ({ kind, uid, members, ...rest }) => ({
     kind,
     uid,
-    locality,
+    locality: venueSettings,
     members: [...members],
     events,
     ...(manager && { manager }),

@@ -3,7 +3,7 @@ import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
 import type { FenceKind, FencesByKind } from '../../shared/domain/fences';
 import type { RequestId } from '../../shared/domain/ids';
-import type { EventSpec, FirstManager, Locality } from '../../shared/domain/site';
+import type { EventSpec, FirstManager, VenueSettings } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { JournalRecord } from '../log/journal';
@@ -18,9 +18,9 @@ import type { EngineRules } from './rules';
 export interface EngineConfig
   extends Pick<ReplicaConfig, 'self' | 'initialMembers' | 'firstRound' | 'random' | 'bootstrapVersion'>,
     Pick<Required<ReplicaConfig>, 'uid' | 'mayBootstrap' | 'clock' | 'keptSlots' | 'pageBytes' | 'batchesInFlight' | 'supports'> {
-  /** This field, `locality` and `manager` come from the site file. They are ignored once the site is bootstrapped. */
+  /** This field, `venueSettings` and `manager` come from the site file. They are ignored once the site is bootstrapped. */
   readonly events: readonly EventSpec[];
-  readonly locality: Locality;
+  readonly venueSettings: VenueSettings;
   readonly manager?: FirstManager | undefined;
   /** The number of slots after which a snapshot is taken. This limits how much a restart has to replay. */
   readonly snapshotSlots: number;

@@ -85,7 +85,7 @@ export class Engine {
       {
         ...config,
         ...COMMAND_TRAITS,
-        completeBootstrap: createBootstrapCompleter(config.events, config.locality, config.manager),
+        completeBootstrap: createBootstrapCompleter(config.events, config.venueSettings, config.manager),
         vetoRemoval: ({ change, without = [] }) =>
           this.application.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !without.includes(id)) ? 'lent' : null,
         isLockedOut: (kiosk) => this.application.roster.isStolen(kiosk),

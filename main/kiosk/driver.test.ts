@@ -3,7 +3,7 @@ import { SAMPLES } from '../../e2e/fuzz/messages';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import type { BuyCommand } from '../../shared/commands/buy';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
-import { LOCALITY } from '../../shared/testing/locality';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { type Effect, Engine, type Event, type StopReason, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn } from '../log/values';
@@ -48,7 +48,7 @@ async function bootstrapDriver() {
       self: MEMBER,
       uid: 'site',
       initialMembers: [1],
-      locality: LOCALITY,
+      venueSettings: VENUE_SETTINGS,
       events: [{ id: 'demo', name: 'Demo', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }],
       firstRound: 1,
       random: () => 0.5,

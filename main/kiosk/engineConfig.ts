@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
-import { type KioskSpec, pickLocality } from '../../shared/domain/site';
+import { type KioskSpec, pickVenueSettings } from '../../shared/domain/site';
 import type { EngineConfig } from '../engine';
 import type { SiteFiles } from '../site/siteFiles';
 import type { Store } from '../storage';
@@ -23,7 +23,7 @@ export function createEngineConfig(files: SiteFiles, self: KioskSpec, { incarnat
     uid: site.uid,
     initialMembers: site.members,
     events: site.events,
-    locality: pickLocality(site),
+    venueSettings: pickVenueSettings(site),
     manager: site.manager,
     firstRound: randomInt(FIRST_ROUND_MULTIPLIER_MAX) * ROUNDS_PER_PROCESS,
     // A kiosk must not bootstrap a site that already has a log. The keyring copies its enrolments from the log, so any enrolment proves

@@ -28,7 +28,7 @@ import { buildRecoverySheet } from '../site/recoverySheet';
 import { type LoadedSiteFiles, readSiteFiles, SiteFiles } from '../site/siteFiles';
 import { type MetricsServer, startMetrics } from '../status/metrics';
 import type { MetricsAddress } from '../status/metricsAddress';
-import { currentLocality, Status } from '../status/status';
+import { getVenueSettings, Status } from '../status/status';
 import { ViewFeed } from '../status/viewFeed';
 import { readFences, type Store } from '../storage';
 import { TimeoutError, withTimeout } from '../timeout';
@@ -181,7 +181,7 @@ class Kiosk implements DriverListener {
   }
 
   get site() {
-    return { uid: this.files.site.uid, ...currentLocality({ engine: this.engine, files: this.files }) };
+    return { uid: this.files.site.uid, ...getVenueSettings({ engine: this.engine, files: this.files }) };
   }
 
   get invitation(): InvitationView {
@@ -431,6 +431,6 @@ function createReports(files: SiteFiles, history: History, engine: Engine, links
     kioskName: (id) => links.addresses.get(id)?.name ?? `Kiosk ${id}`,
     readCode: (text) => readCode(text, files),
     site: files.site.site,
-    locality: () => currentLocality({ engine, files }),
+    venueSettings: () => getVenueSettings({ engine, files }),
   });
 }

@@ -5,7 +5,7 @@ import { LiveSite, openHosts, THREE_KIOSKS, valueOrSkip } from '../../e2e/harnes
 import type { LaunchOptions } from '../../e2e/harness/site';
 import { whyNoStrace, withSlowFile } from '../../e2e/harness/strace';
 import type { BuyResponse } from '../../shared/commands/buy';
-import { LOCALITY } from '../../shared/testing/locality';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import type { JournalRecord } from '../log/journal';
 import type { Bootstrap, Value } from '../log/values';
 import { HASH_INTERVAL } from '../paxos';
@@ -38,7 +38,7 @@ async function writeDivergentLogs(site: LiveSite, buyers: readonly string[]): Pr
     const { id: kiosk, keys: _, ...address } = kiosks[index]!;
     return { kiosk, incarnation, ...address };
   });
-  const founding: Bootstrap = { kind: 'founding', uid, locality: LOCALITY, members, events };
+  const founding: Bootstrap = { kind: 'founding', uid, locality: VENUE_SETTINGS, members, events };
   const ballot = { round: 1, priority: 0, kiosk: 1, incarnation: members[0]!.incarnation };
   for (const [index, store] of stores.entries()) {
     const learnRecords = Array.from({ length: HASH_INTERVAL }, (_, slotIndex): JournalRecord => {

@@ -6,7 +6,7 @@ import { holdSchema } from '../../shared/domain/events';
 import { clerkSchema, saleSecretSchema } from '../../shared/domain/ids';
 import { centsSchema } from '../../shared/domain/payment';
 import { reservesSchema } from '../../shared/domain/reserves';
-import { categorySchema, eventSchema, localitySchema } from '../../shared/domain/site';
+import { categorySchema, eventSchema, venueSettingsSchema } from '../../shared/domain/site';
 import type * as paxos from '../paxos';
 import { memberSchema, type Shop, SNAPSHOT_PART_KINDS } from './values';
 
@@ -110,7 +110,7 @@ const replacementSchema = z.strictObject({
 export type Replacement = Readonly<z.infer<typeof replacementSchema>>;
 
 /** The head of a snapshot. It holds all state except the large tables, such as sales, which are stored in separate parts. */
-export const snapshotHeadSchema = z.strictObject({
+export const snapshotHeaderSchema = z.strictObject({
   format: z.int(),
   slot: z.int().min(1),
   /** The log's time, in ms since 1970. */
@@ -118,7 +118,7 @@ export const snapshotHeadSchema = z.strictObject({
   hash: z.string().length(64),
   /** The newest version of the command set that the log may contain. */
   version: z.int().min(1),
-  locality: localitySchema,
+  locality: venueSettingsSchema,
   pools: z.array(poolSchema),
   membership: z
     .array(

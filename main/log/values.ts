@@ -5,7 +5,7 @@ import { type Command, commandSchema } from '../../shared/commands';
 import { change } from '../../shared/commands/change';
 import { heldBackRangesSchema } from '../../shared/commands/recover';
 import { requestIdSchema } from '../../shared/domain/ids';
-import { eventSchema, firstManagerSchema, hostSchema, localitySchema, portSchema } from '../../shared/domain/site';
+import { eventSchema, firstManagerSchema, hostSchema, portSchema, venueSettingsSchema } from '../../shared/domain/site';
 import * as paxos from '../paxos';
 
 export { MEMBERS_MAX } from '../paxos';
@@ -25,7 +25,8 @@ export const bootstrapSchema = z.strictObject({
   kind: z.literal('founding'),
   /** The site's unique id, from the site file. It distinguishes the logs of different sites. */
   uid: z.string().max(64),
-  locality: localitySchema,
+  /** The venue settings: currency, time zone and name. */
+  locality: venueSettingsSchema,
   members: z.array(memberSchema).min(1).max(paxos.MEMBERS_MAX),
   events: z.array(eventSchema).min(1).max(200),
   manager: firstManagerSchema.optional(),

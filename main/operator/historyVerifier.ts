@@ -127,7 +127,7 @@ export class HistoryVerifier {
   }
 
   get currency(): string {
-    return this.tickets.locality?.currency ?? NO_CURRENCY;
+    return this.tickets.venueSettings?.currency ?? NO_CURRENCY;
   }
 
   /** What the verified entries record about the site, or null until the first entry has been verified. */

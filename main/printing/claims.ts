@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { PrintJob } from '../../shared/api/printing';
 import type { Reason } from '../../shared/api/responses';
 import type { PrintRequest } from '../../shared/commands/print';
-import { needsNetwork, type QueueDeps } from './deps';
+import { mustWaitForNetwork, type QueueDeps } from './deps';
 import { isSameTicket, type Jobs, toTicketRef } from './jobs';
 
 /** A claim that has been sent and has no response yet. It is retried with the same request. */
@@ -36,7 +36,7 @@ export class Claims {
   }
 
   private get nextClaim(): Claim | undefined {
-    return [...this.pendingClaims].find(({ request }) => !needsNetwork(this.deps, request.sale));
+    return [...this.pendingClaims].find(({ request }) => !mustWaitForNetwork(this.deps, request.sale));
   }
 
   /** Claims jobs that have the same sale, kind and clerk, and returns those that may now be printed. */

@@ -1,7 +1,7 @@
 import { isClaimed, type PrintJob, type PrintReason } from '../../shared/api/printing';
 import type { Refusal } from '../../shared/api/responses';
 import { SerialQueue } from '../serialQueue';
-import { needsNetwork, type QueueDeps } from './deps';
+import { mustWaitForNetwork, type QueueDeps } from './deps';
 import { findTicketStatus, hasOldCode, type Jobs, toTicketRef } from './jobs';
 
 /** How long a confirmation is delayed while the rest of the sale prints, so that one request can confirm all its tickets. */
@@ -47,7 +47,7 @@ export class Confirmations {
   /** Releases the claims of pages that certainly were not printed, so that their next print is not marked as a copy. */
   async releaseUnprintedClaims(): Promise<void> {
     for (const job of this.jobs.getIndex('unreleased', hasUnusedClaim).list()) {
-      if (needsNetwork(this.deps, job.sale)) continue;
+      if (mustWaitForNetwork(this.deps, job.sale)) continue;
       const tickets = job.tickets.filter(({ copy }) => copy !== null);
       const unprintedCopies = [job, ...tickets].flatMap(({ copy }) => copy ?? []);
       const response = await this.deps.execute({
@@ -75,7 +75,7 @@ export class Confirmations {
     if (now < this.retryAt) return;
     const printedJobs = this.jobs.inState('done').filter(({ id }) => this.printedAt.has(id));
     for (const saleId of new Set(printedJobs.map(({ sale }) => sale))) {
-      if (needsNetwork(this.deps, saleId)) continue;
+      if (mustWaitForNetwork(this.deps, saleId)) continue;
       const saleJobs = printedJobs.filter(({ sale }) => sale === saleId);
       const hasUnfinishedJobs = this.jobs.unfinishedForSale(saleId).length > 0;
       if (hasUnfinishedJobs && saleJobs.every((job) => now - this.printedAt.get(job.id)! < CONFIRM_BATCH_DELAY_MS)) continue;

@@ -39,7 +39,7 @@ export interface QueueDeps {
  * Reports whether printing a sale has to wait for the network. An offline kiosk can claim and confirm only the sales that it owns. It does
  * not attempt other sales, because each failed attempt would delay the next customer's tickets.
  */
-export function needsNetwork(deps: Pick<QueueDeps, 'owns' | 'isOffline'>, sale: string): boolean {
+export function mustWaitForNetwork(deps: Pick<QueueDeps, 'owns' | 'isOffline'>, sale: string): boolean {
   return sale !== NO_SALE && deps.isOffline() && !deps.owns(sale);
 }
 

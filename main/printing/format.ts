@@ -1,6 +1,6 @@
 import { OPERATOR } from '../../shared/domain/clerks';
 import { centsPerUnit, getCurrencyFormatOptions } from '../../shared/domain/money';
-import type { Locality } from '../../shared/domain/site';
+import type { VenueSettings } from '../../shared/domain/site';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Catalogue } from '../../shared/i18n/catalogue';
 import { getDateFormat, getNumberFormat } from '../../shared/i18n/formatters';
@@ -10,7 +10,7 @@ export type PrintTexts = Catalogue['paper'];
 
 /** The site, clerks and language that are needed to lay out any ticket, receipt or report. */
 export interface PrintContext {
-  readonly site: Locality & { readonly id: string };
+  readonly site: VenueSettings & { readonly id: string };
   /** All clerks of the site, including former ones. */
   readonly clerks: readonly { readonly id: string; readonly name: string }[];
   readonly language: Language;

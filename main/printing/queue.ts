@@ -16,7 +16,7 @@ import type { Paper } from '../../shared/domain/paper';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { Claims } from './claims';
 import { CONFIRM_RETRY_MS, Confirmations } from './confirmations';
-import { needsNetwork, type PrintOrder, type QueueDeps } from './deps';
+import { mustWaitForNetwork, type PrintOrder, type QueueDeps } from './deps';
 import { pdfExists, writePdf } from './folder';
 import { hasOldCode, includesTicket, isObsolete, isVoid, Jobs, type TicketRef } from './jobs';
 import { Lane } from './lane';
@@ -318,7 +318,8 @@ export class PrintQueue {
   /** Sends each printer as many pages as it can take. */
   private async send(lane: Lane): Promise<void> {
     for (const job of this.deps.isOffline() ? this.unblockedJobs() : [])
-      if (lane.handlesPrinter(job.printer) && needsNetwork(this.deps, job.sale)) await this.jobs.update(job, { reason: 'no_majority' });
+      if (lane.handlesPrinter(job.printer) && mustWaitForNetwork(this.deps, job.sale))
+        await this.jobs.update(job, { reason: 'no_majority' });
     await this.renderAndSubmit(lane, await lane.claims.retry());
     for (const printer of [...this.jobs.printers].filter(lane.handlesPrinter)) {
       if (lane.claims.isWaiting) return;
@@ -342,7 +343,9 @@ export class PrintQueue {
     const oldestJobs = this.deps.isOffline()
       ? this.unblockedJobs()
       : printerJobs.list(this.jobs.inState('rendering', 'submitted', 'printing').length + 1);
-    const queuedJobs = oldestJobs.filter((job) => job.state === 'queued' && job.printer === printer && !needsNetwork(this.deps, job.sale));
+    const queuedJobs = oldestJobs.filter(
+      (job) => job.state === 'queued' && job.printer === printer && !mustWaitForNetwork(this.deps, job.sale),
+    );
     const [first] = queuedJobs;
     if (first === undefined) return [];
     const capacity = this.printers.freeCapacity(printer);

@@ -3,7 +3,7 @@ import type { ExportQuery, ReportQuery, SalesReport, SearchPage, SearchQuery } f
 import type { SaleView } from '../../shared/api/service';
 import { findReplacements } from '../../shared/domain/sales';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
-import type { Locality } from '../../shared/domain/site';
+import type { VenueSettings } from '../../shared/domain/site';
 import type { Catalogue } from '../../shared/i18n/catalogue';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { type CsvCell, CsvTable } from './csv';
@@ -36,9 +36,14 @@ interface ExportSource {
   shiftReport(shift: ShiftView): Promise<ShiftReport>;
 }
 
-export async function buildExport(query: ExportQuery, texts: CsvTexts, locality: Locality, source: ExportSource): Promise<CsvTable> {
+export async function buildExport(
+  query: ExportQuery,
+  texts: CsvTexts,
+  venueSettings: VenueSettings,
+  source: ExportSource,
+): Promise<CsvTable> {
   const header = COLUMNS[query.what].map((column) => texts.columns[column]);
-  const table = new CsvTable(header, { ...locality, decimalComma: texts.decimalComma });
+  const table = new CsvTable(header, { ...venueSettings, decimalComma: texts.decimalComma });
   switch (query.what) {
     case 'sales':
       for (let before: number | null | undefined; before !== null; ) {

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { SaleView } from '../../shared/api/service';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { localized } from '../../shared/i18n/messages';
-import { LOCALITY } from '../../shared/testing/locality';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { handleRefunds } from '../requests/handlers/refunds';
 import { Tickets } from '../tickets';
 import { applyOne, batch, bootstrapSite, buy, event, PIN } from '../tickets/fixtures';
@@ -63,7 +63,7 @@ function createReports(tickets: Tickets, overrides: Partial<ReportsDeps> = {}): 
 }
 
 function inTimeZone(timeZone: string) {
-  return { locality: () => ({ ...LOCALITY, timeZone }) };
+  return { venueSettings: () => ({ ...VENUE_SETTINGS, timeZone }) };
 }
 
 function listSales(tickets: Tickets): SaleView[] {

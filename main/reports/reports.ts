@@ -40,7 +40,7 @@ export class Reports {
 
   /** Builds a CSV export with the column names and number format of a language. Times are in the site's time zone. */
   async exportCsv(query: ExportQuery, language: Language): Promise<CsvFile> {
-    const table = await buildExport(query, CATALOGUES[language].csv, this.deps.locality(), this);
+    const table = await buildExport(query, CATALOGUES[language].csv, this.deps.venueSettings(), this);
     return { name: `${this.deps.site}-${query.what}.csv`, text: table.toText(), rows: table.rowCount };
   }
 

@@ -4,7 +4,7 @@ import type { Figures, ReportQuery, SalesReport } from '../../shared/api/reports
 import type { KioskId } from '../../shared/ballot';
 import { toWallClock } from '../../shared/domain/day';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
-import type { Locality } from '../../shared/domain/site';
+import type { VenueSettings } from '../../shared/domain/site';
 import { SerialQueue } from '../serialQueue';
 import type { Reversal, SaleReportFields, Tickets } from '../tickets';
 
@@ -38,7 +38,7 @@ type MutableFigures = { -readonly [K in keyof Figures]: Figures[K] };
 
 export interface TotalsDeps {
   readonly tickets: () => Tickets;
-  readonly locality: () => Locality;
+  readonly venueSettings: () => VenueSettings;
   readonly kioskName: (kiosk: KioskId) => string;
 }
 
@@ -155,7 +155,7 @@ export class SalesTotals {
   private findHourStart(at: number): number {
     const quarter = at - (at % QUARTER_HOUR_MS);
     return getOrCreate(this.hourStarts, quarter, () => {
-      const minutes = new Date(toWallClock(quarter, this.deps.locality().timeZone)).getUTCMinutes();
+      const minutes = new Date(toWallClock(quarter, this.deps.venueSettings().timeZone)).getUTCMinutes();
       return quarter - minutes * MINUTE_MS;
     });
   }

@@ -40,8 +40,8 @@ async function createKiosk() {
   const range = vi.fn(async (from: number, to: number) =>
     entries.filter(({ slot }) => slot >= Math.max(from, state.firstSlot) && slot <= to),
   );
-  const locality = () => ({ currency: 'USD', timeZone: 'UTC' });
-  const reports = new Reports({ tickets: () => state.tickets, history: { range }, site: 'ucsb', locality } as unknown as ReportsDeps);
+  const venueSettings = () => ({ currency: 'USD', timeZone: 'UTC' });
+  const reports = new Reports({ tickets: () => state.tickets, history: { range }, site: 'ucsb', venueSettings } as unknown as ReportsDeps);
   const handle = async (request: Request, { approval }: { approval: Approval | null }) => {
     const permit = await session.authorize(request, approval);
     if ('ok' in permit) return permit;

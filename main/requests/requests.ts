@@ -24,7 +24,7 @@ import { describeError, messageFields, toMessageFields } from '../../shared/i18n
 import { createInviter, handleInvite } from '../pairing/invitations';
 import type { Inviter } from '../pairing/inviter';
 import { MetricsCollector } from '../status/metricsCollector';
-import { currentLocality } from '../status/status';
+import { getVenueSettings } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
 import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
 import { handleAdmit, handleVerify, listGateTickets, submitAdmit } from './handlers/admit';
@@ -127,7 +127,7 @@ export class Requests implements KioskService {
   }
 
   get currency(): string {
-    return currentLocality(this.deps).currency;
+    return getVenueSettings(this.deps).currency;
   }
 
   /** Returns a freshly built view of this kiosk. */
@@ -384,7 +384,7 @@ export class Requests implements KioskService {
     const { n, event = this.findHoldEvent(base.requestId), until } = action;
     const resolution = deps.engine.tickets.resolveItems([{ n, event }], base.at);
     if (!resolution.ok) return refusalFactory('hold', base.requestId)('bad_request', resolution.refusal);
-    const time = until.includes('T') ? until : findNextTimeOfDay(until, base.at, currentLocality(deps).timeZone);
+    const time = until.includes('T') ? until : findNextTimeOfDay(until, base.at, getVenueSettings(deps).timeZone);
     return submitter.submit({ op: 'hold', ...base, action: { ...action, event: resolution.items[0]!.event, until: time } }, timeoutMs);
   }
 

@@ -5,7 +5,7 @@ import type { Change } from '../../shared/commands/change';
 import type { CommandResult } from '../../shared/commands/results';
 import type { VoidCommand } from '../../shared/commands/void';
 import { COMMANDS_VERSION, KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
-import { LOCALITY } from '../../shared/testing/locality';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { type CommandBody, ENGINE_RULES, type EngineConfig, type EngineRules, haveLogsDiverged, type Outcome, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type Message, messageSchema } from '../log/messages';
@@ -455,7 +455,7 @@ export class Site implements World {
     const config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'createApplication'> = {
       uid: 'uid00000',
       // Swiss francs exercise cash rounding.
-      locality: { ...LOCALITY, currency: 'CHF' },
+      venueSettings: { ...VENUE_SETTINGS, currency: 'CHF' },
       supports: supports ?? (keep === undefined ? 1 : COMMANDS_VERSION),
       listStolen: () => this.listLockedOut(id),
       dataFolder: `data${id}`,

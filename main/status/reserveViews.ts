@@ -36,7 +36,7 @@ export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveVi
       .filter(({ note, at }) => isUnresolved(tickets, note, at))
       .sort((a, b) => getIncidentTime(a) - getIncidentTime(b))
       .map(({ note }) => ('scan' in note ? { ...note, event: tickets.inventory.get(note.event)?.spec.name ?? note.event } : note))
-      .map((note) => describeNote(note, tickets.locality?.timeZone)),
+      .map((note) => describeNote(note, tickets.venueSettings?.timeZone)),
     ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => localized('reserve_lost', id, kiosk)),
   ];
 }

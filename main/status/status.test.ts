@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import { localized, toEnglish } from '../../shared/i18n/messages';
-import { LOCALITY } from '../../shared/testing/locality';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { Tickets } from '../tickets';
-import { checkLocality, Status } from './status';
+import { checkVenueSettings, Status } from './status';
 
 it('reports that it does not sell if it reaches the leader but is blocked', () => {
   const announce = vi.fn();
@@ -20,9 +20,9 @@ it('reports that it does not sell if it reaches the leader but is blocked', () =
 });
 
 it('warns of a site file that differs from the log', () => {
-  expect(checkLocality(LOCALITY, null)).toBeNull();
-  expect(checkLocality(LOCALITY, { ...LOCALITY })).toBeNull();
-  const warning = checkLocality({ ...LOCALITY, currency: 'JPY', timeZone: 'Asia/Tokyo' }, LOCALITY);
+  expect(checkVenueSettings(VENUE_SETTINGS, null)).toBeNull();
+  expect(checkVenueSettings(VENUE_SETTINGS, { ...VENUE_SETTINGS })).toBeNull();
+  const warning = checkVenueSettings({ ...VENUE_SETTINGS, currency: 'JPY', timeZone: 'Asia/Tokyo' }, VENUE_SETTINGS);
   expect(toEnglish(warning!)).toBe(
     "this kiosk's site file says JPY, Asia/Tokyo, but the site uses USD, America/Los_Angeles: replace the file with the site's",
   );

@@ -1,7 +1,7 @@
 import type { PrinterSummary } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
-import { type KioskSpec, type Locality, pickLocality } from '../../shared/domain/site';
+import { type KioskSpec, pickVenueSettings, type VenueSettings } from '../../shared/domain/site';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { DISK_STALL_MS, type Engine } from '../engine';
 import type { History } from '../history/history';
@@ -128,7 +128,7 @@ export class Status {
     });
     return {
       ...cluster,
-      site: { id: files.site.site, ...currentLocality(this.deps) },
+      site: { id: files.site.site, ...getVenueSettings(this.deps) },
       events: engine.tickets.events(),
       session: this.requests.session.view(),
       warnings: this.listWarnings(),
@@ -172,14 +172,14 @@ export class Status {
       stalledFile === null ? null : localized('write_stalled', stalledFile),
       this.requests.actions.warning,
       checkClock(driver.view().clockOffMs),
-      checkLocality(files.site, engine.tickets.locality),
+      checkVenueSettings(files.site, engine.tickets.venueSettings),
     ].filter((warning) => warning !== null);
   }
 }
 
 /** Returns the site's currency, time zone and place: from the log, or from the site file until this kiosk has the log. */
-export function currentLocality({ engine, files }: Pick<StatusDeps, 'engine' | 'files'>): Locality {
-  return engine.tickets.locality ?? pickLocality(files.site);
+export function getVenueSettings({ engine, files }: Pick<StatusDeps, 'engine' | 'files'>): VenueSettings {
+  return engine.tickets.venueSettings ?? pickVenueSettings(files.site);
 }
 
 /** Returns a warning that this machine's clock is wrong, or null if `offsetMs` is 0. A positive offset means that the clock is ahead. */
@@ -190,8 +190,8 @@ function checkClock(offsetMs: number): LocalizedMessage | null {
 }
 
 /** Returns a warning if the site file and the log disagree on currency, time zone or place, and otherwise null. */
-export function checkLocality(file: Locality, log: Locality | null): LocalizedMessage | null {
-  const values = (locality: Locality) => Object.values(pickLocality(locality));
+export function checkVenueSettings(file: VenueSettings, log: VenueSettings | null): LocalizedMessage | null {
+  const values = (venueSettings: VenueSettings) => Object.values(pickVenueSettings(venueSettings));
   const [fileValues, logValues] = [values(file), values(log ?? file)];
   const differs = fileValues.map((value, index) => value !== logValues[index]);
   if (!differs.includes(true)) return null;

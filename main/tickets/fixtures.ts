@@ -2,7 +2,7 @@ import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ChangeCommand } from '../../shared/commands/change';
 import type { EventSpec } from '../../shared/domain/site';
-import { LOCALITY } from '../../shared/testing/locality';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import type { Bootstrap, Recovery, Value } from '../log/values';
 import { Tickets } from './tickets';
 
@@ -24,7 +24,7 @@ export function event(id: string, capacity: number): EventSpec {
 
 export function bootstrap(...events: EventSpec[]): Bootstrap {
   const member = { kiosk: 1, incarnation: 'incarnation1', name: 'One', host: '127.0.0.1', port: 7401, priority: 0 };
-  return { kind: 'founding', uid: 'uid00000', locality: LOCALITY, members: [member], events };
+  return { kind: 'founding', uid: 'uid00000', locality: VENUE_SETTINGS, members: [member], events };
 }
 
 /** Returns the state of a new site with these events. */

@@ -228,7 +228,7 @@ export class Ledger {
       if (remaining < n) return { ...refuse('buy', 'not_enough', 'few_left_here', spec.name, remaining), remaining };
       unsoldByEvent.set(spec.id, numbers);
     }
-    const payment = resolveBuyPayment(command, order.total, state.locality!.currency);
+    const payment = resolveBuyPayment(command, order.total, state.venueSettings!.currency);
     if ('ok' in payment) return payment;
     const items = command.items.map(({ event, category, n }, line) => ({
       event,

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { type Command, commandSchema } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
 import { BOX_OFFICE_VERSION } from '../../shared/constants';
-import { LOCALITY } from '../../shared/testing/locality';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { commandsIn, type Value, valueSchema } from '../log/values';
 import { NO_OP } from '../paxos';
 import { Random } from '../simulator/random';
@@ -165,7 +165,7 @@ function drawLog(seed: number) {
   const tickets = new Tickets();
   const commands: Command[] = [];
   const entries: { slot: number; value: Value; results: readonly CommandResult[]; hash: string }[] = [];
-  let value: Value = { ...bootstrap(...EVENTS), locality: { ...LOCALITY, currency: random.pick(['USD', 'CHF']) } };
+  let value: Value = { ...bootstrap(...EVENTS), locality: { ...VENUE_SETTINGS, currency: random.pick(['USD', 'CHF']) } };
   for (let slot = 1; slot <= SLOT_COUNT; slot += 1) {
     entries.push({ slot, value, results: tickets.apply(slot, value), hash: tickets.hash });
     const at = Math.max(0, tickets.now + random.pick([-1, 0, 0, 0, 1, 30_000, 60_000]));

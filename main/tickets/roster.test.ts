@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fakeEnrolment } from './fixtures';
-import { unpackHead } from './head';
+import { unpackHeader } from './snapshotHeader';
 import { RESERVE_ID, TestBoxOffice } from './testing/office';
 
 function openSite() {
@@ -15,7 +15,7 @@ function openSite() {
 const refusal = (code: string) => ({ ok: false, said: { code } });
 
 it('a snapshot has no roster until a kiosk is enrolled or stolen', () => {
-  expect(unpackHead(openSite().office.tickets.snapshot())).not.toHaveProperty('roster');
+  expect(unpackHeader(openSite().office.tickets.snapshot())).not.toHaveProperty('roster');
 });
 
 describe('enrol', () => {

@@ -8,7 +8,7 @@ import type { Clerk } from '../../shared/domain/clerks';
 import type { TicketCode } from '../../shared/domain/codes';
 import type { EventState } from '../../shared/domain/events';
 import type { RequestId } from '../../shared/domain/ids';
-import type { Locality } from '../../shared/domain/site';
+import type { VenueSettings } from '../../shared/domain/site';
 import type { MessageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { canonicalJson } from '../hash';
@@ -29,7 +29,6 @@ import { importSale, lend, settle, writeOff } from './commands/reserve';
 import { cancel, voidSale } from './commands/reversal';
 import { enrol, stolen } from './commands/roster';
 import { HashChain, INITIAL_HASH } from './hashChain';
-import { INITIAL_COMMANDS_VERSION, mapTables, packHead, type SnapshotHead, TABLE_KINDS, type TableKind, unpackHead } from './head';
 import { Inventory, Pool } from './pool';
 import {
   refuseCancelled,
@@ -46,6 +45,15 @@ import { Roster } from './roster';
 import { Rows } from './rows';
 import { findTicketIndex, hasSameItems, listSecrets, type Sale, Sales, toBuyResult, toSaleView, toSoldItems } from './sales';
 import { Shifts, toTransaction } from './shifts';
+import {
+  INITIAL_COMMANDS_VERSION,
+  mapTables,
+  packHeader,
+  type SnapshotHeader,
+  TABLE_KINDS,
+  type TableKind,
+  unpackHeader,
+} from './snapshotHeader';
 
 /** How long the result of a command is kept, in slots. The results of sales and membership changes are kept permanently. */
 export const RESULTS_KEPT_SLOTS = 100_000;
@@ -126,32 +134,32 @@ export class Tickets implements State {
   private time: number;
   private readonly chain: HashChain;
   private version: number;
-  private siteLocality: Locality | null;
+  private settings: VenueSettings | null;
 
   /** Creates an empty state, or restores one from a snapshot. It throws InvariantError if the snapshot is invalid. */
   constructor(snapshot: Snapshot | null = null) {
-    const head: SnapshotHead = snapshot === null ? EMPTY_HEAD : unpackHead(snapshot);
+    const header: SnapshotHeader = snapshot === null ? EMPTY_HEADER : unpackHeader(snapshot);
     const restoreRows = (kind: TableKind) => {
       const chunks = (snapshot?.parts ?? []).filter((part) => part.kind === kind).map(({ bytes }) => bytes);
-      return Rows.restore(chunks, head.firstRows[kind]);
+      return Rows.restore(chunks, header.firstRows[kind]);
     };
     this.tables = mapTables(restoreRows);
-    this.slot = head.slot;
-    this.time = head.time;
-    this.chain = new HashChain(head.hash);
-    this.version = head.version;
-    this.siteLocality = head.locality;
-    this.membership = [...head.membership];
-    this.inventory = new Inventory(head.pools.map((state) => Pool.restore(state)));
-    this.clerks = new Map(head.clerks.map((record) => [record.id, record]));
-    this.shifts = new Shifts(head.openShifts, head.lastShift, this.tables.shifts, new Map(head.reportedSince));
-    this.reserves = new Reserves(this.inventory, head.reserves);
-    this.roster = new Roster(head.roster);
-    this.sales = new Sales(this.inventory.pools, () => this.siteLocality!.currency, this.tables.sales, head.replacements);
+    this.slot = header.slot;
+    this.time = header.time;
+    this.chain = new HashChain(header.hash);
+    this.version = header.version;
+    this.settings = header.locality;
+    this.membership = [...header.membership];
+    this.inventory = new Inventory(header.pools.map((state) => Pool.restore(state)));
+    this.clerks = new Map(header.clerks.map((record) => [record.id, record]));
+    this.shifts = new Shifts(header.openShifts, header.lastShift, this.tables.shifts, new Map(header.reportedSince));
+    this.reserves = new Reserves(this.inventory, header.reserves);
+    this.roster = new Roster(header.roster);
+    this.sales = new Sales(this.inventory.pools, () => this.settings!.currency, this.tables.sales, header.replacements);
     this.reversals = new Reversals(this.tables.undone);
     for (const row of this.reversals.listCancelledAfterClose()) {
       const sale = this.sales.read(row);
-      this.shifts.subtractSale(sale.shift, toTransaction(sale, head.locality!.currency));
+      this.shifts.subtractSale(sale.shift, toTransaction(sale, header.locality!.currency));
     }
     this.admissions = new Admissions(this.tables.admissions);
     this.permanentResults = new ResultTable(Number.POSITIVE_INFINITY, this.tables.lasting);
@@ -164,12 +172,12 @@ export class Tickets implements State {
     const reserves = this.reserves.state();
     const roster = this.roster.state();
     const reportedSince = [...this.shifts.reportedSince];
-    const head: SnapshotHead = {
+    const header: SnapshotHeader = {
       slot: this.slot,
       time: this.time,
       hash: this.hash,
       version: this.version,
-      locality: this.siteLocality,
+      locality: this.settings,
       pools: this.inventory.pools.map((pool) => pool.state()),
       membership: this.membership,
       clerks: [...this.clerks.values()],
@@ -181,7 +189,7 @@ export class Tickets implements State {
       ...(this.sales.replacements.length === 0 ? {} : { replacements: this.sales.replacements }),
       firstRows: mapTables((kind) => this.tables[kind].first),
     };
-    return { slot: this.slot, hash: this.hash, parts: [...packHead(head), ...tableParts] };
+    return { slot: this.slot, hash: this.hash, parts: [...packHeader(header), ...tableParts] };
   }
 
   /** Every list of members that the site has had, oldest first. A replica that starts from a snapshot needs them. */
@@ -221,8 +229,8 @@ export class Tickets implements State {
     return this.version;
   }
 
-  get locality(): Locality | null {
-    return this.siteLocality;
+  get venueSettings(): VenueSettings | null {
+    return this.settings;
   }
 
   /** The last applied slot. */
@@ -395,7 +403,7 @@ export class Tickets implements State {
 
   private bootstrap({ events, locality, manager, version = INITIAL_COMMANDS_VERSION }: Bootstrap): void {
     this.version = version;
-    this.siteLocality = locality;
+    this.settings = locality;
     if (manager !== undefined) this.clerks.set(manager.id, { ...manager, permissions: [...PERMISSIONS], active: true });
     for (const event of events) {
       invariant(this.inventory.get(event.id) === undefined, `event ${event.id} is founded twice`);
@@ -492,7 +500,7 @@ export class Tickets implements State {
   }
 }
 
-const EMPTY_HEAD: SnapshotHead = {
+const EMPTY_HEADER: SnapshotHeader = {
   slot: 0,
   time: 0,
   hash: INITIAL_HASH,

@@ -50,7 +50,7 @@ export function useSaleView(id: string | null, isWanted = (_sale: SaleView) => t
   return useQuery({ ...routeQuery('sale', id ?? ''), enabled: id !== null, select }).data ?? null;
 }
 
-/** Returns a mutation for a route that changes something on this machine only. To change the log, use `useAction`. */
+/** Returns a mutation that calls a route on demand. To submit a command to the log, use `useAction`. */
 export function useCall<N extends Exclude<RouteName, 'execute' | 'approve'>>(route: N) {
   return useMutation({ mutationFn: (argument: Argument<N>) => call(route, ...([argument] as Arguments<N>)) });
 }

@@ -13,10 +13,10 @@ import { Button } from '../ui/Button';
 import { inputError } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { formatFullDate } from '../ui/format';
-import { guessCurrency, listCurrencies, listTimeZones, makeSiteId } from './locality';
 import { MachineStep, useMachineSetup } from './MachineStep';
 import { SearchableSelect } from './SearchableSelect';
 import { type FlowProps, Step, useSteps } from './Step';
+import { guessCurrency, listCurrencies, listTimeZones, makeSiteId } from './siteDefaults';
 
 const STEPS = ['site', 'manager', 'event', 'machine'] as const;
 
@@ -24,7 +24,7 @@ const STEPS = ['site', 'manager', 'event', 'machine'] as const;
 export function CreateSite({ template, onBack, onDone }: FlowProps) {
   const texts = messages.assistant;
   const { step, navigation, goToNext } = useSteps(texts.flows.create.title, STEPS, onBack);
-  const [locality, setLocality] = useState(() => {
+  const [venueSettings, setVenueSettings] = useState(() => {
     const { timeZone } = template ?? new Intl.DateTimeFormat().resolvedOptions();
     const place = template === null ? '' : template.place || template.site;
     return { place, timeZone, currency: template?.currency ?? guessCurrency(timeZone, navigator.language) };
@@ -33,9 +33,9 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
   const [event, setEvent] = useState({ name: '', starts: '', capacity: '100', price: '' });
   const [eventError, setEventError] = useState<FormError | null>(null);
   const [events, setEvents] = useState<EventSpec[]>([]);
-  const machine = useMachineSetup(template, locality);
+  const machine = useMachineSetup(template, venueSettings);
   const create = useCall('createSite');
-  const { place, currency, timeZone } = locality;
+  const { place, currency, timeZone } = venueSettings;
   // Use the template's events only if its currency is the chosen one. In any other currency their prices would be wrong.
   const templateEvents = template?.currency === currency ? template.events : [];
 
@@ -51,14 +51,14 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
   const submitEventForm = () => {
     const { price, ...fields } = event;
     const categories = [{ id: 'standard', key: 0, name: texts.category, price, quota: '' }];
-    const result = toEventAction({ ...toEventForm(null, locality), ...fields, categories }, null, [], locality);
+    const result = toEventAction({ ...toEventForm(null, venueSettings), ...fields, categories }, null, [], venueSettings);
     if (!result.ok) setEventError(result.error);
     else if (result.action?.kind === 'create') acceptEvents([result.action.event]);
   };
   const submit = () => {
     const site = {
       site: template?.site ?? makeSiteId(place),
-      ...locality,
+      ...venueSettings,
       place: place.trim(),
       manager: { id: makeSlug(manager.name, [OPERATOR], 'manager'), name: manager.name.trim(), pin: manager.pin },
       events,
@@ -75,20 +75,20 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
             autoCapitalize="words"
             maxLength={120}
             value={place}
-            onValue={(value) => setLocality({ ...locality, place: value })}
+            onValue={(value) => setVenueSettings({ ...venueSettings, place: value })}
           />
           <div className="form-pair">
             <SearchableSelect
               label={texts.currency}
               value={currency}
               options={listCurrencies(currency, messages.locale)}
-              onChange={(value) => setLocality({ ...locality, currency: value })}
+              onChange={(value) => setVenueSettings({ ...venueSettings, currency: value })}
             />
             <SearchableSelect
               label={texts.timeZone}
               value={timeZone}
               options={listTimeZones(timeZone)}
-              onChange={(value) => setLocality({ ...locality, timeZone: value })}
+              onChange={(value) => setVenueSettings({ ...venueSettings, timeZone: value })}
             />
           </div>
           <p className="hint">{texts.siteHint}</p>

@@ -2,7 +2,7 @@ import { Plus, X } from 'lucide-react';
 import type { EventState } from '../../shared/domain/events';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
-import type { Locality } from '../../shared/domain/site';
+import type { VenueSettings } from '../../shared/domain/site';
 import { siteTime } from '../api/clock';
 import { CATEGORIES_MAX, type CategoryForm, createFormFromTemplate, type EventForm, toEventForm } from '../features/eventForm';
 import { messages } from '../messages';
@@ -10,7 +10,7 @@ import { Button, IconButton } from '../ui/Button';
 import { Checkbox, TextField } from '../ui/fields';
 
 /** Returns the form for a new event, prefilled with the capacity and prices of the next upcoming event. */
-export function createNewEventForm(events: readonly EventState[], site: Locality): EventForm {
+export function createNewEventForm(events: readonly EventState[], site: VenueSettings): EventForm {
   return createFormFromTemplate(toEventForm(sortByDate(events, siteTime())[0] ?? null, site));
 }
 

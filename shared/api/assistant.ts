@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { clerkIdSchema, clerkNameSchema, pinSchema } from '../domain/clerks';
 import { PAPER_TYPES } from '../domain/paper';
-import { eventSchema, localitySchema, siteIdSchema } from '../domain/site';
+import { eventSchema, siteIdSchema, venueSettingsSchema } from '../domain/site';
 import type { RecoverySheet } from './backups';
 import { settingsSchema } from './settings';
 
@@ -23,7 +23,7 @@ export type MachineChoices = z.infer<typeof machineChoicesSchema>;
 
 export const newSiteSchema = z.strictObject({
   site: siteIdSchema,
-  ...localitySchema.shape,
+  ...venueSettingsSchema.shape,
   manager: z.strictObject({ id: clerkIdSchema, name: clerkNameSchema, pin: pinSchema }),
   events: z.array(eventSchema).min(1).max(200),
 });
@@ -35,8 +35,8 @@ export type NewSite = z.infer<typeof newSiteSchema>;
  */
 export const siteTemplateSchema = z.object({
   site: siteIdSchema,
-  ...localitySchema.shape,
-  place: localitySchema.shape.place.default(''),
+  ...venueSettingsSchema.shape,
+  place: venueSettingsSchema.shape.place.default(''),
   events: z.array(eventSchema).max(200).default([]),
   counter: counterSettingsSchema.partial().default({}),
 });

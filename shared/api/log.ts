@@ -1,13 +1,13 @@
 import type { KioskId, Slot } from '../ballot';
 import type { Command } from '../commands';
-import { findLoggedDefinition, type KnownLoggedDefinition } from '../commands';
+import { type AnyLoggedCommandDefinition, findLoggedDefinition } from '../commands';
 import type { AppliedRefusalReason, CommandResult } from '../commands/results';
 import type { Admission } from '../domain/sales';
 
 type Op = Command['op'];
 
 type PublicFields<O extends Op, Part extends 'command' | 'result'> = Readonly<
-  ReturnType<Extract<KnownLoggedDefinition, { op: O }>['view'][Part]>
+  ReturnType<Extract<AnyLoggedCommandDefinition, { op: O }>['view'][Part]>
 >;
 
 /**

@@ -16,7 +16,7 @@ export interface CalendarEntry {
   /** The start time in ISO 8601. It has the site's UTC offset, so its first ten characters are the local date. */
   readonly starts: string;
   readonly ends?: string;
-  /** Set if the time is to be announced. */
+  /** Set if the entry has a date but no start time yet. */
   readonly allDay?: true;
   /** Set if the calendar says that the game is cancelled or postponed. */
   readonly cancelled?: true;

@@ -3,7 +3,7 @@ import { MAX_EVENTS } from '../constants';
 import { toDateInput, toLocalIso } from '../domain/day';
 import type { EventState } from '../domain/events';
 import { isOver } from '../domain/eventTimes';
-import type { EventSpec, Locality } from '../domain/site';
+import type { EventSpec, VenueSettings } from '../domain/site';
 import { makeSlug } from '../domain/slug';
 import { type LocalizedMessage, localized } from '../i18n/messages';
 import { type CalendarEntry, formatGeneratedUidPrefix } from './entry';
@@ -51,7 +51,7 @@ export interface GameFilter {
 }
 
 /** Compares a calendar with the site's events, and works out what importing each entry would do. `now` is in ms since 1970. */
-export function planImport(entries: readonly CalendarEntry[], events: readonly EventState[], site: Locality, now: number): ImportPlan {
+export function planImport(entries: readonly CalendarEntry[], events: readonly EventState[], site: VenueSettings, now: number): ImportPlan {
   const matchups = guessMatchups(entries, site.place);
   const matches = matchEvents(entries, matchups, events, site.timeZone, now);
   const matched = new Set(matches.values());

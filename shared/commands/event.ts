@@ -41,7 +41,7 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
     starts: timeChangeSchema,
     ends: timeChangeSchema,
     salesEnd: timeChangeSchema,
-    /** Set if the new `starts` is only a date, with the time to be announced. It is ignored unless `starts` is given. */
+    /** Set if the new `starts` is only a date, because the time is not known yet. It is ignored unless `starts` is given. */
     allDay: eventSchema.shape.allDay,
     /** Links the event to an entry of a calendar. */
     uid: eventSchema.shape.uid,

@@ -69,7 +69,7 @@ export const commandSchema = z.discriminatedUnion('op', [firstSchema!, ...otherS
 export type Command = z.infer<typeof commandSchema>;
 
 type KnownDefinition = (typeof COMMANDS)[number];
-export type KnownLoggedDefinition = (typeof LOGGED_COMMANDS)[number];
+export type AnyLoggedCommandDefinition = (typeof LOGGED_COMMANDS)[number];
 
 /** The union of all responses except refusals. */
 export type OkResponse = Parameters<KnownDefinition['formatResponse']>[0];
@@ -84,7 +84,7 @@ export function findDefinition(op: KnownDefinition['op']): Definition {
   return definitionsByOp.get(op)!;
 }
 
-export function findLoggedDefinition(op: KnownLoggedDefinition['op']): EntryDefinition {
+export function findLoggedDefinition(op: AnyLoggedCommandDefinition['op']): EntryDefinition {
   return loggedDefinitionsByOp.get(op)!;
 }
 

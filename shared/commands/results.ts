@@ -1,6 +1,6 @@
 import type { Admission, AuditStamp } from '../domain/sales';
 import type { LocalizedMessage } from '../i18n/messages';
-import type { Command, KnownLoggedDefinition } from './index';
+import type { AnyLoggedCommandDefinition, Command } from './index';
 
 /** Why a command was refused when it was applied. Every kiosk reaches the same result. All refusals are final, except `lent`. */
 export type AppliedRefusalReason =
@@ -42,7 +42,7 @@ export type AppliedRefusalReason =
 
 /** The result of applying a command. It depends only on the log, so it is the same at every kiosk. */
 export type CommandResult =
-  | Parameters<KnownLoggedDefinition['view']['result']>[0]
+  | Parameters<AnyLoggedCommandDefinition['view']['result']>[0]
   | {
       readonly ok: false;
       readonly op: Command['op'];

@@ -11,7 +11,7 @@ const DOORS_OPEN_BEFORE_MS = HOUR_MS;
 /** When an event takes place and when its sales end. All times are ISO 8601 with offset. */
 export interface EventTimes {
   readonly starts?: string | undefined;
-  /** Set if the start time is to be announced. `starts` is then midnight on the event's day, and must be displayed as a date only. */
+  /** Set if the start time is not known yet. `starts` is then midnight on the event's day, and must be displayed as a date only. */
   readonly allDay?: true | undefined;
   /** When the event ends. The default is three hours after the start, or the end of the day for an all-day event. */
   readonly ends?: string | undefined;

@@ -35,7 +35,7 @@ export const eventSchema = z.strictObject({
   name: z.string().min(1).max(EVENT_NAME_LENGTH_MAX),
   /** The start time, in ISO 8601 with offset. */
   starts: z.iso.datetime({ offset: true }).optional(),
-  /** Set if only the day is known, and the time is to be announced. `starts` is then the beginning of that day at the site. */
+  /** Set if the day is known, but the start time is not. `starts` is then the beginning of that day at the site. */
   allDay: z.literal(true).optional(),
   /** The UID of the calendar entry that the event is linked to. No two events at a site have the same UID. */
   uid: z.string().min(1).max(UID_LENGTH_MAX).optional(),
@@ -72,15 +72,15 @@ const kioskSpecSchema = z.strictObject({
 export type KioskSpec = z.infer<typeof kioskSpecSchema>;
 
 /** The settings that all kiosks of a site share. They are stored in the first entry of the log. */
-export const localitySchema = z.strictObject({
+export const venueSettingsSchema = z.strictObject({
   currency: z.string().regex(/^[A-Z]{3}$/, 'must be a three-letter currency code'),
   timeZone: z.string().refine(isTimeZone, 'is not a time zone that this machine knows'),
   /** The name of the venue. */
   place: z.string().max(120),
 });
-export type Locality = Readonly<z.infer<typeof localitySchema>>;
+export type VenueSettings = Readonly<z.infer<typeof venueSettingsSchema>>;
 
-export function pickLocality({ currency, timeZone, place }: Locality): Locality {
+export function pickVenueSettings({ currency, timeZone, place }: VenueSettings): VenueSettings {
   return { currency, timeZone, place };
 }
 
@@ -93,7 +93,7 @@ export const siteSchema = z
     site: siteIdSchema,
     /** A random id that distinguishes sites with the same name. */
     uid: z.string().regex(/^[a-z0-9]{8,64}$/, 'must be 8 to 64 of a-z 0-9'),
-    ...localitySchema.shape,
+    ...venueSettingsSchema.shape,
     /** Set on a demo site, where each window starts with a signed-in clerk and an open shift. */
     demo: z.literal(true).optional(),
     kiosks: z.array(kioskSpecSchema).min(1).max(255),

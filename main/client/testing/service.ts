@@ -5,8 +5,8 @@ import type { ProgressResponse, Response, ShowResponse } from '../../../shared/a
 import type { Actor, KioskService } from '../../../shared/api/service';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/show';
 import type { StatusResponse } from '../../../shared/commands/status';
-import { LOCALITY } from '../../../shared/testing/locality';
 import { makeBuyResult } from '../../../shared/testing/sale';
+import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 
 type Handler = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response> | Response;
 
@@ -97,7 +97,7 @@ export const STATUS: StatusResponse = {
   ok: true,
   op: 'status',
   kiosk: 1,
-  ...LOCALITY,
+  ...VENUE_SETTINGS,
   incarnation: 'incarnation1',
   role: 'leader',
   leader: 1,

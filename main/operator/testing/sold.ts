@@ -2,7 +2,7 @@ import { vi } from 'vitest';
 import type { Command } from '../../../shared/commands';
 import { COMMANDS_VERSION, RESERVES_VERSION } from '../../../shared/constants';
 import type { ReserveSale } from '../../../shared/domain/reserves';
-import { LOCALITY } from '../../../shared/testing/locality';
+import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { unwrap } from '../../cli/command';
 import { cli } from '../../cli/testing/run';
 import type { AppliedEntry } from '../../log/appliedEntry';
@@ -22,7 +22,7 @@ const START_TIME = 1_790_000_000_000;
 const BOOTSTRAP: Bootstrap = {
   kind: 'founding',
   uid: UID,
-  locality: LOCALITY,
+  locality: VENUE_SETTINGS,
   members: [{ kiosk: 1, incarnation: '0123456789abcdef', name: 'Kiosk 1', host: '127.0.0.1', port: 7401, priority: 0 }],
   events: [
     {

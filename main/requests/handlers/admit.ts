@@ -8,7 +8,7 @@ import type { CodeCheckResult, TicketCode } from '../../../shared/domain/codes';
 import { getDayRange } from '../../../shared/domain/day';
 import type { GateScope } from '../../../shared/domain/eventTimes';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
-import { currentLocality } from '../../status/status';
+import { getVenueSettings } from '../../status/status';
 import { deriveReserveId, hasUnknownSecret, parseSaleSlot } from '../../tickets';
 import { readCodeAtGate } from '../codes';
 import type { Submitter } from '../outbox';
@@ -90,7 +90,7 @@ function readGateState(request: Pick<GateQuery, 'gate'>, deps: HandlerDeps): Gat
 }
 
 function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: HandlerDeps): GateScope {
-  return gate ?? getDayRange(deps.engine.siteTime, currentLocality(deps).timeZone, 0);
+  return gate ?? getDayRange(deps.engine.siteTime, getVenueSettings(deps).timeZone, 0);
 }
 
 /**
@@ -100,7 +100,7 @@ function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: Han
 function addRefusalDetails(plainRefusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, deps: HandlerDeps): Refusal {
   const refusal = { ...plainRefusal, ticket: { sale, event, number } };
   const { tickets } = deps.engine;
-  const { timeZone } = currentLocality(deps);
+  const { timeZone } = getVenueSettings(deps);
   const formatTime = (at: number) => new Intl.DateTimeFormat('en-GB', { timeZone, dateStyle: 'medium', timeStyle: 'short' }).format(at);
   switch (refusal.reason) {
     case 'already_used': {

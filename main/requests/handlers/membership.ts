@@ -10,7 +10,7 @@ import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, ref
 
 const PROGRESS_INTERVAL_MS = 100;
 
-/** Executes membership requests (add, remove, readmit, move, change the leader) and reports their progress. */
+/** Executes membership requests (add, remove, readmit, change an address, transfer the leadership) and reports their progress. */
 export class MembershipHandler {
   constructor(
     private readonly deps: HandlerDeps,

@@ -51,7 +51,7 @@ async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[
   }
   const sum = (dueRefunds: readonly DueRefund[]) => dueRefunds.reduce((cents, { total }) => cents + total, 0);
   const cashDue = ({ payment, saleValue, due: dueCents }: NonNullable<ReturnType<typeof balances.get>>) =>
-    computeRefund(payment, saleValue, saleValue - dueCents, tickets.locality!.currency).cash;
+    computeRefund(payment, saleValue, saleValue - dueCents, tickets.venueSettings!.currency).cash;
   return {
     ok: true,
     op: 'refunds',

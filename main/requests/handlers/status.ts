@@ -1,5 +1,5 @@
 import type { StatusRequest, StatusResponse } from '../../../shared/commands/status';
-import { pickLocality } from '../../../shared/domain/site';
+import { pickVenueSettings } from '../../../shared/domain/site';
 import * as texts from '../../../shared/i18n/en';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { listLocalChecks } from '../../../shared/readiness/readiness';
@@ -14,7 +14,7 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     ok: true,
     op: 'status',
     kiosk: deps.self.id,
-    ...pickLocality(site),
+    ...pickVenueSettings(site),
     incarnation: deps.engine.config.self.incarnation,
     role,
     leader,

@@ -16,7 +16,7 @@ export const buy: CommandHandler<BuyCommand> = {
   fingerprint: ({ items }) => [items],
 
   apply(state, command, slot, index) {
-    const { inventory, shifts, sales, locality } = state;
+    const { inventory, shifts, sales, venueSettings } = state;
     const order = resolveOrder(state, command);
     if ('ok' in order) return order;
     const { quantities, lines, total } = order;
@@ -40,7 +40,7 @@ export const buy: CommandHandler<BuyCommand> = {
       if (quotaRemaining === 0) return refuse('buy', 'sold_out', 'category_sold_out', name, pool.spec.name);
       if (n > quotaRemaining) return refuse('buy', 'not_enough', 'category_not_enough', name, pool.spec.name, quotaRemaining, n);
     }
-    const { currency } = locality!;
+    const { currency } = venueSettings!;
     const payment = resolveBuyPayment(command, total, currency);
     if ('ok' in payment) return payment;
     const { requestId, kiosk, clerk, at, shift = null, secret = 0, own } = command;

@@ -3,7 +3,7 @@ import type { CommandResult } from '../../../shared/commands/results';
 import type { Clerk } from '../../../shared/domain/clerks';
 import type { TicketCode } from '../../../shared/domain/codes';
 import type { RequestId } from '../../../shared/domain/ids';
-import type { Locality } from '../../../shared/domain/site';
+import type { VenueSettings } from '../../../shared/domain/site';
 import type { Member } from '../../log/values';
 import type { Admissions } from '../admissions';
 import type { Inventory } from '../pool';
@@ -17,7 +17,7 @@ import type { Shifts } from '../shifts';
 /** The tables that commands read and change. */
 export interface State {
   /** The site's currency, time zone and place. It is null only before slot 1 is applied, so command handlers can rely on it. */
-  readonly locality: Locality | null;
+  readonly venueSettings: VenueSettings | null;
   /** The log's time, in ms since 1970. It never decreases. */
   readonly now: number;
   /** The last applied slot, or the one that is being applied. */

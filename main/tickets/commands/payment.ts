@@ -12,13 +12,13 @@ import type { CommandHandler } from './handler';
 export const payment: CommandHandler<PaymentCommand> = {
   fingerprint: ({ sale, payment: method }) => [sale, method],
 
-  apply({ sales, shifts, locality }, command, slot) {
+  apply({ sales, shifts, venueSettings }, command, slot) {
     const sale = sales.find(command.sale);
     if (sale === null) return refuseUnknownSale('payment', command.sale);
     if (sale.status !== 'live') return refuseNotLive('payment', sale);
     if (sale.returned.includes(true)) return refuseRefunded('payment', sale);
     const { shift } = sale;
-    const { currency } = locality!;
+    const { currency } = venueSettings!;
     const total = computeTotal(sale);
     const paid = shifts.checkOpen('payment', shift) ?? resolvePayment('payment', command.payment, total, currency);
     if ('ok' in paid) return paid;

@@ -132,7 +132,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
   const total = computeTotal(sale);
 
   for (const [ticketIndex, key] of admissionKeys.entries()) if (key !== null) state.admissions.move(key, { sale: sale.row, ticketIndex });
-  shifts.addSale(shift, toTransaction(sale, state.locality!.currency));
+  shifts.addSale(shift, toTransaction(sale, state.venueSettings!.currency));
   notes.push(...describeChanges(state, sale));
   for (const note of notes) if (ALARM_KINDS.has(note.kind)) reserves.alarms.push({ note, at: state.now });
   return { sales: [{ sale: recordedId, requestId: offlineSale.requestId, items: toSoldItems(sale), total }], notes };

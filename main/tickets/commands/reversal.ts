@@ -30,7 +30,7 @@ export const cancel: CommandHandler<CancelCommand> = {
   fingerprint: ({ target }) => [target],
 
   apply(state, command, slot, index) {
-    const { sales, shifts, locality } = state;
+    const { sales, shifts, venueSettings } = state;
     const { requestId, target, kiosk, clerk, at } = command;
     const nothingSold = { ok: true, op: 'cancel', target, sale: null, items: [], slot } as const;
     if (target === requestId) return refuse('cancel', 'not_allowed', 'not_cancellable', target);
@@ -50,7 +50,7 @@ export const cancel: CommandHandler<CancelCommand> = {
     const owner = state.findOwner(sale);
     if (owner !== null && owner !== command.incarnation)
       return refuse('cancel', 'printed', 'may_be_printed', formatSaleId(sale), sale.kiosk);
-    const transaction = toTransaction(sale, locality!.currency);
+    const transaction = toTransaction(sale, venueSettings!.currency);
     if (!shifts.hasCash(sale.shift, transaction.takings.cash)) return refuse('cancel', 'not_allowed', 'refund_short');
     reverseTickets(state, slot, sale, ticketIndexes, command);
     shifts.subtractSale(sale.shift, transaction);
@@ -68,7 +68,7 @@ export const voidSale: CommandHandler<VoidCommand> = {
   fingerprint: ({ sale, tickets = [] }) => [sale, tickets],
 
   apply(state, command, slot) {
-    const { shifts, locality } = state;
+    const { shifts, venueSettings } = state;
     const sale = findLiveSale(state, command);
     if ('ok' in sale) return sale;
     const { clerk, kiosk, at } = command;
@@ -80,7 +80,7 @@ export const voidSale: CommandHandler<VoidCommand> = {
     if (usedIndexes.length > 0 && command.manager !== true) return refuse('void', 'already_used', 'used_refund', command.sale);
     const part = selectTickets(sale, ticketIndexes);
     const [validTotal, total] = [computeTotal(selectTickets(sale, listValidIndexes(sale))), computeTotal(part)];
-    const refund = computeRefund(sale.payment, validTotal, validTotal - total, locality!.currency);
+    const refund = computeRefund(sale.payment, validTotal, validTotal - total, venueSettings!.currency);
     const { expects, shift = null } = command;
     if (expects !== undefined && (expects.cash !== refund.cash || expects.card !== refund.card))
       return refuse('void', 'price_changed', 'refund_changed', command.sale);

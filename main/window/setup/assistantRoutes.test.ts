@@ -2,7 +2,7 @@ import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { pickLocality } from '../../../shared/domain/site';
+import { pickVenueSettings } from '../../../shared/domain/site';
 import { tempPath } from '../../../shared/testing/folder';
 import { createBootstrapCompleter } from '../../engine/consensus';
 import { bootstrapSchema } from '../../log/values';
@@ -32,7 +32,7 @@ it('a new site has its manager from the first entry of its log, and the PIN is i
   const loaded = await loadSite(path.join(home, 'arena', 'site.json'));
   if (!loaded.ok) throw new Error(loaded.message);
   const { events, manager, uid } = loaded.value;
-  const complete = createBootstrapCompleter(events, pickLocality(loaded.value), manager);
+  const complete = createBootstrapCompleter(events, pickVenueSettings(loaded.value), manager);
   const tickets = new Tickets();
   tickets.apply(1, bootstrapSchema.parse(complete({ kind: 'founding', uid, members: bootstrap().members })));
   expect([...tickets.clerks.values()]).toMatchObject([

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { siteIdSchema } from '../../shared/domain/site';
 import { matchesSearch } from '../ui/search';
-import { guessCurrency, listTimeZones, makeSiteId } from './locality';
+import { guessCurrency, listTimeZones, makeSiteId } from './siteDefaults';
 
 it.each([
   ['Théâtre de l’Œuvre', 'theatre-de-l-uvre'],
