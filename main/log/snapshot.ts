@@ -109,7 +109,7 @@ const replacementSchema = z.strictObject({
 });
 export type Replacement = Readonly<z.infer<typeof replacementSchema>>;
 
-/** The head of a snapshot. It holds all state except the large tables, such as sales, which are stored in separate parts. */
+/** The header of a snapshot. It holds all state except the large tables, such as sales, which are stored in separate parts. */
 export const snapshotHeaderSchema = z.strictObject({
   format: z.int(),
   slot: z.int().min(1),
