@@ -95,6 +95,9 @@ const NEMESIS_RUNS = [
   ],
 ];
 
+/** Many tests with windows wait for a timeout or an election, so it takes three workers to keep two cores busy. */
+const WINDOW_WORKERS = 3;
+
 const QUICK_RUNNERS = ['lint', 'types', 'unit', 'selling'];
 const ALL_RUNNERS = ['lint', 'types', 'unit', 'live', 'platforms', 'e2e', 'nemesis'];
 
@@ -107,12 +110,13 @@ async function runVitest(project) {
 }
 
 /**
- * Runs tests with windows. On Linux two run at a time, each on a virtual display, so that they don't disturb the user's desktop.
+ * Runs tests with windows. On Linux several run at a time, each on a virtual display, so that they don't disturb the user's desktop.
  * @param {string[]} filters
  */
 async function runPlaywright(...filters) {
   const file = path.join(RESULTS_FOLDER, 'e2e.json');
-  const displays = process.platform === 'linux' ? [await startDisplay(), await startDisplay()] : [];
+  const displays = [];
+  while (process.platform === 'linux' && displays.length < WINDOW_WORKERS) displays.push(await startDisplay());
   try {
     const env = windowEnvironment(displays[0] ?? null);
     if (displays.length > 0) env.QK_DISPLAYS = displays.map(({ name }) => name).join();
