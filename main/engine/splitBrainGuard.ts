@@ -26,7 +26,7 @@ const REEVALUATE_INTERVAL_MS = 100;
 export class SplitBrainGuard {
   /** Why this kiosk must not sell, apart from network problems; null if there is no reason. The engine also sets it if the kiosk fails. */
   problem: LocalizedMessage | null = null;
-  /** The time of the last command logged before this kiosk started, in ms since 1970; null if unknown. */
+  /** The time of the newest command found at startup or reported in a peer's handshake, in ms since 1970; null if unknown. */
   lastCommandAt: number | null;
   private readonly otherLogs = new OtherLogs();
   /** Whether the replica is suspended, because the site sells from another log. */

@@ -41,7 +41,7 @@ export const logStatusSchema = z.object({
   recovery: z.string().max(80),
   /** How long the site has been selling from this log; null if it has not started selling. */
   openMs: z.number().min(0).nullable(),
-  /** The age in ms of the last command logged before this kiosk started, or null if there was none. */
+  /** The age in ms of the newest command that this kiosk found at startup or heard of in a peer's handshake; null if unknown. */
   soldMs: z.number().min(0).nullable(),
   /** The recoveries in this log, oldest first: which incarnation was recovered, and how long ago. */
   recoveries: z.array(z.object({ incarnation: incarnationSchema, ms: z.number().min(0) })).max(INCARNATIONS_MAX),

@@ -214,7 +214,7 @@ export class Pool {
     this.holds = new Holds();
   }
 
-  /** Changes the event's times; null removes a time. Sales that had ended resume if the event is postponed. `now` is the log's time. */
+  /** Changes the event's times; null removes a time. A past event goes back on sale if it is postponed. `now` is the log's time. */
   setTimes(times: ChangedTimes, now: number): void {
     const retained = Object.entries({ ...this.spec, ...times }).filter(([, value]) => value !== null && value !== undefined);
     this.spec = Object.fromEntries(retained) as unknown as PoolSpec;
