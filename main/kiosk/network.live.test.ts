@@ -41,7 +41,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   }
   await machines.run(3, 'iptables -A INPUT -i cable3 -p tcp --syn -j DROP');
   // Multicast does not work yet either.
-  for (const kiosk of [1, 2, 3]) await machines.run(kiosk, 'iptables -A INPUT -p udp --dport 5353 -j DROP');
+  const multicastUnblockers = await Promise.all([1, 2, 3].map((kiosk) => machines.drop(kiosk, 'INPUT -p udp --dport 5353')));
   await site.startAll([1, 2, 3]);
   await site.expectStatus(1, {
     notSelling: expect.stringMatching(/^waiting for the network: the address of gate-[23] \(kiosk [23]\) can't be found/),
@@ -71,10 +71,11 @@ it('a site of three machines works despite firewalls, unknown names and old addr
     attacker.kill('SIGKILL');
   }
 
-  // The router assigns new addresses while the kiosks are running. No file lists them, so only mDNS can find them.
-  for (const kiosk of [1, 2, 3]) await machines.run(kiosk, 'iptables -D INPUT -p udp --dport 5353 -j DROP');
+  // The router assigns new addresses while the kiosks are running. No file lists them, so only mDNS can find them. Multicast
+  // stays blocked until the test has seen the outage, because mDNS could otherwise end it between two polls.
   await machines.renumber('10.77.2');
-  await site.expectStatus(1, { majority: false });
+  for (const kiosk of [1, 2, 3]) await site.expectStatus(kiosk, { majority: false });
+  for (const unblock of multicastUnblockers) await unblock();
   await expectSale(3, 'found', 5);
 });
 
