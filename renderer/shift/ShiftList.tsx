@@ -18,7 +18,7 @@ function formatClerkName({ shift, view: { session } }: ShiftProps): string {
 }
 
 function formatKiosk({ shift, view }: ShiftProps): string {
-  return view.kiosks.find(({ id }) => id === shift.kiosk)?.name ?? `Kiosk ${shift.kiosk}`;
+  return view.kiosks.find(({ id }) => id === shift.kiosk)?.name ?? messages.common.kiosk(shift.kiosk);
 }
 
 function formatShiftHours({ shift: { openedAt, closed }, view }: ShiftProps): string {
