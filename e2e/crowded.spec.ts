@@ -26,7 +26,7 @@ const EVENT_COUNT = 12;
 
 function findOverflows(page: Page): Promise<string[]> {
   return page.evaluate(() => {
-    const boxes = document.querySelectorAll<HTMLElement>('.choice, .event, .cart-text, .till-total, .key, .event-card, .result');
+    const boxes = document.querySelectorAll<HTMLElement>('.choice, .event, .cart-text, .checkout-total, .key, .event-card, .result');
     return [...boxes].flatMap((box) => {
       const outer = box.getBoundingClientRect();
       const parts = [...box.querySelectorAll<HTMLElement>('span, strong, output, .chip')].filter(
@@ -79,7 +79,7 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
     await expect(page.locator('.categories [aria-pressed="true"]')).toBeInViewport({ ratio: 0.9 });
     await expect(page.locator('.cart-line[data-chosen="true"]')).toBeInViewport({ ratio: 0.9 });
   }
-  await expect(page.locator('.till-amount')).toHaveText('30.267,597 BHD');
+  await expect(page.locator('.checkout-amount')).toHaveText('30.267,597 BHD');
   await checkLayout('cart');
   await page.getByRole('button', { name: 'Anderer Betrag' }).click();
   await page.keyboard.type('99999,999', HUMAN_PACE);
@@ -93,9 +93,9 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
   await checkLayout('sold');
   await expect(page.locator('.categories [aria-pressed="true"]')).toContainText('Erwachsene');
   await page.keyboard.press('1');
-  await expect(page.locator('.till-amount')).toHaveText('12,500 BHD');
+  await expect(page.locator('.checkout-amount')).toHaveText('12,500 BHD');
   await expect(page.getByRole('button', { name: 'Passend' })).toHaveAttribute('aria-pressed', 'true');
-  await expect(page.locator('.till-change')).toHaveCount(0);
+  await expect(page.locator('.checkout-change')).toHaveCount(0);
 
   await goToScreen(page, 'Events');
   await checkLayout('events');

@@ -66,7 +66,7 @@ test('each ticket prints once although the print page is killed or hangs', ELECT
 test('a page that is stopped or loops is back within 10 s, with its cart', ELECTRON_ONLY, async ({ soloSite, pause }) => {
   const { app, page } = await openSoloKiosk(soloSite);
   await page.getByRole('button', { name: '3', exact: true }).click();
-  const readAmount = () => runInPage(app, "document.querySelector('.till-amount')?.textContent");
+  const readAmount = () => runInPage(app, "document.querySelector('.checkout-amount')?.textContent");
   await expect.poll(readAmount).toBe('$36.00');
   for (const hang of [pause, () => runInPage(app, 'for (;;);')]) {
     const pid = await pagePid(app, true);

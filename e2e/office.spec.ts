@@ -357,7 +357,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await page.getByRole('button', { name: '2', exact: true }).click();
   await page.locator('.sell-button').focus();
   await scanWithGermanLayout(page, code);
-  await expect(page.locator('.till')).toContainText('2 tickets');
+  await expect(page.locator('.checkout')).toContainText('2 tickets');
   await goToScreen(page, 'Gate');
   const verdict = page.getByTestId('verdict');
   const scan = async (text: string, ending = ['Enter']) => {
@@ -463,7 +463,7 @@ test('events are created, changed and closed, but never reduced below the sold t
   await expect(eventTile(page, 'match')).toBeDisabled();
   await eventTile(page, 'Grand Gala').click();
   await page.getByRole('button', { name: '2', exact: true }).click();
-  await expect(page.locator('.till-amount')).toHaveText('$40.00');
+  await expect(page.locator('.checkout-amount')).toHaveText('$40.00');
   await eventTile(page, 'final').click();
   await page.locator('.choice', { hasText: 'Child' }).click();
   await sell(page, 1);

@@ -224,7 +224,7 @@ test(CHECKING_TITLE, onlyInElectron('it crashes the page, which the main process
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'checking');
   // The page crashes with the next customer's order in the cart.
   await page.getByRole('button', { name: '3', exact: true }).click();
-  await expect(page.locator('.till-amount')).toHaveText('$36.00');
+  await expect(page.locator('.checkout-amount')).toHaveText('$36.00');
   await app.evaluate(
     ({ BrowserWindow }) =>
       new Promise<void>((resolve) => {
@@ -235,7 +235,7 @@ test(CHECKING_TITLE, onlyInElectron('it crashes the page, which the main process
   );
   const readElement = (selector: string, property = 'textContent') => runInPage(app, `document.querySelector('${selector}')?.${property}`);
   await expect.poll(() => readElement('[data-testid="result"]', 'dataset.state')).toBe('checking');
-  await expect.poll(() => readElement('.till-amount')).toBe('$36.00');
+  await expect.poll(() => readElement('.checkout-amount')).toBe('$36.00');
   for (const id of others) cluster.signal(id, 'SIGCONT');
   await expect.poll(() => readElement('dialog[open]')).toMatch(/Sale \d+\.\d+ · 4 tickets/);
   await expect.poll(() => readElement('.event')).toContain('96 of 100 left');

@@ -23,12 +23,12 @@ test.use({ site: SEASON_ARGS });
 /** Returns the bounding boxes of the keys, the Sell button and the panels around them. */
 function readLayout(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
-    const selectors = '.events, .categories, .key, .cart, .result, .payment, .payment-kind, .till-amount, .sell-button';
+    const selectors = '.events, .categories, .key, .cart, .result, .payment, .payment-kind, .checkout-amount, .sell-button';
     return [...document.querySelectorAll(selectors)].map((part) => {
       // The amount's width depends on its digits, so its right edge is recorded instead of its left edge and width.
       const { x, y, right, width, height } = part.getBoundingClientRect();
       const name = part.matches('.cart, .result') ? 'panel' : part.matches('.key') ? `key ${part.textContent}` : part.classList[0];
-      return `${name}: ${Math.round(part.matches('.till-amount') ? right : x)} ${Math.round(y)} ${part.matches('.till-amount') ? '' : Math.round(width)} ${Math.round(height)}`;
+      return `${name}: ${Math.round(part.matches('.checkout-amount') ? right : x)} ${Math.round(y)} ${part.matches('.checkout-amount') ? '' : Math.round(width)} ${Math.round(height)}`;
     });
   });
 }
@@ -54,7 +54,7 @@ function findHidden(page: Page): Promise<readonly string[]> {
       '.key',
       '.payment-kind',
       '.tab',
-      '.till-amount',
+      '.checkout-amount',
       '.sell-button',
       '.result .button',
     ];

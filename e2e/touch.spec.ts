@@ -89,7 +89,7 @@ test('amounts are set in the bundled font, with digits of equal width', async ({
     [...document.fonts].filter(({ status }) => status === 'loaded').map(({ family }) => family),
   );
   expect(fontFamilies.join()).toContain('Inter Variable');
-  const amount = page.locator('.till-amount');
+  const amount = page.locator('.checkout-amount');
   await expect(amount).toHaveCSS('font-family', /^"Inter Variable"/);
   const widthOf = async (n: string, total: string) => {
     await page.getByRole('button', { name: n, exact: true }).click();

@@ -109,7 +109,7 @@ export async function fillCart(page: Page, order: Order): Promise<void> {
     else await page.keyboard.type(String(n));
     await expect(page.getByTestId('quantity')).toHaveText(String(n));
   }
-  await expect(page.locator('.till-amount')).toHaveText(formatDollars(orderTotal(order)));
+  await expect(page.locator('.checkout-amount')).toHaveText(formatDollars(orderTotal(order)));
   if (order.pay === 'card') await page.locator('.payment-kinds').getByRole('button', { name: 'Card' }).click();
   if (order.given !== undefined) await enterCash(page, order.given, orderTotal(order));
 }
@@ -122,7 +122,7 @@ async function enterCash(page: Page, givenCents: number, total: number): Promise
     await typeAmount(page, 'Cash received', givenCents);
     await page.getByRole('button', { name: 'Apply' }).click();
   }
-  await expect(page.locator('.till-change')).toHaveText(`Change ${formatDollars(givenCents - total)}`);
+  await expect(page.locator('.checkout-change')).toHaveText(`Change ${formatDollars(givenCents - total)}`);
 }
 
 /** Sells the cart. The print dialog stays open. */

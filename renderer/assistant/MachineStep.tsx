@@ -67,7 +67,7 @@ export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title'
         <fieldset className="options">
           <legend className="label">{texts.printer}</legend>
           {options.map(({ name, label }) => (
-            <ToggleButton key={name ?? ''} on={name === choices.printer} onClick={() => selectPrinter(name)}>
+            <ToggleButton key={name ?? ''} pressed={name === choices.printer} onClick={() => selectPrinter(name)}>
               {label}
             </ToggleButton>
           ))}

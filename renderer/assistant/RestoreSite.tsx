@@ -30,13 +30,13 @@ export function RestoreSite({ template, onBack, onDone }: FlowProps) {
     setSoldUpTo([]);
     goToNext();
   };
-  const onNumbers = (numbers: SoldUpTo) => {
+  const onSubmitNumbers = (numbers: SoldUpTo) => {
     setSoldUpTo(numbers);
     goToNext();
   };
   if (summary === null || step === 'backup') return <BackupStep {...navigation} onOpened={onOpened} />;
   if (step === 'check') return <VerifyBackupStep {...navigation} summary={summary} onNext={goToNext} />;
-  if (step === 'numbers') return <SoldNumbersStep {...navigation} summary={summary} initial={soldUpTo} onNumbers={onNumbers} />;
+  if (step === 'numbers') return <SoldNumbersStep {...navigation} summary={summary} initial={soldUpTo} onSubmitNumbers={onSubmitNumbers} />;
   return (
     <MachineStep
       {...navigation}
@@ -142,14 +142,14 @@ function VerifyBackupStep({ summary, ...navigation }: Navigation & { summary: Ba
 interface SoldNumbersStepProps extends Navigation {
   readonly summary: BackupSummary;
   readonly initial: SoldUpTo;
-  readonly onNumbers: (numbers: SoldUpTo) => void;
+  readonly onSubmitNumbers: (numbers: SoldUpTo) => void;
 }
 
 /**
  * Asks for the last ticket number sold for each event, so that tickets sold after the backup are not sold again. To leave a field empty,
  * the user must confirm that nothing more was sold.
  */
-function SoldNumbersStep({ summary: { events }, initial, onNumbers, ...navigation }: SoldNumbersStepProps) {
+function SoldNumbersStep({ summary: { events }, initial, onSubmitNumbers, ...navigation }: SoldNumbersStepProps) {
   const [typed, setTyped] = useState(new Map(initial.map(([id, number]) => [id, String(number)])));
   const [isRestUnsold, setRestUnsold] = useState(false);
   const texts = messages.assistant;
@@ -160,7 +160,7 @@ function SoldNumbersStep({ summary: { events }, initial, onNumbers, ...navigatio
       {...navigation}
       title={texts.numbersTitle}
       canContinue={tooHigh === undefined && (isRestUnsold || filled.length === events.length)}
-      onNext={() => onNumbers(filled.map(({ id }) => [id, Number(typed.get(id))]))}
+      onNext={() => onSubmitNumbers(filled.map(({ id }) => [id, Number(typed.get(id))]))}
     >
       <p className="hint">{texts.numbersHint}</p>
       {events.map(({ id, name, sold, downward }) => (

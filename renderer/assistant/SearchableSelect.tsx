@@ -28,7 +28,7 @@ export function SearchableSelect({ label, value, options, onChange }: ChoiceProp
           <TextField label={messages.assistant.search} value={search} onValue={setSearch} />
           <div className="options scroll">
             {matches.map((option) => (
-              <ToggleButton key={option.value} on={option.value === value} onClick={() => choose(option.value)}>
+              <ToggleButton key={option.value} pressed={option.value === value} onClick={() => choose(option.value)}>
                 {option.label}
               </ToggleButton>
             ))}

@@ -82,7 +82,7 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
   const [permissionEdits, setPermissionEdits] = useState<Partial<Record<Permission, boolean>>>({});
   const savedPermissions = clerk?.permissions ?? ['sell', 'reprint', 'admit'];
   const permissions = PERMISSIONS.filter((permission) => permissionEdits[permission] ?? savedPermissions.includes(permission));
-  const [pins, setPins] = useState({ pin: '', again: '' });
+  const [pins, setPins] = useState({ pin: '', confirmation: '' });
   const { pin } = pins;
   const [active = clerk?.active ?? true, setActive] = useState<boolean>();
   const { run, busy, error, dialog } = useAction(onClose);
@@ -126,7 +126,7 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
           ))}
         </fieldset>
         {clerk === null ? (
-          <PinField label={messages.setUp.pin} pin={pin} onPin={(digits) => setPins({ ...pins, pin: digits })} focused={false} />
+          <PinField label={messages.setUp.pin} pin={pin} onPinChange={(digits) => setPins({ ...pins, pin: digits })} focused={false} />
         ) : (
           <div className="pin flex-column">
             <RepeatedPinFields label={messages.clerks.newPin} pins={pins} onChange={setPins} />

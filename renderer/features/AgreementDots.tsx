@@ -16,17 +16,17 @@ interface AgreementDotsProps {
   readonly kiosks: readonly KioskSummary[];
   readonly slot: Slot;
   /** The kiosks that are already known to have the log entry. Their dots stay lit even if they go offline. */
-  readonly agreed?: readonly KioskId[];
+  readonly kiosksWithSlot?: readonly KioskId[];
 }
 
 /**
  * Shows a dot for each member. A dot lights up when its kiosk reports that it has the log entry at `slot`, and fades when the kiosk is
  * offline.
  */
-export function AgreementDots({ kiosks, slot, agreed = [] }: AgreementDotsProps) {
+export function AgreementDots({ kiosks, slot, kiosksWithSlot = [] }: AgreementDotsProps) {
   const dots = kiosks
     .filter(isMember)
-    .map((kiosk) => ({ id: kiosk.id, agreement: agreed.includes(kiosk.id) ? 'has' : getReplicationState(kiosk, slot) }));
+    .map((kiosk) => ({ id: kiosk.id, agreement: kiosksWithSlot.includes(kiosk.id) ? 'has' : getReplicationState(kiosk, slot) }));
   const text = messages.kiosks.agreed(dots.filter(({ agreement }) => agreement === 'has').length, dots.length);
   return (
     <span className="agreement" role="img" aria-live="off" aria-label={text} title={text}>

@@ -14,7 +14,7 @@ import { SelectField } from '../ui/fields';
 
 interface PinDialogProps {
   /** The permission that the approver must have. */
-  readonly needs: Permission;
+  readonly requiredPermission: Permission;
   /** Overrides the dialog's texts. By default, a clerk is asked to get a manager, and a signed-in manager is asked to reenter their PIN. */
   readonly texts?: { readonly title: string; readonly text: string; readonly allow: string };
   /** Called with the entered PIN. Resolves with an error to show in the dialog, or with null if there is none. */
@@ -22,7 +22,7 @@ interface PinDialogProps {
   readonly onClose: () => void;
 }
 
-interface ApprovalDialogProps extends Pick<PinDialogProps, 'needs' | 'texts'> {
+interface ApprovalDialogProps extends Pick<PinDialogProps, 'requiredPermission' | 'texts'> {
   readonly request: PageRequest;
   /** Receives the response, or null if nobody approved the request. */
   readonly onEnd: (response: Response | null) => void;
@@ -74,14 +74,14 @@ export function ManagerPinDialog({ title, onEnd }: { title: string; onEnd: (appr
       return null;
     }, toDisplayError);
   const texts = { title, text: messages.flows.pin, allow: messages.common.continue };
-  return <PinDialog needs="kiosks" texts={texts} onSubmit={check} onClose={() => onEnd(null)} />;
+  return <PinDialog requiredPermission="kiosks" texts={texts} onSubmit={check} onClose={() => onEnd(null)} />;
 }
 
-/** Asks for the name and the PIN of a clerk who has the permission `needs`. */
-function PinDialog({ needs, texts: customTexts, onSubmit, onClose }: PinDialogProps) {
+/** Asks for the name and the PIN of a clerk who has the permission `requiredPermission`. */
+function PinDialog({ requiredPermission, texts: customTexts, onSubmit, onClose }: PinDialogProps) {
   const { session } = useRoute('view').data!;
-  const texts = customTexts ?? (hasAccess(session, [needs]) ? messages.approval.own : messages.approval);
-  const approvers = session.clerks.filter(({ active, permissions }) => active && permissions.includes(needs));
+  const texts = customTexts ?? (hasAccess(session, [requiredPermission]) ? messages.approval.own : messages.approval);
+  const approvers = session.clerks.filter(({ active, permissions }) => active && permissions.includes(requiredPermission));
   const [selectedId, setSelectedId] = useState(session.clerk?.id);
   const clerk = (approvers.find(({ id }) => id === selectedId) ?? approvers[0])?.id ?? '';
   const [pin, setPin] = useState('');
@@ -111,7 +111,7 @@ function PinDialog({ needs, texts: customTexts, onSubmit, onClose }: PinDialogPr
               />
               <ErrorLine error={error} />
             </div>
-            <PinField label={messages.approval.pin} pin={pin} onPin={setPin} disabled={busy} />
+            <PinField label={messages.approval.pin} pin={pin} onPinChange={setPin} disabled={busy} />
           </div>
         </DialogForm>
       )}

@@ -54,7 +54,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
         {isCashMovement && (
           <div className="options">
             {Object.values(messages.shift.reasons[step]).map((text) => (
-              <ToggleButton key={text} on={reason === text} onClick={() => setReason(text)}>
+              <ToggleButton key={text} pressed={reason === text} onClick={() => setReason(text)}>
                 {text}
               </ToggleButton>
             ))}
@@ -63,8 +63,8 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
         <AmountPad
           label={texts.amount}
           currency={view.site.currency}
-          plausibleMax={PLAUSIBLE_BANKNOTES_MAX * findLargestBanknote(view.site.currency)}
-          onCents={setCents}
+          maxPlausibleCents={PLAUSIBLE_BANKNOTES_MAX * findLargestBanknote(view.site.currency)}
+          onAmountChange={setCents}
         />
         <ErrorLine error={error} />
       </DialogForm>

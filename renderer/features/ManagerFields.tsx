@@ -6,7 +6,7 @@ export interface ManagerForm extends RepeatedPin {
   readonly name: string;
 }
 
-export const EMPTY_MANAGER_FORM: ManagerForm = { name: '', pin: '', again: '' };
+export const EMPTY_MANAGER_FORM: ManagerForm = { name: '', pin: '', confirmation: '' };
 
 export function isManagerComplete(manager: ManagerForm): boolean {
   return manager.name.trim() !== '' && isPinConfirmed(manager);

@@ -106,18 +106,18 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
   const sale = useSaleView(refundOpen || copyNumber > 0 ? job.sale : null);
   const isReplacement = job.tickets.some((ticket) => isReplacementPrint(sale ?? {}, ticket));
   const showError = (error: unknown) => setError(toDisplayError(error));
-  const decideAll = (list: readonly PrintJob[], decision: PrintDecision) => {
+  const decideJobs = (list: readonly PrintJob[], decision: PrintDecision) => {
     setError(null);
     return Promise.all(list.map(({ id }) => call('printDecision', { id, decision })));
   };
   const button = (decision: PrintDecision, label: string, kind?: 'primary') => (
-    <Button kind={kind} onClick={() => void decideAll(jobs, decision).catch(showError)}>
+    <Button kind={kind} onClick={() => void decideJobs(jobs, decision).catch(showError)}>
       {label}
     </Button>
   );
   const queuedJobs = jobs.filter(({ state }) => state === 'queued');
   const moveToSelectedPrinter = async () => {
-    await decideAll(queuedJobs, 'drop');
+    await decideJobs(queuedJobs, 'drop');
     const tickets = queuedJobs.flatMap((queued) => queued.tickets).map(({ event, number }) => ({ event, number }));
     await call('print', { sale: job.sale, ...choice, ...(job.kind === 'receipt' ? { receipt: true } : { tickets }) });
   };

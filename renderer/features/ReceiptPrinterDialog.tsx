@@ -95,7 +95,7 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
                 <ToggleButton
                   key={device.address}
                   className="choice-row"
-                  on={device.address === address}
+                  pressed={device.address === address}
                   onClick={() => update({ address: device.address })}
                 >
                   {device.label}

@@ -12,7 +12,7 @@ export interface ValidTicket {
   readonly number: number;
   readonly categoryName: string;
   readonly price: number;
-  readonly used: boolean;
+  readonly isUsed: boolean;
   /** The ticket's most recent replacement, if any. */
   readonly replacement: ReplacementView | undefined;
 }
@@ -29,7 +29,7 @@ export function listValidTickets(sale: SaleView): readonly ValidTicket[] {
     tickets.flatMap((number, index) => {
       if (states[index] === 'void') return [];
       const replacement = findReplacements(sale, { event, number }).at(-1);
-      return [{ event, eventName, number, categoryName, price, used: states[index] === 'used', replacement }];
+      return [{ event, eventName, number, categoryName, price, isUsed: states[index] === 'used', replacement }];
     }),
   );
 }
@@ -67,8 +67,8 @@ export function TicketChoice({ label, tickets, selection, onChange }: TicketChoi
       <fieldset className="options ticket-choice">
         <legend className="label">{label}</legend>
         {tickets.length > 1 && (
-          <ToggleButton on={selection === 'all'} onClick={() => onChange(selection === 'all' ? [] : 'all')}>
-            {messages.voiding.all(tickets.length, tickets.filter(({ used }) => used).length)}
+          <ToggleButton pressed={selection === 'all'} onClick={() => onChange(selection === 'all' ? [] : 'all')}>
+            {messages.voiding.all(tickets.length, tickets.filter(({ isUsed }) => isUsed).length)}
           </ToggleButton>
         )}
         {events.flatMap((group) => [
@@ -80,12 +80,12 @@ export function TicketChoice({ label, tickets, selection, onChange }: TicketChoi
           ...group.map((ticket) => (
             <ToggleButton
               key={ticketKey(ticket)}
-              className={ticket.used ? 'ticket-used' : ''}
-              on={keys.includes(ticketKey(ticket))}
+              className={ticket.isUsed ? 'ticket-used' : ''}
+              pressed={keys.includes(ticketKey(ticket))}
               onClick={() => toggle(ticketKey(ticket))}
             >
               {ticket.number} · {ticket.categoryName}{' '}
-              {(ticket.used || ticket.replacement) && <small>{messages.sales.states[ticket.used ? 'used' : 'replaced']}</small>}
+              {(ticket.isUsed || ticket.replacement) && <small>{messages.sales.states[ticket.isUsed ? 'used' : 'replaced']}</small>}
             </ToggleButton>
           )),
         ])}

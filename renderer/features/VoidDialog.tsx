@@ -72,7 +72,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
   const total = selection.reduce((sum, { price }) => sum + price, 0);
   const refundableCents = tickets.reduce((sum, { price }) => sum + price, 0);
   const { cash, card } = computeRefund(sale.payment, refundableCents, refundableCents - total, view.site.currency);
-  const usedCount = selection.filter((ticket) => ticket.used).length;
+  const usedCount = selection.filter((ticket) => ticket.isUsed).length;
   const isValid = reason.trim() !== '' && selection.length > 0;
   const refundBasis = `${sale.payment.kind} ${refundableCents}`;
   const [confirmedBasis, setConfirmedBasis] = useState(refundBasis);
@@ -125,7 +125,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
           {REASONS.map((key) => {
             const text = messages.voiding.reasons[key];
             return (
-              <ToggleButton key={key} on={reason === text} onClick={() => setReason(text)}>
+              <ToggleButton key={key} pressed={reason === text} onClick={() => setReason(text)}>
                 {text}
               </ToggleButton>
             );

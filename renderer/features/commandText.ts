@@ -23,10 +23,10 @@ export interface SiteContext {
 
 type Op = CommandView['op'];
 
-/** Formats one kind of logged command for display. `request` describes the command, and `done` describes its result if it succeeded. */
+/** Formats one kind of logged command for display. `formatResult` is used only if the command succeeded. */
 interface CommandText<O extends Op> {
-  readonly request: (command: CommandView<O>, site: SiteContext) => string;
-  readonly done: (result: ResultView<O>, site: SiteContext, command: CommandView<O>) => string;
+  readonly formatCommand: (command: CommandView<O>, site: SiteContext) => string;
+  readonly formatResult: (result: ResultView<O>, site: SiteContext, command: CommandView<O>) => string;
 }
 
 const doneText = () => messages.commands.done;
@@ -34,83 +34,83 @@ const doneText = () => messages.commands.done;
 /** The formatters for all commands. To add a command, add an entry here and add its texts to each language's `log.ts` in shared/i18n. */
 export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   buy: {
-    request: ({ items }, { events }) => messages.commands.buy(describeItems(items, events)),
-    done: ({ sale, tickets }) => `${messages.commands.sale(sale)}, ${formatTicketNumbers(tickets)}`,
+    formatCommand: ({ items }, { events }) => messages.commands.buy(describeItems(items, events)),
+    formatResult: ({ sale, tickets }) => `${messages.commands.sale(sale)}, ${formatTicketNumbers(tickets)}`,
   },
   cancel: {
-    request: ({ target }) => messages.commands.cancel(target),
-    done: ({ sale, tickets }) => {
+    formatCommand: ({ target }) => messages.commands.cancel(target),
+    formatResult: ({ sale, tickets }) => {
       if (sale === undefined) return messages.commands.neverSold;
       return messages.commands.undone(sale) + (tickets.length === 0 ? '' : `, ${messages.commands.freed(formatTicketNumbers(tickets))}`);
     },
   },
   void: {
-    request: ({ sale, n, reason }) =>
+    formatCommand: ({ sale, n, reason }) =>
       (n === undefined ? messages.commands.refund(sale) : messages.commands.refundPart(n, sale)) +
       (reason === undefined ? '' : ` (${reason})`),
-    done: ({ tickets }) => messages.commands.refunded(formatTicketNumbers(tickets)),
+    formatResult: ({ tickets }) => messages.commands.refunded(formatTicketNumbers(tickets)),
   },
   replace: {
-    request: ({ sale }) => messages.commands.replace(sale),
-    done: ({ tickets }) => messages.commands.replaced(formatTicketNumbers(tickets)),
+    formatCommand: ({ sale }) => messages.commands.replace(sale),
+    formatResult: ({ tickets }) => messages.commands.replaced(formatTicketNumbers(tickets)),
   },
   payment: {
-    request: ({ sale }) => messages.commands.correctPayment(sale),
-    done: ({ payment }) => messages.payment.kinds[payment.kind],
+    formatCommand: ({ sale }) => messages.commands.correctPayment(sale),
+    formatResult: ({ payment }) => messages.payment.kinds[payment.kind],
   },
   print: {
-    request: ({ n, sale, receipt }) => {
+    formatCommand: ({ n, sale, receipt }) => {
       const texts = messages.commands;
       return receipt ? texts.printReceipt(sale) : texts.printTickets(messages.common.tickets(n), sale);
     },
-    done: (result, _site, command) => messages.commands.cleared(describePrintResult(result, command)),
+    formatResult: (result, _site, command) => messages.commands.cleared(describePrintResult(result, command)),
   },
   confirm: {
-    request: ({ n, sale, receipt, missing }) => {
+    formatCommand: ({ n, sale, receipt, missing }) => {
       const subject = receipt ? messages.print.receipt : messages.common.tickets(n);
       return missing ? messages.commands.notPrinted(subject, sale) : messages.commands.printed(subject, sale);
     },
-    done: doneText,
+    formatResult: doneText,
   },
   admit: {
-    request: ({ change, number, event, sale, manual }, site) =>
+    formatCommand: ({ change, number, event, sale, manual }, site) =>
       messages.commands.scan(messages.gate.markManual(messages.commands.scanKinds[change], manual), number, eventName(event, site), sale),
-    done: (_result, _site, { change }) => (change === 'in' ? messages.commands.admitted : doneText()),
+    formatResult: (_result, _site, { change }) => (change === 'in' ? messages.commands.admitted : doneText()),
   },
-  event: { request: ({ action }, site) => describeEventAction(action.action, site), done: doneText },
-  clerk: { request: ({ action }) => describeClerkAction(action.action), done: doneText },
-  shift: { request: ({ action }, site) => describeShiftAction(action.action, site), done: doneText },
+  event: { formatCommand: ({ action }, site) => describeEventAction(action.action, site), formatResult: doneText },
+  clerk: { formatCommand: ({ action }) => describeClerkAction(action.action), formatResult: doneText },
+  shift: { formatCommand: ({ action }, site) => describeShiftAction(action.action, site), formatResult: doneText },
   hold: {
-    request: ({ action }, site) => describeHoldAction(action.action, site),
-    done: ({ hold }) => messages.commands.held(hold),
+    formatCommand: ({ action }, site) => describeHoldAction(action.action, site),
+    formatResult: ({ hold }) => messages.commands.held(hold),
   },
-  change: { request: ({ change }) => messages.log.change(change), done: doneText },
-  enrol: { request: ({ enrolled, name, address }) => messages.commands.enrol(enrolled, name, address), done: doneText },
+  change: { formatCommand: ({ change }) => messages.log.change(change), formatResult: doneText },
+  enrol: { formatCommand: ({ enrolled, name, address }) => messages.commands.enrol(enrolled, name, address), formatResult: doneText },
   stolen: {
-    request: ({ kiosks }) => messages.commands.stolen(kiosks.join(', ')),
-    done: ({ reserves }) => joinParts(messages.commands.lockedOut, ...reserves.map(messages.commands.writtenOff)),
+    formatCommand: ({ kiosks }) => messages.commands.stolen(kiosks.join(', ')),
+    formatResult: ({ reserves }) => joinParts(messages.commands.lockedOut, ...reserves.map(messages.commands.writtenOff)),
   },
   lend: {
-    request: () => messages.commands.lend,
-    done: ({ reserve, lent }, site) =>
+    formatCommand: () => messages.commands.lend,
+    formatResult: ({ reserve, lent }, site) =>
       reserve === undefined ? messages.commands.nothingLent : messages.commands.lent(reserve, formatReserve(lent, site)),
   },
-  settle: { request: ({ reserve }) => messages.commands.settle(reserve), done: describeOfflineSalesReport },
-  import: { request: () => messages.commands.import, done: describeOfflineSalesReport },
+  settle: { formatCommand: ({ reserve }) => messages.commands.settle(reserve), formatResult: describeOfflineSalesReport },
+  import: { formatCommand: () => messages.commands.import, formatResult: describeOfflineSalesReport },
   'write-off': {
-    request: ({ reserve, change }) =>
+    formatCommand: ({ reserve, change }) =>
       change === 'stolen' ? messages.commands.writeOffStolen(reserve) : messages.commands.writeOff(reserve),
-    done: ({ freed, heldBack }, site) => describeUnsoldTickets(freed, heldBack, site) || doneText(),
+    formatResult: ({ freed, heldBack }, site) => describeUnsoldTickets(freed, heldBack, site) || doneText(),
   },
 };
 
 export function describeCommand<O extends Op>(command: CommandView<O>, site: SiteContext): string {
-  const text = COMMAND_TEXTS[command.op].request(command, site);
+  const text = COMMAND_TEXTS[command.op].formatCommand(command, site);
   return command.offline === undefined ? text : `${text} (${messages.reserve.offline})`;
 }
 
 export function describeResult<O extends Op>(command: CommandView<O>, result: ResultView<O>, site: SiteContext): string {
-  return COMMAND_TEXTS[command.op].done(result, site, command);
+  return COMMAND_TEXTS[command.op].formatResult(result, site, command);
 }
 
 /** Summarizes the first printing of a sale's tickets (its `print` and `confirm` commands) as one log row. `commands` must not be empty. */

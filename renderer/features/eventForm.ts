@@ -53,14 +53,14 @@ export function describeFormError(error: FormError, currency: string): string {
     : texts.inputErrors[error];
 }
 
-type FormSite = Pick<SiteFile, 'timeZone' | 'currency'>;
+type SiteFormats = Pick<SiteFile, 'timeZone' | 'currency'>;
 
-const NO_TIMES = { starts: '', ends: '', salesEnd: '' };
+const EMPTY_TIME_FIELDS = { starts: '', ends: '', salesEnd: '' };
 const NEW_CATEGORY: CategoryForm = { id: null, key: 0, name: '', price: '', quota: '' };
 
 /** Returns the form values for editing `event`, or the defaults for a new event if `event` is null. */
-export function toEventForm(event: EventState | null, { timeZone, currency }: FormSite): EventForm {
-  if (event === null) return { name: '', ...NO_TIMES, capacity: '100', reentry: false, keep: '', categories: [NEW_CATEGORY] };
+export function toEventForm(event: EventState | null, { timeZone, currency }: SiteFormats): EventForm {
+  if (event === null) return { name: '', ...EMPTY_TIME_FIELDS, capacity: '100', reentry: false, keep: '', categories: [NEW_CATEGORY] };
   const toInputValue = (at: string | undefined) => (at === undefined ? '' : toDateTimeInput(at, timeZone));
   return {
     name: event.name,
@@ -85,7 +85,7 @@ export function toEventForm(event: EventState | null, { timeZone, currency }: Fo
 /** Returns a form for a new event with the capacity and prices of `template`. These rarely change within a season. */
 export function createFormFromTemplate(template: EventForm): EventForm {
   const categories = template.categories.map((category) => ({ ...category, id: null }));
-  return { ...template, name: '', ...NO_TIMES, allDay: false, categories };
+  return { ...template, name: '', ...EMPTY_TIME_FIELDS, allDay: false, categories };
 }
 
 export type FormResult = { readonly ok: true; readonly action: EventAction | null } | { readonly ok: false; readonly error: FormError };
@@ -95,7 +95,7 @@ export function toEventAction(
   form: EventForm,
   event: EventState | null,
   takenIds: readonly string[],
-  { timeZone, currency }: FormSite,
+  { timeZone, currency }: SiteFormats,
 ): FormResult {
   const name = form.name.trim();
   if (name === '') return { ok: false, error: 'name' };

@@ -43,11 +43,11 @@ export function resolvePeriod({ kind, date }: Period, now: number, timeZone: str
 export function DayField({
   period: { kind, date },
   timeZone,
-  onPeriod,
+  onPeriodChange,
 }: {
   period: Period;
   timeZone: string;
-  onPeriod: (period: Period) => void;
+  onPeriodChange: (period: Period) => void;
 }) {
   return (
     <DateField
@@ -55,7 +55,7 @@ export function DayField({
       label={messages.sales.periods.day}
       timeZone={timeZone}
       value={date}
-      onValue={(next) => onPeriod({ kind, date: next })}
+      onValue={(next) => onPeriodChange({ kind, date: next })}
     />
   );
 }

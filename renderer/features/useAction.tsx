@@ -122,7 +122,7 @@ export function useAction(onDetach?: () => void): Action {
   const [error, setError] = useState<DisplayError | null>(null);
   const [approvalPrompt, setApprovalPrompt] = useState<{
     request: PageRequest & { id: string };
-    needs: Permission;
+    requiredPermission: Permission;
     onEnd: (response: Response | null) => void;
   } | null>(null);
   const isOwn = (watch: Watch) => watch.owner === owner;
@@ -153,7 +153,7 @@ export function useAction(onDetach?: () => void): Action {
     const response =
       requiredPermission === undefined
         ? firstResponse
-        : await new Promise<Response | null>((onEnd) => setApprovalPrompt({ request, needs: requiredPermission, onEnd }));
+        : await new Promise<Response | null>((onEnd) => setApprovalPrompt({ request, requiredPermission, onEnd }));
     setApprovalPrompt((old) => (old?.request === request ? null : old));
     if (response === null) updateWatches((other) => other === watch);
     if (response === null || !watches.includes(watch)) return null;

@@ -18,8 +18,8 @@ import { type KioskActivity, useKioskActivity } from '../kiosks/useKioskActivity
 import { findBlockedReason, useMembershipChange } from '../kiosks/useMembershipChange';
 import { useFreshness } from '../log/useFreshness';
 import { messages, useLanguage } from '../messages';
-import { OpenSalesDialog } from '../open-sales/OpenSalesDialog';
-import { useMessagesDialog, useOpenSales } from '../open-sales/useOpenSales';
+import { MessagesDialog } from '../open-sales/MessagesDialog';
+import { useMessagesDialog, useUnfinishedItems } from '../open-sales/useUnfinishedItems';
 import { PrintDialog } from '../printing/PrintDialog';
 import { SellScreen } from '../sell/SellScreen';
 import { useOrder } from '../sell/useOrder';
@@ -38,9 +38,9 @@ import {
   describeOfflineState,
   hasNoClerks,
   listBackupNotices,
-  listOpenSalesNotices,
   listPrinterNotices,
   listStateNotices,
+  listUnfinishedItemNotices,
   listUnprintableNotices,
   type Notice,
   sortProblemsFirst,
@@ -124,9 +124,9 @@ function SignedOut({ view }: { view: KioskView }) {
         <SignInScreen view={view} />
       </main>
       {messagesOpen && (
-        <OpenSalesDialog open={null} view={view} onPrint={() => undefined} onClose={() => setMessagesOpen(false)}>
+        <MessagesDialog unfinishedItems={null} view={view} onPrint={() => undefined} onClose={() => setMessagesOpen(false)}>
           <NoticeRows notices={notices} onDone={() => setMessagesOpen(false)} />
-        </OpenSalesDialog>
+        </MessagesDialog>
       )}
     </div>
   );
@@ -163,10 +163,10 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
   const [autoPrintedSale, setAutoPrintedSale] = useState<string | null>(null);
   const jobs = queue?.jobs.filter((job) => job.sale === newSaleId) ?? [];
   const isPrinting = (printsAtOnce && newSaleId !== null && newSaleId !== autoPrintedSale) || jobs.some(isInProgress);
-  const openSales = useOpenSales(mayPrint, saleToPrint ?? (isPrinting ? newSaleId : null));
+  const unfinishedItems = useUnfinishedItems(mayPrint, saleToPrint ?? (isPrinting ? newSaleId : null));
   // On the Gate screen, delayed scans don't open the Messages dialog, because a dialog blocks scanning. The Gate screen lists them instead.
   const [messagesOpen, setMessagesOpen] = useMessagesDialog(
-    openSales.actions.filter(({ command }) => screen !== 'gate' || command.op !== 'admit'),
+    unfinishedItems.actions.filter(({ command }) => screen !== 'gate' || command.op !== 'admit'),
   );
   const membershipChange = useMembershipChange(screen === 'kiosks');
   const [flow, setFlow] = useState<Flow | null>(null);
@@ -216,13 +216,13 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
     ...listPrinterNotices(queue, () => setScreen('printing')),
     ...reports,
     ...listUnprintableNotices(view, queue?.blockedSaleCount ?? 0),
-    ...listOpenSalesNotices(openSales),
+    ...listUnfinishedItemNotices(unfinishedItems),
     ...listBackupNotices(view, siteTime(), setFlow, () => setScreen('kiosks')),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.notice } as const] : []),
   ]);
   return (
     <>
-      <NavRail kiosk={view.kiosk.id} screens={screens} screen={screen} onScreen={setScreen}>
+      <NavRail kiosk={view.kiosk.id} screens={screens} screen={screen} onNavigate={setScreen}>
         <ExitButton view={view} className="tab flex-column" />
       </NavRail>
       <div className="stage fill flex-column">
@@ -232,7 +232,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
           notices={notices}
           onOpenMessages={() => (notices.every(({ id }) => id === 'backup') ? notices[0]?.action?.run() : setMessagesOpen(true))}
           onSetUp={onSetUp}
-          onScreen={setScreen}
+          onNavigate={setScreen}
         />
         <main className="screen flex-column">
           {screen !== undefined ? (
@@ -257,15 +257,15 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
               ) : (
                 <OtherScreen
                   screen={screen === 'kiosks' && requestedScreen === 'ready' ? 'ready' : screen}
-                  onScreen={setScreen}
+                  onNavigate={setScreen}
                   view={view}
                   freshness={freshness}
                   queue={queue}
-                  open={openSales}
+                  unfinishedItems={unfinishedItems}
                   onPrint={onPrint}
                   change={membershipChange}
                   activity={activity}
-                  onFlow={setFlow}
+                  onFlowChange={setFlow}
                   consoleState={consoleState}
                   onSell={(event, hold) => {
                     order.takeHold(event, hold);
@@ -280,16 +280,16 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
           <Toast key={screen} />
         </main>
         {view.session.demo && screen !== undefined && screens.includes('kiosks') && (
-          <DemoBar view={view} screen={screen} onScreen={setScreen} />
+          <DemoBar view={view} screen={screen} onNavigate={setScreen} />
         )}
       </div>
       {sale.dialog}
       {membershipChange.pinDialog}
-      <Suspense>{flow !== null && <FlowHost flow={flow} view={view} onFlow={setFlow} onScreen={setScreen} />}</Suspense>
+      <Suspense>{flow !== null && <FlowHost flow={flow} view={view} onFlowChange={setFlow} onNavigate={setScreen} />}</Suspense>
       {messagesOpen && (
-        <OpenSalesDialog open={openSales} view={view} onPrint={onPrint} onClose={() => setMessagesOpen(false)}>
+        <MessagesDialog unfinishedItems={unfinishedItems} view={view} onPrint={onPrint} onClose={() => setMessagesOpen(false)}>
           <NoticeRows notices={notices.filter(({ id }) => id !== 'open-sales')} onDone={() => setMessagesOpen(false)} />
-        </OpenSalesDialog>
+        </MessagesDialog>
       )}
       {saleToPrint !== null && queue !== null && (
         <PrintDialog key={saleToPrint} sale={saleToPrint} queue={queue} onClose={() => setSaleToPrint(null)} />

@@ -8,13 +8,13 @@ import { listAllowedScreens, type Page } from './screens';
 interface ClerkMenuProps {
   readonly name: string;
   readonly session: SessionView;
-  readonly onScreen: (screen: Page) => void;
+  readonly onNavigate: (screen: Page) => void;
   readonly onSettings: () => void;
   readonly onClose: () => void;
 }
 
 /** The signed-in clerk's menu, with items for the shift, the readiness check, the settings, locking the screen and signing out. */
-export function ClerkMenu({ name, session, onScreen, onSettings, onClose }: ClerkMenuProps) {
+export function ClerkMenu({ name, session, onNavigate, onSettings, onClose }: ClerkMenuProps) {
   const renderItem = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
     <button
       type="button"
@@ -36,8 +36,8 @@ export function ClerkMenu({ name, session, onScreen, onSettings, onClose }: Cler
   return (
     <Dialog title={name} onClose={onClose}>
       <div className="stack">
-        {screens.includes('shift') && renderItem(Banknote, messages.shift.title, describeShift(session.shift), () => onScreen('shift'))}
-        {screens.includes('kiosks') && renderItem(ClipboardCheck, messages.ready.title, messages.ready.hint, () => onScreen('ready'))}
+        {screens.includes('shift') && renderItem(Banknote, messages.shift.title, describeShift(session.shift), () => onNavigate('shift'))}
+        {screens.includes('kiosks') && renderItem(ClipboardCheck, messages.ready.title, messages.ready.hint, () => onNavigate('ready'))}
         {renderItem(Lock, texts.lock, texts.lockHint, () => notify('lock'))}
         {renderItem(LogOut, texts.signOut, session.shift && texts.signOutHint, () => notify('signOut'))}
         {renderItem(Settings2, messages.settings.title, null, onSettings)}

@@ -23,7 +23,7 @@ export function getInitialScreen(kiosk: number): Screen {
 }
 
 /** The demo's toolbar. Its buttons guide the user through buying tickets, viewing the log, and adding, unplugging or crashing a kiosk. */
-export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: Screen; onScreen: (screen: Screen) => void }) {
+export function DemoBar({ view, screen, onNavigate }: { view: KioskView; screen: Screen; onNavigate: (screen: Screen) => void }) {
   const [confirmingCrash, setConfirmingCrash] = useState(false);
   const { demo } = messages;
   // This window can't tell a crashed kiosk from an unplugged one, so it asks the demo launcher (`npm start`) to restart every unreachable
@@ -42,7 +42,7 @@ export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: S
           icon={step.icon}
           {...demo[step.screen]}
           current={step.screen === screen}
-          onClick={() => (step.screen === screen ? toast(demo.how[step.screen]) : onScreen(step.screen))}
+          onClick={() => (step.screen === screen ? toast(demo.how[step.screen]) : onNavigate(step.screen))}
         />
       ))}
       {windowMode() === 'demo' && (

@@ -30,11 +30,11 @@ interface HeaderProps {
   readonly notices: readonly Notice[];
   readonly onOpenMessages: () => void;
   readonly onSetUp?: () => void;
-  readonly onScreen?: (screen: Page) => void;
+  readonly onNavigate?: (screen: Page) => void;
 }
 
 /** The bar at the top of every screen. It shows the kiosk, its notices, the clerk, and whether the kiosk can sell. */
-export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, onScreen }: HeaderProps) {
+export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, onNavigate }: HeaderProps) {
   const [openDialog, setOpenDialog] = useState<'clerk' | 'settings' | null>(null);
   const { clerk, state, shift } = view.session;
   const close = () => setOpenDialog(null);
@@ -79,11 +79,11 @@ export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, on
       ) : (
         <IconButton icon={Settings2} label={messages.settings.title} onClick={() => setOpenDialog('settings')} />
       )}
-      {openDialog === 'clerk' && isSignedIn && onScreen && (
+      {openDialog === 'clerk' && isSignedIn && onNavigate && (
         <ClerkMenu
           name={clerk.name}
           session={view.session}
-          onScreen={onScreen}
+          onNavigate={onNavigate}
           onSettings={() => setOpenDialog('settings')}
           onClose={close}
         />
@@ -183,7 +183,7 @@ function SettingsDialog({ session, onClose }: { session: SessionView; onClose: (
           onChange={(next) => updateSettings({ sound: next === 'on' })}
         />
       )}
-      <DialogActions close={messages.common.done} closeKind="primary" />
+      <DialogActions close={messages.common.done} closeButtonKind="primary" />
     </Dialog>
   );
 }

@@ -12,7 +12,7 @@ import type { KioskActivity } from '../kiosks/useKioskActivity';
 import type { ChangeController } from '../kiosks/useMembershipChange';
 import { LogScreen } from '../log/LogScreen';
 import type { Freshness } from '../log/useFreshness';
-import type { OpenSales } from '../open-sales/useOpenSales';
+import type { UnfinishedItems } from '../open-sales/useUnfinishedItems';
 import { PrintingScreen } from '../printing/PrintingScreen';
 import { ReadyScreen } from '../ready/ReadyScreen';
 import { ReportsScreen } from '../reports/ReportsScreen';
@@ -25,31 +25,38 @@ const ConsoleScreen = lazy(async () => ({ default: (await import('../console/Con
 
 interface OtherScreenProps {
   readonly screen: Exclude<Page, 'sell'>;
-  readonly onScreen: (screen: Page) => void;
+  readonly onNavigate: (screen: Page) => void;
   readonly view: KioskView;
   readonly freshness: Freshness | null;
   readonly queue: PrintQueueView | null;
-  readonly open: OpenSales;
+  readonly unfinishedItems: UnfinishedItems;
   readonly change: ChangeController;
   readonly activity: readonly KioskActivity[];
   readonly consoleState: ConsoleState;
-  readonly onFlow: (flow: Flow) => void;
+  readonly onFlowChange: (flow: Flow) => void;
   readonly onPrint: (sale: string) => void;
   readonly onSell: ComponentProps<typeof HoldsScreen>['onSell'];
 }
 
 export function OtherScreen(props: OtherScreenProps) {
-  const { screen, onScreen, view, freshness, queue, open, change, activity, consoleState, onPrint, onSell, onFlow } = props;
+  const { screen, onNavigate, view, freshness, queue, unfinishedItems, change, activity, consoleState, onPrint, onSell, onFlowChange } =
+    props;
   switch (screen) {
     case 'ready':
-      return <ReadyScreen view={view} onBack={() => onScreen('kiosks')} onPrinters={() => onScreen('printing')} />;
+      return <ReadyScreen view={view} onBack={() => onNavigate('kiosks')} onPrinters={() => onNavigate('printing')} />;
     case 'holds':
       return <HoldsScreen view={view} onSell={onSell} />;
     case 'sales':
       return <SalesScreen view={view} onPrint={onPrint} />;
     case 'printing':
       return queue === null ? null : (
-        <PrintingScreen view={view} queue={queue} unprinted={open.unprinted} elsewhere={open.elsewhere} onPrint={onPrint} />
+        <PrintingScreen
+          view={view}
+          queue={queue}
+          unprinted={unfinishedItems.unprinted}
+          remoteSales={unfinishedItems.elsewhere}
+          onPrint={onPrint}
+        />
       );
     case 'gate':
       return <GateScreen view={view} />;
@@ -62,7 +69,9 @@ export function OtherScreen(props: OtherScreenProps) {
     case 'clerks':
       return <ClerksScreen view={view} />;
     case 'kiosks':
-      return <KiosksScreen view={view} change={change} activity={activity} onFlow={onFlow} onReady={() => onScreen('ready')} />;
+      return (
+        <KiosksScreen view={view} change={change} activity={activity} onFlowChange={onFlowChange} onReady={() => onNavigate('ready')} />
+      );
     case 'log':
       return <LogScreen view={view} freshness={freshness} onPrint={onPrint} />;
     case 'console':

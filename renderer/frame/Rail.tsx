@@ -43,7 +43,7 @@ interface RailProps {
   readonly kiosk: number;
   readonly screens: readonly Screen[];
   readonly screen: Screen | undefined;
-  readonly onScreen: (screen: Screen) => void;
+  readonly onNavigate: (screen: Screen) => void;
   readonly children: ReactNode;
 }
 
@@ -51,7 +51,7 @@ interface RailProps {
  * The navigation rail. Each clerk screen has a tab, and the manager screens are in a menu behind the Manage tab. While a manager screen is
  * open, the Manage tab shows that screen's name.
  */
-export function NavRail({ kiosk, screens, screen, onScreen, children }: RailProps) {
+export function NavRail({ kiosk, screens, screen, onNavigate, children }: RailProps) {
   const [menuOpen, setMenuOpen] = useState(false);
   const { nav } = messages;
   const { tabs, menu } = groupScreens(screens);
@@ -62,7 +62,7 @@ export function NavRail({ kiosk, screens, screen, onScreen, children }: RailProp
       'aria-current': name === screen && 'page',
       onClick: () => {
         setMenuOpen(false);
-        onScreen(name);
+        onNavigate(name);
       },
     }) as const;
   return (
@@ -96,7 +96,7 @@ export function NavRail({ kiosk, screens, screen, onScreen, children }: RailProp
       </nav>
       {children}
       {menuOpen && (
-        <Dialog title={nav.manage} className="manage" finished onClose={() => setMenuOpen(false)}>
+        <Dialog title={nav.manage} className="manage" isDismissible onClose={() => setMenuOpen(false)}>
           <div className="menu">
             {menu.map((name) => (
               <button

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
-import { describeOfflineState, formatNotes, listOpenSalesNotices, listUnprintableNotices, sortProblemsFirst } from './notices';
+import { describeOfflineState, formatNotes, listUnfinishedItemNotices, listUnprintableNotices, sortProblemsFirst } from './notices';
 
 it('groups the notes of a report by their cause, and names each sale that somebody has to look at', () => {
   const sales = ['4.1001', '4.1002', '4.1003'];
@@ -26,7 +26,7 @@ it('counts the sales whose printing needs the network, but only while the kiosk 
 });
 
 it('does not take the length of a full list for the number of unprinted sales', () => {
-  const titleFor = (length: number) => listOpenSalesNotices({ actions: [], unprinted: new Array(length), elsewhere: [] })[0]!.title;
+  const titleFor = (length: number) => listUnfinishedItemNotices({ actions: [], unprinted: new Array(length), elsewhere: [] })[0]!.title;
   expect([titleFor(99), titleFor(100)]).toEqual(['99 sales are not printed', 'At least 100 sales are not printed']);
 });
 

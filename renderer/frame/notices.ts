@@ -14,7 +14,7 @@ import { describeRemedy } from '../features/printStage';
 import { type Flow, findFlowForMessage, findRemedyFlow, getFlowButtonLabel } from '../kiosks/flows/flow';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
-import type { OpenSales } from '../open-sales/useOpenSales';
+import type { UnfinishedItems } from '../open-sales/useUnfinishedItems';
 import { useEffect } from '../ui/effects';
 import { capitalize, formatDate } from '../ui/format';
 import type { Page } from './screens';
@@ -40,16 +40,16 @@ export function hasNoClerks({ session, applied }: KioskView): boolean {
 /**
  * Returns notices about the kiosk's state, such as why it can't sell, most important first.
  * @param onReadmit readmits a kiosk that has lost its data; if null, the Readmit button is disabled
- * @param onFlow opens the guided flow that fixes a problem; null if nobody is signed in
+ * @param onFlowChange opens the guided flow that fixes a problem; null if nobody is signed in
  */
 export function listStateNotices(
   view: KioskView,
   freshness: Freshness | null,
   onReadmit: ((kiosk: number) => void) | null,
-  onFlow: ((flow: Flow) => void) | null,
+  onFlowChange: ((flow: Flow) => void) | null,
 ): readonly Notice[] {
   const offer = (flow: Flow | null) =>
-    flow === null || onFlow === null ? {} : { action: { label: getFlowButtonLabel(flow), run: () => onFlow(flow) } };
+    flow === null || onFlowChange === null ? {} : { action: { label: getFlowButtonLabel(flow), run: () => onFlowChange(flow) } };
   const remedy = offer(findRemedyFlow(view));
   const reason = view.why === null ? null : messages.notSelling(view.why, view.kiosk.id);
   const isStarting = view.connection === 'starting';
@@ -93,14 +93,19 @@ export function listStateNotices(
  * Returns a notice for managers if the site has no recent backup, or if this kiosk's last backup failed.
  * @param now the site's time, in ms since 1970
  */
-export function listBackupNotices(view: KioskView, now: number, onFlow: (flow: Flow) => void, onKiosks: () => void): readonly Notice[] {
+export function listBackupNotices(
+  view: KioskView,
+  now: number,
+  onFlowChange: (flow: Flow) => void,
+  onKiosks: () => void,
+): readonly Notice[] {
   const { session, kiosks, site } = view;
   if (session.state !== 'signed_in' || session.demo || !hasAccess(session, ['kiosks'])) return [];
   const ageMs = findNewestBackup(kiosks, now)?.ageMs ?? null;
   const { singleKiosk, singleKioskText, none, noneText, outdated, failed, seeWhy } = messages.backups;
   const flow = { kind: 'backups' } as const;
   const warn = (title: string, text: string): readonly Notice[] => [
-    { id: 'backup', kind: 'note', title, text, action: { label: getFlowButtonLabel(flow), run: () => onFlow(flow) } },
+    { id: 'backup', kind: 'note', title, text, action: { label: getFlowButtonLabel(flow), run: () => onFlowChange(flow) } },
   ];
   if (ageMs !== null && ageMs >= BACKUP_STALE_MS) return warn(outdated(formatDate(now - ageMs, site.timeZone)), seeWhy);
   if (view.backup.error !== null) return warn(failed, seeWhy);
@@ -192,7 +197,7 @@ export function formatNotes(notes: readonly Note[]): string {
 }
 
 /** Returns a single notice that counts the delayed actions and unprinted sales, or an empty list if there is nothing to count. */
-export function listOpenSalesNotices({ actions, unprinted, elsewhere }: OpenSales): readonly Notice[] {
+export function listUnfinishedItemNotices({ actions, unprinted, elsewhere }: UnfinishedItems): readonly Notice[] {
   const pendingCount = actions.filter(({ response }) => response === null).length;
   const counts = [
     [pendingCount, messages.openSales.checking],

@@ -9,11 +9,11 @@ import { ScrollRegion } from '../ui/layout';
 
 const DAY_CHECK_INTERVAL_MS = 60_000;
 
-/** Returns the events that this gate admits guests to. `gate` is the id of a single event, or null for all of today's events. */
-export function useGateEvents({ events, site }: KioskView, gate: string | null): readonly EventState[] {
+/** Returns the events that this gate admits guests to. `gateEventId` is the id of a single event, or null for all of today's events. */
+export function useGateEvents({ events, site }: KioskView, gateEventId: string | null): readonly EventState[] {
   const now = useNow(DAY_CHECK_INTERVAL_MS);
   const today = getDayRange(now, site.timeZone, 0);
-  return events.filter((event) => (gate === null ? isOnDay(event, today, now) : event.id === gate));
+  return events.filter((event) => (gateEventId === null ? isOnDay(event, today, now) : event.id === gateEventId));
 }
 
 /** Lists the gate's events, each with the number of guests who are inside. */

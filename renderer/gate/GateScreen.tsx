@@ -193,7 +193,7 @@ export function GateScreen({ view }: { view: KioskView }) {
         )}
       </form>
       {isManual ? (
-        <ManualEntry text={text} onText={setText} mode={mode} gate={settings.gate} view={view} onChoose={scan} />
+        <ManualEntry text={text} onTextChange={setText} mode={mode} gateEventId={settings.gate} view={view} onChoose={scan} />
       ) : (
         <div className="gate-columns">
           <GateEvents view={view} events={events} />

@@ -24,10 +24,10 @@ export function parseTicketNumber(text: string): ManualTicketRef | null {
 
 interface ManualEntryProps {
   readonly text: string;
-  readonly onText: (text: string) => void;
+  readonly onTextChange: (text: string) => void;
   readonly mode: GateMode;
   /** The id of the gate's event, or null for all of today's events. */
-  readonly gate: string | null;
+  readonly gateEventId: string | null;
   readonly view: KioskView;
   readonly onChoose: (ticket: TicketInput, mode: GateMode) => void;
 }
@@ -36,11 +36,15 @@ interface ManualEntryProps {
  * Lets the clerk type a ticket's number when its code can't be scanned, and lists the matching tickets, valid ones first. This is not a
  * dialog, because an open dialog would block scanning.
  */
-export function ManualEntry({ text, onText, mode, gate, view, onChoose }: ManualEntryProps) {
+export function ManualEntry({ text, onTextChange, mode, gateEventId, view, onChoose }: ManualEntryProps) {
   const texts = messages.gate.manual;
   const ticket = parseTicketNumber(text);
   const { data: tickets } = useQuery({
-    ...routeQuery('gateTickets', { ticket: ticket ?? {}, action: mode === 'out' ? mode : 'in', ...(gate === null ? {} : { gate }) }),
+    ...routeQuery('gateTickets', {
+      ticket: ticket ?? {},
+      action: mode === 'out' ? mode : 'in',
+      ...(gateEventId === null ? {} : { gate: gateEventId }),
+    }),
     enabled: ticket !== null,
   });
   const noneHint = ticket?.sale === undefined ? texts.noneHint : texts.noSaleHint;
@@ -48,9 +52,9 @@ export function ManualEntry({ text, onText, mode, gate, view, onChoose }: Manual
     <div className="gate-manual">
       <h2 className="visually-hidden">{messages.gate.byNumber}</h2>
       <Keypad
-        onDigit={(digit) => onText(text + digit)}
-        onErase={() => onText(text.slice(0, -1))}
-        corner={{ label: '.', isCharacter: true, onPress: () => onText(/^\d+$/.test(text) ? `${text}.` : text) }}
+        onDigit={(digit) => onTextChange(text + digit)}
+        onErase={() => onTextChange(text.slice(0, -1))}
+        cornerKey={{ label: '.', isCharacter: true, onPress: () => onTextChange(/^\d+$/.test(text) ? `${text}.` : text) }}
       />
       <ScrollRegion className="gate-tickets scroll" aria-label={texts.title} data-testid="gate-tickets">
         {ticket === null && <EmptyState title={texts.title} hint={texts.hint} />}

@@ -100,13 +100,13 @@ interface AmountPadProps {
   readonly label: string;
   readonly currency: string;
   /** The largest plausible amount, in cents. A larger amount without a decimal separator triggers a warning. */
-  readonly plausibleMax: number;
+  readonly maxPlausibleCents: number;
   /** Called with the amount in cents, or with null if the text is not a valid amount. */
-  readonly onCents: (cents: number | null) => void;
+  readonly onAmountChange: (cents: number | null) => void;
 }
 
 /** A field and keypad for an amount of money. The decimal separator must be typed: "28" means 28.00, and "28.6" or "28,6" means 28.60. */
-export function AmountPad({ label, currency, plausibleMax, onCents }: AmountPadProps) {
+export function AmountPad({ label, currency, maxPlausibleCents, onAmountChange }: AmountPadProps) {
   const field = useRef<HTMLDivElement>(null);
   useEffect(() => {
     field.current?.querySelector<HTMLElement>('[role=spinbutton]')?.focus();
@@ -115,7 +115,7 @@ export function AmountPad({ label, currency, plausibleMax, onCents }: AmountPadP
   const cents = parseTypedAmount(typed, currency);
   const change = (text: string) => {
     setTyped(text);
-    onCents(parseTypedAmount(text, currency));
+    onAmountChange(parseTypedAmount(text, currency));
   };
   const press = (key: string) => change(applyAmountKey(typed, key) ?? typed);
   const onKey = (event: KeyboardEvent<HTMLElement>) => {
@@ -125,7 +125,7 @@ export function AmountPad({ label, currency, plausibleMax, onCents }: AmountPadP
   };
   // On many cash registers, typing 2800 means 28.00. Warn the clerk if a large amount looks as if it was entered that way.
   const unit = centsPerUnit(currency);
-  const lacksSeparator = cents !== null && cents > plausibleMax && unit > 1 && /^\d+$/.test(typed);
+  const lacksSeparator = cents !== null && cents > maxPlausibleCents && unit > 1 && /^\d+$/.test(typed);
   return (
     <div className="amount flex-column">
       <div className="field" ref={field}>
@@ -146,7 +146,7 @@ export function AmountPad({ label, currency, plausibleMax, onCents }: AmountPadP
           {lacksSeparator && messages.keypad.large(formatMoney(cents / unit, currency), formatTypedAmount(cents / unit, currency))}
         </p>
       </div>
-      <Keypad onDigit={(digit) => press(String(digit))} onErase={() => press('Backspace')} corner={createAmountKey(currency, press)} />
+      <Keypad onDigit={(digit) => press(String(digit))} onErase={() => press('Backspace')} cornerKey={createAmountKey(currency, press)} />
     </div>
   );
 }

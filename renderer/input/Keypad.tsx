@@ -7,7 +7,7 @@ interface KeypadProps {
   readonly onDigit: (digit: number) => void;
   readonly onErase: () => void;
   /** An optional extra key in the bottom left corner, next to 0. */
-  readonly corner?: {
+  readonly cornerKey?: {
     readonly label: string;
     /** If set, the icon is shown instead of the label. */
     readonly icon?: LucideIcon;
@@ -18,7 +18,7 @@ interface KeypadProps {
 }
 
 /** An on-screen numeric keypad. It does not handle a physical keyboard, whose input goes directly to the focused field. */
-export function Keypad({ onDigit, onErase, corner }: KeypadProps) {
+export function Keypad({ onDigit, onErase, cornerKey }: KeypadProps) {
   return (
     <div className="keys keys-pad">
       {DIGITS.map((digit) => (
@@ -26,16 +26,16 @@ export function Keypad({ onDigit, onErase, corner }: KeypadProps) {
           {digit}
         </button>
       ))}
-      {corner === undefined ? (
+      {cornerKey === undefined ? (
         <span />
       ) : (
         <button
           type="button"
-          className={corner.isCharacter ? 'key' : 'key key-quiet'}
-          aria-label={corner.icon && corner.label}
-          onClick={corner.onPress}
+          className={cornerKey.isCharacter ? 'key' : 'key key-quiet'}
+          aria-label={cornerKey.icon && cornerKey.label}
+          onClick={cornerKey.onPress}
         >
-          {corner.icon ? <corner.icon /> : corner.label}
+          {cornerKey.icon ? <cornerKey.icon /> : cornerKey.label}
         </button>
       )}
       <button type="button" className="key" onClick={() => onDigit(0)}>

@@ -8,7 +8,7 @@ export const PIN_DIGITS_MAX = 12;
 interface PinFieldProps {
   readonly label: string;
   readonly pin: string;
-  readonly onPin: (pin: string) => void;
+  readonly onPinChange: (pin: string) => void;
   readonly disabled?: boolean;
   /** Whether to show a keypad. In a form with several PIN fields, only the active field shows one. */
   readonly keypad?: boolean;
@@ -17,7 +17,7 @@ interface PinFieldProps {
   readonly focused?: boolean;
 }
 
-export function PinField({ label, pin, onPin, disabled = false, keypad = true, onFocus, focused = true }: PinFieldProps) {
+export function PinField({ label, pin, onPinChange, disabled = false, keypad = true, onFocus, focused = true }: PinFieldProps) {
   const input = useRef<HTMLInputElement>(null);
   // Set the native `autofocus` attribute. Without it, a dialog focuses its first field when it opens.
   useLayoutEffect(() => {
@@ -27,7 +27,7 @@ export function PinField({ label, pin, onPin, disabled = false, keypad = true, o
   useEffect(() => {
     if (focused && !disabled) input.current?.focus();
   }, [focused, disabled]);
-  const setDigits = (text: string) => onPin(text.replace(/\D/g, '').slice(0, PIN_DIGITS_MAX));
+  const setDigits = (text: string) => onPinChange(text.replace(/\D/g, '').slice(0, PIN_DIGITS_MAX));
   return (
     <div className="pin flex-column">
       <label className="field">
@@ -44,7 +44,7 @@ export function PinField({ label, pin, onPin, disabled = false, keypad = true, o
           onChange={(change) => setDigits(change.target.value)}
         />
       </label>
-      {keypad && <Keypad onDigit={(digit) => setDigits(`${pin}${digit}`)} onErase={() => onPin(pin.slice(0, -1))} />}
+      {keypad && <Keypad onDigit={(digit) => setDigits(`${pin}${digit}`)} onErase={() => onPinChange(pin.slice(0, -1))} />}
     </div>
   );
 }

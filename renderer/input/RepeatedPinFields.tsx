@@ -6,11 +6,11 @@ import { PIN_DIGITS_MAX, PIN_DIGITS_MIN, PinField } from './PinField';
 export interface RepeatedPin {
   readonly pin: string;
   /** The PIN as it was typed the second time. */
-  readonly again: string;
+  readonly confirmation: string;
 }
 
-export function isPinConfirmed({ pin, again }: RepeatedPin): boolean {
-  return pin.length >= PIN_DIGITS_MIN && again === pin;
+export function isPinConfirmed({ pin, confirmation }: RepeatedPin): boolean {
+  return pin.length >= PIN_DIGITS_MIN && confirmation === pin;
 }
 
 interface RepeatedPinFieldsProps {
@@ -25,18 +25,18 @@ interface RepeatedPinFieldsProps {
 /** Asks for a new PIN twice, because a typo could lock out the only manager. One keypad serves both fields. */
 export function RepeatedPinFields({ label, pins, onChange, children }: RepeatedPinFieldsProps) {
   const [activeField, setActiveField] = useState<keyof RepeatedPin>('pin');
-  const { pin, again } = pins;
-  const update = (field: keyof RepeatedPin, digits: string) => onChange({ pin, again, [field]: digits.slice(0, PIN_DIGITS_MAX) });
+  const { pin, confirmation } = pins;
+  const update = (field: keyof RepeatedPin, digits: string) => onChange({ pin, confirmation, [field]: digits.slice(0, PIN_DIGITS_MAX) });
   return (
     <>
       <div className={children === undefined ? 'form-pair' : 'form-row'}>
         {children}
-        {(['pin', 'again'] as const).map((field) => (
+        {(['pin', 'confirmation'] as const).map((field) => (
           <PinField
             key={field}
             label={field === 'pin' ? label : messages.setUp.repeatPin}
             pin={pins[field]}
-            onPin={(digits) => update(field, digits)}
+            onPinChange={(digits) => update(field, digits)}
             keypad={false}
             focused={false}
             onFocus={() => setActiveField(field)}
@@ -47,7 +47,9 @@ export function RepeatedPinFields({ label, pins, onChange, children }: RepeatedP
         onDigit={(digit) => update(activeField, `${pins[activeField]}${digit}`)}
         onErase={() => update(activeField, pins[activeField].slice(0, -1))}
       />
-      {again !== '' && again.length >= pin.length && again !== pin && <p className="dialog-warning">{messages.setUp.pinMismatch}</p>}
+      {confirmation !== '' && confirmation.length >= pin.length && confirmation !== pin && (
+        <p className="dialog-warning">{messages.setUp.pinMismatch}</p>
+      )}
     </>
   );
 }

@@ -23,7 +23,7 @@ function classifyKeys(keys: readonly string[], intervalMs: number, layout?: stri
   let typing: TypingState = INITIAL_TYPING_STATE;
   return keys.map((key, index) => {
     typing = trackTyping(typing, keyPress(key, index * intervalMs, layout));
-    return typing.scanner;
+    return typing.isScanner;
   });
 }
 
@@ -39,11 +39,15 @@ describe('a scanner', () => {
   });
 
   it('also typed the digits before a letter, which are then removed', () => {
-    expect(trackTyping(trackTyping(INITIAL_TYPING_STATE, keyPress('4', 0)), keyPress('A', 5))).toEqual({ at: 5, digits: 1, scanner: true });
+    expect(trackTyping(trackTyping(INITIAL_TYPING_STATE, keyPress('4', 0)), keyPress('A', 5))).toEqual({
+      at: 5,
+      digits: 1,
+      isScanner: true,
+    });
     expect(trackTyping(trackTyping(INITIAL_TYPING_STATE, keyPress('4', 0)), keyPress('A', 300))).toEqual({
       at: 300,
       digits: 0,
-      scanner: true,
+      isScanner: true,
     });
   });
 
@@ -93,7 +97,7 @@ describe('the reader', () => {
       return !reader.read(toEvent(key, layout), expected);
     });
     vi.runAllTimers();
-    return { readings, codes: readings.map(({ us }) => us), passed: passed.join(' ') };
+    return { readings, codes: readings.map(({ usLayout }) => usLayout), passed: passed.join(' ') };
   }
 
   it.each(ENDINGS.map((ending) => [ending]))(
@@ -129,8 +133,10 @@ describe('the reader', () => {
   });
 
   it('reads the characters too, for a scanner that is set to the layout, and ignores Caps Lock', () => {
-    expect(type([...'QK3ABCY', 'Enter'], [5], 'anything', LAYOUTS.German).readings).toEqual([{ us: 'QK3ABCY', local: 'QK3ABCZ' }]);
-    expect(type(['CapsLock', ...CODE.toLowerCase(), 'CapsLock', 'Enter'], [5]).readings).toEqual([{ us: CODE, local: CODE }]);
+    expect(type([...'QK3ABCY', 'Enter'], [5], 'anything', LAYOUTS.German).readings).toEqual([
+      { usLayout: 'QK3ABCY', localLayout: 'QK3ABCZ' },
+    ]);
+    expect(type(['CapsLock', ...CODE.toLowerCase(), 'CapsLock', 'Enter'], [5]).readings).toEqual([{ usLayout: CODE, localLayout: CODE }]);
   });
 
   it.each([1, 4, 60, CODE.length - 3])('survives a stall of the radio link before key %i', (index) => {

@@ -43,10 +43,10 @@ export interface TypingState {
   /** The number of digits typed so far without a pause. */
   readonly digits: number;
   /** True if the current burst of keys comes from a scanner. */
-  readonly scanner: boolean;
+  readonly isScanner: boolean;
 }
 
-export const INITIAL_TYPING_STATE: TypingState = { at: Number.NEGATIVE_INFINITY, digits: 0, scanner: false };
+export const INITIAL_TYPING_STATE: TypingState = { at: Number.NEGATIVE_INFINITY, digits: 0, isScanner: false };
 
 /**
  * Returns the state after a key press. After a letter, or a number too long to be a quantity, all input is attributed to a scanner until
@@ -58,7 +58,7 @@ export function trackTyping(state: TypingState, key: Key): TypingState {
   const character = getUsLayoutCharacter(key);
   const isDigit = /\d/.test(character);
   const digits = character === '' ? 0 : (isSameBurst ? state.digits : 0) + Number(isDigit);
-  return { at, digits, scanner: (isSameBurst && state.scanner) || (character !== '' && !isDigit) || digits > DIGITS_MAX };
+  return { at, digits, isScanner: (isSameBurst && state.isScanner) || (character !== '' && !isDigit) || digits > DIGITS_MAX };
 }
 
 /**
@@ -66,8 +66,8 @@ export function trackTyping(state: TypingState, key: Key): TypingState {
  * but some are set to the machine's layout. With the wrong layout, characters change: US and German swap Y and Z, for example.
  */
 export interface ScannedText {
-  readonly us: string;
-  readonly local: string;
+  readonly usLayout: string;
+  readonly localLayout: string;
 }
 
 /** The kind of input that the focused element expects from a person. The more restricted the input, the sooner a scan can be recognised. */
@@ -87,7 +87,7 @@ export class ScanReader {
   /** Whether a scan has been recognised and is not over yet. */
   isReading = false;
   /** The characters of the current burst, and when each arrived. */
-  private burst = { us: '', local: '', times: [] as number[] };
+  private burst = { usLayout: '', localLayout: '', times: [] as number[] };
   /** Used to swallow extra terminator keys after a scan. Up to `keysLeft` of them are ignored until the time `until`. */
   private trailingKeys = { until: 0, keysLeft: 0 };
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -112,15 +112,17 @@ export class ScanReader {
 
   private addCharacter(key: Key, expected: ExpectedInput): void {
     const at = key.timeStamp;
-    const mayBeCode = [this.burst.us, this.burst.local].some((text) => /QK?$/i.test(text) || findCodes(text).length > 0);
+    const mayBeCode = [this.burst.usLayout, this.burst.localLayout].some(
+      (text) => /QK?$/i.test(text) || extractTicketCodes(text).length > 0,
+    );
     const pauseMs = at - (this.burst.times.at(-1) ?? Number.NEGATIVE_INFINITY);
     if (!this.isReading && pauseMs >= (mayBeCode ? SCAN_TIMEOUT_MS : HUMAN_PAUSE_MS)) {
       this.clear();
       this.listener.onBurst();
     }
     const { burst } = this;
-    burst.us += getUsLayoutCharacter(key) || ' ';
-    burst.local += key.key === 'Dead' ? ' ' : key.key;
+    burst.usLayout += getUsLayoutCharacter(key) || ' ';
+    burst.localLayout += key.key === 'Dead' ? ' ' : key.key;
     burst.times.push(at);
     this.trailingKeys.keysLeft = 0;
     if (!this.isReading) {
@@ -135,11 +137,14 @@ export class ScanReader {
   }
 
   private isScan(expected: ExpectedInput): boolean {
-    const { us, local } = this.burst;
+    const { usLayout, localLayout } = this.burst;
     if (this.isFasterThan(BARCODE_LENGTH.min, FAST_PAUSE_MS)) return true;
-    if (expected === 'numbers') return !NUMBER_PATTERN.test(local) && this.isFasterThan(CODE_PREFIX.length, SLOW_PAUSE_MS);
-    if (findCodes(us).length + findCodes(local).length > 0) return this.isFasterThan(SITE_PREFIX_LENGTH, SLOW_PAUSE_MS);
-    return expected !== 'date' && /^\d+$/.test(us.slice(-BARCODE_LENGTH.usual)) && this.isFasterThan(BARCODE_LENGTH.usual, SLOW_PAUSE_MS);
+    if (expected === 'numbers') return !NUMBER_PATTERN.test(localLayout) && this.isFasterThan(CODE_PREFIX.length, SLOW_PAUSE_MS);
+    if (extractTicketCodes(usLayout).length + extractTicketCodes(localLayout).length > 0)
+      return this.isFasterThan(SITE_PREFIX_LENGTH, SLOW_PAUSE_MS);
+    return (
+      expected !== 'date' && /^\d+$/.test(usLayout.slice(-BARCODE_LENGTH.usual)) && this.isFasterThan(BARCODE_LENGTH.usual, SLOW_PAUSE_MS)
+    );
   }
 
   /** Reports whether the last `count` characters came with an average pause below `pauseMs`. */
@@ -149,21 +154,21 @@ export class ScanReader {
   }
 
   private finish(at: number): void {
-    const [us, local] = [findCodes(this.burst.us), findCodes(this.burst.local)];
-    const readings = (us.length >= local.length ? us : local).map((code, index) => ({
-      us: us[index] ?? code,
-      local: local[index] ?? code,
+    const [usLayout, localLayout] = [extractTicketCodes(this.burst.usLayout), extractTicketCodes(this.burst.localLayout)];
+    const readings = (usLayout.length >= localLayout.length ? usLayout : localLayout).map((code, index) => ({
+      usLayout: usLayout[index] ?? code,
+      localLayout: localLayout[index] ?? code,
     }));
-    const text = this.burst.local.slice(0, CODE_LENGTH_MAX);
+    const text = this.burst.localLayout.slice(0, CODE_LENGTH_MAX);
     clearTimeout(this.timer);
     this.clear();
     this.isReading = false;
     this.trailingKeys = { until: at + HUMAN_PAUSE_MS, keysLeft: EXTRA_TERMINATORS_MAX };
-    this.listener.onEnd(readings.length > 0 ? readings : [{ us: text, local: text }]);
+    this.listener.onEnd(readings.length > 0 ? readings : [{ usLayout: text, localLayout: text }]);
   }
 
   private clear(): void {
-    this.burst = { us: '', local: '', times: [] };
+    this.burst = { usLayout: '', localLayout: '', times: [] };
   }
 }
 
@@ -178,7 +183,7 @@ function isTerminator(key: Key): boolean {
 }
 
 /** Extracts the ticket codes from scanned text. Anything that the scanner adds around them, such as the AIM prefix `]Q1`, is dropped. */
-function findCodes(text: string): string[] {
+function extractTicketCodes(text: string): string[] {
   // Split back-to-back codes wherever their first `SITE_PREFIX_LENGTH` characters recur. Splitting at `CODE_PREFIX` alone would not work,
   // because about one code in a hundred also contains it by chance.
   return (text.toUpperCase().match(CODE_PATTERN) ?? []).flatMap((run) =>

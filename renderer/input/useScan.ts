@@ -56,7 +56,7 @@ const reader = new ScanReader({
   },
   onEnd(readings) {
     deliveries = deliveries.then(async () => {
-      for (const reading of readings) await deliver(reading);
+      for (const reading of readings) await dispatchScan(reading);
       screen?.onScanningChange?.(reader.isReading);
     });
   },
@@ -85,7 +85,7 @@ export function interceptScans(): void {
       // Nobody types text while a button has the focus, so any letter or long number must come from a scanner. This check stops a scan from
       // pressing the button even if the scan is too short or too slow for `reader` to recognise.
       typing = element instanceof HTMLButtonElement ? trackTyping(typing, event) : INITIAL_TYPING_STATE;
-      if (typing.scanner && ['Enter', 'Tab', ' '].includes(event.key)) event.preventDefault();
+      if (typing.isScanner && ['Enter', 'Tab', ' '].includes(event.key)) event.preventDefault();
     },
     true,
   );
@@ -96,12 +96,12 @@ function getExpectedInput(element: Element | null): ExpectedInput {
   return screen?.numbersOnly && !isDialogOpen() ? 'numbers' : 'anything';
 }
 
-async function deliver({ us, local }: ScannedText): Promise<void> {
+async function dispatchScan({ usLayout, localLayout }: ScannedText): Promise<void> {
   const findHandler = () => (isDialogOpen() ? dialogHandler : (screen?.onCode ?? null));
   if (findHandler() === null) return screen?.onScanIgnored?.();
   // If the two keyboard layouts yield different codes, check the signature to find out which one is right.
-  const verification = us === local ? null : await send({ op: 'verify', code: local });
-  findHandler()?.(verification === null || (!verification.ok && verification.reason === 'bad_code') ? us : local);
+  const verification = usLayout === localLayout ? null : await send({ op: 'verify', code: localLayout });
+  findHandler()?.(verification === null || (!verification.ok && verification.reason === 'bad_code') ? usLayout : localLayout);
 }
 
 /** Returns the value of a field, or null if the element is not a field. */

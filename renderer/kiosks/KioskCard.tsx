@@ -18,7 +18,7 @@ interface KioskCardProps {
   /** True for a former member that is not connected. */
   readonly isRetired: boolean;
   /** True while the membership can't be changed. */
-  readonly blocked: boolean;
+  readonly isBlocked: boolean;
   readonly onChange: (request: ChangeRequest) => void;
   readonly onMore: () => void;
 }
@@ -60,7 +60,7 @@ export function KioskCard(props: KioskCardProps) {
   );
 }
 
-function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired, blocked, onChange }: KioskCardProps) {
+function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired, isBlocked, onChange }: KioskCardProps) {
   const onAdd = () => {
     if (!linked) notify('startKiosk', id);
     onChange({ op: 'add_kiosk', kiosk: id });
@@ -74,9 +74,9 @@ function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired
   const onReadmit = () => onChange({ op: 'change', change: 'readmit', kiosk: id });
   const onLead = () => onChange({ op: 'change', change: 'leader', kiosk: id });
   const changeProps = (label: string, onClick: () => void) => ({
-    disabled: blocked,
+    disabled: isBlocked,
     'aria-label': label,
-    'aria-describedby': blocked ? 'kiosks-blocked' : undefined,
+    'aria-describedby': isBlocked ? 'kiosks-blocked' : undefined,
     onClick,
   });
   if (stolen !== null) return null;

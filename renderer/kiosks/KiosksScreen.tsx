@@ -21,16 +21,16 @@ interface KiosksScreenProps {
   readonly view: KioskView;
   readonly change: ChangeController;
   readonly activity: readonly KioskActivity[];
-  readonly onFlow: (flow: Flow) => void;
+  readonly onFlowChange: (flow: Flow) => void;
   readonly onReady: () => void;
 }
 
-export function KiosksScreen({ view, change, activity, onFlow: openFlow, onReady }: KiosksScreenProps) {
-  const onFlow = (flow: Flow) => {
+export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, onReady }: KiosksScreenProps) {
+  const onFlowChange = (flow: Flow) => {
     change.dismiss();
     openFlow(flow);
   };
-  const siteActions = <SiteActions view={view} onFlow={onFlow} onReady={onReady} />;
+  const siteActions = <SiteActions view={view} onFlowChange={onFlowChange} onReady={onReady} />;
   const blockedReason = findBlockedReason(view, change);
   const isRetired = useIsRetired();
   return (
@@ -59,16 +59,16 @@ export function KiosksScreen({ view, change, activity, onFlow: openFlow, onReady
                 kiosk={kiosk}
                 successor={findSuccessor(view, kiosk)?.id ?? null}
                 isRetired={isRetired(kiosk)}
-                blocked={blockedReason !== null}
+                isBlocked={blockedReason !== null}
                 onChange={change.run}
-                onMore={() => onFlow({ kind: 'menu', kiosk: kiosk.id })}
+                onMore={() => onFlowChange({ kind: 'menu', kiosk: kiosk.id })}
               />
             ))}
           </ul>
           {view.session.demo && siteActions}
         </div>
       </div>
-      <ReserveList view={view} onFlow={onFlow} />
+      <ReserveList view={view} onFlowChange={onFlowChange} />
       <MembershipHistory view={view} />
       <section className="kiosks-changes">
         <ChangeStatus change={change} />
@@ -96,7 +96,7 @@ function ActivityList({ activity, timeZone }: { activity: readonly KioskActivity
 /**
  * Shows the buttons for site-wide actions, and this machine's address. It also warns if the site is too small to survive a kiosk failure.
  */
-function SiteActions({ view, onFlow, onReady }: Pick<KiosksScreenProps, 'view' | 'onFlow' | 'onReady'>) {
+function SiteActions({ view, onFlowChange, onReady }: Pick<KiosksScreenProps, 'view' | 'onFlowChange' | 'onReady'>) {
   const machine = useRoute('machine').data;
   const { flows } = messages;
   const failureRisk = describeFailureRisk(view.memberCount);
@@ -104,16 +104,16 @@ function SiteActions({ view, onFlow, onReady }: Pick<KiosksScreenProps, 'view' |
     <section className="card site-actions cluster" aria-label={flows.site}>
       {failureRisk !== null && <p className="dialog-warning">{failureRisk}</p>}
       {lacksMajority(view) ? (
-        <Button onClick={() => onFlow({ kind: 'recover' })}>{flows.recover.offer}</Button>
+        <Button onClick={() => onFlowChange({ kind: 'recover' })}>{flows.recover.offer}</Button>
       ) : (
-        <Button kind="primary" icon={Plus} onClick={() => onFlow({ kind: 'add' })}>
+        <Button kind="primary" icon={Plus} onClick={() => onFlowChange({ kind: 'add' })}>
           {messages.kiosks.add}
         </Button>
       )}
       <Button icon={ClipboardCheck} onClick={onReady}>
         {messages.ready.title}
       </Button>
-      <Button icon={DatabaseBackup} onClick={() => onFlow({ kind: 'backups' })}>
+      <Button icon={DatabaseBackup} onClick={() => onFlowChange({ kind: 'backups' })}>
         {messages.backups.title}
       </Button>
       {machine !== undefined && <span className="note">{flows.ownAddress(machine.addresses.join(', '))}</span>}
@@ -160,7 +160,7 @@ function describeChange({ kind, change, generation }: MembershipChange): string 
 }
 
 /** Lists which kiosk holds which tickets in reserve, as far as this kiosk knows. */
-function ReserveList({ view, onFlow }: Pick<KiosksScreenProps, 'view' | 'onFlow'>) {
+function ReserveList({ view, onFlowChange }: Pick<KiosksScreenProps, 'view' | 'onFlowChange'>) {
   if (view.reserves.length === 0) return null;
   const reserves = view.reserves.map((reserve) => withoutUnreportedSales(reserve, view));
   return (
@@ -183,7 +183,7 @@ function ReserveList({ view, onFlow }: Pick<KiosksScreenProps, 'view' | 'onFlow'
             </span>
             <span className="quiet">{messages.reserve.since(id, formatTimestamp(since, view.site.timeZone))}</span>
             {canWriteOff(view, { id, state }) && (
-              <Button className="history-action" onClick={() => onFlow({ kind: 'writeOff', reserve: id })}>
+              <Button className="history-action" onClick={() => onFlowChange({ kind: 'writeOff', reserve: id })}>
                 {state === 'written_off' ? messages.flows.writeOff.correct : messages.flows.writeOff.open}
               </Button>
             )}

@@ -76,7 +76,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const [lastScroll, setLastScroll] = useState({ to: 0, by: 0 });
   if (scrollTop !== lastScroll.to) setLastScroll({ to: scrollTop, by: Math.abs(scrollTop - lastScroll.to) });
   const isScrollingFast = virtualizer.isScrolling && lastScroll.by > items.length * rowPx;
-  const neededSlots = isScrollingFast ? [] : items.flatMap(({ index }) => listNeededSlots(rows.slotsAt(index)));
+  const neededSlots = isScrollingFast ? [] : items.flatMap(({ index }) => listNeededSlots(rows.getRowSlots(index)));
   const pages = useLogPages(neededSlots, logLayout, setLogLayout);
   const lastRow = items.at(-1)?.index ?? 0;
   const isAtNewest = missingSlot === null && anchor === null && scrollTop === 0;
@@ -98,7 +98,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
     lastRender.current = { filter, rows };
     if (list.current === null || previous.filter !== filter || offset < rowPx / 2) return;
     const row = Math.floor(offset / rowPx);
-    const rowShift = rows.findRowOfSlot(previous.rows.slotsAt(row).to) - row;
+    const rowShift = rows.findRowOfSlot(previous.rows.getRowSlots(row).to) - row;
     if (rowShift !== 0) list.current.scrollTop = offset + rowShift * rowPx;
   });
 
@@ -170,20 +170,20 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
           <ol className="log-rows" style={{ height: virtualizer.getTotalSize() }}>
             {items.map(({ index, start }) => (
               <li
-                key={rows.slotsAt(index).to}
+                key={rows.getRowSlots(index).to}
                 className="log-row"
                 aria-posinset={index + 1}
                 aria-setsize={count}
                 style={{ height: rowPx, transform: `translateY(${start}px)` }}
               >
-                {renderRow(rows.slotsAt(index))}
+                {renderRow(rows.getRowSlots(index))}
               </li>
             ))}
           </ol>
         </ScrollRegion>
         {filter !== null && search.searching && (
           <p className="log-foot" role="status">
-            {messages.log.searching(search.scan?.low ?? view.applied)}
+            {messages.log.searching(search.scan?.lowestSlot ?? view.applied)}
           </p>
         )}
         {count === 0 && !search.searching && <p className="log-foot">{filter === null ? messages.log.empty : messages.log.emptyFilter}</p>}

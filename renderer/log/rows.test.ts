@@ -27,7 +27,7 @@ it('folds the first print of a sale, but nothing that went wrong and no other sa
   const listRows = (...batches: object[][]) => {
     const entries = batches.map((commands, index) => ({ slot: index + 1, kind: 'batch' as const, commands: commands as LoggedCommand[] }));
     const rows = createFoldedRows({ newest: entries.length, oldest: 1 }, addFolds([], entries));
-    return Array.from({ length: rows.count }, (_, row) => listNeededSlots(rows.slotsAt(row)));
+    return Array.from({ length: rows.count }, (_, row) => listNeededSlots(rows.getRowSlots(row)));
   };
   expect(listRows([print], [print, print], [confirm])).toEqual([[1, 2, 3]]);
   for (const batch of [
@@ -45,7 +45,7 @@ it('folds the first print of a sale, but nothing that went wrong and no other sa
 
 it('puts every slot of a section into exactly one row', () => {
   const rows = createFoldedRows({ newest: 11, oldest: 2 }, addFolds([], noOps(1, 2, 3, 5, 6, 7, 10, 11, 12, 14, 15)));
-  const ranges = Array.from({ length: rows.count }, (_, row) => rows.slotsAt(row));
+  const ranges = Array.from({ length: rows.count }, (_, row) => rows.getRowSlots(row));
   expect(ranges.map(({ from, to }) => `${from}-${to}`)).toEqual(['10-11', '9-9', '8-8', '5-7', '4-4', '2-3']);
   expect([11, 10, 9, 8, 7, 6, 5, 4, 3, 2].map(rows.findRowOfSlot)).toEqual([0, 0, 1, 2, 3, 3, 3, 4, 5, 5]);
   expect(createFoldedRows({ newest: 0, oldest: 1 }, []).count).toBe(0);

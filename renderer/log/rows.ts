@@ -91,7 +91,7 @@ export type RowSlots = SlotRange & Partial<Fold>;
 /** A mapping between log slots and the rows of a list, newest first. */
 export interface Rows {
   readonly count: number;
-  slotsAt(row: number): RowSlots;
+  getRowSlots(row: number): RowSlots;
   /** Returns the row that shows `slot`. If the slot is not listed, returns the row of the nearest older slot. */
   findRowOfSlot(slot: Slot): number;
 }
@@ -103,7 +103,7 @@ export function createFoldedRows({ newest, oldest }: LogSection, folds: Folds): 
     .filter(({ from, to }) => from < to);
   const findRowOfSlot = (slot: Slot) =>
     visibleFolds.reduce((row, { from, to }) => row - Math.max(0, to - Math.max(from, slot)), newest - slot);
-  const slotsAt = (row: number) => {
+  const getRowSlots = (row: number) => {
     let slot = newest - row;
     for (const fold of visibleFolds) {
       if (slot === fold.to) return fold;
@@ -111,14 +111,14 @@ export function createFoldedRows({ newest, oldest }: LogSection, folds: Folds): 
     }
     return { from: slot, to: slot };
   };
-  return { count: findRowOfSlot(oldest) + 1, slotsAt, findRowOfSlot };
+  return { count: findRowOfSlot(oldest) + 1, getRowSlots, findRowOfSlot };
 }
 
 /** Returns one row per slot. `slots` must be in descending order. */
 export function createFilteredRows(slots: readonly Slot[]): Rows {
   return {
     count: slots.length,
-    slotsAt: (row) => ({ from: slots[row] ?? 0, to: slots[row] ?? 0 }),
+    getRowSlots: (row) => ({ from: slots[row] ?? 0, to: slots[row] ?? 0 }),
     findRowOfSlot: (slot) => slots.findLastIndex((other) => other > slot) + 1,
   };
 }

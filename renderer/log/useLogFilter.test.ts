@@ -54,12 +54,12 @@ describe('the log filtered by event', () => {
   });
 
   it('reads down to the slot of a jump, but not below the first slot', () => {
-    expect(readAll(startScan('match', 100), 100, 1, 10, 1, 42)[0].low).toBe(41);
+    expect(readAll(startScan('match', 100), 100, 1, 10, 1, 42)[0].lowestSlot).toBe(41);
     const [scan] = readAll(startScan('final', 100), 100, 1, 30, 1_000, 100);
-    expect(scan.low).toBe(1);
+    expect(scan.lowestSlot).toBe(1);
     expect(scan.matches).toHaveLength(51);
     expect(scan.matches.at(-1)).toBe(1);
-    expect(readAll(startScan('final', 100), 100, 61, 30, 1_000, 1)[0].low).toBe(61);
+    expect(readAll(startScan('final', 100), 100, 61, 30, 1_000, 1)[0].lowestSlot).toBe(61);
   });
 
   it('adds new entries once, at the top', () => {
@@ -68,7 +68,7 @@ describe('the log filtered by event', () => {
     expect(after.matches.slice(0, 4)).toEqual([45, 43, 41, 39]);
     expect(new Set(after.matches).size).toBe(after.matches.length);
     expect(after.matches).toEqual([...after.matches].sort((a, b) => b - a));
-    expect(after.high).toBe(45);
+    expect(after.highestSlot).toBe(45);
   });
 
   it('ignores a repeated page', () => {

@@ -39,9 +39,9 @@ export interface LogScan {
   readonly filter: string;
   /** Matching slots, newest first. */
   readonly matches: readonly Slot[];
-  /** The search has read the slots from `low` to `high`, inclusive. If `low` > `high`, it has read none yet. */
-  readonly low: Slot;
-  readonly high: Slot;
+  /** The search has read the slots from `lowestSlot` to `highestSlot`, inclusive. If `lowestSlot` > `highestSlot`, it has read none yet. */
+  readonly lowestSlot: Slot;
+  readonly highestSlot: Slot;
 }
 
 /** A range of slots, including both ends. */
@@ -51,7 +51,7 @@ export interface SlotRange {
 }
 
 export function startScan(filter: string, applied: Slot): LogScan {
-  return { filter, matches: [], low: applied + 1, high: applied };
+  return { filter, matches: [], lowestSlot: applied + 1, highestSlot: applied };
 }
 
 /**
@@ -66,10 +66,10 @@ export function findNextRange(
   minMatches: number,
   untilSlot: Slot,
 ): SlotRange | null {
-  if (applied > scan.high) return { from: scan.high + 1, to: Math.min(applied, scan.high + pageSize) };
-  const isComplete = scan.matches.length >= minMatches && scan.low <= untilSlot;
-  if (isComplete || scan.low <= firstSlot) return null;
-  return { from: Math.max(firstSlot, scan.low - pageSize), to: scan.low - 1 };
+  if (applied > scan.highestSlot) return { from: scan.highestSlot + 1, to: Math.min(applied, scan.highestSlot + pageSize) };
+  const isComplete = scan.matches.length >= minMatches && scan.lowestSlot <= untilSlot;
+  if (isComplete || scan.lowestSlot <= firstSlot) return null;
+  return { from: Math.max(firstSlot, scan.lowestSlot - pageSize), to: scan.lowestSlot - 1 };
 }
 
 /** Returns a copy of `scan` with the matches from `range` added. `entries` are the log entries in that range, oldest first. */
@@ -78,9 +78,9 @@ export function advanceScan(scan: LogScan, range: SlotRange, entries: readonly L
     .filter((entry) => matchesFilter(entry, scan.filter))
     .map(({ slot }) => slot)
     .reverse();
-  if (range.from === scan.high + 1)
-    return { ...scan, matches: [...newMatches, ...scan.matches], high: range.to, low: Math.min(scan.low, range.from) };
-  if (range.to === scan.low - 1) return { ...scan, matches: [...scan.matches, ...newMatches], low: range.from };
+  if (range.from === scan.highestSlot + 1)
+    return { ...scan, matches: [...newMatches, ...scan.matches], highestSlot: range.to, lowestSlot: Math.min(scan.lowestSlot, range.from) };
+  if (range.to === scan.lowestSlot - 1) return { ...scan, matches: [...scan.matches, ...newMatches], lowestSlot: range.from };
   // Two renders may have read the same range. Ignore the second result.
   return scan;
 }
@@ -110,7 +110,7 @@ export function useLogFilter(filter: string | null, applied: Slot, firstSlot: Sl
   const range = currentScan && findNextRange(currentScan, applied, firstSlot, PAGE_SIZE, minMatches, untilSlot);
   // The query key leaves out `applied`, so that a fetch in flight is not restarted each time the log grows.
   const { data, error, refetch } = useQuery({
-    queryKey: ['log', filter, currentScan?.low, currentScan?.high],
+    queryKey: ['log', filter, currentScan?.lowestSlot, currentScan?.highestSlot],
     queryFn:
       currentScan && range
         ? async () => advanceScan(currentScan, range, (await call('log', { from: range.from, limit: range.to - range.from + 1 })).entries)

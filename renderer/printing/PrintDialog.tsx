@@ -116,13 +116,13 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const isStalled = stage === 'in_progress' && jobs.some((job) => findBlockingPrinter(job, queue.printers) !== undefined);
   const confirmAllPrinted = () => {
     setPrintError(null);
-    decideAll(unconfirmedJobs, 'printed').catch(showError);
+    decideJobs(unconfirmedJobs, 'printed').catch(showError);
   };
   const isWaitingForMajority = jobs.some(({ reason }) => reason === 'no_majority');
-  const cancelJobs = () => void decideAll(jobs.filter(isInProgress), 'drop').then(onClose, showError);
+  const cancelJobs = () => void decideJobs(jobs.filter(isInProgress), 'drop').then(onClose, showError);
 
   return (
-    <Dialog className="print-dialog" title={messages.print.title} finished={isDismissible && !isStalled} onClose={onClose}>
+    <Dialog className="print-dialog" title={messages.print.title} isDismissible={isDismissible && !isStalled} onClose={onClose}>
       <p className="dialog-sub numeric">
         {tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refundedCount)}
       </p>
@@ -131,7 +131,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
         tickets={tickets}
         frozenSvgs={frozenSvgs}
         selection={selection}
-        failed={error !== null}
+        hasFailed={error !== null}
         isStalled={isStalled}
         showsPrintedLabels={!isWaitingForMajority}
         findJobs={(ticket) =>
@@ -198,7 +198,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   );
 }
 
-function decideAll(jobs: readonly PrintJob[], decision: PrintDecision): Promise<unknown> {
+function decideJobs(jobs: readonly PrintJob[], decision: PrintDecision): Promise<unknown> {
   return Promise.all(jobs.map(({ id }) => call('printDecision', { id, decision })));
 }
 
@@ -240,7 +240,7 @@ interface PreviewsProps {
   readonly tickets: readonly TicketPreview[] | null;
   readonly frozenSvgs: ReadonlyMap<string, string>;
   readonly selection: readonly TicketPreview[];
-  readonly failed: boolean;
+  readonly hasFailed: boolean;
   /** Whether the jobs are held up by the printer, for example because it has no paper. */
   readonly isStalled: boolean;
   /**
@@ -256,7 +256,7 @@ function scrollIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
 }
 
-function Previews({ tickets, frozenSvgs, selection, failed, isStalled, showsPrintedLabels, findJobs, onToggle }: PreviewsProps) {
+function Previews({ tickets, frozenSvgs, selection, hasFailed, isStalled, showsPrintedLabels, findJobs, onToggle }: PreviewsProps) {
   // Memoize the image URLs, because a sale can have a hundred previews.
   const images = useMemo(
     () =>
@@ -270,7 +270,7 @@ function Previews({ tickets, frozenSvgs, selection, failed, isStalled, showsPrin
   return (
     <ScrollRegion className="previews" style={{ '--count': tickets?.length } as CSSProperties} aria-label={messages.print.previews}>
       {images === undefined ? (
-        <p className="previews-empty">{failed ? messages.print.noTickets : messages.print.loading}</p>
+        <p className="previews-empty">{hasFailed ? messages.print.noTickets : messages.print.loading}</p>
       ) : (
         images.map(({ ticket, src }) => {
           const selected = selection.includes(ticket);

@@ -28,7 +28,7 @@ export function Printers({ queue: { printers, choice }, session }: { queue: Prin
             key={printer.name ?? ''}
             printer={printer}
             choice={choice}
-            onChoice={choose.mutate}
+            onChoose={choose.mutate}
             onEdit={mayEdit ? () => setEdited(printer.receipt) : null}
             mayOpenDrawer={hasAccess(session, ['clerks'])}
           />
@@ -56,12 +56,12 @@ export function Printers({ queue: { printers, choice }, session }: { queue: Prin
 interface PrinterCardProps {
   readonly printer: PrinterView;
   readonly choice: PrintChoice;
-  readonly onChoice: (choice: PrintChoice) => void;
+  readonly onChoose: (choice: PrintChoice) => void;
   readonly onEdit: (() => void) | null;
   readonly mayOpenDrawer: boolean;
 }
 
-function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: PrinterCardProps) {
+function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: PrinterCardProps) {
   const { name, state, detail, receipt } = printer;
   const [test, openDrawer] = [useCall('testReceiptPrinter'), useCall('openDrawer')];
   const language = useLanguage();
@@ -88,7 +88,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
         <Button
           icon={isSelected ? Check : undefined}
           aria-pressed={isSelected}
-          onClick={() => onChoice({ printer: name, paper: choice.paper })}
+          onClick={() => onChoose({ printer: name, paper: choice.paper })}
         >
           {isSelected ? messages.print.selected : messages.print.select}
         </Button>
@@ -113,7 +113,7 @@ function PrinterCard({ printer, choice, onChoice, onEdit, mayOpenDrawer }: Print
             label={messages.print.paper}
             value={choice.paper}
             options={paperOptions}
-            onChange={(paper) => onChoice({ printer: name, paper })}
+            onChange={(paper) => onChoose({ printer: name, paper })}
           />
         )
       ) : (

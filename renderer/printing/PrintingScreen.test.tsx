@@ -17,7 +17,7 @@ it('draws 50 rows of each list, and counts the other jobs of the whole queue', (
   const queue = { jobs, inProgressCount: 700, needsClerkCount: 60, printers: [], choice: {} } as unknown as PrintQueueView;
   const html = renderToStaticMarkup(
     <QueryClientProvider client={queryClient}>
-      <PrintingScreen view={{} as never} queue={queue} unprinted={[]} elsewhere={[]} onPrint={() => {}} />
+      <PrintingScreen view={{} as never} queue={queue} unprinted={[]} remoteSales={[]} onPrint={() => {}} />
     </QueryClientProvider>,
   );
   expect(html.match(/data-job/g)).toHaveLength(100);

@@ -12,12 +12,12 @@ interface PrintingScreenProps {
   readonly view: KioskView;
   readonly queue: PrintQueueView;
   readonly unprinted: readonly SaleRef[];
-  readonly elsewhere: readonly RemoteSale[];
+  readonly remoteSales: readonly RemoteSale[];
   readonly onPrint: (sale: string) => void;
 }
 
 /** Shows this kiosk's printers and print jobs, and lists the sales with unprinted tickets, including sales from other kiosks. */
-export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: PrintingScreenProps) {
+export function PrintingScreen({ view, queue, unprinted, remoteSales, onPrint }: PrintingScreenProps) {
   const blockedJobs = queue.jobs.filter(needsClerk);
   /** The unprinted sales, except those already listed in `blockedJobs`. */
   const otherUnprintedSales = unprinted.filter(({ sale }) => !blockedJobs.some((job) => job.sale === sale));
@@ -37,7 +37,7 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
       {blockedJobs.length > 0 && <Section title={messages.print.needsAttention}>{renderRows(blockedJobs, queue.needsClerkCount)}</Section>}
       <Printers queue={queue} session={view.session} />
       <div className="print-lists flex-column">
-        {blockedJobs.length + activeJobs.length + otherUnprintedSales.length + elsewhere.length === 0 && (
+        {blockedJobs.length + activeJobs.length + otherUnprintedSales.length + remoteSales.length === 0 && (
           <Section title={messages.print.queue}>
             <li className="print-row" data-progress="printed">
               <CircleCheck aria-hidden="true" />
@@ -53,9 +53,9 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
             ))}
           </Section>
         )}
-        {elsewhere.length > 0 && (
+        {remoteSales.length > 0 && (
           <Section title={messages.print.elsewhere}>
-            {elsewhere.map(({ sale, away }) => (
+            {remoteSales.map(({ sale, away }) => (
               <UnprintedRow key={sale} id={sale} view={view} isKioskUnreachable={away} onPrint={onPrint} />
             ))}
           </Section>

@@ -36,7 +36,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           options={toOptions(PERIOD_KINDS, messages.sales.periods)}
           onChange={(kind) => setPeriod(createPeriod(kind, siteTime(), timeZone))}
         />
-        {period.kind === 'day' && <DayField timeZone={timeZone} period={period} onPeriod={setPeriod} />}
+        {period.kind === 'day' && <DayField timeZone={timeZone} period={period} onPeriodChange={setPeriod} />}
         <Picker
           label={messages.sales.event}
           value={event}

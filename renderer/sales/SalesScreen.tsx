@@ -134,7 +134,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
             options={toOptions(PERIOD_KINDS, messages.sales.periods)}
           />
           {filters.time.kind === 'day' && (
-            <DayField timeZone={view.site.timeZone} period={filters.time} onPeriod={(time) => update({ time })} />
+            <DayField timeZone={view.site.timeZone} period={filters.time} onPeriodChange={(time) => update({ time })} />
           )}
           {renderPicker('event', listEventOptions(view.events))}
         </div>

@@ -17,10 +17,10 @@ interface CartListProps {
   readonly events: readonly EventState[];
   readonly school: string;
   readonly currency: string;
-  readonly onCart: (cart: Cart) => void;
+  readonly onCartChange: (cart: Cart) => void;
 }
 
-export function CartList({ order, events, school, currency, onCart }: CartListProps) {
+export function CartList({ order, events, school, currency, onCartChange }: CartListProps) {
   const { cart, hold } = order;
   const list = useRef<HTMLUListElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the cart or the selected line changes
@@ -52,13 +52,13 @@ export function CartList({ order, events, school, currency, onCart }: CartListPr
                 icon={X}
                 kind="quiet"
                 label={messages.cart.remove(formatOrderLine(n, eventName, categoryName))}
-                onClick={ignoreDoubleTap(() => onCart(withLine(cart, line, 0)))}
+                onClick={ignoreDoubleTap(() => onCartChange(withLine(cart, line, 0)))}
               />
             </li>
           );
         })}
       </ul>
-      <Button className="cart-clear" onClick={ignoreDoubleTap(() => onCart([]))}>
+      <Button className="cart-clear" onClick={ignoreDoubleTap(() => onCartChange([]))}>
         {messages.cart.clear}
       </Button>
     </section>

@@ -26,7 +26,7 @@ export function EventTile({ event, view, school, selected, onSelect }: EventTile
   const phase = getEventPhase(event, siteTime());
   return (
     <button type="button" className={`event event-${stock}`} aria-pressed={selected} disabled={!canBeSold(event)} onClick={onSelect}>
-      <DateStub event={event} timeZone={view.site.timeZone} />
+      <DateBadge event={event} timeZone={view.site.timeZone} />
       <span className="event-body flex-column">
         <span className="event-name clamp">
           <EventName name={event.name} school={school} />
@@ -47,7 +47,7 @@ export function EventTile({ event, view, school, selected, onSelect }: EventTile
   );
 }
 
-function DateStub({ event: { starts, allDay }, timeZone }: { event: EventState; timeZone: string }) {
+function DateBadge({ event: { starts, allDay }, timeZone }: { event: EventState; timeZone: string }) {
   if (starts === undefined) {
     return (
       <span className="event-stub flex-column">
@@ -56,7 +56,7 @@ function DateStub({ event: { starts, allDay }, timeZone }: { event: EventState; 
       </span>
     );
   }
-  const { month, day, when } = formatEventDate(starts, timeZone, new Date(siteTime()), allDay);
+  const { month, day, weekdayAndTime } = formatEventDate(starts, timeZone, new Date(siteTime()), allDay);
   return (
     <span className="event-stub flex-column">
       <span className="visually-hidden">{formatFullDate(starts, timeZone, allDay)}</span>
@@ -67,7 +67,7 @@ function DateStub({ event: { starts, allDay }, timeZone }: { event: EventState; 
         {day}
       </span>
       <span className="event-when" aria-hidden="true">
-        {when}
+        {weekdayAndTime}
       </span>
     </span>
   );

@@ -19,13 +19,13 @@ interface PaymentPanelProps {
   readonly tender: Tender;
   readonly total: number;
   readonly currency: string;
-  readonly onTender: (tender: Tender) => void;
+  readonly onTenderChange: (tender: Tender) => void;
 }
 
 /**
  * Lets the clerk choose the payment method and enter the cash received. Cards are charged on a separate terminal, and only recorded here.
  */
-export function PaymentPanel({ tender, total, currency, onTender }: PaymentPanelProps) {
+export function PaymentPanel({ tender, total, currency, onTenderChange }: PaymentPanelProps) {
   const [keypadOpen, setKeypadOpen] = useState(false);
   const due = roundToCoins(total, currency);
   // For an empty cart, suggest the smallest banknotes, so that the row of buttons has no gaps.
@@ -40,11 +40,15 @@ export function PaymentPanel({ tender, total, currency, onTender }: PaymentPanel
     <div className="payment stack">
       <fieldset className="payment-kinds strip" disabled={total === 0}>
         <legend className="visually-hidden">{messages.sales.payment}</legend>
-        <ToggleButton className="payment-kind" on={tender.kind === 'cash'} onClick={() => onTender({ kind: 'cash', given: null })}>
+        <ToggleButton
+          className="payment-kind"
+          pressed={tender.kind === 'cash'}
+          onClick={() => onTenderChange({ kind: 'cash', given: null })}
+        >
           <Banknote />
           {messages.payment.kinds.cash}
         </ToggleButton>
-        <ToggleButton className="payment-kind" on={tender.kind === 'card'} onClick={() => onTender({ kind: 'card', cash: 0 })}>
+        <ToggleButton className="payment-kind" pressed={tender.kind === 'card'} onClick={() => onTenderChange({ kind: 'card', cash: 0 })}>
           <CreditCard />
           {messages.payment.kinds.card}
         </ToggleButton>
@@ -52,16 +56,16 @@ export function PaymentPanel({ tender, total, currency, onTender }: PaymentPanel
       {tender.kind === 'cash' && (
         <fieldset className="payment-notes" data-room={buttonCount} disabled={total === 0}>
           <legend className="visually-hidden">{messages.payment.given}</legend>
-          <ToggleButton on={givenCents === null} onClick={() => onTender({ kind: 'cash', given: null })}>
+          <ToggleButton pressed={givenCents === null} onClick={() => onTenderChange({ kind: 'cash', given: null })}>
             <FittedLabel text={messages.payment.exact} />
           </ToggleButton>
           {cashAmounts.map((note, index) => (
             <ToggleButton
               key={note}
               className={`payment-note-${index + 1}`}
-              on={givenCents === note}
+              pressed={givenCents === note}
               aria-label={messages.payment.givenAmount(formatMoney(note, currency))}
-              onClick={() => onTender({ kind: 'cash', given: note })}
+              onClick={() => onTenderChange({ kind: 'cash', given: note })}
             >
               <FittedLabel
                 text={formatWrappableMoney(note, currency, true)}
@@ -71,7 +75,7 @@ export function PaymentPanel({ tender, total, currency, onTender }: PaymentPanel
           ))}
           <ToggleButton
             className="payment-other"
-            on={isCustomAmount}
+            pressed={isCustomAmount}
             aria-label={messages.payment.other}
             onClick={() => setKeypadOpen(true)}
           >
@@ -89,10 +93,10 @@ export function PaymentPanel({ tender, total, currency, onTender }: PaymentPanel
       {tender.kind === 'card' && (
         <fieldset className="payment-notes payment-parts" disabled={total === 0}>
           <legend className="visually-hidden">{messages.payment.partInCash}</legend>
-          <ToggleButton on={cashCents === 0} onClick={() => onTender({ kind: 'card', cash: 0 })}>
+          <ToggleButton pressed={cashCents === 0} onClick={() => onTenderChange({ kind: 'card', cash: 0 })}>
             {messages.payment.allByCard}
           </ToggleButton>
-          <ToggleButton on={cashCents > 0} onClick={() => setKeypadOpen(true)}>
+          <ToggleButton pressed={cashCents > 0} onClick={() => setKeypadOpen(true)}>
             {cashCents > 0 ? messages.payment.inCash(formatMoney(cashCents, currency)) : messages.payment.partInCash}
           </ToggleButton>
         </fieldset>
@@ -102,8 +106,8 @@ export function PaymentPanel({ tender, total, currency, onTender }: PaymentPanel
           kind={tender.kind}
           total={tender.kind === 'cash' ? due : total}
           currency={currency}
-          onCents={(cents) => {
-            onTender(tender.kind === 'cash' ? { kind: 'cash', given: cents } : { kind: 'card', cash: cents });
+          onConfirm={(cents) => {
+            onTenderChange(tender.kind === 'cash' ? { kind: 'cash', given: cents } : { kind: 'card', cash: cents });
             setKeypadOpen(false);
           }}
           onClose={() => setKeypadOpen(false)}
@@ -131,12 +135,12 @@ interface CashDialogProps {
   readonly kind: Tender['kind'];
   readonly total: number;
   readonly currency: string;
-  readonly onCents: (cents: number) => void;
+  readonly onConfirm: (cents: number) => void;
   readonly onClose: () => void;
 }
 
 /** Asks for a cash amount. For a cash payment, this is the amount received. For a card payment, it is the part paid in cash. */
-function CashDialog({ kind, total, currency, onCents, onClose }: CashDialogProps) {
+function CashDialog({ kind, total, currency, onConfirm, onClose }: CashDialogProps) {
   const [typedCents, setCents] = useState<number | null>(0);
   const cents = typedCents ?? 0;
   const { given, partInCash, missing, change, charge } = messages.payment;
@@ -149,8 +153,8 @@ function CashDialog({ kind, total, currency, onCents, onClose }: CashDialogProps
       <p className="given-total">
         {messages.common.total} <strong>{formatMoney(total, currency)}</strong>
       </p>
-      <DialogForm className="form-beside" onSubmit={() => isValid && onCents(cents)}>
-        <AmountPad label={title} currency={currency} plausibleMax={total + findLargestBanknote(currency)} onCents={setCents} />
+      <DialogForm className="form-beside" onSubmit={() => isValid && onConfirm(cents)}>
+        <AmountPad label={title} currency={currency} maxPlausibleCents={total + findLargestBanknote(currency)} onAmountChange={setCents} />
         <p className="given-change bold">{kind === 'cash' ? changeText : charge(remainder)}</p>
       </DialogForm>
       <DialogActions confirm={messages.payment.apply} disabled={!isValid} />

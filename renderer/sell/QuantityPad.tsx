@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { Keypad } from '../input/Keypad';
 import { messages } from '../messages';
-import { eraseDigit, QUICK_QUANTITIES, quickQuantity, typeDigit } from './quantity';
+import { createQuickQuantity, eraseDigit, QUICK_QUANTITIES, typeDigit } from './quantity';
 import type { OrderEditor } from './useOrder';
 
 export function QuantityPad({ event, category, quantity, setQuantity }: OrderEditor) {
@@ -22,7 +22,7 @@ export function QuantityPad({ event, category, quantity, setQuantity }: OrderEdi
         <Keypad
           onDigit={(digit) => setQuantity((old) => typeDigit(old, digit))}
           onErase={() => setQuantity(eraseDigit)}
-          corner={{ label: messages.sell.quick, icon: LayoutGrid, onPress: () => setKeypadOpen(false) }}
+          cornerKey={{ label: messages.sell.quick, icon: LayoutGrid, onPress: () => setKeypadOpen(false) }}
         />
       ) : (
         <div className="keys">
@@ -32,7 +32,7 @@ export function QuantityPad({ event, category, quantity, setQuantity }: OrderEdi
               type="button"
               className="key"
               aria-pressed={n === quantity.value}
-              onClick={() => setQuantity(() => quickQuantity(n))}
+              onClick={() => setQuantity(() => createQuickQuantity(n))}
             >
               {n}
             </button>

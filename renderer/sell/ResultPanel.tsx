@@ -20,7 +20,7 @@ import { formatMoney } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { type Cart, countTickets } from './cart';
 import { EventName } from './EventName';
-import { type CompletedSale, reduceToAvailable, type SaleController } from './useSale';
+import { type CompletedSale, reduceCartToAvailable, type SaleController } from './useSale';
 
 export interface ResultPanelProps {
   readonly sale: SaleController;
@@ -120,7 +120,7 @@ function ResultContent(props: ResultPanelProps) {
     }
     case 'refused': {
       const { items, payment, hold } = state.pending.order;
-      const offer = reduceToAvailable(state, addHoldToStock(view.events, hold));
+      const offer = reduceCartToAvailable(state, addHoldToStock(view.events, hold));
       return (
         <>
           <ResultHeading icon={CircleX} title={messages.result.refused} />
@@ -181,7 +181,7 @@ function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSal
       <p className="result-agreed flex-row" data-unreported={sold.unreported}>
         <span className="result-id">{messages.result.sale(sold.sale)}</span> ·{' '}
         {sold.unreported ? messages.reserve.savedHere : messages.result.savedOn}
-        {!sold.unreported && <AgreementDots kiosks={view.kiosks} slot={sold.slot} agreed={sale.agreed} />}
+        {!sold.unreported && <AgreementDots kiosks={view.kiosks} slot={sold.slot} kiosksWithSlot={sale.kiosksWithSlot} />}
       </p>
       <div className="result-actions">
         <span className="result-printed" data-fault={progress === 'unknown' || isStalled}>

@@ -14,13 +14,13 @@ import { useEffect, useLayoutEffect } from '../ui/effects';
 import { formatMoney, formatNumber, formatWrappableMoney } from '../ui/format';
 import { CartList } from './CartList';
 import { ChargeDialog } from './ChargeDialog';
+import { CheckoutPanel } from './CheckoutPanel';
 import { type Cart, totalPrice } from './cart';
 import { EventTile } from './EventTile';
 import { QuantityPad } from './QuantityPad';
 import { eraseDigit, typeDigit } from './quantity';
 import { ResultPanel, type ResultPanelProps } from './ResultPanel';
 import { findCartWarning, findDisabledReason } from './sellCheck';
-import { Till } from './Till';
 import { cashPart, EXACT_CASH, type Tender, toPayment, toTender } from './tender';
 import type { OrderEditor } from './useOrder';
 import { canBeginSale } from './useSale';
@@ -133,7 +133,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
           {event?.categories.map((other) => (
             <ToggleButton
               key={other.id}
-              on={other.id === category?.id}
+              pressed={other.id === category?.id}
               disabled={other.left === 0}
               onClick={() => order.select(event.id, other.id)}
             >
@@ -149,11 +149,11 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
       </div>
       <div className="counter flex-column">
         {showsCart ? (
-          <CartList order={order} events={events} school={school} currency={currency} onCart={editCart} />
+          <CartList order={order} events={events} school={school} currency={currency} onCartChange={editCart} />
         ) : (
           <ResultPanel sale={sale} view={view} school={school} onUndo={undo} onRetry={retry} onChange={restoreCart} {...printProps} />
         )}
-        <Till view={view} order={order} events={events} school={school} disabledReason={disabledReason}>
+        <CheckoutPanel view={view} order={order} events={events} school={school} disabledReason={disabledReason}>
           {disabledReason === 'no_shift' ? (
             <button type="button" className="sell-button button-primary" onClick={() => setOpeningShift(true)}>
               {messages.shift.open}
@@ -169,7 +169,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
               {messages.sell.sell}
             </button>
           )}
-        </Till>
+        </CheckoutPanel>
       </div>
       {openingShift && (
         <DrawerDialog step="open" view={view} onDone={() => setOpeningShift(false)} onClose={() => setOpeningShift(false)} />
@@ -215,8 +215,8 @@ function useShortcuts(order: OrderEditor, onSell: () => void): void {
       const previousTyping = typing.current;
       typing.current = trackTyping(previousTyping, keyEvent);
       // Ignore a scanner's input, because its digits would set a quantity and its final Enter would make a sale.
-      if (typing.current.scanner) {
-        if (!previousTyping.scanner && typing.current.digits > 0) order.setQuantity(() => previousQuantity.current);
+      if (typing.current.isScanner) {
+        if (!previousTyping.isScanner && typing.current.digits > 0) order.setQuantity(() => previousQuantity.current);
         keyEvent.preventDefault();
         return;
       }

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type { EventState } from '../../shared/domain/events';
 import {
   type Cart,
-  countsByEvent,
   countTickets,
+  countTicketsByEvent,
+  getLineQuantity,
   hasNewPrice,
   limitCart,
-  lineQuantity,
   totalPrice,
   withCurrentPrices,
   withLine,
@@ -41,8 +41,8 @@ describe('a cart', () => {
       { ...adult, n: 4 },
       { ...child, n: 1 },
     ]);
-    expect(lineQuantity(result, 'match', 'adult')).toBe(4);
-    expect(lineQuantity(result, 'final', 'adult')).toBe(0);
+    expect(getLineQuantity(result, 'match', 'adult')).toBe(4);
+    expect(getLineQuantity(result, 'final', 'adult')).toBe(0);
   });
 
   it('removes a line when its number becomes 0', () => {
@@ -52,7 +52,7 @@ describe('a cart', () => {
 
   it('counts all tickets, and those of each event', () => {
     expect(countTickets(cart)).toBe(6);
-    expect([...countsByEvent(cart)]).toEqual([
+    expect([...countTicketsByEvent(cart)]).toEqual([
       ['match', 5],
       ['final', 1],
     ]);

@@ -6,7 +6,7 @@ export type Cart = readonly CartLine[];
 
 const matchesLine = (event: string, category: string) => (line: CartLine) => line.event === event && line.category === category;
 
-export function lineQuantity(cart: Cart, event: string, category: string): number {
+export function getLineQuantity(cart: Cart, event: string, category: string): number {
   return cart.find(matchesLine(event, category))?.n ?? 0;
 }
 
@@ -24,7 +24,7 @@ export function countTickets(cart: Cart): number {
 }
 
 /** Returns the number of tickets per event. Stock is checked per event, because all its categories share one pool of tickets. */
-export function countsByEvent(cart: Cart): ReadonlyMap<string, number> {
+export function countTicketsByEvent(cart: Cart): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { event, n } of cart) counts.set(event, (counts.get(event) ?? 0) + n);
   return counts;
@@ -61,7 +61,7 @@ export function limitCart(cart: Cart, event: string, limit: number): Cart {
 
 /** Returns the first event in `events` that has fewer tickets left than the cart needs, or null if there is no shortage. */
 export function findUnderstockedEvent(cart: Cart, events: readonly EventState[]): EventState | null {
-  for (const [id, n] of countsByEvent(cart)) {
+  for (const [id, n] of countTicketsByEvent(cart)) {
     const event = events.find((other) => other.id === id);
     if (event !== undefined && n > event.remaining) return event;
   }

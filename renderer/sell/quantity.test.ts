@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import { eraseDigit, NO_QUANTITY, QUICK_QUANTITIES, quickQuantity, typeDigit } from './quantity';
+import { createQuickQuantity, eraseDigit, NO_QUANTITY, QUICK_QUANTITIES, typeDigit } from './quantity';
 
 const typeDigits = (digits: string, initialQuantity = NO_QUANTITY) =>
   [...digits].reduce((quantity, digit) => typeDigit(quantity, Number(digit)), initialQuantity);
@@ -20,15 +20,15 @@ describe('quantity', () => {
   });
 
   it('starts over after a quick button: 4 and then 2 is 2, never 42', () => {
-    expect(typeDigits('2', quickQuantity(4)).value).toBe(2);
-    expect(typeDigits('25', quickQuantity(4)).value).toBe(25);
+    expect(typeDigits('2', createQuickQuantity(4)).value).toBe(2);
+    expect(typeDigits('25', createQuickQuantity(4)).value).toBe(25);
   });
 
   it('is erased digit by digit, and a quick button’s number at once', () => {
     expect(eraseDigit(typeDigits('12')).value).toBe(1);
     expect(eraseDigit(typeDigits('1')).value).toBe(0);
     expect(eraseDigit(NO_QUANTITY)).toEqual(NO_QUANTITY);
-    expect(eraseDigit(quickQuantity(10))).toEqual(NO_QUANTITY);
+    expect(eraseDigit(createQuickQuantity(10))).toEqual(NO_QUANTITY);
     expect(typeDigits('5', eraseDigit(typeDigits('12'))).value).toBe(15);
   });
 

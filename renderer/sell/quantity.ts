@@ -9,23 +9,23 @@ const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
 export interface Quantity {
   readonly value: number;
   /** Whether the next digit is appended. False after a quick-quantity button, so that tapping 4 and then typing 2 gives 2, not 42. */
-  readonly typing: boolean;
+  readonly isTyping: boolean;
 }
 
-export const NO_QUANTITY: Quantity = { value: 0, typing: false };
+export const NO_QUANTITY: Quantity = { value: 0, isTyping: false };
 
-export function quickQuantity(value: number): Quantity {
-  return { value, typing: false };
+export function createQuickQuantity(value: number): Quantity {
+  return { value, isTyping: false };
 }
 
 /** Appends a digit to the quantity, or starts a new quantity if none is being typed. Digits beyond `DIGITS_MAX` are ignored. */
-export function typeDigit({ value, typing }: Quantity, digit: number): Quantity {
-  if (!typing) return { value: digit, typing: true };
+export function typeDigit({ value, isTyping }: Quantity, digit: number): Quantity {
+  if (!isTyping) return { value: digit, isTyping: true };
   const next = value * 10 + digit;
-  return String(next).length > DIGITS_MAX ? { value, typing } : { value: next, typing };
+  return String(next).length > DIGITS_MAX ? { value, isTyping } : { value: next, isTyping };
 }
 
 /** Removes the last typed digit, or clears the whole quantity if it was set with a quick-quantity button. */
-export function eraseDigit({ value, typing }: Quantity): Quantity {
-  return typing ? { value: Math.floor(value / 10), typing } : NO_QUANTITY;
+export function eraseDigit({ value, isTyping }: Quantity): Quantity {
+  return isTyping ? { value: Math.floor(value / 10), isTyping } : NO_QUANTITY;
 }

@@ -55,7 +55,7 @@ export interface SellContext {
   readonly cart: Cart;
   readonly hold: Hold | null;
   /** True if the cart was filled from a hold that no longer exists. */
-  readonly holdEnded?: boolean;
+  readonly hasHoldEnded?: boolean;
   readonly sale: SaleState;
   readonly session: Pick<SessionView, 'state' | 'clerk' | 'shift'>;
   readonly tender: Tender;
@@ -67,7 +67,7 @@ export interface SellContext {
  * kiosk is offline. When it is online, its stock count may be stale, so the sale is submitted and is checked when the log applies it.
  */
 export function findDisabledReason(context: SellContext): DisabledReason | null {
-  const { view, events, event, cart, hold, holdEnded, sale, session, tender, currency } = context;
+  const { view, events, event, cart, hold, hasHoldEnded, sale, session, tender, currency } = context;
   if (sale.kind === 'selling' || sale.kind === 'checking') return sale.kind;
   if (sale.kind === 'cancelling') return 'checking';
   const status = sellingStatus(view);
@@ -79,7 +79,7 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
     if (session.shift === null) return 'no_shift';
   }
   if (event === null && cart.length === 0) return 'no_event';
-  if (holdEnded) return 'hold_ended';
+  if (hasHoldEnded) return 'hold_ended';
   const offline = status === 'offline';
   if (offline && hold !== null) return 'hold_offline';
   const cartEvents = cart.length === 0 && event !== null ? [event] : events.filter(({ id }) => cart.some((line) => line.event === id));

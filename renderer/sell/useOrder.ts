@@ -7,7 +7,7 @@ import { useNow } from '../api/clock';
 import { getCached, queryClient } from '../api/queries';
 import { canBeSold, listEventsOnSale } from '../features/stock';
 import { useEffect } from '../ui/effects';
-import { type Cart, lineQuantity, withLine } from './cart';
+import { type Cart, getLineQuantity, withLine } from './cart';
 import type { Quantity } from './quantity';
 import { EXACT_CASH } from './tender';
 
@@ -24,7 +24,7 @@ export function useOrder(allEvents: readonly EventState[]) {
   const [cart, setCart] = useState<Cart>(() => savedTill().cart);
   const [holdId, setHoldId] = useState(() => savedTill().hold);
   const [selection, setSelection] = useState<{ event: string; category?: string | undefined } | null>(cart.at(-1) ?? null);
-  const [typing, setTyping] = useState(false);
+  const [isTyping, setIsTyping] = useState(false);
   const [tender, setTender] = useState(() => savedTill().tender);
   useEffect(() => {
     saveTill({ cart: [...cart], hold: holdId, tender });
@@ -49,9 +49,9 @@ export function useOrder(allEvents: readonly EventState[]) {
   };
   const select = (eventId: string, categoryId?: string) => {
     setSelection({ event: eventId, category: categoryId });
-    setTyping(false);
+    setIsTyping(false);
   };
-  const quantity: Quantity = { value: event === null || category === null ? 0 : lineQuantity(cart, event.id, category.id), typing };
+  const quantity: Quantity = { value: event === null || category === null ? 0 : getLineQuantity(cart, event.id, category.id), isTyping };
   return {
     events,
     event,
@@ -65,13 +65,13 @@ export function useOrder(allEvents: readonly EventState[]) {
     setQuantity: (change: (old: Quantity) => Quantity) => {
       if (event === null || category === null) return;
       const next = change(quantity);
-      setTyping(next.typing);
+      setIsTyping(next.isTyping);
       updateCart(withLine(cart, { event: event.id, category: category.id, price: category.price }, next.value), activeHold?.hold.id);
     },
     /** The hold that the tickets in the cart come from, or null. */
     hold: activeHold?.hold ?? null,
     /** True if the cart was filled from a hold that has since expired or been sold or released. */
-    holdEnded: holdId !== null && activeHold === null,
+    hasHoldEnded: holdId !== null && activeHold === null,
     /** Adds all tickets of a hold to the cart. If the cart was filled from another hold, it is emptied first. */
     takeHold: ({ id, categories }: EventState, hold: Hold) => {
       const { id: category, price } = categories[0]!;
@@ -79,13 +79,13 @@ export function useOrder(allEvents: readonly EventState[]) {
       if (activeHold?.hold.id === hold.id) return;
       // A sale can draw on only one hold.
       const baseCart = holdId === null ? cart : [];
-      setCart(withLine(baseCart, { event: id, category, price }, lineQuantity(baseCart, id, category) + hold.n));
+      setCart(withLine(baseCart, { event: id, category, price }, getLineQuantity(baseCart, id, category) + hold.n));
       setHoldId(hold.id);
       setTender(EXACT_CASH);
     },
     /** Replaces the cart, for example with the items of a refused order. An empty cart also resets the order for the next sale. */
     setCart: (next: Cart, hold?: string) => {
-      setTyping(false);
+      setIsTyping(false);
       updateCart(next, hold ?? activeHold?.hold.id);
       if (next.length > 0) return;
       // Reset the payment, the category and the event, so that they do not carry over to the next customer.

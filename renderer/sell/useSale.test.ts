@@ -5,7 +5,7 @@ import type { SaleView } from '../../shared/api/service';
 import { type PendingSale, tillSchema } from '../../shared/api/till';
 import {
   canBeginSale,
-  reduceToAvailable,
+  reduceCartToAvailable,
   type SaleState,
   stateAfterResponse,
   stateAfterSaleUpdate,
@@ -54,11 +54,12 @@ describe('a sale', () => {
   });
 
   it('offers the rest only if too few tickets are left', () => {
-    const offerFor = (reason: Reason, remaining: number) => reduceToAvailable(stateAfterResponse(pending, refusal(reason, remaining)), []);
+    const offerFor = (reason: Reason, remaining: number) =>
+      reduceCartToAvailable(stateAfterResponse(pending, refusal(reason, remaining)), []);
     expect(offerFor('not_enough', 3)).toEqual([{ ...items[0], n: 3 }]);
     expect(offerFor('not_enough', 0)).toBeNull();
     expect(offerFor('no_majority', 3)).toBeNull();
-    expect(reduceToAvailable(sellingState, [])).toBeNull();
+    expect(reduceCartToAvailable(sellingState, [])).toBeNull();
   });
 
   it('offers an order of several events, reduced where too few are left', () => {
@@ -71,13 +72,13 @@ describe('a sale', () => {
       { id: 'demo', remaining: demo },
       { id: 'final', remaining: 9 },
     ];
-    expect(reduceToAvailable(refusedState, stock(6))).toEqual([
+    expect(reduceCartToAvailable(refusedState, stock(6))).toEqual([
       ...items,
       { event: 'demo', category: 'child', n: 1, price: 0 },
       order.items[2],
     ]);
     // Another kiosk has refunded tickets meanwhile, so the original order fits again and there is no smaller one to offer.
-    expect(reduceToAvailable(refusedState, stock(7))).toBeNull();
+    expect(reduceCartToAvailable(refusedState, stock(7))).toBeNull();
   });
 });
 

@@ -17,7 +17,7 @@ import { newRequestId, useAction } from '../features/useAction';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { refusalError } from '../ui/errors';
-import { type Cart, countsByEvent, limitCart } from './cart';
+import { type Cart, countTicketsByEvent, limitCart } from './cart';
 import { savedTill, saveTill } from './useOrder';
 
 /** A completed sale as the screen shows it. It is recorded in the log or, if it was made offline, in the kiosk's own ledger. */
@@ -54,10 +54,10 @@ export function stateAfterResponse(pending: PendingSale, response: Response): Sa
  * After a `not_enough` refusal, returns the cart reduced to the available tickets, or null if there is nothing to offer. A refusal reports
  * the stock of only one event, so for a multi-event order the stock is read from `events`.
  */
-export function reduceToAvailable(state: SaleState, events: readonly Pick<EventState, 'id' | 'remaining'>[]): Cart | null {
+export function reduceCartToAvailable(state: SaleState, events: readonly Pick<EventState, 'id' | 'remaining'>[]): Cart | null {
   if (state.kind !== 'refused' || state.refusal.reason !== 'not_enough') return null;
   const { refusal, pending } = state;
-  const counts = countsByEvent(pending.order.items);
+  const counts = countTicketsByEvent(pending.order.items);
   let cart: Cart = pending.order.items;
   for (const [event, n] of counts) {
     const remaining = counts.size === 1 ? refusal.remaining : events.find(({ id }) => id === event)?.remaining;
@@ -170,7 +170,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   return {
     state,
     /** The kiosks that are known to have the last sale in their logs, including any that have since gone offline. */
-    agreed: useKiosksWithSlot(view.kiosks, state.kind === 'sold' ? state.sold.slot : null),
+    kiosksWithSlot: useKiosksWithSlot(view.kiosks, state.kind === 'sold' ? state.sold.slot : null),
     /** True if a refusal arrived while the clerk was entering the next order. It stays true until the clerk dismisses the refusal. */
     hasUnseenRefusal: unseenRefusal === state,
     /** True if the last sale was undone at this kiosk, so this clerk must return the money. */

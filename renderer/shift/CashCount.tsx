@@ -24,11 +24,11 @@ export function sumCounts(counts: CashCounts, currency: string): number | null {
 interface CashCountProps {
   readonly currency: string;
   readonly counts: CashCounts;
-  readonly onCounts: (counts: CashCounts) => void;
+  readonly onCountsChange: (counts: CashCounts) => void;
 }
 
 /** A form for counting cash. It has a field for each note and coin, a field for any other amount, and a keypad. */
-export function CashCount({ currency, counts, onCounts }: CashCountProps) {
+export function CashCount({ currency, counts, onCountsChange }: CashCountProps) {
   const texts = messages.shift.count;
   const { notes = [], coins = [] } = findDenominations(currency) ?? {};
   const faceValues = [...notes, ...coins, OTHER_AMOUNT];
@@ -40,7 +40,7 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
     root.current?.querySelector<HTMLElement>('[role=spinbutton]')?.focus();
   }, []);
   const setTyped = (faceValue: number, typed: string) => {
-    if (faceValue === OTHER_AMOUNT || PIECE_COUNT_PATTERN.test(typed)) onCounts({ ...counts, [faceValue]: typed });
+    if (faceValue === OTHER_AMOUNT || PIECE_COUNT_PATTERN.test(typed)) onCountsChange({ ...counts, [faceValue]: typed });
   };
   const press = (key: string) => setTyped(active, applyAmountKey(counts[active] ?? '', key)!);
   const onKey = (event: KeyboardEvent<HTMLElement>) => {
@@ -125,7 +125,9 @@ export function CashCount({ currency, counts, onCounts }: CashCountProps) {
         <Keypad
           onDigit={(digit) => press(String(digit))}
           onErase={() => press('Backspace')}
-          corner={active === OTHER_AMOUNT ? createAmountKey(currency, press) : { label: messages.common.next, onPress: () => moveFocus(1) }}
+          cornerKey={
+            active === OTHER_AMOUNT ? createAmountKey(currency, press) : { label: messages.common.next, onPress: () => moveFocus(1) }
+          }
         />
       </div>
     </div>

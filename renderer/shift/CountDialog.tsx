@@ -71,7 +71,7 @@ export function CountDialog({ shift, view, onClose }: CountDialogProps) {
         <CashCount
           currency={currency}
           counts={counts}
-          onCounts={(next) => {
+          onCountsChange={(next) => {
             setCounts(next);
             setConfirming(false);
           }}

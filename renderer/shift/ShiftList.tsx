@@ -50,24 +50,24 @@ export function ShiftSummary(props: ShiftProps) {
 interface ShiftListProps {
   /** Null until the list has been loaded. */
   readonly shifts: readonly ShiftView[] | null;
-  readonly shown: number | null;
+  readonly selectedShiftNumber: number | null;
   readonly view: KioskView;
   readonly onSelect: (shift: number) => void;
 }
 
 /** A drop-down list of the shifts. It replaces `ShiftList` in a narrow window. */
-export function ShiftPicker({ shifts, shown, view, onSelect }: ShiftListProps) {
+export function ShiftPicker({ shifts, selectedShiftNumber, view, onSelect }: ShiftListProps) {
   if (!shifts?.length) return null;
   const options = shifts.map((shift) => ({
     value: String(shift.shift),
     label: `${formatClerkName({ shift, view })} · ${formatShiftNumber(shift)} · ${formatShiftHours({ shift, view })}`,
   }));
-  const isListed = shifts.some(({ shift }) => shift === shown);
+  const isListed = shifts.some(({ shift }) => shift === selectedShiftNumber);
   return (
     <div className="shift-picker not-printed">
       <Picker
         label={messages.shift.shifts}
-        value={isListed ? String(shown) : ''}
+        value={isListed ? String(selectedShiftNumber) : ''}
         options={isListed ? options : [{ value: '', label: messages.shift.chooseHint }, ...options]}
         onChange={(value) => onSelect(Number(value))}
       />
@@ -75,7 +75,7 @@ export function ShiftPicker({ shifts, shown, view, onSelect }: ShiftListProps) {
   );
 }
 
-export function ShiftList({ shifts, shown, view, onSelect }: ShiftListProps) {
+export function ShiftList({ shifts, selectedShiftNumber, view, onSelect }: ShiftListProps) {
   return (
     <section className="card shift-list stack-wide" aria-label={messages.shift.shifts}>
       <h3>{messages.shift.shifts}</h3>
@@ -86,7 +86,7 @@ export function ShiftList({ shifts, shown, view, onSelect }: ShiftListProps) {
             <button
               type="button"
               className="row-button flex-row"
-              aria-pressed={shift.shift === shown}
+              aria-pressed={shift.shift === selectedShiftNumber}
               onClick={() => onSelect(shift.shift)}
             >
               <span className="row-text">

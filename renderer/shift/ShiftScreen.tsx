@@ -47,7 +47,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
 
   const isOwnShift = shownNumber === session.shift?.shift;
   const shown = report ?? (isOwnShift ? session.shift : null);
-  const listProps = { shifts, shown: shownNumber, view, onSelect: setSelectedShiftNumber };
+  const listProps = { shifts, selectedShiftNumber: shownNumber, view, onSelect: setSelectedShiftNumber };
   return (
     <div className="page shift">
       <h2 className="visually-hidden">{messages.shift.title}</h2>

@@ -28,7 +28,7 @@ export function ExitButton({ view: { session }, className }: { view: KioskView; 
         <DialogActions confirm={texts.open} onConfirm={() => void send(STOP_REQUEST).then(setStep)} />
       </Dialog>
     ) : (
-      <ApprovalDialog request={STOP_REQUEST} needs="kiosks" texts={{ ...texts, allow: texts.open }} onEnd={setStep} />
+      <ApprovalDialog request={STOP_REQUEST} requiredPermission="kiosks" texts={{ ...texts, allow: texts.open }} onEnd={setStep} />
     );
   return (
     <>
@@ -50,7 +50,7 @@ function OutcomeDialog({ response, onClose }: { response: Response; onClose: () 
         {error === null ? messages.exit.busy : messages.exit.failed(error.format())}
         {error?.code && <ErrorCode code={error.code} />}
       </p>
-      {error !== null && <DialogActions closeKind="primary" />}
+      {error !== null && <DialogActions closeButtonKind="primary" />}
     </Dialog>
   );
 }

@@ -62,7 +62,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
             key={clerk?.id}
             label={clerk === null ? messages.signIn.choose : messages.signIn.pin(clerk.name)}
             pin={pin}
-            onPin={setPin}
+            onPinChange={setPin}
             disabled={busy}
             focused={clerk !== null}
           />

@@ -31,13 +31,13 @@ export function useAutoLock(minutes: number, signedIn: boolean): void {
 }
 
 function now(): ClockReading {
-  return { wall: Date.now(), monotonic: performance.now() };
+  return { wallMs: Date.now(), monotonicMs: performance.now() };
 }
 
 /** A point in time on both the wall clock and the monotonic clock, in ms. */
 interface ClockReading {
-  readonly wall: number;
-  readonly monotonic: number;
+  readonly wallMs: number;
+  readonly monotonicMs: number;
 }
 
 /**
@@ -45,5 +45,5 @@ interface ClockReading {
  * clock stops during sleep, and the wall clock can be set back.
  */
 export function getElapsedMs(since: ClockReading, now: ClockReading): number {
-  return Math.max(now.wall - since.wall, now.monotonic - since.monotonic);
+  return Math.max(now.wallMs - since.wallMs, now.monotonicMs - since.monotonicMs);
 }

@@ -27,6 +27,6 @@ export function IconButton({ icon: Icon, label, kind, ...props }: Omit<ButtonPro
 }
 
 /** A large button that stays highlighted while it is selected. */
-export function ToggleButton({ on, className = '', ...props }: ComponentProps<'button'> & { on: boolean }) {
-  return <button type="button" className={`choice ${className}`} aria-pressed={on} {...props} />;
+export function ToggleButton({ pressed, className = '', ...props }: ComponentProps<'button'> & { pressed: boolean }) {
+  return <button type="button" className={`choice ${className}`} aria-pressed={pressed} {...props} />;
 }

@@ -10,13 +10,13 @@ interface DialogProps {
   readonly title: string;
   readonly className?: string;
   /** Set this when the dialog needs no more input. A tap outside the dialog then closes it, and is passed on to any button underneath. */
-  readonly finished?: boolean;
+  readonly isDismissible?: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
 /** A modal dialog. It traps the focus while it is open, closes on Escape, and restores the previous focus when it closes. */
-export function Dialog({ title, className = '', finished = false, onClose, children }: DialogProps) {
+export function Dialog({ title, className = '', isDismissible = false, onClose, children }: DialogProps) {
   const ref = useRef<HTMLDialogElement>(null);
   const headingId = useId();
   const formId = useId();
@@ -35,14 +35,14 @@ export function Dialog({ title, className = '', finished = false, onClose, child
   const handleClick = ({ target, currentTarget, clientX: x, clientY: y }: MouseEvent) => {
     const { left, right, top, bottom } = currentTarget.getBoundingClientRect();
     const isOutside = target === currentTarget && (x < left || x > right || y < top || y > bottom);
-    if (!finished || !isOutside) return;
+    if (!isDismissible || !isOutside) return;
     flushSync(onClose);
     document.elementFromPoint(x, y)?.closest('button')?.click();
   };
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: keyboard users close the dialog with Escape
     <dialog
-      data-finished={finished}
+      data-dismissible={isDismissible}
       onClick={handleClick}
       ref={ref}
       className={`dialog ${className}`}
@@ -76,7 +76,7 @@ export function DialogForm({ className = '', onSubmit, children }: { className?:
 interface DialogActionsProps {
   /** The label of the button that closes the dialog without changing anything. The default is "Cancel". */
   readonly close?: string;
-  readonly closeKind?: 'primary';
+  readonly closeButtonKind?: 'primary';
   /** Gives the focus to the button that closes the dialog. Set this if the dialog's first button is a risky one. */
   readonly focusClose?: boolean;
   /** The label of the confirm button. If omitted, the button is not shown. */
@@ -90,7 +90,7 @@ interface DialogActionsProps {
 }
 
 /** The row of buttons at the bottom of a dialog. */
-export function DialogActions({ close = messages.common.cancel, closeKind, focusClose, ...props }: DialogActionsProps) {
+export function DialogActions({ close = messages.common.cancel, closeButtonKind, focusClose, ...props }: DialogActionsProps) {
   const { confirm, danger, disabled, onConfirm, children } = props;
   const { formId, onClose } = useContext(DialogContext);
   const closeButton = useRef<HTMLButtonElement>(null);
@@ -100,7 +100,7 @@ export function DialogActions({ close = messages.common.cancel, closeKind, focus
   const action = onConfirm === undefined ? ({ type: 'submit', form: formId } as const) : { onClick: onConfirm };
   return (
     <div className="dialog-actions">
-      <Button ref={closeButton} kind={closeKind} onClick={onClose}>
+      <Button ref={closeButton} kind={closeButtonKind} onClick={onClose}>
         {close}
       </Button>
       {children}

@@ -71,7 +71,7 @@ export interface EventDate {
   readonly month: string;
   readonly day: string;
   /** The weekday and time. Includes the year if the event is not in the current year. */
-  readonly when: string;
+  readonly weekdayAndTime: string;
 }
 
 export function formatEventDate(starts: string, timeZone: string, now: Date, allDay?: true): EventDate {
@@ -86,7 +86,7 @@ export function formatEventDate(starts: string, timeZone: string, now: Date, all
   return {
     month: isToday ? messages.sales.periods.today : formatShortMonth(at),
     day: formatDay(at),
-    when: formatYear(at) === formatYear(now) ? weekdayAndTime : `${weekdayAndTime} ${formatYear(at)}`,
+    weekdayAndTime: formatYear(at) === formatYear(now) ? weekdayAndTime : `${weekdayAndTime} ${formatYear(at)}`,
   };
 }
 

@@ -8,6 +8,7 @@ import { settingsSchema } from './settings';
 const counterSettingsSchema = z.strictObject({
   /** If true, the window is full screen, the system's shortcuts are blocked, and quitting requires a manager's PIN. */
   kioskMode: z.boolean(),
+  /** If true, a sale's tickets are printed immediately. Otherwise a preview is shown first. */
   printsAtOnce: z.boolean(),
   startAtLogin: z.boolean(),
 });

@@ -117,13 +117,13 @@ function TextKeys({ field, children }: { field: HTMLInputElement; children: Reac
       <div>{topRow}</div>
       <div>{middleRow}</div>
       <div>
-        <Key name={messages.keyboard.shift} icon={<ArrowBigUp />} on={shift} onPress={() => setShift(!shift)} />
+        <Key name={messages.keyboard.shift} icon={<ArrowBigUp />} pressed={shift} onPress={() => setShift(!shift)} />
         {bottomRow}
         <Key name={messages.keypad.erase} icon={<Delete />} onPress={() => edit('delete')} />
       </div>
       <div>
         {(Object.keys(LAYERS) as Layer[]).map((name) => (
-          <Key key={name} name={name} on={name === layer} onPress={() => setLayer(name)} />
+          <Key key={name} name={name} pressed={name === layer} onPress={() => setLayer(name)} />
         ))}
         <Key name={messages.keyboard.space} icon={<Space />} wide onPress={() => edit('insertText', ' ')} />
         {children}

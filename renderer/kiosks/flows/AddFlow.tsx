@@ -112,12 +112,12 @@ function InvitationCode({ invitation: { code, addresses, expiresAt }, name }: { 
 
 /** Shows which machine has used the invitation code, and its progress towards becoming a voting member. */
 function JoiningKiosk({ id, name, old, onNewCode }: { id: number; name: string; old: KioskSummary | undefined; onNewCode: () => void }) {
-  const { view, onFlow } = useFlow();
+  const { view, onFlowChange } = useFlow();
   const { add } = messages.flows;
   const kiosk = describeKiosk({ id, name });
   const progress = findJoinProgress(view, id);
   return (
-    <FlowDialog done focusClose action={progress === null ? { label: add.another, run: onNewCode } : null}>
+    <FlowDialog isDone focusClose action={progress === null ? { label: add.another, run: onNewCode } : null}>
       {progress === null ? (
         <Success text={add.joined(kiosk)} />
       ) : (
@@ -134,7 +134,7 @@ function JoiningKiosk({ id, name, old, onNewCode }: { id: number; name: string; 
       <MajorityWarning />
       <div className="flow-buttons cluster">
         {progress !== null && <Button onClick={onNewCode}>{add.newCode}</Button>}
-        <Button onClick={() => onFlow({ kind: 'stolen', kiosk: id })}>{add.unknownMachine}</Button>
+        <Button onClick={() => onFlowChange({ kind: 'stolen', kiosk: id })}>{add.unknownMachine}</Button>
       </div>
     </FlowDialog>
   );

@@ -21,7 +21,7 @@ export function AddressFlow({ kiosk }: { kiosk: KioskSummary }) {
   };
   if (isSent || action.delayed !== null)
     return (
-      <FlowDialog done>
+      <FlowDialog isDone>
         {isOnline(kiosk) ? <Success text={texts.found(kiosk.id)} /> : <p role="status">{texts.trying(kiosk.id)}</p>}
       </FlowDialog>
     );

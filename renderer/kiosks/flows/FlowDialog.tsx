@@ -28,9 +28,9 @@ interface FlowState {
    */
   readonly action: Action;
   /** Switches to another flow without asking for the PIN again, or closes the dialog if `flow` is null. */
-  readonly onFlow: (flow: Flow | null) => void;
+  readonly onFlowChange: (flow: Flow | null) => void;
   /** Closes the dialog, and shows another screen. */
-  readonly onScreen: (screen: FlowScreen) => void;
+  readonly onNavigate: (screen: FlowScreen) => void;
 }
 
 export const FlowContext = createContext<FlowState | null>(null);
@@ -43,7 +43,7 @@ interface FlowDialogProps {
   /** The step's main button. Without it, the dialog can only be closed. */
   readonly action?: { readonly label: string; readonly run: () => void; readonly disabled?: boolean; readonly danger?: boolean } | null;
   /** If true, the closing button is labelled "Close" instead of "Cancel", because there is nothing left to cancel. */
-  readonly done?: boolean;
+  readonly isDone?: boolean;
   /** If true, the closing button gets the focus. See `DialogActions`. */
   readonly focusClose?: boolean;
   readonly error?: DisplayError | Error | null;
@@ -51,16 +51,16 @@ interface FlowDialogProps {
 }
 
 /** Shows one step of a guided flow as a dialog. */
-export function FlowDialog({ action = null, done = false, focusClose = false, error = null, children }: FlowDialogProps) {
-  const { title, onFlow } = useFlow();
+export function FlowDialog({ action = null, isDone = false, focusClose = false, error = null, children }: FlowDialogProps) {
+  const { title, onFlowChange } = useFlow();
   const { close, cancel } = messages.common;
   // The React key remounts the dialog for each step, so that `useTouchInput` ignores the second tap of a double tap.
   return (
-    <Dialog key={action?.label} title={title} className="flow" onClose={() => onFlow(null)}>
+    <Dialog key={action?.label} title={title} className="flow" onClose={() => onFlowChange(null)}>
       <DialogForm onSubmit={() => !action?.disabled && action?.run()}>{children}</DialogForm>
       <ErrorLine error={error} />
       <DialogActions
-        close={done ? close : cancel}
+        close={isDone ? close : cancel}
         focusClose={focusClose}
         confirm={action?.label}
         danger={action?.danger ?? false}
@@ -73,7 +73,7 @@ export function FlowDialog({ action = null, done = false, focusClose = false, er
 /** Shown in place of a flow that is not available right now. `reason` explains why. */
 export function BlockedStep({ reason }: { reason: string }) {
   return (
-    <FlowDialog done>
+    <FlowDialog isDone>
       <Warning text={reason} />
     </FlowDialog>
   );
@@ -93,12 +93,12 @@ export function Success({ text }: { text: string }) {
 
 /** Shows a warning while this kiosk can't write to the log. If this kiosk could recover the site, a button opens the recovery flow. */
 export function MajorityWarning() {
-  const { view, onFlow } = useFlow();
+  const { view, onFlowChange } = useFlow();
   if (view.connection === 'selling') return null;
   return (
     <>
       <Warning text={messages.flows.needsMajority} />
-      {lacksMajority(view) && <Button onClick={() => onFlow({ kind: 'recover' })}>{messages.flows.recover.offer}</Button>}
+      {lacksMajority(view) && <Button onClick={() => onFlowChange({ kind: 'recover' })}>{messages.flows.recover.offer}</Button>}
     </>
   );
 }

@@ -20,24 +20,24 @@ type PinProtectedFlow = Exclude<Flow, { kind: 'backups' }>;
 interface FlowHostProps {
   readonly flow: Flow;
   readonly view: KioskView;
-  readonly onFlow: (flow: Flow | null) => void;
-  readonly onScreen: (screen: FlowScreen) => void;
+  readonly onFlowChange: (flow: Flow | null) => void;
+  readonly onNavigate: (screen: FlowScreen) => void;
 }
 
 /** Asks for a manager's PIN, and then shows a flow. */
-export function FlowHost({ flow, view, onFlow, onScreen: showScreen }: FlowHostProps) {
+export function FlowHost({ flow, view, onFlowChange, onNavigate: showScreen }: FlowHostProps) {
   const action = useAction();
   // Don't ask for the PIN here. The Backups dialog prompts for it only in the steps that need it.
-  if (flow.kind === 'backups') return <BackupsDialog view={view} onClose={() => onFlow(null)} />;
+  if (flow.kind === 'backups') return <BackupsDialog view={view} onClose={() => onFlowChange(null)} />;
   const title = getFlowTitle(flow, view);
-  const onScreen = (screen: FlowScreen) => {
-    onFlow(null);
+  const onNavigate = (screen: FlowScreen) => {
+    onFlowChange(null);
     showScreen(screen);
   };
   return (
-    <ManagerPinGuard title={title} skipsPin={flow.kind === 'menu'} onClose={() => onFlow(null)}>
+    <ManagerPinGuard title={title} skipsPin={flow.kind === 'menu'} onClose={() => onFlowChange(null)}>
       {(approval) => (
-        <FlowContext.Provider value={{ view, title, approval, action, onFlow, onScreen }}>
+        <FlowContext.Provider value={{ view, title, approval, action, onFlowChange, onNavigate }}>
           <CurrentFlow key={JSON.stringify(flow)} flow={flow} />
         </FlowContext.Provider>
       )}
@@ -73,7 +73,7 @@ function CurrentFlow({ flow }: { flow: PinProtectedFlow }) {
 
 /** Lists the guided flows that apply to a kiosk, each with a short description. */
 function FlowMenu({ kiosk }: { kiosk: KioskSummary }) {
-  const { view, onFlow } = useFlow();
+  const { view, onFlowChange } = useFlow();
   const isInstalled = useRoute('machine').data?.isInstalled === true;
   const { id, self, stolen } = kiosk;
   const choices = [
@@ -85,11 +85,11 @@ function FlowMenu({ kiosk }: { kiosk: KioskSummary }) {
     ['leave', self && isInstalled],
   ] as const;
   return (
-    <FlowDialog done>
+    <FlowDialog isDone>
       {choices
         .filter(([, applies]) => applies)
         .map(([kind]) => (
-          <Button key={kind} className="flow-choice" onClick={() => onFlow({ kind, kiosk: id })}>
+          <Button key={kind} className="flow-choice" onClick={() => onFlowChange({ kind, kiosk: id })}>
             <strong>{messages.flows[kind].open}</strong> <span>{messages.flows[kind].hint}</span>
           </Button>
         ))}

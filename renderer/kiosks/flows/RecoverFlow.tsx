@@ -63,7 +63,7 @@ function NextSteps() {
   const texts = messages.flows.recover;
   const withQuotas = events.filter(({ open, categories }) => open && categories.some(({ left }) => left !== undefined));
   return (
-    <FlowDialog done>
+    <FlowDialog isDone>
       <Success text={texts.done} />
       <ol className="flow-list">
         {withQuotas.length > 0 && <li>{texts.quotas(withQuotas.map(({ name }) => name).join(', '))}</li>}

@@ -18,8 +18,8 @@ export function RejoinFlow() {
   const texts = messages.flows.rejoin;
   const { mutate, isPending, isSuccess, error } = useCall('rejoin');
   const [isConfirmed, setIsConfirmed] = useState(false);
-  if (isPending || isSuccess) return <Restarting />;
-  if (isOnlyMember(view)) return <FlowDialog done error={messageError(localized('only_member_rejoins'))} />;
+  if (isPending || isSuccess) return <RestartingDialog />;
+  if (isOnlyMember(view)) return <FlowDialog isDone error={messageError(localized('only_member_rejoins'))} />;
   if (isMajorityDependentOn(view, [view.kiosk.id])) return <BlockedStep reason={texts.majorityAtRisk} />;
   return (
     <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval }), disabled: !isConfirmed, danger: true }} error={error}>
@@ -41,7 +41,7 @@ export function LeaveFlow() {
   const { mutate, isPending, isSuccess, error } = useCall('leaveSite');
   const [data, setData] = useState<(typeof DATA_CHOICES)[number]>('keep');
   const [isConfirmed, setIsConfirmed] = useState(false);
-  if (isPending || isSuccess) return <Restarting />;
+  if (isPending || isSuccess) return <RestartingDialog />;
   const isStillMember =
     view.memberCount > 0 &&
     findRemedyFlow(view)?.kind !== 'leave' &&
@@ -62,9 +62,9 @@ export function LeaveFlow() {
   );
 }
 
-function Restarting() {
+function RestartingDialog() {
   return (
-    <FlowDialog done>
+    <FlowDialog isDone>
       <p role="status">{messages.flows.restarting}</p>
     </FlowDialog>
   );

@@ -29,20 +29,20 @@ interface RetireFlowProps {
 
 /** Removes a kiosk from the site's members. If the kiosk could not return its reserve of tickets, the flow then offers a write-off. */
 export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlowProps) {
-  const { view, approval, onFlow } = useFlow();
+  const { view, approval, onFlowChange } = useFlow();
   const { retire, writeOff } = messages.flows;
   const change = useMembershipChange(true);
   const [isInPossession, setIsInPossession] = useState(false);
   const name = describeKiosk(kiosk);
   if (change.state.kind === 'working')
     return (
-      <FlowDialog done>
+      <FlowDialog isDone>
         <ChangeStatus change={change} />
       </FlowDialog>
     );
   if (!isMember(kiosk) && isStolen)
     return (
-      <FlowDialog action={{ label: messages.common.continue, run: () => onFlow({ kind: 'stolen', kiosk: kiosk.id }) }}>
+      <FlowDialog action={{ label: messages.common.continue, run: () => onFlowChange({ kind: 'stolen', kiosk: kiosk.id }) }}>
         <Success text={retire.done(name)} />
         <Warning text={messages.flows.stolen.afterRetiring} />
       </FlowDialog>
@@ -50,7 +50,10 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlow
   if (!isMember(kiosk)) {
     const reserve = view.reserves.find(({ kiosk: holder, state }) => holder === kiosk.id && state === 'lost');
     return (
-      <FlowDialog done action={reserve ? { label: writeOff.open, run: () => onFlow({ kind: 'writeOff', reserve: reserve.id }) } : null}>
+      <FlowDialog
+        isDone
+        action={reserve ? { label: writeOff.open, run: () => onFlowChange({ kind: 'writeOff', reserve: reserve.id }) } : null}
+      >
         <Success text={retire.done(name)} />
         {reserve && <Warning text={retire.reserveLeft(countTickets(reserve.items))} />}
         <LeftOpenShifts view={view} />
@@ -71,7 +74,7 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlow
       {!isOnline(kiosk) && (
         <>
           <Checkbox label={retire.inPossession} checked={isInPossession} onChecked={setIsInPossession} />
-          <Button onClick={() => onFlow({ kind: 'stolen', kiosk: kiosk.id })}>{retire.missing}</Button>
+          <Button onClick={() => onFlowChange({ kind: 'stolen', kiosk: kiosk.id })}>{retire.missing}</Button>
         </>
       )}
       <Warning text={failureRisk && retire.afterwards(failureRisk)} />
@@ -101,7 +104,7 @@ export function WriteOffFlow({ id }: { id: string }) {
   if (outcome !== null || reserve === undefined) {
     const result = outcome ?? imported;
     return (
-      <FlowDialog done error={result === null && !action.busy ? messageError(localized('unknown_reserve', id)) : null}>
+      <FlowDialog isDone error={result === null && !action.busy ? messageError(localized('unknown_reserve', id)) : null}>
         {result !== null && <Success text={result} />}
       </FlowDialog>
     );

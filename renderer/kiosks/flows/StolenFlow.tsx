@@ -15,7 +15,7 @@ import { describeKiosk, isMajorityDependentOn } from './flow';
  * The dialog also lists invited kiosks that are discovered after the lockout.
  */
 export function StolenFlow({ id }: { id: number }) {
-  const { view, approval, action, onFlow } = useFlow();
+  const { view, approval, action, onFlowChange } = useFlow();
   const texts = messages.flows.stolen;
   const [checkedIds, checkbox] = useCheckedKiosks();
   const [wasLogged, setWasLogged] = useState(false);
@@ -47,7 +47,7 @@ export function StolenFlow({ id }: { id: number }) {
   const label = stolen === null ? texts.confirm : texts.confirmMore;
   return (
     <FlowDialog
-      done={stolen !== null}
+      isDone={stolen !== null}
       action={stolen === null || enrolled.length > 0 ? { label, run, disabled, danger: true } : null}
       error={action.error?.code === 'stolen_only_here' ? null : action.error}
     >
@@ -70,7 +70,9 @@ export function StolenFlow({ id }: { id: number }) {
       {stolen !== null && <NextSteps id={id} isLost={isLost} />}
       {stopsSales && <Warning text={texts.stopsSales} />}
       {toRetire && (
-        <Button onClick={() => onFlow({ kind: 'retire', kiosk: toRetire.id, isStolen: true })}>{texts.retireFirst(toRetire.id)}</Button>
+        <Button onClick={() => onFlowChange({ kind: 'retire', kiosk: toRetire.id, isStolen: true })}>
+          {texts.retireFirst(toRetire.id)}
+        </Button>
       )}
     </FlowDialog>
   );
@@ -78,7 +80,7 @@ export function StolenFlow({ id }: { id: number }) {
 
 /** Lists what the manager should do after a theft, such as changing the PINs, with buttons that open the relevant screens. */
 function NextSteps({ id, isLost }: { id: number; isLost: boolean }) {
-  const { view, onScreen } = useFlow();
+  const { view, onNavigate } = useFlow();
   const texts = messages.flows.stolen;
   const hasClerks = view.session.clerks.length > 0;
   return (
@@ -90,8 +92,8 @@ function NextSteps({ id, isLost }: { id: number; isLost: boolean }) {
       </ol>
       {hasClerks && hasAccess(view.session, ['clerks']) && (
         <div className="flow-buttons cluster">
-          <Button onClick={() => onScreen('clerks')}>{texts.changePins}</Button>
-          {hasAccess(view.session, ['reports']) && <Button onClick={() => onScreen('shift')}>{texts.showShifts}</Button>}
+          <Button onClick={() => onNavigate('clerks')}>{texts.changePins}</Button>
+          {hasAccess(view.session, ['reports']) && <Button onClick={() => onNavigate('shift')}>{texts.showShifts}</Button>}
         </div>
       )}
     </>

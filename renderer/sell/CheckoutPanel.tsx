@@ -16,7 +16,7 @@ import type { OrderEditor } from './useOrder';
 /** Amounts with more characters than this are shown in a smaller font. */
 const LONG_AMOUNT_LENGTH = 10;
 
-interface TillProps {
+interface CheckoutPanelProps {
   readonly view: KioskView;
   readonly order: OrderEditor;
   readonly events: readonly EventState[];
@@ -27,7 +27,7 @@ interface TillProps {
 }
 
 /** Shows the total and the payment options above the Sell button. Their position does not depend on the cart's contents. */
-export function Till({ view, order, events, school, disabledReason, children }: TillProps) {
+export function CheckoutPanel({ view, order, events, school, disabledReason, children }: CheckoutPanelProps) {
   const { cart, event, category, tender, setTender, setCart } = order;
   const { currency } = view.site;
   const total = totalPrice(cart);
@@ -41,9 +41,9 @@ export function Till({ view, order, events, school, disabledReason, children }: 
   const shortageWarning = understockedEvent && messages.sell.onlyLeft(understockedEvent.remaining);
   const warning = disabledReason === null ? (findCartWarning(view, cart, events) ?? shortageWarning) : null;
   return (
-    <section className="till stack" aria-label={messages.sell.title}>
-      <p className="till-total flex-row" data-long={totalText.length > LONG_AMOUNT_LENGTH}>
-        <span className="till-order flex-column">
+    <section className="checkout stack" aria-label={messages.sell.title}>
+      <p className="checkout-total flex-row" data-long={totalText.length > LONG_AMOUNT_LENGTH}>
+        <span className="checkout-order flex-column">
           {ticketCount === 0 ? (
             <>
               <strong className="truncate">
@@ -58,23 +58,23 @@ export function Till({ view, order, events, school, disabledReason, children }: 
             </>
           )}
         </span>
-        <output className="till-amount numeric">{totalText}</output>
+        <output className="checkout-amount numeric">{totalText}</output>
       </p>
       {disabledReason === 'new_price' ? (
         <Button className="payment stack" onClick={() => setCart(repricedCart)}>
           {messages.cart.newPrice(formatMoney(totalPrice(repricedCart), currency))}
         </Button>
       ) : (
-        <PaymentPanel tender={tender} total={total} currency={currency} onTender={setTender} />
+        <PaymentPanel tender={tender} total={total} currency={currency} onTenderChange={setTender} />
       )}
-      <div className="till-sell">
+      <div className="checkout-sell">
         {children}
         <p className="why flex-row" id="sell-why">
           {warning !== null && <TriangleAlert className="icon-small" />}
           {disabledReason !== null && messages.sell.disabled[disabledReason]}
           {warning}
           {disabledReason === null && warning === null && (change !== null || isRounded) && (
-            <span className="till-change">
+            <span className="checkout-change">
               {change === null
                 ? messages.payment.inCash(formatMoney(cashDue, currency))
                 : messages.payment.change(formatMoney(change, currency))}

@@ -6,7 +6,7 @@ import type { SaleRef } from '../../shared/api/service';
 import { routeQuery } from '../api/queries';
 import { useUnwatchedActions } from '../features/useAction';
 
-export interface OpenSales {
+export interface UnfinishedItems {
   readonly actions: readonly ActionView[];
   readonly unprinted: readonly SaleRef[];
   /** Unprinted sales that other kiosks made. */
@@ -14,7 +14,7 @@ export interface OpenSales {
 }
 
 /** Returns the delayed actions that are not shown on any screen, and all unprinted sales except `printingSale`. */
-export function useOpenSales(mayPrint: boolean, printingSale: string | null): OpenSales {
+export function useUnfinishedItems(mayPrint: boolean, printingSale: string | null): UnfinishedItems {
   const actions = useUnwatchedActions();
   const { unprinted = [], elsewhere = [] } = useQuery({ ...routeQuery('openSales'), enabled: mayPrint }).data ?? {};
   return {

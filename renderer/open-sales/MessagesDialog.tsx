@@ -16,13 +16,13 @@ import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine, ErrorText, refusalError } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
-import type { OpenSales } from './useOpenSales';
+import type { UnfinishedItems } from './useUnfinishedItems';
 
-const NO_OPEN_SALES: OpenSales = { actions: [], unprinted: [], elsewhere: [] };
+const NO_UNFINISHED_ITEMS: UnfinishedItems = { actions: [], unprinted: [], elsewhere: [] };
 
-interface OpenSalesDialogProps {
+interface MessagesDialogProps {
   /** Null if nobody is signed in. */
-  readonly open: OpenSales | null;
+  readonly unfinishedItems: UnfinishedItems | null;
   readonly view: KioskView;
   readonly onPrint: (sale: string) => void;
   readonly onClose: () => void;
@@ -30,8 +30,8 @@ interface OpenSalesDialogProps {
 }
 
 /** The Messages dialog. It lists all notices, delayed actions and unprinted sales, with buttons to resolve them. */
-export function OpenSalesDialog({ open, view, onPrint, onClose, children }: OpenSalesDialogProps) {
-  const { actions, unprinted, elsewhere } = open ?? NO_OPEN_SALES;
+export function MessagesDialog({ unfinishedItems, view, onPrint, onClose, children }: MessagesDialogProps) {
+  const { actions, unprinted, elsewhere } = unfinishedItems ?? NO_UNFINISHED_ITEMS;
   const unreachableSales = elsewhere.filter((other) => other.away);
   return (
     <Dialog title={messages.openSales.title} onClose={onClose}>
@@ -48,7 +48,7 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
           </>
         )}
         {children}
-        {open !== null && !isOffline(view) && actions.length + unprinted.length + unreachableSales.length === 0 && (
+        {unfinishedItems !== null && !isOffline(view) && actions.length + unprinted.length + unreachableSales.length === 0 && (
           <p className="open-none">{messages.openSales.none}</p>
         )}
         {unprinted.length > 0 && <h3>{messages.openSales.unprintedTitle}</h3>}
