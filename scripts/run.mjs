@@ -7,7 +7,7 @@ import { hasDisplay } from './setup/libraries.mjs';
 import { builtProgramPath, resolveFromInitCwd } from './setup/paths.mjs';
 import { exitWithError, log } from './setup/report.mjs';
 import { setup } from './setup.mjs';
-import { demoFolder, homeFolder } from './start/demo.mjs';
+import { appHomeFolder, demoFolder } from './start/demo.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 import { electronCommand, forwardErrors, pictureFile } from './start/electron.mjs';
 
@@ -58,7 +58,7 @@ function findWindowKiosk() {
       options: { site: text, data: text, metrics: text, join: text, 'code-file': text, name: text, rejoin: { type: 'boolean' } },
       allowPositionals: true,
     });
-    const joinedFile = path.join(homeFolder(), 'joined.json');
+    const joinedFile = path.join(appHomeFolder(), 'joined.json');
     // A kiosk that joins a site has no id and no site file yet, so its screenshot is saved under the home folder.
     if (positionals[0] === undefined)
       return values.join !== undefined || existsSync(joinedFile) ? { id: 'joined', siteFile: joinedFile } : null;

@@ -12,7 +12,7 @@ import { loadTrustAnchor, NO_TRUST_ANCHOR, NO_TRUST_ANCHOR_MESSAGES } from '../o
 import { BASE_PORT, writeKioskFiles } from '../site/create';
 import { dataFolder } from '../site/folders';
 import { formatFingerprint } from '../site/keys';
-import { locateKiosk, siteFileIn } from '../site/load';
+import { locateKiosk, siteFilePath } from '../site/load';
 import { exists } from '../storage/files';
 import { CommandError, print, UsageError, unwrap } from './command';
 import { dataOption, fingerprintOption, type PathOptions, parseKioskId, parsePath, siteOption } from './options';
@@ -90,7 +90,7 @@ async function restoreWithNewKeys(
   { backup, code, anchor, soldUpTo, nothingSince }: RestoreOptions,
 ): Promise<void> {
   const folder = path.dirname(siteFile);
-  if (siteFile !== siteFileIn(folder)) throw new UsageError(`a new site's file must be named ${siteFileIn(folder)}`);
+  if (siteFile !== siteFilePath(folder)) throw new UsageError(`a new site's file must be named ${siteFilePath(folder)}`);
   const inspected = unwrap(await inspectBackup(backup, code, anchor, oldSite === null ? undefined : folder));
   const { audit, summary } = inspected;
   if (audit.problems.includes(NO_TRUST_ANCHOR_MESSAGES.new)) throw new CommandError(`${formatReport(audit)}\nnothing was restored`);

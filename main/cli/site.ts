@@ -6,7 +6,7 @@ import { describeIssue, type EventSpec, eventSchema, hostSchema, siteIdSchema, s
 import { formatAddress } from '../mesh/addresses';
 import { checkSite } from '../site/check';
 import { addKiosk, BASE_PORT, createSite, LOCAL_HOST } from '../site/create';
-import { loadSite, type Result, siteFileIn } from '../site/load';
+import { loadSite, type Result, siteFilePath } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { loadTemplate } from '../site/template';
 import { CommandError, print, UsageError, unwrap } from './command';
@@ -110,7 +110,7 @@ async function create(folder: string, options: CreateOptions): Promise<void> {
   print(
     `made site ${newSite.site} in ${folder}: ${newSite.kiosks.length} kiosks, members ${newSite.members.join(' ')}, events ${eventIds}`,
   );
-  print(`start its kiosks with: ${toolCommand('kiosk')} 1 --site ${siteFileIn(folder)}`);
+  print(`start its kiosks with: ${toolCommand('kiosk')} 1 --site ${siteFilePath(folder)}`);
 }
 
 async function add(folder: string, options: { kiosk: KioskId; host?: string; port?: number }): Promise<void> {
@@ -126,7 +126,7 @@ async function check(folder: string): Promise<void> {
 }
 
 async function list(folder: string): Promise<void> {
-  const site = await unwrapFileResult(loadSite(siteFileIn(folder)));
+  const site = await unwrapFileResult(loadSite(siteFilePath(folder)));
   print(`site ${site.site} (uid ${site.uid}), ${site.place || 'no place given'}, ${site.currency}, ${site.timeZone}`);
   for (const { id, name, host, port } of site.kiosks)
     print(`kiosk ${id}  ${name}  ${formatAddress({ host, port })}${site.members.includes(id) ? '  founding member' : ''}`);

@@ -28,7 +28,7 @@ async function verify(code: string, options: { readonly site?: string; readonly 
   const keyring = buildKeyring(site, ...site.kiosks.map(({ id }) => unwrap(readKeyring(path.dirname(siteFile), id), USAGE_STATUS)));
   const verification = verifyCode(code, keyring, site.oldTicketKeys);
   const result =
-    verification.ok && verification.signer !== null && keyring.trust(verification.signer) === 'stolen'
+    verification.ok && verification.signer !== null && keyring.trustLevel(verification.signer) === 'stolen'
       ? ({ ok: false, reason: 'stolen_signer', ...messageFields('signer_stolen', verification.signer) } as const)
       : verification;
   if (!result.ok) {

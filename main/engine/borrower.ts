@@ -37,7 +37,7 @@ export class Borrower {
   /** Whether everything in the ledger has been reported to the log, and this kiosk holds no reserve that it could still return. */
   get hasReturnedReserves(): boolean {
     const { ledger } = this;
-    const holdsReserve = this.heldReserves.some(({ id, state }) => state === 'open' && !ledger.isLost(id));
+    const holdsReserve = this.heldReserves.some(({ id, state }) => state === 'open' && !ledger.mayBeMissingSales(id));
     return (
       !holdsReserve && this.inFlight === null && ledger.unreportedSales().length === 0 && ledger.listReportableCommands(1).length === 0
     );
@@ -51,7 +51,7 @@ export class Borrower {
       this.lastLoan = { reserve: result.reserve, shares };
       // If the ledger has lost records, write `resumed` to mark it as complete from this `lend` onward. That is safe because the
       // records were lost before the `lend` was proposed, so none of them can refer to its reserve or to a later one.
-      if (this.ledger.mustResume) this.writer.write({ t: 'resumed', reserve: result.reserve ?? `${result.slot}.1` });
+      if (this.ledger.isAwaitingResume) this.writer.write({ t: 'resumed', reserve: result.reserve ?? `${result.slot}.1` });
     }
     if (command.op !== 'settle' || !result.ok || result.op !== 'settle' || result.sales.length + result.notes.length === 0) return;
     for (const { kind, sale } of result.notes) if (kind === 'event_lost') this.ledger.skipReporting(sale);
@@ -101,11 +101,11 @@ export class Borrower {
     const size = current === null ? 'small' : this.classifySize(current, shares);
     // Settle the old reserve before borrowing another, so that a kiosk holds at most two. Skip a reserve whose ledger records were lost,
     // because the operator has to write it off.
-    const oldReserve = heldReserves.find((reserve) => reserve !== current && !ledger.isLost(reserve.id));
+    const oldReserve = heldReserves.find((reserve) => reserve !== current && !ledger.mayBeMissingSales(reserve.id));
     if (oldReserve === undefined && size !== 'right' && this.supportsOfflineVersion) {
       const requested = [...shares].map(([event, n]) => ({ event, n: this.countLendable(event, n) })).filter(({ n }) => n > 0);
       // A ledger that has lost records is usable again only after a new `lend`, so propose one even if no tickets are wanted.
-      if (requested.length > 0 || ledger.mustResume) return this.nextLendCommand(requested);
+      if (requested.length > 0 || ledger.isAwaitingResume) return this.nextLendCommand(requested);
     }
     const reserveToClose = oldReserve ?? (size === 'large' ? current : null);
     if (reserveToClose !== null && !ledger.isClosed(reserveToClose.id)) {
@@ -153,7 +153,7 @@ export class Borrower {
   private mayReturnUnsold({ id, items }: Reserve): boolean {
     const { rules } = this.deps;
     if (!this.ledger.isClosed(id)) return false;
-    return !this.ledger.isLost(id) || rules.mayReturnLostReserve(items.every(({ tickets }) => tickets.length === 0));
+    return !this.ledger.mayBeMissingSales(id) || rules.mayReturnLostReserve(items.every(({ tickets }) => tickets.length === 0));
   }
 
   /**
@@ -187,13 +187,13 @@ export class Borrower {
     const { config, tickets } = this.deps;
     const { kiosk, incarnation } = config.self;
     const { reserves, memberships, now } = tickets();
-    const shares = reserves.fairShares(kiosk, memberships.at(-1)!.members.length, now);
+    const shares = reserves.computeFairShares(kiosk, memberships.at(-1)!.members.length, now);
     const mayHold = () => !this.isStopping && tickets().isMember(incarnation) && !tickets().roster.isStolen(kiosk);
     return shares.size === 0 || mayHold() ? shares : new Map();
   }
 
   private get heldReserves(): readonly Reserve[] {
-    return this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation);
+    return this.deps.tickets().reserves.listHeldBy(this.deps.config.self.incarnation);
   }
 
   /**

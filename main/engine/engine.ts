@@ -98,7 +98,7 @@ export class Engine {
         mustJournalBeforeSending: (command) =>
           this.application.commandsVersion >= OFFLINE_VERSION && rules.mustJournalBeforeSending(command),
         isAutomatic,
-        hasResult: (command) => this.application.knownResult(command) !== null,
+        hasResult: (command) => this.application.findKnownResult(command) !== null,
         logVersion: () => this.application.commandsVersion,
         deadline: () => this.application.deadline,
       },
@@ -165,7 +165,7 @@ export class Engine {
 
   /** Returns the secret that a ticket's QR code must contain to be valid, or null if neither the ledger nor the log has the sale. */
   ticketSecret(ticket: Omit<TicketCode, 'secret'>): number | null {
-    return this.escrow.ledger.unreportedSale(ticket.sale)?.secret ?? this.application.ticketSecrets(ticket).at(-1) ?? null;
+    return this.escrow.ledger.findUnreportedSale(ticket.sale)?.secret ?? this.application.ticketSecrets(ticket).at(-1) ?? null;
   }
 
   /**
@@ -173,7 +173,7 @@ export class Engine {
    * the result in the ledger takes precedence.
    */
   findResult(command: Command): CommandResult | null {
-    return this.escrow.ledger.knownResult(command) === null ? this.application.knownResult(command) : null;
+    return this.escrow.ledger.findKnownResult(command) === null ? this.application.findKnownResult(command) : null;
   }
 
   wasServedOffline(id: RequestId): boolean {

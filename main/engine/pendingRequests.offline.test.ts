@@ -12,7 +12,7 @@ function startInFlight(soldOffline: boolean) {
   const { fakeEngine, requests, start } = makeRequests({ soldOffline });
   const outcome = start(BUY, 5_000);
   requests.onInFlight('a');
-  return { requests, outcome, fakeEngine, start, fromLedger: office.ledger.knownResult(BUY)!, fromLog: office.execute(BUY)! };
+  return { requests, outcome, fakeEngine, start, fromLedger: office.ledger.findKnownResult(BUY)!, fromLog: office.execute(BUY)! };
 }
 
 it('an offline sale is answered by the ledger, even if the try that was given up is applied first', async () => {

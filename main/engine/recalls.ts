@@ -79,7 +79,7 @@ export class Recalls {
   onInstalled(): void {
     const tickets = this.deps.tickets();
     for (const [id, { command, inFlight }] of this.tracked) {
-      if (tickets.knownResult(command) !== null) this.forget(id);
+      if (tickets.findKnownResult(command) !== null) this.forget(id);
       // Before version OFFLINE_VERSION, an `event` command does not recall reserves. Do not retry it: older kiosks would reject the retry.
       else if (command.op === 'event' && tickets.commandsVersion < OFFLINE_VERSION) continue;
       else if (inFlight && tickets.reserves.state() !== null && this.deps.replica.isSending(id)) this.waitFor(id, []);
@@ -90,7 +90,7 @@ export class Recalls {
     const { tickets, replica } = this.deps;
     for (const [id, recall] of this.recalls) {
       // Stop retrying if the command has meanwhile been cancelled, or sold from this kiosk's own reserve.
-      if (tickets().knownResult(recall.command) !== null || this.ledger.findByRequest(id) !== undefined) this.forget(id);
+      if (tickets().findKnownResult(recall.command) !== null || this.ledger.findByRequest(id) !== undefined) this.forget(id);
       else if (replica.canPropose) this.retryIfDue(recall);
       // Restart the timeout while there is no leader, because reserves can't be returned without one.
       else recall.startedAt = this.deps.now();
@@ -104,7 +104,7 @@ export class Recalls {
   isHolderReachable({ id, kiosk, incarnation }: Reserve): boolean {
     const { config, replica, now, tickets } = this.deps;
     if (!tickets().isMember(incarnation)) return false;
-    if (kiosk === config.self.kiosk) return incarnation === config.self.incarnation && !this.ledger.isLost(id);
+    if (kiosk === config.self.kiosk) return incarnation === config.self.incarnation && !this.ledger.mayBeMissingSales(id);
     const peers = replica.view(now()).peers.filter(({ reached }) => reached);
     const directPeer = peers.find((peer) => peer.kiosk === kiosk);
     return directPeer === undefined ? peers.some(({ reaches }) => reaches?.includes(kiosk)) : directPeer.incarnation === incarnation;

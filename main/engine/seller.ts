@@ -63,7 +63,7 @@ export class Seller {
   get reserve(): Reserve | null {
     const { config, tickets } = this.deps;
     const { incarnation } = config.self;
-    const reserve = tickets().reserves.heldBy(incarnation).at(-1);
+    const reserve = tickets().reserves.listHeldBy(incarnation).at(-1);
     if (reserve?.state !== 'open' || !this.ledger.inUse || this.ledger.isClosed(reserve.id)) return null;
     return tickets().isMember(incarnation) ? reserve : null;
   }
@@ -77,9 +77,9 @@ export class Seller {
   get remainingByEvent(): LocalReserveView['left'] {
     const { reserve, ledger } = this;
     return (reserve?.items ?? []).map(({ event }) => {
-      const { open, canSellOffline, salesEnd } = this.deps.tickets().inventory.get(event)!;
-      const isOnSale = open && canSellOffline && (salesEnd === null || this.siteTime < salesEnd);
-      return { event, n: isOnSale ? ledger.unsoldNumbers(reserve!, event).length : 0 };
+      const { isOnSale, canSellOffline, salesEndTime } = this.deps.tickets().inventory.get(event)!;
+      const isSellable = isOnSale && canSellOffline && (salesEndTime === null || this.siteTime < salesEndTime);
+      return { event, n: isSellable ? ledger.unsoldNumbers(reserve!, event).length : 0 };
     });
   }
 
@@ -92,7 +92,7 @@ export class Seller {
   /** Reports whether this kiosk owns a sale, and so can print it without the network. */
   owns(id: string): boolean {
     const { tickets, config } = this.deps;
-    if (this.ledger.unreportedSale(id) !== null) return true;
+    if (this.ledger.findUnreportedSale(id) !== null) return true;
     const sale = tickets().sales.find(id);
     // The same request may have made two sales, one in the log and one offline. The sale in the log will be cancelled when the offline sale
     // is reported, so this kiosk must not print the one in the log.
@@ -111,7 +111,7 @@ export class Seller {
     if (tickets.commandsVersion < OFFLINE_VERSION || 'offline' in command) return command;
     switch (command.op) {
       case 'buy':
-        return this.withShiftNumber(ledger.mustResume || !tickets.isMember(incarnation) ? command : { ...command, own: true });
+        return this.withShiftNumber(ledger.isAwaitingResume || !tickets.isMember(incarnation) ? command : { ...command, own: true });
       case 'void':
         return this.withShiftNumber(command);
       case 'print':
@@ -147,7 +147,7 @@ export class Seller {
 
   /** Forgets the commands whose results are in the installed snapshot. */
   onInstalled(): void {
-    for (const [id, { command }] of this.proposed) if (this.deps.tickets().knownResult(command) !== null) this.proposed.delete(id);
+    for (const [id, { command }] of this.proposed) if (this.deps.tickets().findKnownResult(command) !== null) this.proposed.delete(id);
   }
 
   /** Retries the deferred commands, and serves commands offline if they have waited too long for a leader. It runs after every step. */
@@ -202,7 +202,7 @@ export class Seller {
       command.op === 'admit' &&
       command.requestId !== scan.requestId &&
       deriveSubject(command) === deriveSubject(scan) &&
-      tickets().knownResult(command) === null;
+      tickets().findKnownResult(command) === null;
     return !rules.maySendScan([...this.proposed.values()].some(isOtherScan));
   }
 
@@ -213,7 +213,7 @@ export class Seller {
       case 'buy':
         return ledger.findUnreportedShift(command.clerk) !== null;
       case 'cancel':
-        return ledger.unreportedSale(ledger.findByRequest(command.target)?.sale ?? '') !== null;
+        return ledger.findUnreportedSale(ledger.findByRequest(command.target)?.sale ?? '') !== null;
       case 'void':
       case 'payment':
         return ledger.hasUnreportedCash;
@@ -227,7 +227,7 @@ export class Seller {
   /** Serves a deferred command from the ledger, or passes it on to the replica. Returns false if the command has to keep waiting. */
   private retryDeferred(timedCommand: TimedCommand): boolean {
     const { command, since } = timedCommand;
-    const result = this.ledger.knownResult(command) ?? (command.op === 'cancel' ? this.findCancelRefusal(command) : null);
+    const result = this.ledger.findKnownResult(command) ?? (command.op === 'cancel' ? this.findCancelRefusal(command) : null);
     if (result !== null) this.writer.respond(command, result);
     else if (this.mustWaitForOtherScan(command)) return false;
     else if (isOfflineCommand(command) && this.ledger.mustExecuteLocally(command)) this.execute(command);
@@ -245,7 +245,7 @@ export class Seller {
       Math.max(this.leaderlessMs, now() - since) >= OFFLINE_AFTER_MS || (command.op !== 'buy' && this.ledger.mustExecuteLocally(command));
     if (!isDue || !this.isCutOff) return false;
     // There is nothing left to do if the log already has a result, for example because the request was cancelled.
-    if (tickets().knownResult(command) !== null) return true;
+    if (tickets().findKnownResult(command) !== null) return true;
     if (command.op === 'buy') return this.sell(command);
     if (!this.canExecute(command)) return false;
     this.execute(command);
@@ -276,13 +276,13 @@ export class Seller {
   /** Executes a command against the ledger instead of the log. */
   private execute(command: OfflineCommand): void {
     const { ledger, deps } = this;
-    const sale = command.op === 'print' ? (ledger.unreportedSale(command.sale) ?? deps.tickets().sales.find(command.sale)) : null;
+    const sale = command.op === 'print' ? (ledger.findUnreportedSale(command.sale) ?? deps.tickets().sales.find(command.sale)) : null;
     if (command.op === 'print' && sale !== null && this.requests.isBeingCancelled(sale.requestId)) {
       this.finish(command, refuse('print', 'cancelled', 'being_cancelled', command.sale));
       return;
     }
     const isUndecided = (other: Command) =>
-      !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().knownResult(other) === null;
+      !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().findKnownResult(other) === null;
     const inFlight = deps.replica.view(deps.now()).pending.filter((other) => other.requestId !== command.requestId && isUndecided(other));
     const request = command.op === 'print' ? this.asOwner(command, command.sale) : command;
     this.finish(command, ledger.planCommand(request, this.siteTime, deps.rules.selectInFlight(inFlight)));
@@ -295,7 +295,7 @@ export class Seller {
   private finish(command: Command, outcome: LedgerRecord | Refused): void {
     this.deps.enqueueInput({ type: 'withdraw', requestId: command.requestId });
     if (!('ok' in outcome)) this.writer.write(outcome);
-    this.writer.respond(command, 'ok' in outcome ? outcome : this.ledger.knownResult(command)!);
+    this.writer.respond(command, 'ok' in outcome ? outcome : this.ledger.findKnownResult(command)!);
   }
 
   /**

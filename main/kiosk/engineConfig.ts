@@ -15,7 +15,12 @@ const ROUNDS_PER_PROCESS = 2 ** 32;
 const FIRST_ROUND_MULTIPLIER_MAX = 2 ** 20;
 
 /** Returns the configuration of a real kiosk's engine, with the real clock and random numbers. */
-export function createEngineConfig(files: SiteFiles, self: KioskSpec, { incarnation, rejoins }: Store, dataFolder: string): EngineConfig {
+export function createEngineConfig(
+  files: SiteFiles,
+  self: KioskSpec,
+  { incarnation, isRejoining }: Store,
+  dataFolder: string,
+): EngineConfig {
   const { site } = files;
   const { id: kiosk, name, host, port, priority } = self;
   return {
@@ -28,7 +33,7 @@ export function createEngineConfig(files: SiteFiles, self: KioskSpec, { incarnat
     firstRound: randomInt(FIRST_ROUND_MULTIPLIER_MAX) * ROUNDS_PER_PROCESS,
     // A kiosk must not bootstrap a site that already has a log. The keyring copies its enrolments from the log, so any enrolment proves
     // that a log exists, even if this kiosk has lost its data folder.
-    mayBootstrap: !rejoins && files.keyring.serialize().enrolments.length === 0,
+    mayBootstrap: !isRejoining && files.keyring.serialize().enrolments.length === 0,
     random: Math.random,
     clock: Date.now,
     supports: COMMANDS_VERSION,

@@ -158,7 +158,7 @@ class Kiosk implements DriverListener {
       isOnline: () => engine.online,
       flush: () => history.flush(),
       runJob: createJobRunner(),
-      onChange: () => feed.changed(),
+      onChange: () => feed.scheduleUpdate(),
       log,
     });
     this.links = new Links({ self, files, history, engine, driver, feed, log, onLostKiosk: () => this.checkBlockers() });
@@ -318,7 +318,7 @@ class Kiosk implements DriverListener {
     this.hasFailed = true;
     this.options.log(`kiosk ${this.options.kiosk} has stopped voting: ${error.message}`);
     void this.links.close();
-    this.feed.changedUrgently();
+    this.feed.scheduleUrgentUpdate();
   }
 
   onFatal(error: Error): void {

@@ -28,9 +28,9 @@ export function checkKey({ keyring, acceptsVouched, onLostKioskHandshake }: KeyO
         : 'its key is not known here: it belongs to another site, or a stolen kiosk has enrolled it',
     );
   }
-  keyring.vouchFor(identity);
+  keyring.markVouched(identity);
   const { kiosk } = identity;
-  const trust = keyring.trust(kiosk);
+  const trust = keyring.trustLevel(kiosk);
   if (trust === 'lost') {
     onLostKioskHandshake(kiosk);
     return refused(`it is kiosk ${kiosk}, or was let in by it, before the site was restored: switch it off, or let it leave the site`);

@@ -71,10 +71,10 @@ export class Links {
     this.addresses = new AddressBook(files.site, self.id, () => this.mesh?.setPeers(this.addresses.peers()));
     this.reports = new KioskReports({
       self: self.id,
-      linked: () => this.mesh?.linkedKiosks() ?? [],
+      linkedKiosks: () => this.mesh?.linkedKiosks() ?? [],
       send: (to, message) => this.send(to, message),
       // Publish at once, so that a printer fault shows promptly. This is cheap, because reports rarely change.
-      onChange: () => feed.changedUrgently(FOLLOW_UP_VIEW_MS),
+      onChange: () => feed.scheduleUrgentUpdate(FOLLOW_UP_VIEW_MS),
     });
     this.historyExchange = new HistoryExchange(history, driver, this, log);
     this.learnMemberAddresses();
@@ -90,7 +90,7 @@ export class Links {
   setUnplugged(isUnplugged: boolean): Promise<void> {
     if (isUnplugged === this.isUnplugged) return this.plugQueue;
     this.isUnplugged = isUnplugged;
-    this.deps.feed.changedUrgently();
+    this.deps.feed.scheduleUrgentUpdate();
     this.plugQueue = this.plugQueue.then(async () => {
       if (this.closePromise !== null) return;
       if (!isUnplugged) return this.startMesh();
@@ -127,7 +127,7 @@ export class Links {
       onStolen: () => this.onStolen(),
       onDuplicateId: () => {
         this.hasDuplicateId = true;
-        feed.changed();
+        feed.scheduleUpdate();
       },
       onOtherLog: (kiosk, status) => this.reportPeerLogStatus({ kiosk, incarnation: '' }, status),
       listen: { port: self.port, host: chooseListenHost(files.site, self) },
@@ -163,7 +163,7 @@ export class Links {
   findLostKiosk(): KioskId | null {
     const { keyring } = this.deps.files;
     for (const [kiosk, seenAt] of this.lostSeenAt)
-      if (performance.now() - seenAt < LOST_KIOSK_TTL_MS && keyring.trust(kiosk) === 'lost') return kiosk;
+      if (performance.now() - seenAt < LOST_KIOSK_TTL_MS && keyring.trustLevel(kiosk) === 'lost') return kiosk;
     return null;
   }
 
@@ -184,7 +184,7 @@ export class Links {
   /** Closes the links that are no longer allowed. Called regularly, and whenever the keyring changes. */
   tick(): void {
     const { files, self } = this.deps;
-    if (this.closePromise === null && files.keyring.trust(self.id) === 'stolen') this.onStolen();
+    if (this.closePromise === null && files.keyring.trustLevel(self.id) === 'stolen') this.onStolen();
     this.mesh?.closeDisallowedLinks();
   }
 
@@ -204,7 +204,7 @@ export class Links {
   }
 
   learnEnrolledAddresses(): void {
-    this.addresses.learnFromEnrolled(this.deps.engine.tickets.roster.enrolled);
+    this.addresses.learnFromEnrolled(this.deps.engine.tickets.roster.enrolledKiosks);
   }
 
   /**

@@ -44,7 +44,7 @@ export interface MeshOptions {
   buildDynamicHello(to: KioskId): LogStatus & Pick<Hello, 'remembers'>;
   /** Returns the reason to refuse a link with this peer, or null to accept it. */
   findLinkRefusal(hello: Hello): LinkRefusal | null;
-  /** Reports whether to accept a kiosk whose key is vouched for but is not yet in the site file or the log (see `vouched` in `Trust`). */
+  /** Reports whether to accept a kiosk whose key is vouched for but is not yet in the site file or the log (trust level `vouched`). */
   acceptsVouched(kiosk: KioskId): boolean;
   /** Called when `acceptsVouched` refuses a kiosk. This lets the operator see that kiosk and add it. */
   onUnlisted(hello: Hello): void;

@@ -59,7 +59,7 @@ describe('a backup', () => {
     const { snapshot, promised, records } = store.takeState();
     await store.close();
     // If the restore was killed half-way, this kiosk must not bootstrap a new site together with kiosks that have empty folders.
-    expect(store.rejoins).toBe(true);
+    expect(store.isRejoining).toBe(true);
     expect(promised).toEqual(ZERO_BALLOT);
     expect(records).toMatchObject([{ t: 'promise', ballot: { round: 42, kiosk: 1, incarnation: store.incarnation } }]);
     expect(snapshot).toMatchObject({ slot: LAST_SLOT + 1 });

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { FoundBackup } from '../../shared/api/backups';
-import { homeFolder } from '../site/folders';
+import { appHomeFolder } from '../site/folders';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './backupFile';
 import { formatDriveName, listFolder, listMountPoints, mediaFolders, tryOnDrive } from './drives';
@@ -17,7 +17,10 @@ const DATA_FOLDER_DEPTH = 3;
  * Lists the backups on all drives and the old data folders on this machine, newest first. A site can be restored from any of them.
  * Unreadable files and folders are skipped.
  */
-export async function findBackups(home: string = homeFolder(), media: readonly string[] = mediaFolders()): Promise<readonly FoundBackup[]> {
+export async function findBackups(
+  home: string = appHomeFolder(),
+  media: readonly string[] = mediaFolders(),
+): Promise<readonly FoundBackup[]> {
   const onDrives = (await listMountPoints(media)).map((mountPoint) => findBackupsIn(mountPoint, formatDriveName(mountPoint)));
   const found = (await Promise.all([findDataFolders(home, DATA_FOLDER_DEPTH), ...onDrives])).flat();
   return found.sort((a, b) => b.at - a.at);

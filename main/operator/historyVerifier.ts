@@ -137,8 +137,8 @@ export class HistoryVerifier {
     return {
       bootstrap,
       members: tickets.memberships.flatMap(({ members }) => members),
-      enrolments: tickets.roster.enrolled.map(({ enrolment }) => enrolment),
-      stolen: tickets.roster.stolen,
+      enrolments: tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment),
+      stolen: tickets.roster.stolenKiosks,
       at: tickets.now,
     };
   }

@@ -12,7 +12,7 @@ import { writeKioskFiles } from '../site/create';
 import { readKeys } from '../site/keyFiles';
 import { Keyring } from '../site/keyring';
 import { formatFingerprint } from '../site/keys';
-import { loadSite, locateKiosk, siteFileIn } from '../site/load';
+import { loadSite, locateKiosk, siteFilePath } from '../site/load';
 import { SnapshotFolder } from '../storage';
 import { quarantine } from '../storage/quarantine';
 import { Tickets } from '../tickets';
@@ -30,7 +30,7 @@ beforeEach(async () => {
 
 /** Backs up a kiosk of the site in `folder` to the stick, and returns what its recovery sheet says. */
 async function backUp(folder: string, kiosk: number, name: string) {
-  const location = unwrap(await locateKiosk(kiosk, { site: siteFileIn(folder), data: path.join(folder, `kiosk-${kiosk}`) }));
+  const location = unwrap(await locateKiosk(kiosk, { site: siteFilePath(folder), data: path.join(folder, `kiosk-${kiosk}`) }));
   const file = tempPath('media/STICK', name);
   const code = unwrap(readKeys(folder, kiosk)).backupCode;
   unwrap(await writeBackup(location, file, code));
@@ -153,7 +153,7 @@ describe('a backup that version 0.1.0 has written', () => {
   beforeEach(() => writeFile(file(), oldBackup.backup, 'base64'));
 
   async function expectTicketValid(folder: string, kiosk: number): Promise<void> {
-    const site = unwrap(await loadSite(siteFileIn(folder)));
+    const site = unwrap(await loadSite(siteFilePath(folder)));
     const tickets = new Tickets(await new SnapshotFolder(path.join(folder, `kiosk-${kiosk}`)).load());
     const check = readCodeAtGate(oldBackup.ticket, { site, keyring: new Keyring(site.uid, listPinnedEnrolments(site)) }, tickets);
     expect(check).toMatchObject({ ok: true, event: 'match', number: 2, secret: tickets.sales.find('2.1')!.secret });

@@ -10,7 +10,7 @@ import type { KioskFiles } from '../site/create';
 import { dataFolder } from '../site/folders';
 import { Keyring } from '../site/keyring';
 import { enrolRoot, generateKeys } from '../site/keys';
-import { loadSite, type Result, siteFileIn, toFailure } from '../site/load';
+import { loadSite, type Result, siteFilePath, toFailure } from '../site/load';
 import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/files';
 import { type AuditResult, auditOne } from './audit';
 import type { SiteMetadata } from './historyVerifier';
@@ -64,7 +64,7 @@ export async function inspectBackup(
   const problem = result.finding?.what ?? result.problems.find((text) => !Object.values(NO_TRUST_ANCHOR_MESSAGES).includes(text));
   if (problem !== undefined || metadata === null) return toFailure(localized('backup_not_verified', problem ?? ''));
 
-  const loaded = await loadSite(siteFileIn(oldSiteFolder));
+  const loaded = await loadSite(siteFilePath(oldSiteFolder));
   const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
   const known = header?.keyring ?? (oldSite === null ? anchor : await loadTrustAnchor(oldSiteFolder, oldSite)).keyring;
   const keyring = new Keyring(uid, metadata.enrolments, known);
@@ -127,7 +127,7 @@ export async function restoreAsNewSite(
   let kiosk = self.id ?? nextKiosk;
   while (self.id === undefined && data === undefined && (await isInUse(dataFolderFor(kiosk)))) kiosk += 1;
   if (kiosk > KIOSK_ID_MAX) return toFailure(localized('restore_failed', `all ${KIOSK_ID_MAX} kiosk numbers are used up`));
-  if (keyring.trust(kiosk) !== 'unknown')
+  if (keyring.trustLevel(kiosk) !== 'unknown')
     return toFailure(`kiosk ${kiosk} had other keys, and a number is never used twice: restore as kiosk ${nextKiosk}`);
 
   const keys = { ...generateKeys(), backupCode: generateBackupCode() };

@@ -75,7 +75,7 @@ export function traceSigner(keyring: Keyring, kiosk: KioskId): Signer {
   const chain = enrolments.map((enrolment) => enrolment.kiosk);
   return {
     chain,
-    stolen: chain.filter((other) => keyring.trust(other) === 'stolen'),
+    stolen: chain.filter((other) => keyring.trustLevel(other) === 'stolen'),
     fingerprint: root?.by === null ? formatFingerprint(keyring.uid, root) : null,
   };
 }

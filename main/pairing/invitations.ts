@@ -101,7 +101,7 @@ function buildWelcome(joiner: PeerAddress & Pick<KioskSpec, 'name'>, { self, fil
   const { kiosk } = joiner;
   const others = links.addresses
     .all()
-    .filter((other) => ![self.id, kiosk].includes(other.kiosk) && keyring.trust(other.kiosk) === 'pinned');
+    .filter((other) => ![self.id, kiosk].includes(other.kiosk) && keyring.trustLevel(other.kiosk) === 'pinned');
   const specs = [...others, { ...self, kiosk: self.id }, joiner].map(({ kiosk: id, name, host, port }): KioskSpec => {
     const { kiosk: _, ...keys } = keyring.get(id)!;
     return { id, name, host, port, priority: site.kiosks.find((spec) => spec.id === id)?.priority ?? 0, keys };

@@ -7,7 +7,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { MessageCode } from '../../shared/i18n/messages';
 import { tryParseJson } from '../json';
 import { type KioskFiles, writeKioskFiles } from '../site/create';
-import { homeFolder, installedSiteFile, joinedFile, readJoinedKiosk } from '../site/folders';
+import { appHomeFolder, installedSiteFile, joinedKioskFile, readJoinedKiosk } from '../site/folders';
 import { type Installation, type InstallationChoices, install, readInstallation } from '../site/installation';
 import { loadSite, parseSiteText, type Result, toFailure } from '../site/load';
 import { toolCommand } from '../site/remedies';
@@ -51,7 +51,7 @@ export async function joinFromInstalledApp(
   args: JoinArguments,
   choices: InstallationChoices,
   expectedSite: string | null,
-  home: string = homeFolder(),
+  home: string = appHomeFolder(),
 ): Promise<Result<Installation>> {
   const existing = await readInstallation(home);
   if (!existing.ok) return existing;
@@ -63,7 +63,7 @@ export async function joinFromInstalledApp(
 export async function joinFromUnattendedFile(
   expectedSite: string | null,
   file: string = UNATTENDED_FILE,
-  home: string = homeFolder(),
+  home: string = appHomeFolder(),
 ): Promise<Result<Installation | null>> {
   if (!(await exists(file).catch(() => false))) return { ok: true, value: null };
   const text = await readText(file);
@@ -86,7 +86,7 @@ export async function joinFromUnattendedFile(
  * Joins a site from a source checkout, and returns the new kiosk's number. Unlike `install`, it never moves an existing site folder aside,
  * because other kiosks of the site may keep their files in that folder.
  */
-export async function joinFromCheckout(args: JoinArguments, home: string = homeFolder()): Promise<Result<KioskId>> {
+export async function joinFromCheckout(args: JoinArguments, home: string = appHomeFolder()): Promise<Result<KioskId>> {
   const otherHome = 'set QUORUM_HOME to another folder';
   const joined = readJoinedKiosk(home);
   if (joined !== null) return refuseSecondJoin(joined, `${toolCommand('kiosk')} ${joined.kiosk}`, otherHome);
@@ -102,7 +102,7 @@ export async function joinFromCheckout(args: JoinArguments, home: string = homeF
     const parsed = parseSiteText(sitePath, JSON.stringify(site));
     if (!parsed.ok) return toFailure(`this kiosk can't be added to ${sitePath}; ${otherHome}, and join with a new code`);
     await writeKioskFiles(path.dirname(sitePath), { ...files, site });
-    await writeDurably(joinedFile(home), `${JSON.stringify({ site: siteId, kiosk: files.kiosk })}\n`);
+    await writeDurably(joinedKioskFile(home), `${JSON.stringify({ site: siteId, kiosk: files.kiosk })}\n`);
     return { ok: true, value: files.kiosk };
   });
 }

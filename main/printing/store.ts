@@ -81,8 +81,13 @@ export class PrintQueueStore {
     log: (line: string) => void,
   ) {
     const file = path.join(folder, 'jobs.db');
-    this.jobs = new Collection<PrintJob>({ file, schema: jobSchema, oldFiles: /^(.+)\.job\.json$/, isUnsafeIfStale, log });
-    this.choice = new Collection({ file: path.join(folder, 'choice.db'), schema: choiceSchema, oldFiles: /^(choice)\.json$/, log });
+    this.jobs = new Collection<PrintJob>({ file, schema: jobSchema, legacyFilePattern: /^(.+)\.job\.json$/, isUnsafeIfStale, log });
+    this.choice = new Collection({
+      file: path.join(folder, 'choice.db'),
+      schema: choiceSchema,
+      legacyFilePattern: /^(choice)\.json$/,
+      log,
+    });
     this.receiptPrinters = new Collection({
       file: path.join(folder, 'printers.db'),
       schema: z.object({ printers: receiptPrintersSchema }),

@@ -211,7 +211,7 @@ describe('an open screen', () => {
     const spies = [vi.spyOn(Rows.prototype, 'read'), vi.spyOn(ReportAccumulator.prototype, 'add')];
     const measure = async (saleCount: number) => {
       const tickets = createSeason(saleCount);
-      tickets.inventory.pools[1]!.cancelled = true;
+      tickets.inventory.pools[1]!.isCancelled = true;
       const history = { range: vi.fn(async (slot: number) => [{ slot, commands: [] }]) };
       const reports = createReports(tickets, { history } as never);
       const runQueries = () =>

@@ -40,10 +40,10 @@ export function readCodeAtGate(text: string, { keyring, site }: VerificationKeys
     return refuse(localized('old_ticket_unknown', ticket.sale));
   if (tickets.sales.find(ticket.sale) === null) {
     if (signer === null) return refuse(localized('old_ticket_unknown', ticket.sale));
-    if (keyring.trust(signer) === 'stolen') return refuse(localized('ticket_of_thief', signer));
+    if (keyring.trustLevel(signer) === 'stolen') return refuse(localized('ticket_of_thief', signer));
     const holder = tickets.reserves.get(deriveReserveId(ticket.sale))?.kiosk ?? signer;
     if (holder !== signer) return refuse(localized('not_reported_by', holder, signer));
-  } else if ((signer === null || keyring.trust(signer) === 'stolen') && hasUnknownSecret(tickets, ticket))
+  } else if ((signer === null || keyring.trustLevel(signer) === 'stolen') && hasUnknownSecret(tickets, ticket))
     return refuse(localized('ticket_forged', ticket.sale));
   return { ok: true, ...ticket };
 }

@@ -302,7 +302,7 @@ export class Submitter {
     const { op, requestId } = command;
     // The command needs a newer log version than this kiosk has applied. This kiosk may just be behind, and the request may already be in
     // the log. So refuse with `no_majority`, which is not final.
-    if (this.deps.engine.tickets.requiresNewerVersion(command) && this.deps.engine.tickets.knownResult(command) === null)
+    if (this.deps.engine.tickets.requiresNewerVersion(command) && this.deps.engine.tickets.findKnownResult(command) === null)
       return refusalFactory(op, requestId)('no_majority', messageFields('not_yet'));
     const saveRefusal = await this.outbox.save(command);
     if (saveRefusal !== null) return saveRefusal;

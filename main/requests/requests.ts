@@ -96,7 +96,7 @@ export class Requests implements KioskService {
       this.openDrawer();
     if (clerk === OPERATOR) this.session.onResponse(response);
     // Delay the view update after a sale. The page renders the sale from the response, and building a new view now would slow that down.
-    this.deps.feed.changedUrgently(response.ok && op === 'buy' ? FOLLOW_UP_VIEW_MS : 0);
+    this.deps.feed.scheduleUrgentUpdate(response.ok && op === 'buy' ? FOLLOW_UP_VIEW_MS : 0);
     return response;
   }
 
@@ -312,7 +312,7 @@ export class Requests implements KioskService {
     const remainingMs = Math.max(0, timeoutMs - (performance.now() - startedAt));
     if (!(await driver.confirm(remainingMs)))
       return refusalFactory('buy', requestId)('timeout', messageFields('sold_and_unsure', requestId));
-    const result = engine.escrow.ledger.knownResult(command) ?? engine.tickets.knownResult(command) ?? outcome.result;
+    const result = engine.escrow.ledger.findKnownResult(command) ?? engine.tickets.findKnownResult(command) ?? outcome.result;
     return resultToResponse('buy', requestId, result);
   }
 
@@ -334,7 +334,7 @@ export class Requests implements KioskService {
     const isReplaced = escrow.ledger.unreportedSales().some(({ requestId }) => requestId === sale?.requestId);
     const isBeingCancelled = sale !== null && (isReplaced || requests.isBeingCancelled(sale.requestId));
     // Refuse to print a sale that is about to be cancelled, unless this is a retry of a claim that is already in the log.
-    if (isBeingCancelled && tickets.knownResult(command) === null)
+    if (isBeingCancelled && tickets.findKnownResult(command) === null)
       return refusalFactory('print', command.requestId)('cancelled', messageFields('being_cancelled', command.sale));
     return this.submitter.submit(command, timeoutMs);
   }

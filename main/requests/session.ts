@@ -26,7 +26,7 @@ export interface ClerkSessionDeps {
   readonly demo: boolean;
   readonly engine: Pick<Engine, 'tickets' | 'findOpenShift'>;
   readonly driver: Pick<Driver, 'confirm' | 'now'>;
-  readonly feed: Pick<ViewFeed, 'changedUrgently'>;
+  readonly feed: Pick<ViewFeed, 'scheduleUrgentUpdate'>;
   readonly requests: Pick<KioskService, 'handle'> & {
     /** Returns this kiosk's pending command with the given request id, or null if there is none. */
     findPendingCommand(id: string): Command | null;
@@ -90,14 +90,14 @@ export class ClerkSession {
 
   signOut(): void {
     this.signedIn = null;
-    this.deps.feed.changedUrgently();
+    this.deps.feed.scheduleUrgentUpdate();
   }
 
   /** Locks the screen. The cart stays, and nothing works until a PIN is entered. */
   lock(): void {
     if (this.signedIn === null) return;
     this.signedIn = { ...this.signedIn, locked: true };
-    this.deps.feed.changedUrgently();
+    this.deps.feed.scheduleUrgentUpdate();
   }
 
   /** Authorizes a request if the clerk has the required permission or a manager has approved it. Otherwise it returns a refusal. */
@@ -223,7 +223,7 @@ export class ClerkSession {
     }
     if (this.findShift(id) === null && !(await runAsOperator({ op: 'shift', action: { kind: 'open', float }, clerk: id })).ok) return false;
     this.signedIn ??= { clerk: id, pinHash: this.getPinHash(id), locked: false };
-    this.deps.feed.changedUrgently();
+    this.deps.feed.scheduleUrgentUpdate();
     return true;
   }
 
@@ -251,7 +251,7 @@ export class ClerkSession {
 
   private startSession(clerk: string): void {
     this.signedIn = { clerk, pinHash: this.getPinHash(clerk), locked: false };
-    this.deps.feed.changedUrgently();
+    this.deps.feed.scheduleUrgentUpdate();
   }
 
   /** True if this kiosk's list of clerks is empty, and no majority has confirmed yet that the site really has none. */

@@ -18,7 +18,7 @@ export class SettingsFile {
     const file = path.join(folder, 'window.db');
     // A file from an older version may lack some settings.
     const schema = z.preprocess((saved) => saved && { ...defaults, ...saved }, settingsSchema);
-    const collection = new Collection({ file, schema, oldFiles: /^(window)\.json$/, log });
+    const collection = new Collection({ file, schema, legacyFilePattern: /^(window)\.json$/, log });
     const [current = defaults] = await collection.load();
     return new SettingsFile(current, (settings) =>
       collection.set('window', settings).catch((error: Error) => log(`could not write the settings to ${file}: ${error.message}`)),

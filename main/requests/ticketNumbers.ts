@@ -48,7 +48,7 @@ export async function findByNumber(
       .flatMap((item) => item.tickets.map((n) => ({ sale: id, event: item.event, number: n, category: item.categoryName })))
       .filter((ticket) => number === undefined || ticket.number === number)
       .flatMap((ticket) => {
-        const offlineSale = unreported ? ledger.unreportedSale(id) : null;
+        const offlineSale = unreported ? ledger.findUnreportedSale(id) : null;
         const secrets = offlineSale === null ? tickets.ticketSecrets(ticket) : [offlineSale.secret];
         return secrets.map((secret, replacement) => ({ ...ticket, secret, ...(secrets.length > 1 && { replacement }) }));
       }),

@@ -90,7 +90,7 @@ export function verifyCode(code: string, keyring: Keyring, oldKeys?: readonly st
   if (!payload.subarray(0, SITE_HASH_BYTES).equals(hashSite(uid)))
     return { ok: false, reason: 'other_site', ...messageFields('code_of_other_site') };
   const { signer } = contents;
-  if (signer !== null && (keyring.trust(signer) === 'unknown' || keyring.get(signer) === undefined))
+  if (signer !== null && (keyring.trustLevel(signer) === 'unknown' || keyring.get(signer) === undefined))
     return { ok: false, reason: 'unknown_signer', ...messageFields('signer_unknown', signer) };
   if (signer === null && oldKeys?.length === 0)
     return { ok: false, reason: 'unknown_signer', unverified: contents, ...messageFields('old_ticket_keys_gone') };

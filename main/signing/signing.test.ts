@@ -11,7 +11,7 @@ import { cli } from '../cli/testing/run';
 import { readKeys, writeKeyring } from '../site/keyFiles';
 import { Keyring } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../site/keys';
-import { loadSite, siteFileIn } from '../site/load';
+import { loadSite, siteFilePath } from '../site/load';
 import { fromBase32, toBase32 } from './base32';
 import { signTicketCode, type TicketSigner, verifyCode } from './code';
 import { OLD_TICKET } from './testing/oldTicket';
@@ -145,29 +145,29 @@ describe('npm run verify', () => {
   }
 
   async function encodeTicket(kiosk: number): Promise<string> {
-    const { uid } = unwrap(await loadSite(siteFileIn(folder)));
+    const { uid } = unwrap(await loadSite(siteFilePath(folder)));
     return signTicketCode(TICKET, { uid, kiosk, key: unwrap(readKeys(folder, kiosk)).signing });
   }
 
   it('reads a code of any kiosk of the site with only site.json', async () => {
     for (const kiosk of [1, 5]) {
-      const { status, text } = await run(await encodeTicket(kiosk), '--site', siteFileIn(folder));
+      const { status, text } = await run(await encodeTicket(kiosk), '--site', siteFilePath(folder));
       expect(text).toBe(
         'signed by this site: ticket 417 of 2026-11-28-ucla (2026-11-28-ucla), sale 1234.3; only a kiosk knows whether it was refunded or used\n',
       );
       expect(status).toBe(0);
     }
-    expect(await run(await encodeTicket(2), '--site', siteFileIn(folder), '--json')).toEqual({
+    expect(await run(await encodeTicket(2), '--site', siteFilePath(folder), '--json')).toEqual({
       status: 0,
       text: '{"ok":true,"event":"2026-11-28-ucla","number":417,"sale":"1234.3","secret":3735928559,"signer":2}\n',
     });
   });
 
   it('learns of enrolled and stolen kiosks from the saved keyrings', async () => {
-    const { uid } = unwrap(await loadSite(siteFileIn(folder)));
+    const { uid } = unwrap(await loadSite(siteFilePath(folder)));
     const keys = generateKeys();
     const code = signTicketCode(TICKET, { uid, kiosk: 9, key: keys.signing });
-    const check = () => run(code, '--site', siteFileIn(folder));
+    const check = () => run(code, '--site', siteFilePath(folder));
     expect(await check()).toMatchObject({ status: 1, text: expect.stringMatching(/^NOT CHECKED: .*key of kiosk 9/) });
     const enrolment = signEnrolment(uid, { kiosk: 9, ...derivePublicKeys(keys), by: 1 }, unwrap(readKeys(folder, 1)).signing);
     await writeKeyring(folder, 2, { enrolments: [enrolment], stolen: [], lost: [] });

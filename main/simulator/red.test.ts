@@ -350,9 +350,9 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
     name: 'computes its share from what the other kiosks have left',
     variant: {
       corrupt: ({ reserves, inventory }) => {
-        const { fairShares } = reserves;
+        const { computeFairShares } = reserves;
         const isOdd = (event: string) => inventory.get(event)!.available % 2 === 1;
-        reserves.fairShares = (...args) => new Map([...fairShares.apply(reserves, args)].filter(([event]) => isOdd(event)));
+        reserves.computeFairShares = (...args) => new Map([...computeFairShares.apply(reserves, args)].filter(([event]) => isOdd(event)));
       },
     },
     caughtBy: /idle:/,

@@ -497,7 +497,7 @@ export class Site implements World {
     const { engine } = kiosk;
     this.schedule.after(TICK_MS, () => {
       if (kiosk.engine !== engine) return;
-      if (this.closesLinks) for (const stolen of kiosk.tickets.roster.stolen) this.lockOut(kiosk.id, stolen);
+      if (this.closesLinks) for (const stolen of kiosk.tickets.roster.stolenKiosks) this.lockOut(kiosk.id, stolen);
       kiosk.input({ type: 'tick' });
       this.tick(kiosk);
     });

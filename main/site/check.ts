@@ -3,7 +3,7 @@ import { listPinnedEnrolments } from '../../shared/domain/site';
 import { exists, isAccessibleToOthers } from '../storage/files';
 import { keysFile, keysFolder, loadKeys } from './keyFiles';
 import { verifyEnrolment } from './keys';
-import { loadSite, type Result, siteFileIn } from './load';
+import { loadSite, type Result, siteFilePath } from './load';
 
 export interface SiteCheck {
   /** One message per problem. The list is empty if everything is fine. */
@@ -17,7 +17,7 @@ export interface SiteCheck {
  * kiosk must have its keys there.
  */
 export async function checkSite(folder: string): Promise<Result<SiteCheck>> {
-  const file = siteFileIn(folder);
+  const file = siteFilePath(folder);
   const loaded = await loadSite(file);
   if (!loaded.ok) return loaded;
   const site = loaded.value;

@@ -10,7 +10,7 @@ import { generateBackupCode } from './backupCode';
 import { type KioskKeys, keysFolder, loadKeys, writeKeyring, writeKeys } from './keyFiles';
 import { buildKeyring, EMPTY_KEYRING, type SavedKeyring } from './keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from './keys';
-import { loadSite, type Result, siteFileIn, toFailure } from './load';
+import { loadSite, type Result, siteFilePath, toFailure } from './load';
 
 const UID_BYTES = 12;
 const FILE_MODE = 0o644;
@@ -40,7 +40,7 @@ export interface CreateOptions {
 /** Creates a site's folder, with site.json and the keys of each kiosk. It never overwrites a site. @throws the system's error */
 export async function createSite(options: CreateOptions): Promise<Result<SiteFile>> {
   const { folder } = options;
-  const file = siteFileIn(folder);
+  const file = siteFilePath(folder);
   if (await exists(file)) return toFailure(`there is a site in ${folder} already; choose another folder, or remove that one`);
   const draft = buildDraftSite(options);
   const parsed = parseSite(JSON.stringify(draft));
@@ -98,7 +98,7 @@ export async function writeKioskFiles(folder: string, { site, kiosk, keys, keyri
   await makeSiteFolder(folder, FOLDER_MODE);
   await writeKeys(folder, kiosk, keys, buildKeyring(site, keyring));
   await writeKeyring(folder, kiosk, keyring);
-  await writeSite(siteFileIn(folder), site);
+  await writeSite(siteFilePath(folder), site);
 }
 
 export interface AddOptions {
@@ -116,7 +116,7 @@ export interface AddOptions {
  */
 export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> {
   const { folder, kiosk } = options;
-  const file = siteFileIn(folder);
+  const file = siteFilePath(folder);
   const loaded = await loadSite(file);
   if (!loaded.ok) return loaded;
   const site = loaded.value;
@@ -124,9 +124,9 @@ export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> 
     const files = loadKeys(folder, site, id);
     return files.ok ? [{ kiosk: id, ...files.value }] : [];
   });
-  if (site.kiosks.some(({ id }) => id === kiosk) || localKiosks.some(({ keyring }) => keyring.trust(kiosk) !== 'unknown'))
+  if (site.kiosks.some(({ id }) => id === kiosk) || localKiosks.some(({ keyring }) => keyring.trustLevel(kiosk) !== 'unknown'))
     return toFailure(`the site has or had a kiosk ${kiosk}, and a number is never used twice; choose another one`);
-  const signer = localKiosks.find((candidate) => localKiosks.every(({ keyring }) => keyring.trust(candidate.kiosk) === 'pinned'));
+  const signer = localKiosks.find((candidate) => localKiosks.every(({ keyring }) => keyring.trustLevel(candidate.kiosk) === 'pinned'));
   if (signer === undefined)
     return toFailure(`${folder} holds no keys of a kiosk that may enrol another; add the kiosk where the site was made, or invite it`);
   const address = findFreeAddress(site, options);

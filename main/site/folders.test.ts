@@ -1,12 +1,12 @@
 import path from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { dataFolder, demoSiteFile, homeFolder, resolveUserPath } from './folders';
+import { appHomeFolder, dataFolder, demoSiteFile, resolveUserPath } from './folders';
 
 beforeEach(() => void vi.stubEnv('INIT_CWD', '/home/ann'));
 
 it("QUORUM_HOME, relative to the caller's folder, has the data of the kiosks and the demo site", () => {
   vi.stubEnv('QUORUM_HOME', 'here');
-  expect(homeFolder()).toBe(path.resolve('/home/ann/here'));
+  expect(appHomeFolder()).toBe(path.resolve('/home/ann/here'));
   vi.stubEnv('QUORUM_HOME', '/srv/kiosks');
   expect(dataFolder('arena', 3)).toBe(path.resolve('/srv/kiosks/arena/kiosk-3'));
   expect(demoSiteFile()).toBe(path.resolve('/srv/kiosks/demo/site.json'));
@@ -14,9 +14,9 @@ it("QUORUM_HOME, relative to the caller's folder, has the data of the kiosks and
 
 it.runIf(process.platform === 'linux')("without QUORUM_HOME, they are in the user's data folder", () => {
   vi.stubEnv('QUORUM_HOME', undefined).stubEnv('XDG_DATA_HOME', '/data');
-  expect(homeFolder()).toBe('/data/quorum-kiosk');
+  expect(appHomeFolder()).toBe('/data/quorum-kiosk');
   vi.stubEnv('XDG_DATA_HOME', undefined);
-  expect(homeFolder()).toMatch(/\/\.local\/share\/quorum-kiosk$/);
+  expect(appHomeFolder()).toMatch(/\/\.local\/share\/quorum-kiosk$/);
 });
 
 it("a relative path starts from the caller's folder", () => {

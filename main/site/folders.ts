@@ -11,7 +11,7 @@ const DEMO_SITE = 'demo';
  * Returns the folder that holds the data of all of this user's sites. It is $QUORUM_HOME if that is set, and otherwise `quorum-kiosk` in
  * the platform's folder for application data.
  */
-export function homeFolder(): string {
+export function appHomeFolder(): string {
   const { QUORUM_HOME } = process.env;
   if (QUORUM_HOME) return resolveUserPath(QUORUM_HOME);
   const home = os.homedir();
@@ -43,12 +43,12 @@ export function demoSiteFile(): string {
 }
 
 /** Returns a kiosk's default data folder. `site` is the site's id. */
-export function dataFolder(site: string, kiosk: KioskId, home: string = homeFolder()): string {
+export function dataFolder(site: string, kiosk: KioskId, home: string = appHomeFolder()): string {
   return path.join(home, site, `kiosk-${kiosk}`);
 }
 
 /** Returns the path of the file that records which kiosk this machine was set up as. */
-export function installationFile(home: string = homeFolder()): string {
+export function installationFile(home: string = appHomeFolder()): string {
   return path.join(home, 'installed.json');
 }
 
@@ -56,14 +56,14 @@ export function installationFile(home: string = homeFolder()): string {
  * Returns the path of the file in which `npm run kiosk -- --join` records the site and kiosk number. It is separate from installed.json, so
  * that commands run in a source checkout can't mistake an installed kiosk for the demo kiosk with the same number.
  */
-export function joinedFile(home: string = homeFolder()): string {
+export function joinedKioskFile(home: string = appHomeFolder()): string {
   return path.join(home, 'joined.json');
 }
 
 /** Returns the kiosk that has joined a site with `npm run kiosk -- --join`, or null if none has. */
-export function readJoinedKiosk(home: string = homeFolder()): { readonly site: string; readonly kiosk: KioskId } | null {
+export function readJoinedKiosk(home: string = appHomeFolder()): { readonly site: string; readonly kiosk: KioskId } | null {
   try {
-    const { site, kiosk } = JSON.parse(readFileSync(joinedFile(home), 'utf8'));
+    const { site, kiosk } = JSON.parse(readFileSync(joinedKioskFile(home), 'utf8'));
     return typeof site === 'string' && NAME_ID_PATTERN.test(site) && isKioskId(kiosk) ? { site, kiosk } : null;
   } catch {
     return null;
@@ -77,7 +77,7 @@ export function defaultSiteFile(kiosk: KioskId): string {
 }
 
 /** Returns the path of a site's site.json in the home folder. `site` is the site's id. */
-export function installedSiteFile(site: string, home: string = homeFolder()): string {
+export function installedSiteFile(site: string, home: string = appHomeFolder()): string {
   return path.join(home, site, 'site.json');
 }
 
@@ -85,11 +85,11 @@ export function installedSiteFile(site: string, home: string = homeFolder()): st
  * Returns the parent folder for former sites. A site's folder is moved there when this machine leaves the site or is set up again.
  * `_former` is not a valid site id, so it can't clash with a site's folder.
  */
-export function formerSitesFolder(home: string = homeFolder()): string {
+export function formerSitesFolder(home: string = appHomeFolder()): string {
   return path.join(home, '_former');
 }
 
 /** Returns the folder into which a backup is restored. `install` then renames it to the kiosk's data folder. */
-export function restoredDataFolder(home: string = homeFolder()): string {
+export function restoredDataFolder(home: string = appHomeFolder()): string {
   return path.join(home, '_restored');
 }

@@ -8,7 +8,7 @@ import { AppError, localized } from '../../shared/i18n/messages';
 import { tryParseJson } from '../json';
 import { exists, FOLDER_MODE, makeFolder, retryWhileBusy, syncFolder, writeDurably } from '../storage/files';
 import { type KioskFiles, writeKioskFiles } from './create';
-import { formerSitesFolder, homeFolder, installationFile, installedSiteFile } from './folders';
+import { appHomeFolder, formerSitesFolder, installationFile, installedSiteFile } from './folders';
 import { deleteAllKeys, deleteKeys } from './keyFiles';
 import { type Result, toFailure, unreadableFileFailure } from './load';
 
@@ -45,13 +45,13 @@ const STAGING_FOLDER = '_unfinished';
 const INSTALLATION_COPY_FILE = 'installation-copy.json';
 
 /** Reads installed.json. The value is null if this machine has not been set up, has left its site, or was set up by release 0.1.0. */
-export async function readInstallation(home: string = homeFolder()): Promise<Result<Installation | null>> {
+export async function readInstallation(home: string = appHomeFolder()): Promise<Result<Installation | null>> {
   const saved = await readInstallationFile(home);
   return saved.ok && (saved.value?.version === 1 || saved.value?.left !== undefined) ? { ok: true, value: null } : saved;
 }
 
 /** Returns the contents of installed.json if release 0.1.0 wrote it, and otherwise null. */
-export async function readOldInstallation(home: string = homeFolder()): Promise<Installation | null> {
+export async function readOldInstallation(home: string = appHomeFolder()): Promise<Installation | null> {
   const saved = await readInstallationFile(home);
   return saved.ok && saved.value?.version === 1 ? saved.value : null;
 }
@@ -72,7 +72,7 @@ export interface InstallOptions {
 export async function install(
   files: KioskFiles,
   choices: InstallationChoices,
-  { home = homeFolder(), data }: InstallOptions = {},
+  { home = appHomeFolder(), data }: InstallOptions = {},
 ): Promise<Installation> {
   const { site } = files.site;
   const staging = path.join(home, STAGING_FOLDER);
@@ -92,7 +92,7 @@ export async function install(
 }
 
 /** Writes installed.json. Changes take effect at the next start. */
-export async function writeInstallation(installation: Installation, home: string = homeFolder()): Promise<void> {
+export async function writeInstallation(installation: Installation, home: string = appHomeFolder()): Promise<void> {
   await writeDurably(installationFile(home), `${JSON.stringify(installation, null, 2)}\n`);
 }
 
@@ -101,7 +101,7 @@ export async function writeInstallation(installation: Installation, home: string
  * until `finishLeaving` moves or erases it at the next start. This works even if installed.json is damaged.
  * @throws AppError if installed.json can't be read, or the system's error
  */
-export async function leaveSite({ erase }: { readonly erase: boolean }, home: string = homeFolder()): Promise<void> {
+export async function leaveSite({ erase }: { readonly erase: boolean }, home: string = appHomeFolder()): Promise<void> {
   const saved = await readInstallationFile(home);
   if (!saved.ok && saved.isUnreadable) throw new AppError(saved.said);
   const installation = (saved.ok ? saved.value : null) ?? (await findInstallationCopy(home));
@@ -115,7 +115,7 @@ export async function leaveSite({ erase }: { readonly erase: boolean }, home: st
  * kiosk is running. It is safe to repeat after a crash.
  * @throws the system's error
  */
-export async function finishLeaving(home: string = homeFolder()): Promise<void> {
+export async function finishLeaving(home: string = appHomeFolder()): Promise<void> {
   await rm(path.join(home, STAGING_FOLDER), { recursive: true, force: true });
   const saved = await readInstallationFile(home);
   if (!saved.ok || saved.value?.left === undefined) return;

@@ -10,7 +10,7 @@ import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files'
 import { ignoreInGit } from '../storage/gitignore';
 import { buildKeyring, EMPTY_KEYRING, type Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
 import { exportKeys, findPinnedEnrolment, importKeys, type PrivateKeys } from './keys';
-import { damagedFileFailure, type Failure, type Result, siteFileIn, unreadableFileFailure } from './load';
+import { damagedFileFailure, type Failure, type Result, siteFilePath, unreadableFileFailure } from './load';
 import { replacementRemedy, toolCommand } from './remedies';
 
 const KEYS_FILE = 'keys.json';
@@ -110,7 +110,7 @@ export function loadKeys(
   if (listPinnedEnrolments(site).length === 0) {
     const remedy = replacementRemedy(folder, `restore its data as a new site (${toolCommand('restore')} --help), or make a new site`);
     const problem = `the site file in ${siteFolder} pins no keys, so it is a template or was made by version 0.1.0`;
-    return damagedFileFailure(siteFileIn(siteFolder), `${problem}; ${remedy}`);
+    return damagedFileFailure(siteFilePath(siteFolder), `${problem}; ${remedy}`);
   }
   const remedy = replacementRemedy(folder, `copy site.json and keys/kiosk-${kiosk} from where the site was made`);
   const keys = readKeys(siteFolder, kiosk);

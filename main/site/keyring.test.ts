@@ -38,8 +38,8 @@ function makeKeyring(saved: Partial<SavedKeyring> = {}): Keyring {
 function show(keyring: Keyring, { enrolment, chain }: Machine): string | null {
   const identity = keyring.identify(enrolment.link, chain);
   if (identity === null) return null;
-  keyring.vouchFor(identity);
-  return `${identity.kiosk} ${keyring.trust(identity.kiosk)}`;
+  keyring.markVouched(identity);
+  return `${identity.kiosk} ${keyring.trustLevel(identity.kiosk)}`;
 }
 
 describe('a key', () => {
@@ -49,9 +49,9 @@ describe('a key', () => {
 
   it('is vouched for by a chain to a pinned key, which is not saved', () => {
     const keyring = makeKeyring();
-    expect(keyring.identify(five.enrolment.link, five.chain)).toEqual({ kiosk: 5, unpinned: [five.enrolment, four.enrolment] });
-    expect(keyring.trust(5)).toBe('unknown');
-    expect([show(keyring, five), keyring.trust(4), show(keyring, four)]).toEqual(['5 vouched', 'vouched', '4 vouched']);
+    expect(keyring.identify(five.enrolment.link, five.chain)).toEqual({ kiosk: 5, unpinnedChain: [five.enrolment, four.enrolment] });
+    expect(keyring.trustLevel(5)).toBe('unknown');
+    expect([show(keyring, five), keyring.trustLevel(4), show(keyring, four)]).toEqual(['5 vouched', 'vouched', '4 vouched']);
     expect(keyring.chain(5)).toEqual(five.chain);
     expect([keyring.serialize(), keyring.export().enrolments]).toEqual([EMPTY_KEYRING, sitePins]);
   });
@@ -101,7 +101,7 @@ describe('a theft', () => {
       const keyring = makeKeyring();
       show(keyring, five);
       expect([keyring.markStolen([stolen]), keyring.markStolen([stolen])]).toEqual([true, false]);
-      expect([keyring.trust(5), show(keyring, five)]).toEqual(['unknown', null]);
+      expect([keyring.trustLevel(5), show(keyring, five)]).toEqual(['unknown', null]);
     }
   });
 
@@ -155,7 +155,7 @@ describe('the log', () => {
     const rival = enrol(4, three);
     show(keyring, five);
     keyring.learnFromLog([rival.enrolment]);
-    expect([keyring.trust(5), ...[five, four, rival].map((machine) => show(keyring, machine))]).toEqual([
+    expect([keyring.trustLevel(5), ...[five, four, rival].map((machine) => show(keyring, machine))]).toEqual([
       'unknown',
       null,
       null,

@@ -30,7 +30,7 @@ export const EMPTY_KEYRING: SavedKeyring = { enrolments: [], stolen: [], lost: [
  * - `lost`: the keys date from before the site was restored on a new machine.
  * - `unknown`: none of the above.
  */
-export type Trust = 'pinned' | 'vouched' | 'stolen' | 'lost' | 'unknown';
+export type TrustLevel = 'pinned' | 'vouched' | 'stolen' | 'lost' | 'unknown';
 
 /** The kiosk to which a peer's key belongs. */
 export interface Identity {
@@ -39,13 +39,13 @@ export interface Identity {
    * The chain of enrolments from the peer up to, but not including, a pinned kiosk. It is empty if the peer itself is pinned, or if the
    * chain leads to a lost kiosk.
    */
-  readonly unpinned: readonly Enrolment[];
+  readonly unpinnedChain: readonly Enrolment[];
 }
 
 /** The public keys of a site's kiosks, as known to one kiosk. This class does no I/O. */
 export class Keyring {
   private sitePins = new Map<KioskId, Enrolment>();
-  private readonly pinnedByLog: Map<KioskId, Enrolment>;
+  private readonly logPins: Map<KioskId, Enrolment>;
   /** Enrolments from peers' TLS certificates. They are not saved, because a peer presents them again whenever it connects. */
   private readonly vouched = new Map<KioskId, Enrolment>();
   private readonly stolen: Set<KioskId>;
@@ -57,7 +57,7 @@ export class Keyring {
     saved: SavedKeyring = EMPTY_KEYRING,
   ) {
     this.setSitePins(sitePins);
-    this.pinnedByLog = indexByKiosk(saved.enrolments);
+    this.logPins = indexByKiosk(saved.enrolments);
     this.stolen = new Set(saved.stolen);
     this.lost = new Set(saved.lost);
   }
@@ -68,7 +68,7 @@ export class Keyring {
   }
 
   /** Returns the current trust level of a kiosk's keys. */
-  trust(kiosk: KioskId): Trust {
+  trustLevel(kiosk: KioskId): TrustLevel {
     if (this.stolen.has(kiosk)) return 'stolen';
     if (this.lost.has(kiosk)) return 'lost';
     if (this.getPinned(kiosk) !== undefined) return 'pinned';
@@ -90,12 +90,12 @@ export class Keyring {
 
   /**
    * Returns the kiosk that owns the link key `link`, or null if the key does not belong to the site. It does not modify the keyring. The
-   * caller should pass the result to `vouchFor`, and then check `trust`.
+   * caller should pass the result to `markVouched`, and then check `trustLevel`.
    * @param chain the enrolments in the peer's certificate, starting with its own
    */
   identify(link: string, chain: readonly Enrolment[]): Identity | null {
     const pinned = this.listPinned().find((enrolment) => enrolment.link === link);
-    if (pinned !== undefined) return { kiosk: pinned.kiosk, unpinned: [] };
+    if (pinned !== undefined) return { kiosk: pinned.kiosk, unpinnedChain: [] };
 
     const [own] = chain;
     if (own?.link !== link) return null;
@@ -107,21 +107,21 @@ export class Keyring {
     // If the chain leads to a lost kiosk, identify the peer as that kiosk. The peer's own number can't be used, because it may have been
     // given to another kiosk since the restore.
     const pinnedSigner = signers.at(-1)!;
-    if (this.lost.has(pinnedSigner)) return { kiosk: pinnedSigner, unpinned: [] };
+    if (this.lost.has(pinnedSigner)) return { kiosk: pinnedSigner, unpinnedChain: [] };
 
     const repeatsNumber = indexByKiosk(unpinned).size < unpinned.length;
     if (repeatsNumber || unpinned.some((enrolment) => this.isNumberTaken(enrolment))) return null;
-    return { kiosk: own.kiosk, unpinned };
+    return { kiosk: own.kiosk, unpinnedChain: unpinned };
   }
 
   /** Remembers the unpinned enrolments of a peer that `identify` has just accepted. They become `vouched`. */
-  vouchFor({ unpinned }: Identity): void {
-    for (const enrolment of unpinned) this.vouched.set(enrolment.kiosk, enrolment);
+  markVouched({ unpinnedChain }: Identity): void {
+    for (const enrolment of unpinnedChain) this.vouched.set(enrolment.kiosk, enrolment);
   }
 
   /** Returns all pinned enrolments, including those of stolen and lost kiosks. */
   listPinned(): readonly Enrolment[] {
-    return [...new Map([...this.sitePins, ...this.pinnedByLog]).values()];
+    return [...new Map([...this.sitePins, ...this.logPins]).values()];
   }
 
   setSitePins(enrolments: readonly Enrolment[]): void {
@@ -137,9 +137,9 @@ export class Keyring {
   learnFromLog(enrolments: readonly Enrolment[]): boolean {
     let hasChanged = false;
     for (const enrolment of enrolments) {
-      const previous = this.pinnedByLog.get(enrolment.kiosk);
+      const previous = this.logPins.get(enrolment.kiosk);
       if (previous?.signature === enrolment.signature || this.findSigner(enrolment) === undefined) continue;
-      this.pinnedByLog.set(enrolment.kiosk, enrolment);
+      this.logPins.set(enrolment.kiosk, enrolment);
       if (previous !== undefined) this.stolen.delete(enrolment.kiosk);
       hasChanged = true;
     }
@@ -155,7 +155,7 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    return { enrolments: [...this.pinnedByLog.values()], stolen: [...this.stolen], lost: [...this.lost] };
+    return { enrolments: [...this.logPins.values()], stolen: [...this.stolen], lost: [...this.lost] };
   }
 
   /** Like `serialize`, but includes the pins of the site file. The result is sent to a joining kiosk, or stored in a backup. */
@@ -164,7 +164,7 @@ export class Keyring {
   }
 
   private getPinned(kiosk: KioskId | null): Enrolment | undefined {
-    return kiosk === null ? undefined : (this.pinnedByLog.get(kiosk) ?? this.sitePins.get(kiosk));
+    return kiosk === null ? undefined : (this.logPins.get(kiosk) ?? this.sitePins.get(kiosk));
   }
 
   /**
@@ -173,8 +173,8 @@ export class Keyring {
    */
   private traceToPinned(chain: readonly Enrolment[]): readonly Enrolment[] | null {
     for (const [index, enrolment] of chain.entries()) {
-      if (this.isSigned(enrolment, this.getPinned(enrolment.by))) return chain.slice(0, index + 1);
-      if (!this.isSigned(enrolment, chain[index + 1])) return null;
+      if (this.hasValidSignature(enrolment, this.getPinned(enrolment.by))) return chain.slice(0, index + 1);
+      if (!this.hasValidSignature(enrolment, chain[index + 1])) return null;
     }
     return null;
   }
@@ -182,16 +182,16 @@ export class Keyring {
   /** Reports whether an enrolment's number belongs to a pinned or lost kiosk, or to a `vouched` kiosk with different keys. */
   private isNumberTaken({ kiosk, signature }: Enrolment): boolean {
     if (this.getPinned(kiosk) !== undefined || this.lost.has(kiosk)) return true;
-    return this.trust(kiosk) === 'vouched' && this.vouched.get(kiosk)!.signature !== signature;
+    return this.trustLevel(kiosk) === 'vouched' && this.vouched.get(kiosk)!.signature !== signature;
   }
 
-  private isSigned(enrolment: Enrolment, signer: Enrolment | undefined): boolean {
+  private hasValidSignature(enrolment: Enrolment, signer: Enrolment | undefined): boolean {
     return signer?.kiosk === enrolment.by && verifyEnrolment(this.uid, enrolment, signer);
   }
 
   private findSigner(enrolment: Enrolment): Enrolment | undefined {
     const signer = enrolment.by === null ? undefined : this.get(enrolment.by);
-    return this.isSigned(enrolment, signer) ? signer : undefined;
+    return this.hasValidSignature(enrolment, signer) ? signer : undefined;
   }
 }
 

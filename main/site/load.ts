@@ -39,7 +39,7 @@ export function unreadableFileFailure(file: string, error: unknown): Failure {
   return { ...toFailure(localized('file_failed', 'load', file, code)), isUnreadable: true };
 }
 
-export function siteFileIn(folder: string): string {
+export function siteFilePath(folder: string): string {
   return path.join(folder, 'site.json');
 }
 

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { workerData } from 'node:worker_threads';
-import { homeFolder } from './folders';
+import { appHomeFolder } from './folders';
 
 /** Reports whether this program is installed, rather than run from a source checkout. `--installed` simulates an installation. */
 export function isInstalled(): boolean {
@@ -21,6 +21,6 @@ export function toolCommand(program: string): string {
  * @param manualAdvice the advice for a kiosk whose files are copied by hand
  */
 export function replacementRemedy(file: string, manualAdvice: string): string {
-  const isOwnFile = isInstalled() && path.resolve(file).startsWith(homeFolder() + path.sep);
+  const isOwnFile = isInstalled() && path.resolve(file).startsWith(appHomeFolder() + path.sep);
   return isOwnFile ? 'set this kiosk up again' : manualAdvice;
 }

@@ -8,7 +8,7 @@ import { unwrap } from '../cli/command';
 import { cli, failure } from '../cli/testing/run';
 import { keysFile, keysFolder, loadKeys, writeKeyring } from './keyFiles';
 import { EMPTY_KEYRING } from './keyring';
-import { findKiosk, loadSite, siteFileIn } from './load';
+import { findKiosk, loadSite, siteFilePath } from './load';
 import { readSiteFiles } from './siteFiles';
 
 let folder: string;
@@ -26,11 +26,11 @@ async function createSite(): Promise<void> {
 const EXAMPLE_FOLDER = path.resolve('examples/ucsb-soccer');
 
 async function readSite(siteFolder: string): Promise<SiteFile> {
-  return unwrap(await loadSite(siteFileIn(siteFolder)));
+  return unwrap(await loadSite(siteFilePath(siteFolder)));
 }
 
 async function editSite(change: (site: SiteFile) => unknown): Promise<void> {
-  await writeFile(siteFileIn(folder), JSON.stringify(change(await readSite(folder))));
+  await writeFile(siteFilePath(folder), JSON.stringify(change(await readSite(folder))));
 }
 
 describe('create', () => {
@@ -84,7 +84,7 @@ describe('create', () => {
   });
 
   it('copies the settings of another site file, with its own keys and uid', async () => {
-    const example = siteFileIn(EXAMPLE_FOLDER);
+    const example = siteFilePath(EXAMPLE_FOLDER);
     const season = await readSite(EXAMPLE_FOLDER);
     expect(await run('create', folder, '--from', example)).toMatchObject({ status: 0 });
     const site = await readSite(folder);
@@ -105,10 +105,10 @@ describe('create', () => {
 
   it('never overwrites a site', async () => {
     await createSite();
-    const originalSite = await readFile(siteFileIn(folder), 'utf8');
+    const originalSite = await readFile(siteFilePath(folder), 'utf8');
     expect(await run('create', folder, '--site', 'other')).toMatchObject(failure('there is a site in'));
-    expect(await readFile(siteFileIn(folder), 'utf8')).toBe(originalSite);
-    await rm(siteFileIn(folder));
+    expect(await readFile(siteFilePath(folder), 'utf8')).toBe(originalSite);
+    await rm(siteFilePath(folder));
     const keys = await readFile(keysFile(folder, 1), 'utf8');
     expect(await run('create', folder, '--site', 'other')).toMatchObject(failure('site.json is gone'));
     expect(await readFile(keysFile(folder, 1), 'utf8')).toBe(keys);
@@ -116,7 +116,7 @@ describe('create', () => {
 
   it('starts over after an interrupted creation', async () => {
     await createSite();
-    await rm(siteFileIn(folder));
+    await rm(siteFilePath(folder));
     await writeFile(path.join(folder, '.unfinished'), '');
     expect(await run('create', folder, '--site', 'arena', '--kiosks', '3')).toMatchObject({ status: 0 });
     expect(await run('check', folder)).toMatchObject({ status: 0 });
@@ -264,7 +264,7 @@ describe('check and list', () => {
       /keyring\.json are damaged; copy keyring\.json from another kiosk/,
     ],
     ['another uid', () => editSite((site) => ({ ...site, uid: 'another0' })), /were not signed for this site/],
-    ['a broken site file', () => writeFile(siteFileIn(folder), '{"site": '), /site\.json is invalid: not valid JSON/],
+    ['a broken site file', () => writeFile(siteFilePath(folder), '{"site": '), /site\.json is invalid: not valid JSON/],
     [
       'a wrong value',
       () => editSite((site) => ({ ...site, events: [{ ...site.events[0], capacity: 0 }] })),
@@ -293,22 +293,22 @@ describe('loading at the start of a kiosk', () => {
   beforeEach(createSite);
 
   it('reads the site file, the keys and the keyring', async () => {
-    const { self, keyring } = unwrap(await readSiteFiles(siteFileIn(folder), 2));
+    const { self, keyring } = unwrap(await readSiteFiles(siteFilePath(folder), 2));
     expect(self).toMatchObject({ id: 2, port: 7402 });
-    expect([1, 2, 3, 4].map((kiosk) => keyring.trust(kiosk))).toEqual(['pinned', 'pinned', 'pinned', 'unknown']);
+    expect([1, 2, 3, 4].map((kiosk) => keyring.trustLevel(kiosk))).toEqual(['pinned', 'pinned', 'pinned', 'unknown']);
   });
 
   it('reads a site file of version 0.1.0, but starts no kiosk with it', async () => {
     await editSite((site) => ({ ...site, kiosks: site.kiosks.map(({ keys: _, ...kiosk }) => kiosk), revoked: ['4AF0'] }));
-    expect(await loadSite(siteFileIn(folder))).toMatchObject({ ok: true });
-    expect(await readSiteFiles(siteFileIn(folder), 1)).toMatchObject({
+    expect(await loadSite(siteFilePath(folder))).toMatchObject({ ok: true });
+    expect(await readSiteFiles(siteFilePath(folder), 1)).toMatchObject({
       message: expect.stringMatching(/made by version 0\.1\.0; restore its data as a new site \(npm run restore -- --help\)/),
     });
   });
 
   it('ignores a byte order mark', async () => {
-    await writeFile(siteFileIn(folder), `\uFEFF${await readFile(siteFileIn(folder), 'utf8')}`);
-    expect(await loadSite(siteFileIn(folder))).toMatchObject({ ok: true });
+    await writeFile(siteFilePath(folder), `\uFEFF${await readFile(siteFilePath(folder), 'utf8')}`);
+    expect(await loadSite(siteFilePath(folder))).toMatchObject({ ok: true });
   });
 
   it('names the file and says what to do on errors', async () => {

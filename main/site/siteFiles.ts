@@ -42,7 +42,7 @@ export class SiteFiles {
   private isChecking = false;
   private latestReadId = 0;
   private appliedReadId = 0;
-  private keyringWrite: Promise<void> = Promise.resolve();
+  private pendingKeyringWrite: Promise<void> = Promise.resolve();
   private pendingRefresh: Promise<void> | null = null;
 
   constructor(
@@ -67,14 +67,14 @@ export class SiteFiles {
    * Immediately adds enrolments and stolen kiosks to the keyring, and resolves when the keyring is saved. A failed write is reported but
    * not thrown, because the same facts can be learned again from the replicated log.
    */
-  learnKeys(enrolments: readonly Enrolment[], stolen: readonly KioskId[]): Promise<void> {
+  addToKeyring(enrolments: readonly Enrolment[], stolen: readonly KioskId[]): Promise<void> {
     const { keyring, self } = this.files;
-    if (![keyring.learnFromLog(enrolments), keyring.markStolen(stolen)].includes(true)) return this.keyringWrite;
+    if (![keyring.learnFromLog(enrolments), keyring.markStolen(stolen)].includes(true)) return this.pendingKeyringWrite;
     this.deps.onKeyringChange();
-    this.keyringWrite = this.keyringWrite
+    this.pendingKeyringWrite = this.pendingKeyringWrite
       .then(() => writeKeyring(path.dirname(this.sitePath), self.id, keyring.serialize()))
       .catch((error: Error) => this.deps.log(`the other kiosks' keys could not be saved: ${error.message}`));
-    return this.keyringWrite;
+    return this.pendingKeyringWrite;
   }
 
   /** Reloads the site file if it has changed. It is called periodically. */

@@ -3,11 +3,11 @@ import path from 'node:path';
 import { type SiteTemplate, siteTemplateSchema } from '../../shared/api/assistant';
 import { describeIssue } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
-import { type Result, siteFileIn, toFailure } from './load';
+import { type Result, siteFilePath, toFailure } from './load';
 
 /** Reads a site template. `folderOrFile` may be a template file, a site file, or a site's folder. */
 export async function loadTemplate(folderOrFile: string): Promise<Result<SiteTemplate>> {
-  const text = await readFile(siteFileIn(folderOrFile), 'utf8')
+  const text = await readFile(siteFilePath(folderOrFile), 'utf8')
     .catch(() => readFile(folderOrFile, 'utf8'))
     .catch(() => null);
   if (text === null) return toFailure(`${folderOrFile} can't be read: name a site's folder, its site.json, or a template`);

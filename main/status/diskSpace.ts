@@ -17,7 +17,7 @@ export async function readFreeSpace(folder: string): Promise<number> {
 
 /** Measures the free space on a kiosk's disk in the background. It writes nothing, and `read` never waits for the disk. */
 export class DiskSpace {
-  private latest: KioskReport['disk'] = null;
+  private lastMeasurement: KioskReport['disk'] = null;
   private startedAt = Number.NEGATIVE_INFINITY;
   private isMeasuring = false;
 
@@ -27,15 +27,15 @@ export class DiskSpace {
   read(): KioskReport['disk'] {
     const elapsedMs = performance.now() - this.startedAt;
     // Run one measurement at a time. If the disk hangs, overlapping ones would use up the I/O threads that the journal needs.
-    if (this.isMeasuring) return elapsedMs >= HUNG_AFTER_MS ? 'silent' : this.latest;
+    if (this.isMeasuring) return elapsedMs >= HUNG_AFTER_MS ? 'silent' : this.lastMeasurement;
     if (elapsedMs >= MEASURE_INTERVAL_MS) void this.update();
-    return this.latest;
+    return this.lastMeasurement;
   }
 
   private async update(): Promise<void> {
     this.isMeasuring = true;
     this.startedAt = performance.now();
-    this.latest = await this.measure().catch(() => 'silent' as const);
+    this.lastMeasurement = await this.measure().catch(() => 'silent' as const);
     this.isMeasuring = false;
   }
 }

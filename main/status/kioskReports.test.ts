@@ -7,7 +7,7 @@ import { KioskReports } from './kioskReports';
 function createReports() {
   const send = vi.fn();
   const onChange = vi.fn();
-  return { reports: new KioskReports({ self: 1, linked: () => [2, 3], send, onChange }), send, onChange };
+  return { reports: new KioskReports({ self: 1, linkedKiosks: () => [2, 3], send, onChange }), send, onChange };
 }
 
 const MESSAGE = { t: 'report', report: GOOD_REPORT } as const;

@@ -12,7 +12,7 @@ const LEGACY_PRINTER_STATES: readonly PrinterState[] = ['ready', 'untold', 'out_
 
 export interface KioskReportsDeps {
   readonly self: KioskId;
-  readonly linked: () => readonly KioskId[];
+  readonly linkedKiosks: () => readonly KioskId[];
   readonly send: (to: KioskId, message: Message) => void;
   readonly onChange: () => void;
 }
@@ -31,7 +31,7 @@ export class KioskReports {
   /** Records this kiosk's report, and sends it to all linked kiosks if it has changed. */
   announce(report: KioskReport): void {
     if (!this.update(this.deps.self, report)) return;
-    for (const kiosk of this.deps.linked()) this.send(kiosk, report);
+    for (const kiosk of this.deps.linkedKiosks()) this.send(kiosk, report);
   }
 
   onConnected(kiosk: KioskId): void {

@@ -43,14 +43,14 @@ export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveVi
 
 /** Returns warnings about events that get a smaller offline reserve than configured, or none, because of quotas or the size limit. */
 export function listMissingReserveWarnings({ inventory, reserves, memberships, now }: Tickets): readonly LocalizedMessage[] {
-  const reservePools = inventory.pools.filter(({ open, spec }) => open && spec.keep);
+  const reservePools = inventory.pools.filter(({ isOnSale, spec }) => isOnSale && spec.keep);
   if (reservePools.length === 0) return [];
   const { members } = memberships.at(-1)!;
-  const shares = reserves.fairShares(null, members.length, now);
+  const shares = reserves.computeFairShares(null, members.length, now);
   const joinNames = (pools: typeof reservePools) => pools.map(({ spec }) => spec.name).join(', ');
   const withQuotas = reservePools.filter(({ canSellOffline }) => !canSellOffline);
   const withoutRoom = reservePools.filter(
-    (pool) => pool.canSellOffline && (shares.get(pool.spec.id) ?? 0) < pool.fairShare(members.length),
+    (pool) => pool.canSellOffline && (shares.get(pool.spec.id) ?? 0) < pool.computeFairShare(members.length),
   );
   return [
     ...(withQuotas.length === 0 ? [] : [localized('reserve_quotas', joinNames(withQuotas))]),

@@ -67,10 +67,10 @@ export class Status {
     const { engine, feed } = this.deps;
     if (engine.canPropose) this.startingUntil = 0;
     const mode = engine.canPropose ? 'online' : engine.escrow.offline ? 'offline' : 'waiting';
-    if (mode === this.mode) feed.changed();
+    if (mode === this.mode) feed.scheduleUpdate();
     else {
       this.announce();
-      feed.changedUrgently(mode === 'waiting' ? FOLLOW_UP_VIEW_MS : 0);
+      feed.scheduleUrgentUpdate(mode === 'waiting' ? FOLLOW_UP_VIEW_MS : 0);
     }
     this.mode = mode;
   }
@@ -96,7 +96,8 @@ export class Status {
       clockOffMs: Math.round(clockOffMs / MINUTE_MS) * MINUTE_MS,
       disk: isDiskStalled ? 'silent' : this.disk.read(),
       printer: this.printer,
-      expectsReserve: members.length > 1 && [...reserves.fairShares(self.id, members.length, now).values()].some((share) => share > 0),
+      expectsReserve:
+        members.length > 1 && [...reserves.computeFairShares(self.id, members.length, now).values()].some((share) => share > 0),
       unreported: ledger.unreportedSales().length + ledger.unreportedCommands().filter(({ op }) => op === 'admit').length,
       backup: target === null ? null : { lastGoodAt, hasFailed: error !== null, isOnOwnDisk },
     });
@@ -107,7 +108,7 @@ export class Status {
     const warnings = this.listWarnings().map(toEnglish);
     for (const warning of warnings) if (!this.loggedWarnings.includes(warning)) this.deps.log(`warning: ${warning}`);
     this.loggedWarnings = warnings;
-    this.deps.feed.changed();
+    this.deps.feed.scheduleUpdate();
   }
 
   /** Builds everything that this kiosk's screens show. */
@@ -115,7 +116,7 @@ export class Status {
     const { self, files, engine, driver, links } = this.deps;
     const cluster = buildClusterView({
       replica: driver.view(),
-      starting: performance.now() < this.startingUntil,
+      isStarting: performance.now() < this.startingUntil,
       self,
       addresses: links.addresses,
       keyring: files.keyring,

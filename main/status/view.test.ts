@@ -15,7 +15,7 @@ const ISOLATED_KIOSK = {
   replica: { canPropose: false, role: 'follower', bootstrap: null, members: [{ kiosk: 1 }, { kiosk: 2 }, { kiosk: 3 }], connected: [] },
   self: { id: 1, name: '', host: '127.0.0.1', port: 7401, priority: 0 },
   problem: null,
-  starting: true,
+  isStarting: true,
   reportedRemovedFrom: null,
 } as unknown as Parameters<typeof classifyConnection>[0];
 
@@ -28,8 +28,8 @@ describe('the connection on the screen', () => {
     expect(connection({})).toBe('starting');
     expect(connection({}, {}, [1, 2])).toBe('starting');
     expect(connection({}, { canPropose: true })).toBe('selling');
-    expect(connection({ starting: false })).toBe('cut_off');
-    expect(connection({ starting: false }, {}, [1, 2])).toBe('waiting');
+    expect(connection({ isStarting: false })).toBe('cut_off');
+    expect(connection({ isStarting: false }, {}, [1, 2])).toBe('waiting');
     expect(connection({}, { bootstrap: { kind: 'founding', awaited: [2, 3] } })).toBe('starting');
   });
 
@@ -96,7 +96,7 @@ describe('the list of kiosks', () => {
       reports: { get: (kiosk) => (kiosk === 2 ? { ...GOOD_REPORT, printer: { label: 'Office', state: 'out_of_paper' } } : null) },
       msSinceHeard: (kiosk) => (kiosk === 3 ? 185_000 : null),
       problem: null,
-      starting: false,
+      isStarting: false,
       reportedRemovedFrom: null,
       linkError: null,
       ...overrides,

@@ -26,7 +26,7 @@ export interface ViewSources {
   readonly msSinceHeard: (kiosk: KioskId) => number | null;
   readonly problem: LocalizedMessage | null;
   /** True if the kiosk has just started and has not been able to sell yet. */
-  readonly starting: boolean;
+  readonly isStarting: boolean;
   /** The slot at which this kiosk was removed, according to its peers. */
   readonly reportedRemovedFrom: number | null;
   /** Why this kiosk can't reach the others, if known. */
@@ -36,7 +36,7 @@ export interface ViewSources {
 /** Builds the part of a kiosk's view that describes the cluster and this kiosk's place in it. It only reads its sources. */
 export function buildClusterView(sources: ViewSources) {
   const { replica, self, problem, reportedRemovedFrom } = sources;
-  const reached = listReachedMembers(replica, self.id);
+  const reached = listReachableMembers(replica, self.id);
   const connection = classifyConnection(sources, reached);
   const why = connection === 'selling' ? null : explainNotSelling(sources, reached);
   return {
@@ -67,7 +67,7 @@ export function buildClusterView(sources: ViewSources) {
   } satisfies Partial<KioskView>;
 }
 
-function listReachedMembers(replica: EngineView, self: number): readonly number[] {
+function listReachableMembers(replica: EngineView, self: number): readonly number[] {
   const isReached = ({ kiosk, incarnation }: Member) =>
     replica.peers.some((peer) => peer.kiosk === kiosk && peer.incarnation === incarnation && peer.reached);
   return replica.members.filter((member) => member.kiosk === self || isReached(member)).map(({ kiosk }) => kiosk);
@@ -75,15 +75,15 @@ function listReachedMembers(replica: EngineView, self: number): readonly number[
 
 /** Returns the connection state to display. `reached` lists the reachable members, including this kiosk if it is a member. */
 export function classifyConnection(
-  sources: Pick<ViewSources, 'replica' | 'self' | 'problem' | 'starting' | 'reportedRemovedFrom'>,
+  sources: Pick<ViewSources, 'replica' | 'self' | 'problem' | 'isStarting' | 'reportedRemovedFrom'>,
   reached: readonly number[],
 ): Connection {
-  const { replica, self, problem, starting, reportedRemovedFrom } = sources;
+  const { replica, self, problem, isStarting, reportedRemovedFrom } = sources;
   if (problem !== null) return 'cut_off';
   if (replica.canPropose && replica.role !== 'removed') return 'selling';
   // A removal or a disagreement among the initial members is shown immediately, even during startup.
   const isCertain = replica.role === 'removed' || reportedRemovedFrom !== null || replica.bootstrap?.kind === 'disagreement';
-  if (starting && !isCertain) return 'starting';
+  if (isStarting && !isCertain) return 'starting';
   const reachedPeers = replica.members.length > 0 ? reached.filter((kiosk) => kiosk !== self.id) : replica.connected;
   return reachedPeers.length === 0 && replica.members.length !== 1 ? 'cut_off' : 'waiting';
 }
@@ -119,13 +119,13 @@ function listKiosks({ replica, addresses, keyring, roster, reports, msSinceHeard
       linked: isSelf || peer !== undefined,
       commitIndex: isSelf ? replica.commitIndex : (reachedPeer?.commitIndex ?? null),
       lag: kioskCommitIndex === undefined ? null : highestCommitIndex - kioskCommitIndex,
-      heardMs: isSelf ? 0 : roundElapsed(peer === undefined ? msSinceHeard(kiosk) : peer.heardMs),
+      heardMs: isSelf ? 0 : roundElapsedMs(peer === undefined ? msSinceHeard(kiosk) : peer.heardMs),
       reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (reachedPeer?.reaches ?? null),
       report: reports.get(kiosk),
       enrolment: by === null ? null : { by, clerk, at },
       enrolled: listEnrolledBy([kiosk], keyring, addresses, self.id),
-      joining: roster.isJoining(kiosk) && keyring.trust(kiosk) === 'pinned',
-      stolen: roster.isStolen(kiosk) ? 'logged' : keyring.trust(kiosk) === 'stolen' ? 'here' : null,
+      joining: roster.isJoining(kiosk) && keyring.trustLevel(kiosk) === 'pinned',
+      stolen: roster.isStolen(kiosk) ? 'logged' : keyring.trustLevel(kiosk) === 'stolen' ? 'here' : null,
     };
   });
 }
@@ -139,7 +139,7 @@ export function listEnrolledBy(signers: readonly KioskId[], keyring: Keyring, ad
   // Iterating over a set also visits the elements that are added during the loop, so this finds indirect enrolments too.
   const found = new Set(signers);
   for (const signer of found) for (const kiosk of kiosks) if (keyring.get(kiosk)?.by === signer) found.add(kiosk);
-  const mayLink = (kiosk: KioskId) => ['pinned', 'vouched'].includes(keyring.trust(kiosk));
+  const mayLink = (kiosk: KioskId) => ['pinned', 'vouched'].includes(keyring.trustLevel(kiosk));
   return kiosks.filter((kiosk) => found.has(kiosk) && !signers.includes(kiosk) && kiosk !== self && mayLink(kiosk));
 }
 
@@ -147,7 +147,7 @@ export function listEnrolledBy(signers: readonly KioskId[], keyring: Keyring, ad
  * Rounds a duration down to whole seconds, or to whole minutes if it is a minute or more. This keeps an idle site's screen from changing
  * often.
  */
-function roundElapsed(ms: number | null): number | null {
+function roundElapsedMs(ms: number | null): number | null {
   if (ms === null || !Number.isFinite(ms)) return null;
   const stepMs = ms < MINUTE_MS ? SECOND_MS : MINUTE_MS;
   return Math.floor(ms / stepMs) * stepMs;

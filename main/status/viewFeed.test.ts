@@ -12,7 +12,7 @@ function idleFeed() {
   const listener = vi.fn();
   feed.subscribe(listener);
   for (let round = 0; round < 2; round += 1) {
-    feed.changed();
+    feed.scheduleUpdate();
     vi.runAllTimers();
   }
   build.mockClear();
@@ -27,7 +27,7 @@ it('builds one view per interval, however many sales there are, and ends with th
   const { state, build, feed, listener } = idleFeed();
   while (state.applied < 4 * VIEW_INTERVAL_MS) {
     state.applied += 1;
-    feed.changed();
+    feed.scheduleUpdate();
     vi.advanceTimersByTime(1);
   }
   expect(build).toHaveBeenCalledTimes(4);
@@ -36,13 +36,13 @@ it('builds one view per interval, however many sales there are, and ends with th
 
 it.each([0, FOLLOW_UP_VIEW_MS])('publishes an urgent change after %i ms, and a follow-up only if that was at once', (delayMs) => {
   const { state, feed, listener } = idleFeed();
-  feed.changed();
+  feed.scheduleUpdate();
   state.applied = 1;
-  feed.changedUrgently(delayMs);
+  feed.scheduleUrgentUpdate(delayMs);
   vi.advanceTimersByTime(delayMs + 1);
   expect(listener).toHaveBeenLastCalledWith({ version: 2, applied: 1 });
   state.applied = 2;
-  feed.changed();
+  feed.scheduleUpdate();
   vi.advanceTimersByTime(delayMs === 0 ? FOLLOW_UP_VIEW_MS : VIEW_INTERVAL_MS);
   expect(listener).toHaveBeenLastCalledWith({ version: 3, applied: 2 });
 });

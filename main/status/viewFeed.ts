@@ -30,18 +30,18 @@ export class ViewFeed {
   }
 
   /** Schedules an update of the view, unless one is already scheduled. */
-  changed(): void {
+  scheduleUpdate(): void {
     if (this.timer === undefined && this.emitter.listenerCount('change') > 0) this.timer = setTimeout(() => this.publish(), this.delayMs);
   }
 
   /** Schedules an update for a change that the clerk is waiting for. The view is published within `delayMs`, or at once by default. */
-  changedUrgently(delayMs = 0): void {
+  scheduleUrgentUpdate(delayMs = 0): void {
     if (this.delayMs > delayMs) {
       clearTimeout(this.timer);
       this.timer = undefined;
       this.delayMs = delayMs;
     }
-    this.changed();
+    this.scheduleUpdate();
   }
 
   private publish(): void {

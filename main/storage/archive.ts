@@ -108,7 +108,7 @@ export class Archive {
     for (const name of (await readdir(archive.folder)).sort()) {
       const [, first, last] = SEALED_FILE_PATTERN.exec(name) ?? [];
       if (first !== undefined && last !== undefined) archive.sealedFiles.push({ first: Number(first), last: Number(last) });
-      else if (OPEN_FILE_PATTERN.test(name)) await archive.sealLeftover(name);
+      else if (OPEN_FILE_PATTERN.test(name)) await archive.sealLeftoverFile(name);
       else if (name.endsWith(TEMP_SUFFIX)) await rm(path.join(archive.folder, name));
     }
     archive.sealedFiles.sort((a, b) => a.first - b.first || b.last - a.last);
@@ -185,7 +185,7 @@ export class Archive {
     try {
       // If the new entries come after the open file, seal it. Later slots can't be appended to it without leaving a gap.
       if (this.openFile !== null && this.last < first) await this.seal();
-      await writeDurably(path.join(this.folder, sealedName({ first, last })), encodeLines(entries.map(encodeEntry)));
+      await writeDurably(path.join(this.folder, sealedFileName({ first, last })), encodeLines(entries.map(encodeEntry)));
     } catch (error) {
       throw ioError('history', this.folder, error);
     }
@@ -217,7 +217,7 @@ export class Archive {
   }
 
   private async createOpenFile(first: Slot): Promise<OpenFile> {
-    const handle = await open(path.join(this.folder, openName(first)), 'a', FILE_MODE);
+    const handle = await open(path.join(this.folder, openFileName(first)), 'a', FILE_MODE);
     return new OpenFile(first, handle, this.spareBuffer);
   }
 
@@ -226,7 +226,7 @@ export class Archive {
     if (openFile === null) return;
     await openFile.handle.sync();
     const file = { first: openFile.first, last: openFile.last };
-    await rename(path.join(this.folder, openName(openFile.first)), path.join(this.folder, sealedName(file)));
+    await rename(path.join(this.folder, openFileName(openFile.first)), path.join(this.folder, sealedFileName(file)));
     await syncFolder(this.folder);
     this.openFile = null;
     this.spareBuffer = openFile.bytes;
@@ -238,7 +238,7 @@ export class Archive {
   /**
    * Seals a file that an earlier run left open, keeping only its complete lines. Any entries that were cut off are still in the journal.
    */
-  private async sealLeftover(name: string): Promise<void> {
+  private async sealLeftoverFile(name: string): Promise<void> {
     const file = path.join(this.folder, name);
     const first = Number(OPEN_FILE_PATTERN.exec(name)![1]);
     const entries = decodeEntries(await readFile(file), first);
@@ -248,7 +248,7 @@ export class Archive {
 
   /** Reads a sealed file. If the file is damaged, renames it and returns null. Its entries are later fetched from a peer. */
   private async readSealed(file: SlotRange): Promise<readonly AppliedEntry[] | null> {
-    const filePath = path.join(this.folder, sealedName(file));
+    const filePath = path.join(this.folder, sealedFileName(file));
     const cached = this.cache.get(filePath);
     if (cached !== undefined) return cached;
     const entries = decodeEntries(await readFile(filePath).catch(emptyIfLost), file.first);
@@ -298,11 +298,11 @@ function padSlot(slot: Slot): string {
   return String(slot).padStart(12, '0');
 }
 
-function sealedName({ first, last }: SlotRange): string {
+function sealedFileName({ first, last }: SlotRange): string {
   return `${padSlot(first)}-${padSlot(last)}.db`;
 }
 
-function openName(first: Slot): string {
+function openFileName(first: Slot): string {
   return `${padSlot(first)}-open.db`;
 }
 

@@ -15,7 +15,7 @@ const { default: Datastore } = await import('nedb-promises');
 let file: string;
 let logLines: string[];
 const open = (filePath = file) =>
-  new Collection({ file: filePath, schema: z.string(), oldFiles: /^(.)\.json$/, log: (line) => logLines.push(line) });
+  new Collection({ file: filePath, schema: z.string(), legacyFilePattern: /^(.)\.json$/, log: (line) => logLines.push(line) });
 beforeEach(() => {
   file = tempPath('values.db');
   logLines = [];
@@ -113,7 +113,13 @@ it.each([
 });
 
 it('does not go back to an unsafe value if the end of the file is zeroed', async () => {
-  const options = { file, schema: z.string(), oldFiles: /^$/, isUnsafeIfStale: (value: string) => value === 'claimed', log: () => {} };
+  const options = {
+    file,
+    schema: z.string(),
+    legacyFilePattern: /^$/,
+    isUnsafeIfStale: (value: string) => value === 'claimed',
+    log: () => {},
+  };
   const collection = new Collection(options);
   for (const value of ['queued', 'claimed', 'printed']) await collection.set('a', value);
   const bytes = await readFile(file);

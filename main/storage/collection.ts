@@ -14,7 +14,7 @@ export interface CollectionOptions<T> {
   readonly file: string;
   readonly schema: z.ZodType<T>;
   /** Matches the names of the JSON files in which older versions stored the values, one per file. The first capture group is the id. */
-  readonly oldFiles?: RegExp;
+  readonly legacyFilePattern?: RegExp;
   /**
    * Reports whether an outdated version of this value would be dangerous to use. Such a value is dropped if any later line of the file is
    * lost, because the lost line may have updated it.
@@ -38,7 +38,7 @@ export class Collection<T> {
   async load(): Promise<T[]> {
     const { file, log } = this.options;
     try {
-      if (!(await exists(file)) && (await this.findOldFiles()).length === 0) return [];
+      if (!(await exists(file)) && (await this.findLegacyFiles()).length === 0) return [];
       const documents = await this.enqueue((data) => data.find()).catch((error: Error) => this.readWithoutWriting(error));
       return documents.flatMap(({ _id, value }) => this.parse(`${_id} in ${file}`, value) ?? []);
     } catch (error) {
@@ -86,19 +86,19 @@ export class Collection<T> {
   }
 
   private async open(): Promise<DataFile> {
-    const { file, oldFiles } = this.options;
+    const { file, legacyFilePattern } = this.options;
     const folder = path.dirname(file);
     this.dataFile = null;
     await makeFolder(folder, FOLDER_MODE);
     if (await exists(file)) await this.repair(await readFile(file));
     const data = await DataFile.open(file);
-    for (const name of await this.findOldFiles()) {
+    for (const name of await this.findLegacyFiles()) {
       const oldFile = path.join(folder, name);
       // Skip a file with invalid contents, but let a read error propagate. If an unreadable file were skipped, a later start might import
       // it and overwrite newer values.
       const value = this.parse(oldFile, tryParseJson(await readFile(oldFile, 'utf8')) ?? null);
       if (value === undefined) continue;
-      await data.update({ _id: oldFiles!.exec(name)![1]!, value }).finally(() => data.close());
+      await data.update({ _id: legacyFilePattern!.exec(name)![1]!, value }).finally(() => data.close());
       await rm(oldFile);
       // Make the deletion durable. If a power cut brought the old file back, it would be imported again and overwrite newer values.
       await syncFolder(folder);
@@ -142,8 +142,8 @@ export class Collection<T> {
     });
   }
 
-  private async findOldFiles(): Promise<string[]> {
-    return (await readdir(path.dirname(this.options.file))).filter((name) => this.options.oldFiles?.test(name));
+  private async findLegacyFiles(): Promise<string[]> {
+    return (await readdir(path.dirname(this.options.file))).filter((name) => this.options.legacyFilePattern?.test(name));
   }
 
   private parse(name: string, value: unknown): T | undefined {

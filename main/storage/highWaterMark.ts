@@ -10,9 +10,9 @@ const MARK_DIGITS = 16;
 
 export interface MarkReading {
   /** The number of the newest journal record, or 0 if there is no mark. */
-  readonly last: number;
+  readonly lastRecordId: number;
   /** False if the mark's file is itself a copy, for example after a whole home folder was restored. */
-  readonly original: boolean;
+  readonly isOriginal: boolean;
 }
 
 /**
@@ -29,7 +29,7 @@ export class HighWaterMark {
   /** Reads the mark of an incarnation. It looks in `folder` and in a fallback folder next to `dataFolder`, and returns the higher mark. */
   static async read(folder: string, dataFolder: string, incarnation: Incarnation): Promise<MarkReading> {
     const readings = await Promise.all(markPaths(folder, dataFolder, incarnation).map(readMarkFile));
-    return readings.reduce((best, other) => (other.last > best.last ? other : best));
+    return readings.reduce((best, other) => (other.lastRecordId > best.lastRecordId ? other : best));
   }
 
   /**
@@ -110,8 +110,8 @@ export function markPaths(folder: string, dataFolder: string, name: string): rea
 
 async function readMarkFile(file: string): Promise<MarkReading> {
   const [last = '', made, anchor] = (await readFile(file, 'utf8').catch(() => '')).split('\n');
-  if (!/^\d+$/.test(last)) return { last: 0, original: false };
-  return { last: Number(last), original: (await checkOrigin(file, { made, anchor: anchor || undefined })) !== 'copy' };
+  if (!/^\d+$/.test(last)) return { lastRecordId: 0, isOriginal: false };
+  return { lastRecordId: Number(last), isOriginal: (await checkOrigin(file, { made, anchor: anchor || undefined })) !== 'copy' };
 }
 
 async function openMarkFile(file: string, lastId: number): Promise<FileHandle> {

@@ -96,7 +96,7 @@ describe('an archive that is ahead of the journal after a crash', () => {
     await store.append([accept(1), { ...accept(2), value: { kind: 'version', version: 2 } } as JournalRecord]);
     await store.archive.append(entries(1, 2));
     const reopenedStore = await reopen();
-    expect(reopenedStore).toMatchObject({ rejoins: true, notes: [expect.stringContaining('hold different entries in slot 2')] });
+    expect(reopenedStore).toMatchObject({ isRejoining: true, notes: [expect.stringContaining('hold different entries in slot 2')] });
   });
 
   it('stops the kiosk if an entry now has another result', async () => {
@@ -147,7 +147,7 @@ describe('snapshots on disk', () => {
     const [name = ''] = (await listFiles('snapshot')).filter((file) => file.startsWith('part'));
     await writeFile(path.join(options.folder, 'snapshot', name), 'fivf');
     const reopenedStore = await reopen();
-    expect(reopenedStore.rejoins).toBe(true);
+    expect(reopenedStore.isRejoining).toBe(true);
     expect(reopenedStore.notes.join()).toMatch(/part-.* is damaged or missing.*change readmit 1/);
   });
 });
@@ -223,7 +223,7 @@ describe('the journal below a snapshot', () => {
     await close();
     await writeFile(path.join(options.folder, 'journal-000001.db'), oldSegment);
     const reopenedStore = await reopen();
-    expect(reopenedStore.rejoins).toBe(false);
+    expect(reopenedStore.isRejoining).toBe(false);
     expect(reopenedStore.takeState().records).toEqual([accept(1), accept(2)]);
     await reopenedStore.checkpoint([]);
     expect(await listSegments()).toEqual(['journal-000002.db', 'journal-000003.db']);
@@ -369,7 +369,7 @@ describe('the archive', () => {
     expect(await store.archive.read(3, 1_000)).toEqual([]);
     expect(store.archive.firstSlot).toBe(10);
     expect((await listFiles('archive')).some((name) => name.endsWith('.damaged'))).toBe(true);
-    expect(store.rejoins).toBe(false);
+    expect(store.isRejoining).toBe(false);
     await store.archive.insert(entries(1, 9));
     expect(store.archive.firstSlot).toBe(1);
   });

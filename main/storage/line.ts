@@ -79,7 +79,7 @@ export function salvage(bytes: Buffer): string[] {
 
 interface Header {
   readonly length: number;
-  readonly remaining: number;
+  readonly remainingBytes: number;
   readonly payloadCrc: string;
 }
 
@@ -89,7 +89,7 @@ function readHeader(text: string): Header | null {
     return null;
   return {
     length: Number.parseInt(fields.slice(0, FIELD_LENGTH), 16),
-    remaining: Number.parseInt(fields.slice(FIELD_LENGTH, 2 * FIELD_LENGTH), 16),
+    remainingBytes: Number.parseInt(fields.slice(FIELD_LENGTH, 2 * FIELD_LENGTH), 16),
     payloadCrc: fields.slice(2 * FIELD_LENGTH),
   };
 }
@@ -117,8 +117,8 @@ export function scan(bytes: Buffer): ScanResult {
     const header = readHeader(bytes.toString('latin1', offset, offset + HEADER_BYTES));
     if (header === null) return stop(isTornHeader(bytes, offset, groupEnd));
     const end = offset + HEADER_BYTES + header.length;
-    const endOfGroup: number = groupEnd ?? offset + header.remaining;
-    if (endOfGroup !== offset + header.remaining || end + 1 > endOfGroup) return stop(false);
+    const endOfGroup: number = groupEnd ?? offset + header.remainingBytes;
+    if (endOfGroup !== offset + header.remainingBytes || end + 1 > endOfGroup) return stop(false);
     if (end > bytes.length) return stop(bytes.length < endOfGroup);
     const payload = bytes.toString('latin1', offset + HEADER_BYTES, end);
     const isIntact = hex(crc32(payload)) === header.payloadCrc && (end === bytes.length || bytes[end] === NEWLINE);

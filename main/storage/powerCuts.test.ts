@@ -42,7 +42,7 @@ function formatSnapshot(snapshot: Snapshot | null): string {
 /** Makes random calls to a store, and keeps track of what the store must return after a restart. */
 class Kiosk {
   private incarnation: string | null = null;
-  private rejoins = false;
+  private isRejoining = false;
   private retired: 'no' | 'maybe' | 'yes' = 'no';
   /** The journal records that the store has acknowledged, and those that are being written. */
   private records: readonly JournalRecord[] = [];
@@ -89,12 +89,15 @@ class Kiosk {
 
   private async check(store: Store): Promise<void> {
     const restoredState = store.takeState();
-    const { incarnation, rejoins, notes } = store;
+    const { incarnation, isRejoining, notes } = store;
     if (this.retired === 'yes' || (this.retired === 'maybe' && incarnation !== this.incarnation)) {
       expect(incarnation).not.toBe(this.incarnation);
-      Object.assign(this, new Kiosk(this.random), { rejoins: true });
+      Object.assign(this, new Kiosk(this.random), { isRejoining: true });
     }
-    expect({ incarnation, rejoins }, notes.join()).toEqual({ incarnation: this.incarnation ?? incarnation, rejoins: this.rejoins });
+    expect({ incarnation, isRejoining }, notes.join()).toEqual({
+      incarnation: this.incarnation ?? incarnation,
+      isRejoining: this.isRejoining,
+    });
     const { snapshot, records } = restoredState;
     expect([formatSnapshot(this.snapshot), formatSnapshot(this.pendingSnapshot)]).toContain(formatSnapshot(snapshot));
     const history = await this.checkHistory(store);

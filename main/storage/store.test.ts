@@ -38,17 +38,17 @@ async function cutPower(): Promise<void> {
 
 async function reopen(overrides: Partial<StoreOptions> = {}) {
   const store = await Store.open({ ...options, ...overrides });
-  const { notes, incarnation, rejoins } = store;
+  const { notes, incarnation, isRejoining } = store;
   const { records, snapshot } = store.takeState();
   await store.close();
-  return { records, snapshot, notes, incarnation, rejoins };
+  return { records, snapshot, notes, incarnation, isRejoining };
 }
 
 /** Expects that the damaged data are quarantined, and that the kiosk joins as a new incarnation that may not bootstrap a site. */
 async function expectRejoin(oldIncarnation: string, reason: RegExp): Promise<void> {
   const store = await reopen();
   expect(store.notes.join()).toMatch(reason);
-  expect(store).toMatchObject({ rejoins: true, snapshot: null, records: [] });
+  expect(store).toMatchObject({ isRejoining: true, snapshot: null, records: [] });
   expect(store.incarnation).not.toBe(oldIncarnation);
   const quarantineFolders = await readdir(path.join(options.folder, 'aside'));
   expect(quarantineFolders.length).toBeGreaterThan(0);
@@ -69,7 +69,7 @@ describe('the journal', () => {
     const firstGroup: JournalRecord[] = [{ t: 'promise', ballot: ballot(3) }, accept(1), accept(2, 'line\u2028end \u0085 Käthe')];
     const records = await writeJournal([firstGroup, [{ t: 'chosen', slot: 2 }]]);
     const incarnation = await readIncarnation();
-    expect(await reopen()).toEqual({ records, incarnation, notes: [], snapshot: null, rejoins: false });
+    expect(await reopen()).toEqual({ records, incarnation, notes: [], snapshot: null, isRejoining: false });
   });
 
   it('continues over several segments, and checks that none is missing', async () => {
@@ -236,7 +236,11 @@ describe('a damaged journal (S13)', () => {
       flippedBytes[bit >> 3]! ^= 1 << (bit & 7);
       await writeFile(journalFile(), flippedBytes);
       const store = await reopen();
-      expect({ bit, rejoins: store.rejoins, same: store.incarnation === incarnation }).toEqual({ bit, rejoins: true, same: false });
+      expect({ bit, isRejoining: store.isRejoining, same: store.incarnation === incarnation }).toEqual({
+        bit,
+        isRejoining: true,
+        same: false,
+      });
       expect(store.records).toEqual([]);
     }
   });
@@ -426,16 +430,16 @@ describe('a data folder', () => {
     await writeJournal([]);
     await rm(options.folder, { recursive: true });
     const storeWithoutSales = await Store.open(options);
-    expect(storeWithoutSales.rejoins).toBe(false);
+    expect(storeWithoutSales.isRejoining).toBe(false);
     await storeWithoutSales.append([accept(1)]);
     await storeWithoutSales.close();
     await rm(options.folder, { recursive: true });
     for (const kiosk of [1, 2]) {
       const store = await reopen({ folder: tempPath(`new-${kiosk}`), kiosk });
       expect(store.notes.join()).toMatch(/were sold on this machine before/);
-      expect(store.rejoins).toBe(true);
+      expect(store.isRejoining).toBe(true);
     }
-    expect((await reopen({ uid: 'uid00001' })).rejoins).toBe(false);
+    expect((await reopen({ uid: 'uid00001' })).isRejoining).toBe(false);
   });
 
   it('that an initial member gives up before the site is open leaves it an initial member', async () => {
@@ -444,10 +448,10 @@ describe('a data folder', () => {
     await store.close();
     const reopened = await Store.open({ ...options, rejoin: true });
     expect(reopened.incarnation).not.toBe(store.incarnation);
-    expect(reopened.rejoins).toBe(false);
+    expect(reopened.isRejoining).toBe(false);
     await reopened.append([{ t: 'learn', slot: 1, ballot: ballot(1), value: { kind: 'no-op' } }]);
     await reopened.close();
-    expect((await reopen({ rejoin: true })).rejoins).toBe(true);
+    expect((await reopen({ rejoin: true })).isRejoining).toBe(true);
   });
 
   it('that must not vote again is quarantined at the next start', async () => {

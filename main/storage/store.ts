@@ -67,7 +67,7 @@ type Journal = Pick<JournalReader, 'summary' | 'segments' | 'lastId'> & { lastSe
 export class Store {
   readonly incarnation: Incarnation;
   /** True if this kiosk's earlier data were lost or quarantined. It may then join a site, but not bootstrap one. */
-  readonly rejoins: boolean;
+  readonly isRejoining: boolean;
   readonly archive: Archive;
   private snapshotSlot: Slot;
   private firstError: StorageError | null = null;
@@ -84,7 +84,7 @@ export class Store {
     readonly notes: readonly string[],
   ) {
     this.incarnation = header.incarnation;
-    this.rejoins = header.rejoins;
+    this.isRejoining = header.rejoins;
     this.archive = files.archive;
     this.snapshotSlot = persistedState?.snapshot?.slot ?? 0;
   }
@@ -204,7 +204,7 @@ export class Store {
       last: this.journal.lastId,
       snapshot: this.snapshotSlot,
       first: firstNeeded,
-      rejoins: this.rejoins,
+      rejoins: this.isRejoining,
     };
     const headerId = this.journal.lastId + 1;
     this.journal.lastId = headerId;
@@ -323,7 +323,7 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
   checkNotOutdated(options, marker, markReading, lastId);
   const ledgerFile = new LedgerFile(options, header.incarnation);
   const ledger = await ledgerFile.load(
-    { isOriginal: marker !== null && marker.origin !== 'copy', journalIsCurrent: markReading.original },
+    { isOriginal: marker !== null && marker.origin !== 'copy', journalIsCurrent: markReading.isOriginal },
     notes,
   );
   const archive = await Archive.open(folder);
@@ -456,7 +456,7 @@ async function readMarker(options: StoreOptions): Promise<Marker | null> {
  * @throws StorageError if votes may be missing
  */
 function checkNotOutdated({ folder }: StoreOptions, marker: Marker | null, markReading: MarkReading, lastId: number): void {
-  if (markReading.last > lastId)
+  if (markReading.lastRecordId > lastId)
     throw new StorageError(
       'damaged',
       `the data folder ${folder} is older than what this kiosk has written there: it was put back from a copy, or its disk has lost data`,
@@ -464,6 +464,6 @@ function checkNotOutdated({ folder }: StoreOptions, marker: Marker | null, markR
   // The marker file is written right after the journal's first record. A folder without a marker can therefore be the original only if its
   // journal has exactly one record.
   const isOriginal = marker === null ? lastId === 1 : marker.origin === 'original';
-  if (!isOriginal && !markReading.original)
+  if (!isOriginal && !markReading.isOriginal)
     throw new StorageError('damaged', `the data folder ${folder} is a copy, for example from a backup`);
 }

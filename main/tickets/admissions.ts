@@ -29,8 +29,8 @@ export class Admissions {
 
   constructor(private readonly rows: Rows) {
     for (let row = rows.first; row < rows.count; row += 1) {
-      const { view, at } = rows.read(row);
-      this.index.addBytes(view, at, KEY_BYTES, row);
+      const { view, start } = rows.read(row);
+      this.index.addBytes(view, start, KEY_BYTES, row);
     }
   }
 

@@ -76,7 +76,7 @@ export class Ledger {
   }
 
   /** Whether the ledger has lost records and is waiting for a `resumed` record, which marks the slot from which it is complete again. */
-  get mustResume(): boolean {
+  get isAwaitingResume(): boolean {
     return this.completeFrom === Number.POSITIVE_INFINITY;
   }
 
@@ -86,17 +86,17 @@ export class Ledger {
   }
 
   /** Reports whether this ledger may be missing sales that were made from a reserve. */
-  isLost(reserve: string): boolean {
+  mayBeMissingSales(reserve: string): boolean {
     return !this.isComplete(reserve) && !this.closedReserves.has(reserve);
   }
 
   /** Returns the offline sales that are not in the log yet, oldest first. */
   unreportedSales(): readonly ReserveSale[] {
-    return [...this.salesToReport].flatMap((id) => this.unreportedSale(id) ?? []);
+    return [...this.salesToReport].flatMap((id) => this.findUnreportedSale(id) ?? []);
   }
 
   /** Returns an offline sale in the form in which it is reported. Returns null if it is already in the log, or is not in this ledger. */
-  unreportedSale(id: string): ReserveSale | null {
+  findUnreportedSale(id: string): ReserveSale | null {
     if (!this.salesToReport.has(id)) return null;
     const { sale, opening } = this.sales.get(id)!;
     if (this.state().sales.findReported(sale) === null)
@@ -139,7 +139,7 @@ export class Ledger {
     const reports: OfflineCommand[] = [];
     for (const subject of this.commandsToReport.keys()) {
       const [oldest] = this.listUnreported(subject);
-      if (oldest === undefined || (oldest.op !== 'shift' && this.unreportedSale(oldest.sale) !== null)) continue;
+      if (oldest === undefined || (oldest.op !== 'shift' && this.findUnreportedSale(oldest.sale) !== null)) continue;
       if (reports.push(oldest) === limit) break;
     }
     return reports;
@@ -150,7 +150,7 @@ export class Ledger {
    * records about the same ticket, sale or cash drawer.
    */
   mustExecuteLocally(command: OfflineCommand): boolean {
-    const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.unreportedSale(command.sale) !== null;
+    const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.findUnreportedSale(command.sale) !== null;
     return isOwnPrint || this.listUnreported(deriveSubject(command)).length > 0;
   }
 
@@ -218,9 +218,9 @@ export class Ledger {
     const hasQuota = order.lines.some(({ pool, categoryIndex }) => pool.remainingQuota(categoryIndex) !== null);
     if (hasQuota || command.hold !== undefined) return refuse('buy', 'not_allowed', 'needs_network');
     const unsoldByEvent = new Map<string, number[]>();
-    for (const [{ spec, salesEnd }, n] of order.quantities) {
+    for (const [{ spec, salesEndTime }, n] of order.quantities) {
       // The log's time stands still while the kiosk is offline, so the end of sales is checked against the local clock.
-      if (salesEnd !== null && at >= salesEnd) return refuse('buy', 'closed', 'sales_ended', spec.name);
+      if (salesEndTime !== null && at >= salesEndTime) return refuse('buy', 'closed', 'sales_ended', spec.name);
       const numbers = [...this.unsoldNumbers(reserve, spec.id)];
       const remaining = numbers.length;
       if (!reserve.items.some(({ event }) => event === spec.id)) return refuse('buy', 'not_allowed', 'no_reserve_here', spec.name);
@@ -276,7 +276,7 @@ export class Ledger {
   }
 
   /** Returns the result of a request that the ledger has already executed, or null if the request id is unknown. */
-  knownResult(command: Command): CommandResult | null {
+  findKnownResult(command: Command): CommandResult | null {
     const record = this.commands.get(command.requestId);
     if (record !== undefined)
       return commandFingerprint(record.command) === commandFingerprint(command) ? record.result : refuseReusedId(command);
@@ -303,7 +303,7 @@ export class Ledger {
   /** Returns the print state of a sale that is unreported or has unreported print commands. For any other sale it returns null. */
   findPrintState(id: string): SalePrintState | null {
     const commands = this.listUnreported(deriveSubject({ op: 'print', sale: id }));
-    const sale = commands.length > 0 || this.unreportedSale(id) !== null ? this.findSale(id) : null;
+    const sale = commands.length > 0 || this.findUnreportedSale(id) !== null ? this.findSale(id) : null;
     return sale === null ? null : replayPrints(sale, commands).marks;
   }
 
@@ -361,7 +361,7 @@ export class Ledger {
   private isReported(command: OfflineCommand): boolean {
     const state = this.state();
     const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.sales.has(command.sale);
-    return (isOwnPrint && state.sales.find(command.sale)?.own === false) || state.knownResult(command) !== null;
+    return (isOwnPrint && state.sales.find(command.sale)?.own === false) || state.findKnownResult(command) !== null;
   }
 
   /** Returns the number that the log has given to a shift that was opened offline, or null if the shift has no number yet. */
@@ -374,7 +374,7 @@ export class Ledger {
   }
 
   private findSale(id: string): Sale | null {
-    const offlineSale = this.unreportedSale(id);
+    const offlineSale = this.findUnreportedSale(id);
     return offlineSale === null ? this.state().sales.find(id) : this.toSale(offlineSale);
   }
 

@@ -42,7 +42,7 @@ it('sells the same numbers as a plain list of free ones, after any returns, chan
           if (n > 0) free = free.filter((number) => (downward ? number < n : number > n));
           downward = !downward;
         }
-        expect(pool.highestTaken).toBe(Math.max(0, ...listTaken()));
+        expect(pool.highestTakenNumber).toBe(Math.max(0, ...listTaken()));
         expect(pool.view()).toMatchObject({ capacity, remaining: free.length, sold: sold.length });
         pool = Pool.restore(JSON.parse(JSON.stringify(pool.state())));
       }

@@ -8,9 +8,9 @@ import { Holds } from './holds';
 
 /**
  * The number of shares that stay in the pool when the remaining tickets are divided among the kiosks' reserves. Each kiosk gets at most
- * remaining / (kiosks + POOL_SHARES) tickets, so reserves shrink as the event sells out.
+ * remaining / (kiosks + RETAINED_SHARES) tickets, so reserves shrink as the event sells out.
  */
-const POOL_SHARES = 7;
+const RETAINED_SHARES = 7;
 
 /**
  * How long a recall of reserves lasts. The buy that caused the recall is retried every second while it waits, and each attempt restarts
@@ -26,7 +26,7 @@ type PoolSpec = PoolState['spec'];
 type Category = PoolSpec['categories'][number];
 
 /** Changes to an event's times. A null value removes that time. */
-type ChangedTimes = { readonly [Time in keyof EventTimes]?: EventTimes[Time] | null };
+type EventTimesPatch = { readonly [Time in keyof EventTimes]?: EventTimes[Time] | null };
 
 /**
  * The tickets of one event, numbered from 1. Normally the lowest free number is sold first. Each recovery reverses that order, because the
@@ -34,35 +34,35 @@ type ChangedTimes = { readonly [Time in keyof EventTimes]?: EventTimes[Time] | n
  */
 export class Pool {
   /** The free ticket numbers, as ascending, non-adjacent ranges. */
-  private free: Range[];
+  private freeRanges: Range[];
   private freeCount: number;
   /** The ticket numbers that were removed by lowering the capacity, as ascending ranges. */
-  private gaps: Range[] = [];
+  private removedRanges: Range[] = [];
   /** How many tickets are withheld from sale because they may already have been sold, by a lost kiosk or in log entries that were lost. */
   heldBack = 0;
   /** How many tickets are lent to open reserves. `Reserves` lists their numbers. */
   lent = 0;
-  private recalled: NonNullable<PoolState['recalled']> | null = null;
+  private activeRecall: NonNullable<PoolState['recalled']> | null = null;
   /**
    * Ticket numbers that were sold twice because a reserve was written off wrongly. Refunding one of the two sales does not free the number.
    */
-  private soldTwice: number[] = [];
+  private numbersSoldTwice: number[] = [];
   /** Whether the highest free number is sold first. */
-  private downward = false;
+  private sellsHighestFirst = false;
   /** The number of tickets sold in each category, including retired ones. */
   private soldByCategory: number[] = [];
-  /** The tickets that are held for customers. A hold has no ticket numbers, so held tickets are still included in `free`. */
+  /** The tickets that are held for customers. A hold has no ticket numbers, so held tickets are still included in `freeRanges`. */
   holds = new Holds();
   /** The number of ticket holders who are currently inside the venue. */
-  inside = 0;
+  insideCount = 0;
   /** Whether the event is on sale. */
-  open = true;
+  isOnSale = true;
   private salesEndState: PoolState['past'];
   /** Whether the event was cancelled. A cancelled event never goes on sale again. */
-  cancelled = false;
+  isCancelled = false;
 
   constructor(public spec: PoolSpec) {
-    this.free = [[1, spec.capacity]];
+    this.freeRanges = [[1, spec.capacity]];
     this.freeCount = spec.capacity;
   }
 
@@ -87,13 +87,13 @@ export class Pool {
    * Returns how many tickets a customer with this hold can buy: the held tickets plus the available ones. After a recovery, the result may
    * be smaller than the hold.
    */
-  availableWith({ n }: Hold): number {
+  countAvailableForHold({ n }: Hold): number {
     return Math.min(this.freeCount, this.available + n);
   }
 
   /** Whether tickets may be lent to reserves. The event must be on sale, and no recall may be in effect. */
   get canLend(): boolean {
-    return this.open && (this.recalled === null || this.remaining > this.recalled.left);
+    return this.isOnSale && (this.activeRecall === null || this.remaining > this.activeRecall.left);
   }
 
   /** Whether the event can be sold offline. That requires a category without a quota, because an offline kiosk can't enforce quotas. */
@@ -104,13 +104,13 @@ export class Pool {
   /**
    * Returns the target size of each kiosk's reserve. Lent tickets count as remaining, so lending and returning do not change the target.
    */
-  fairShare(kioskCount: number): number {
-    return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.remaining / (POOL_SHARES + kioskCount))) : 0;
+  computeFairShare(kioskCount: number): number {
+    return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.remaining / (RETAINED_SHARES + kioskCount))) : 0;
   }
 
   /** The reserve size for `lend` commands from before version 3, which do not request a size. */
-  get legacyShare(): number {
-    return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.available / (POOL_SHARES + 1))) : 0;
+  get legacyReserveSize(): number {
+    return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.available / (RETAINED_SHARES + 1))) : 0;
   }
 
   /**
@@ -118,17 +118,17 @@ export class Pool {
    * as soon as `remaining` increases.
    */
   recall(now: number, ms: number | undefined): void {
-    this.recalled = { left: this.remaining, at: now, ms };
+    this.activeRecall = { left: this.remaining, at: now, ms };
   }
 
-  private get recallEnd(): number {
-    return this.recalled === null ? Number.POSITIVE_INFINITY : this.recalled.at + (this.recalled.ms ?? LEGACY_RECALL_MS);
+  private get recallDeadline(): number {
+    return this.activeRecall === null ? Number.POSITIVE_INFINITY : this.activeRecall.at + (this.activeRecall.ms ?? LEGACY_RECALL_MS);
   }
 
   /** Sets the maximum size of each kiosk's reserve. This ends any recall. */
   setReserveLimit(keep: number): void {
     this.spec = { ...this.spec, keep };
-    this.recalled = null;
+    this.activeRecall = null;
   }
 
   get categories(): readonly CategorySpec[] {
@@ -151,44 +151,44 @@ export class Pool {
   }
 
   /** The highest number that is not free because it is sold, lent or held back. It is 0 if there is none. */
-  get highestTaken(): number {
+  get highestTakenNumber(): number {
     const { highestNumber } = this;
-    const [first, count] = this.free.at(-1) ?? [highestNumber + 1, 0];
+    const [first, count] = this.freeRanges.at(-1) ?? [highestNumber + 1, 0];
     return first + count > highestNumber ? first - 1 : highestNumber;
   }
 
   private get highestNumber(): number {
-    return this.spec.capacity + countNumbers(this.gaps);
+    return this.spec.capacity + countNumbers(this.removedRanges);
   }
 
   /** The last ticket number taken, in selling order. If none is taken, returns the first number in that order. */
-  get lastTaken(): number {
-    if (!this.downward) return Math.max(1, this.highestTaken);
-    const [first, count] = this.free[0] ?? [1, 0];
+  get lastTakenNumber(): number {
+    if (!this.sellsHighestFirst) return Math.max(1, this.highestTakenNumber);
+    const [first, count] = this.freeRanges[0] ?? [1, 0];
     return Math.min(this.highestNumber, first === 1 ? count + 1 : 1);
   }
 
   /** Whether sales were closed automatically at their scheduled end. */
-  get ended(): boolean {
+  get haveSalesEnded(): boolean {
     return this.salesEndState === 'ended';
   }
 
   /** When sales will end automatically, in ms since 1970. Null if the event is not on sale or no end is scheduled. */
-  get salesEnd(): number | null {
-    return this.open && this.salesEndState === undefined ? getSalesEndTime(this.spec) : null;
+  get salesEndTime(): number | null {
+    return this.isOnSale && this.salesEndState === undefined ? getSalesEndTime(this.spec) : null;
   }
 
   /** The pool's next deadline (the end of sales, of a hold or of a recall), in ms since 1970, or `Infinity` if there is none. */
   get deadline(): number {
-    return Math.min(this.salesEnd ?? Number.POSITIVE_INFINITY, this.holds.deadline, this.recallEnd);
+    return Math.min(this.salesEndTime ?? Number.POSITIVE_INFINITY, this.holds.deadline, this.recallDeadline);
   }
 
   /** Handles expired deadlines, which may end a recall, release holds and close sales. `now` is the log's time. */
   advance(now: number): void {
-    if (now >= this.recallEnd) this.recalled = null;
+    if (now >= this.recallDeadline) this.activeRecall = null;
     this.holds.expire(now);
-    if (this.salesEnd === null || now < this.salesEnd) return;
-    this.open = false;
+    if (this.salesEndTime === null || now < this.salesEndTime) return;
+    this.isOnSale = false;
     this.salesEndState = 'ended';
   }
 
@@ -197,29 +197,29 @@ export class Pool {
    * they continue until somebody closes them. `now` is the log's time.
    */
   reopen(now: number): void {
-    this.open = true;
+    this.isOnSale = true;
     if (this.isPastSalesEnd(now) && !isOver(this.spec, now)) this.spec = { ...this.spec, salesEnd: undefined };
     this.salesEndState = this.isPastSalesEnd(now) ? 'reopened' : undefined;
   }
 
   close(): void {
-    this.open = false;
+    this.isOnSale = false;
     this.salesEndState = undefined;
   }
 
   /** Cancels the event permanently and releases its holds. */
   cancel(): void {
     this.close();
-    this.cancelled = true;
+    this.isCancelled = true;
     this.holds = new Holds();
   }
 
   /** Changes the event's times; null removes a time. A past event goes back on sale if it is postponed. `now` is the log's time. */
-  setTimes(times: ChangedTimes, now: number): void {
+  setTimes(times: EventTimesPatch, now: number): void {
     const retained = Object.entries({ ...this.spec, ...times }).filter(([, value]) => value !== null && value !== undefined);
     this.spec = Object.fromEntries(retained) as unknown as PoolSpec;
     if (this.salesEndState === 'reopened' && !this.isPastSalesEnd(now)) this.salesEndState = undefined;
-    if (this.ended && !this.isPastSalesEnd(now)) this.reopen(now);
+    if (this.haveSalesEnded && !this.isPastSalesEnd(now)) this.reopen(now);
   }
 
   private isPastSalesEnd(now: number): boolean {
@@ -231,13 +231,13 @@ export class Pool {
   resize(capacity: number): void {
     let toAdd = capacity - this.spec.capacity;
     let highest = this.highestNumber;
-    if (toAdd < 0) this.gaps = [...this.gaps, ...this.takeRanges(-toAdd, true)].sort(([a], [b]) => a - b);
-    for (let last = this.gaps.at(-1); last !== undefined && last[0] + last[1] > highest; last = this.gaps.at(-1))
-      highest -= this.gaps.pop()![1];
+    if (toAdd < 0) this.removedRanges = [...this.removedRanges, ...this.takeRanges(-toAdd, true)].sort(([a], [b]) => a - b);
+    for (let last = this.removedRanges.at(-1); last !== undefined && last[0] + last[1] > highest; last = this.removedRanges.at(-1))
+      highest -= this.removedRanges.pop()![1];
     while (toAdd > 0) {
-      const [first, count] = this.gaps[0] ?? [highest + 1, toAdd];
+      const [first, count] = this.removedRanges[0] ?? [highest + 1, toAdd];
       const chunkSize = Math.min(count, toAdd);
-      this.gaps = subtractRange(this.gaps, first, first + chunkSize - 1);
+      this.removedRanges = subtractRange(this.removedRanges, first, first + chunkSize - 1);
       this.spec = { ...this.spec, capacity: this.spec.capacity + chunkSize };
       this.add([first, chunkSize]);
       toAdd -= chunkSize;
@@ -290,7 +290,7 @@ export class Pool {
 
   /** Takes the next `n` free numbers for a reserve, and returns them in ascending order. This ends any recall. */
   lend(n: number): number[] {
-    this.recalled = null;
+    this.activeRecall = null;
     this.lent += n;
     return this.takeNext(n);
   }
@@ -305,12 +305,12 @@ export class Pool {
    */
   takeIfFree(number: number): boolean {
     const excess = number - this.highestNumber;
-    if (excess > 0 || this.gaps.some(([first, count]) => number >= first && number < first + count)) {
+    if (excess > 0 || this.removedRanges.some(([first, count]) => number >= first && number < first + count)) {
       // This number was removed when the capacity was lowered, so raise the capacity to include it again. If that adds other numbers too,
       // hold them back from sale.
       this.spec = { ...this.spec, capacity: this.spec.capacity + Math.max(1, excess) };
       this.heldBack += Math.max(0, excess - 1);
-      this.gaps = subtractRange(this.gaps, number, number);
+      this.removedRanges = subtractRange(this.removedRanges, number, number);
       return true;
     }
     const previousCount = this.freeCount;
@@ -319,11 +319,11 @@ export class Pool {
   }
 
   markSoldTwice(number: number): void {
-    this.soldTwice.push(number);
+    this.numbersSoldTwice.push(number);
   }
 
   isSoldTwice(number: number): boolean {
-    return this.soldTwice.includes(number);
+    return this.numbersSoldTwice.includes(number);
   }
 
   /** Returns the index of a category, which may be retired. A category that was lost in a recovery is added back as retired. */
@@ -336,7 +336,7 @@ export class Pool {
   }
 
   private takeNext(n: number): number[] {
-    return this.takeRanges(n, this.downward).flatMap(expandRange);
+    return this.takeRanges(n, this.sellsHighestFirst).flatMap(expandRange);
   }
 
   /** Takes the `n` lowest or highest free numbers, and returns them as ascending ranges. */
@@ -345,7 +345,7 @@ export class Pool {
     invariant(n <= this.freeCount, `${n} tickets of ${this.spec.id} taken while ${this.freeCount} are free`);
     const taken: Range[] = [];
     for (let toTake = n; toTake > 0; ) {
-      const [first, count] = this.free.at(fromHighest ? -1 : 0)!;
+      const [first, count] = this.freeRanges.at(fromHighest ? -1 : 0)!;
       const chunkSize = Math.min(count, toTake);
       const from = fromHighest ? first + count - chunkSize : first;
       this.remove(from, from + chunkSize - 1);
@@ -358,7 +358,7 @@ export class Pool {
   /** Puts the numbers of refunded or cancelled tickets back on sale. */
   restock(numbers: readonly number[], categoryIndex: number): void {
     for (const number of numbers) {
-      if (this.isSoldTwice(number)) this.soldTwice.splice(this.soldTwice.indexOf(number), 1);
+      if (this.isSoldTwice(number)) this.numbersSoldTwice.splice(this.numbersSoldTwice.indexOf(number), 1);
       else this.add([number, 1]);
     }
     this.addSoldCount(categoryIndex, -numbers.length);
@@ -372,11 +372,11 @@ export class Pool {
    * @returns a function that reports whether other kiosks may have sold a given number
    */
   recover(soldTo: number | undefined, reserveCount: number): (number: number) => boolean {
-    const { downward, freeCount: previousCount } = this;
-    this.downward = !downward;
+    const { sellsHighestFirst, freeCount: previousCount } = this;
+    this.sellsHighestFirst = !sellsHighestFirst;
     if (soldTo === undefined) return () => false;
     const margin = (this.spec.keep ?? 0) * reserveCount;
-    const [first, last] = downward ? [soldTo - margin, this.highestNumber] : [1, soldTo + margin];
+    const [first, last] = sellsHighestFirst ? [soldTo - margin, this.highestNumber] : [1, soldTo + margin];
     this.remove(first, last);
     this.heldBack += previousCount - this.freeCount;
     return (number) => number >= first && number <= last;
@@ -393,15 +393,15 @@ export class Pool {
       }),
       sold: this.spec.capacity - this.freeCount - heldBack - lent,
       remaining: this.remaining,
-      open: this.open,
-      ...(this.inside > 0 ? { inside: this.inside } : {}),
-      ...(this.ended ? { ended: true } : {}),
+      open: this.isOnSale,
+      ...(this.insideCount > 0 ? { inside: this.insideCount } : {}),
+      ...(this.haveSalesEnded ? { ended: true } : {}),
       ...(this.salesEndState === 'reopened' ? { reopened: true } : {}),
-      ...(this.cancelled ? { cancelled: true } : {}),
+      ...(this.isCancelled ? { cancelled: true } : {}),
       ...(this.holds.ticketCount > 0 ? { holds: this.holds.all } : {}),
       ...(lent > 0 ? { lent } : {}),
       ...(heldBack > 0 ? { heldBack } : {}),
-      ...(this.downward ? { downward: true } : {}),
+      ...(this.sellsHighestFirst ? { downward: true } : {}),
     };
   }
 
@@ -409,38 +409,38 @@ export class Pool {
   state(): PoolState {
     return {
       spec: this.spec,
-      open: this.open,
+      open: this.isOnSale,
       ...(this.salesEndState === undefined ? {} : { past: this.salesEndState }),
-      ...(this.cancelled ? { cancelled: true } : {}),
-      free: this.free,
+      ...(this.isCancelled ? { cancelled: true } : {}),
+      free: this.freeRanges,
       taken: this.spec.categories.map((_, index) => this.soldByCategory[index] ?? 0),
-      ...(this.inside > 0 ? { inside: this.inside } : {}),
+      ...(this.insideCount > 0 ? { inside: this.insideCount } : {}),
       ...(this.lent > 0 ? { lent: this.lent } : {}),
-      ...(this.recalled === null ? {} : { recalled: this.recalled }),
-      ...(this.gaps.length > 0 ? { gaps: this.gaps } : {}),
-      ...(this.soldTwice.length > 0 ? { soldTwice: this.soldTwice } : {}),
+      ...(this.activeRecall === null ? {} : { recalled: this.activeRecall }),
+      ...(this.removedRanges.length > 0 ? { gaps: this.removedRanges } : {}),
+      ...(this.numbersSoldTwice.length > 0 ? { soldTwice: this.numbersSoldTwice } : {}),
       ...(this.heldBack > 0 ? { heldBack: this.heldBack } : {}),
-      ...(this.downward ? { downward: true } : {}),
+      ...(this.sellsHighestFirst ? { downward: true } : {}),
       ...(this.holds.ticketCount > 0 ? { holds: this.holds.all } : {}),
     };
   }
 
   static restore({ spec, open, past, cancelled, free, taken, inside = 0, heldBack = 0, downward, holds, ...reserves }: PoolState): Pool {
     const pool = new Pool(spec);
-    pool.open = open;
+    pool.isOnSale = open;
     pool.salesEndState = past;
-    pool.cancelled = cancelled === true;
-    pool.free = [...free];
+    pool.isCancelled = cancelled === true;
+    pool.freeRanges = [...free];
     pool.soldByCategory = [...taken];
     pool.freeCount = countNumbers(free);
-    pool.inside = inside;
+    pool.insideCount = inside;
     pool.heldBack = heldBack;
-    pool.downward = downward === true;
+    pool.sellsHighestFirst = downward === true;
     pool.holds = new Holds(holds);
     pool.lent = reserves.lent ?? 0;
-    pool.recalled = reserves.recalled ?? null;
-    pool.gaps = [...(reserves.gaps ?? [])];
-    pool.soldTwice = [...(reserves.soldTwice ?? [])];
+    pool.activeRecall = reserves.recalled ?? null;
+    pool.removedRanges = [...(reserves.gaps ?? [])];
+    pool.numbersSoldTwice = [...(reserves.soldTwice ?? [])];
     return pool;
   }
 
@@ -453,32 +453,32 @@ export class Pool {
   private add([first, count]: Range): void {
     const end = first + count;
     const index = this.findIndexAbove(first);
-    const [below, above] = [this.free[index - 1], this.free[index]];
+    const [below, above] = [this.freeRanges[index - 1], this.freeRanges[index]];
     const isNew = (below === undefined || below[0] + below[1] <= first) && (above === undefined || end <= above[0]);
     invariant(first >= 1 && end - 1 <= this.highestNumber && isNew, `ticket ${first} of ${this.spec.id} is returned but was not sold`);
     const joinsBelow = below !== undefined && below[0] + below[1] === first;
     const joinsAbove = above !== undefined && above[0] === end;
     const from = joinsBelow ? below[0] : first;
     const to = joinsAbove ? above[0] + above[1] : end;
-    this.free.splice(joinsBelow ? index - 1 : index, Number(joinsBelow) + Number(joinsAbove), [from, to - from]);
+    this.freeRanges.splice(joinsBelow ? index - 1 : index, Number(joinsBelow) + Number(joinsAbove), [from, to - from]);
     this.freeCount += count;
   }
 
   private remove(first: number, last: number): void {
     const from = Math.max(0, this.findIndexAbove(first) - 1);
     const to = this.findIndexAbove(last);
-    const overlapping = this.free.slice(from, to);
+    const overlapping = this.freeRanges.slice(from, to);
     const retained = subtractRange(overlapping, first, last);
-    this.free.splice(from, to - from, ...retained);
+    this.freeRanges.splice(from, to - from, ...retained);
     this.freeCount += countNumbers(retained) - countNumbers(overlapping);
   }
 
   /** Returns the index of the first free range that starts above `number`, by binary search. */
   private findIndexAbove(number: number): number {
     let low = 0;
-    for (let high = this.free.length; low < high; ) {
+    for (let high = this.freeRanges.length; low < high; ) {
       const middle = (low + high) >> 1;
-      if (this.free[middle]![0] > number) high = middle;
+      if (this.freeRanges[middle]![0] > number) high = middle;
       else low = middle + 1;
     }
     return low;
@@ -543,7 +543,7 @@ export class Inventory {
       const events = pools.map((pool) => ({ ...pool.spec, pool }));
       return sortByDate(events, now)[0]?.pool;
     };
-    const onSale = this.pools.filter((pool) => pool.open);
+    const onSale = this.pools.filter((pool) => pool.isOnSale);
     return soonest(onSale.filter(({ remaining }) => remaining > 0)) ?? soonest(onSale) ?? soonest(this.pools);
   }
 
@@ -561,7 +561,7 @@ export class Inventory {
   computeHoldBackLimits(seen: HeldBackRanges): HeldBackRanges {
     return seen.flatMap(({ event, upTo }) => {
       const pool = this.get(event);
-      return upTo > 0 ? [{ event, upTo }] : pool?.spec.keep ? [{ event, upTo: pool.lastTaken }] : [];
+      return upTo > 0 ? [{ event, upTo }] : pool?.spec.keep ? [{ event, upTo: pool.lastTakenNumber }] : [];
     });
   }
 

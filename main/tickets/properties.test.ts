@@ -246,16 +246,16 @@ it('a kiosk knows the result of exactly those commands that would be duplicates,
     const tickets = new Tickets();
     for (const { slot, value } of entries) {
       const [first] = commandsIn(value);
-      const knownResult = first && tickets.knownResult(first);
+      const knownResult = first && tickets.findKnownResult(first);
       const [result] = tickets.apply(slot, value);
       if (knownResult) expect(result, `seed ${seed}`).toEqual({ ...knownResult, duplicate: true });
       else expect(result?.duplicate, `seed ${seed}`).toBeUndefined();
-      if (first && !knownResult && commandsIn(value).length === 1) expect(tickets.knownResult(first), `seed ${seed}`).toEqual(result);
+      if (first && !knownResult && commandsIn(value).length === 1) expect(tickets.findKnownResult(first), `seed ${seed}`).toEqual(result);
     }
     const before = readState(tickets).slice(1);
     for (const command of entries.flatMap(({ value }) => commandsIn(value))) {
       const results = tickets.apply(tickets.applied + 1, batch({ ...command, kiosk: 9, clerk: 'eve', at: 0 }));
-      expect(results, `seed ${seed}`).toEqual([{ ...tickets.knownResult(command), duplicate: true }]);
+      expect(results, `seed ${seed}`).toEqual([{ ...tickets.findKnownResult(command), duplicate: true }]);
     }
     expect(readState(tickets).slice(1), `seed ${seed}`).toEqual(before);
   }

@@ -42,9 +42,9 @@ export function refuseUnknownCategory(op: Command['op'], pool: Pool, category: s
 }
 
 /** Returns a refusal if an event is not on sale, and null otherwise. */
-export function checkOnSale(op: Command['op'], { spec, open, ended, cancelled }: Pool): Refused | null {
-  if (cancelled) return refuse(op, 'closed', 'event_cancelled', spec.name);
-  return open ? null : refuse(op, 'closed', ended ? 'sales_ended' : 'closed', spec.name);
+export function checkOnSale(op: Command['op'], { spec, isOnSale, haveSalesEnded, isCancelled }: Pool): Refused | null {
+  if (isCancelled) return refuse(op, 'closed', 'event_cancelled', spec.name);
+  return isOnSale ? null : refuse(op, 'closed', haveSalesEnded ? 'sales_ended' : 'closed', spec.name);
 }
 
 export function refuseUnknownHold(op: Command['op'], hold: string): Refused {
@@ -78,7 +78,7 @@ export function refuseRefunded(op: Command['op'], sale: Sale): Refused {
 }
 
 /** Refuses a command on a sale that was cancelled or completely refunded. */
-export function refuseNotLive(op: Command['op'], sale: Sale): Refused {
+export function refuseReversedSale(op: Command['op'], sale: Sale): Refused {
   if (sale.status === 'void') return refuse(op, 'already_void', 'already_void', formatSaleId(sale));
   return refuse(op, 'cancelled', 'sale_cancelled', formatSaleId(sale));
 }

@@ -28,10 +28,10 @@ export class RequestIndex {
     this.getOrCreateTable(hash).add(hash, row);
   }
 
-  /** Like `add`, but reads the id from `length` ASCII bytes at offset `at`, which avoids creating a string. */
-  addBytes(view: DataView, at: number, length: number, row: number): void {
+  /** Like `add`, but reads the id from `length` ASCII bytes starting at `offset`, which avoids creating a string. */
+  addBytes(view: DataView, offset: number, length: number, row: number): void {
     let hash = FNV_OFFSET_BASIS;
-    for (let index = at; index < at + length; index += 1) hash = Math.imul(hash ^ view.getUint8(index), FNV_PRIME);
+    for (let index = offset; index < offset + length; index += 1) hash = Math.imul(hash ^ view.getUint8(index), FNV_PRIME);
     hash = mixBits(hash);
     this.getOrCreateTable(hash).add(hash, row);
   }

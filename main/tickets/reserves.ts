@@ -90,7 +90,7 @@ export class Reserves {
   }
 
   /** Returns the reserves that an incarnation holds, oldest first. There are two while an old reserve is being replaced by a new one. */
-  heldBy(incarnation: string): readonly Reserve[] {
+  listHeldBy(incarnation: string): readonly Reserve[] {
     return this.all.filter((reserve) => reserve.incarnation === incarnation);
   }
 
@@ -110,7 +110,7 @@ export class Reserves {
    * holds a reserve.
    */
   isLendUpToDate({ kiosk, incarnation, after, wanted: requested }: LendCommand): boolean {
-    return after === this.findNewestId(kiosk) && (requested !== undefined || this.heldBy(incarnation).length === 0);
+    return after === this.findNewestId(kiosk) && (requested !== undefined || this.listHeldBy(incarnation).length === 0);
   }
 
   /**
@@ -119,14 +119,14 @@ export class Reserves {
    * @param kioskCount how many kiosks share the tickets
    * @param now the log's time
    */
-  fairShares(kiosk: KioskId | null, kioskCount: number, now: number): ReadonlyMap<string, number> {
-    return this.allot(kiosk, now, (pool) => (pool.canSellOffline ? pool.fairShare(kioskCount) : 0));
+  computeFairShares(kiosk: KioskId | null, kioskCount: number, now: number): ReadonlyMap<string, number> {
+    return this.allocateShares(kiosk, now, (pool) => (pool.canSellOffline ? pool.computeFairShare(kioskCount) : 0));
   }
 
   /** Returns how many tickets a `lend` command is granted for each event. */
   computeGrant({ kiosk, wanted: requested }: LendCommand, now: number): ReadonlyMap<string, number> {
-    return this.allot(kiosk, now, ({ spec, canLend, available, legacyShare }) => {
-      if (requested === undefined) return legacyShare;
+    return this.allocateShares(kiosk, now, ({ spec, canLend, available, legacyReserveSize }) => {
+      if (requested === undefined) return legacyReserveSize;
       return canLend ? Math.min(available, requested.find(({ event }) => event === spec.id)?.n ?? 0) : 0;
     });
   }
@@ -135,7 +135,7 @@ export class Reserves {
    * Allots `share(pool)` tickets to each event, soonest event first, until the total reaches MAX_RESERVE_TOTAL. A kiosk that is being
    * removed gets nothing.
    */
-  private allot(kiosk: KioskId | null, now: number, share: (pool: Pool) => number): ReadonlyMap<string, number> {
+  private allocateShares(kiosk: KioskId | null, now: number, share: (pool: Pool) => number): ReadonlyMap<string, number> {
     const shares = new Map<string, number>();
     if (now < (this.borrower(kiosk)?.leavingUntil ?? 0)) return shares;
     let room = MAX_RESERVE_TOTAL;
@@ -180,7 +180,7 @@ export class Reserves {
   }
 
   /** Removes a sold number from the reserve that holds it. Returns false if no reserve does. */
-  takeSold(event: string, number: number): boolean {
+  removeSoldNumber(event: string, number: number): boolean {
     const reserve = this.findByTicket(event, number);
     const item = reserve?.items.find((candidate) => candidate.event === event);
     if (reserve === undefined || item === undefined) return false;
@@ -232,7 +232,7 @@ export class Reserves {
   }
 
   private listReservableEvents(now: number): readonly string[] {
-    const specs = this.inventory.pools.filter(({ spec, open }) => open && spec.keep).map(({ spec }) => spec);
+    const specs = this.inventory.pools.filter(({ spec, isOnSale }) => isOnSale && spec.keep).map(({ spec }) => spec);
     return sortByDate(specs, now).map(({ id }) => id);
   }
 

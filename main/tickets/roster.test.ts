@@ -31,7 +31,7 @@ describe('enrol', () => {
   it('gives a number to one machine, and a machine one number', () => {
     const { office, enrol, steal } = openSite();
     expect([enrol(4), enrol(4, 'machine4', 2)]).toMatchObject([{ ok: true }, { ok: true }]);
-    expect(office.tickets.roster.enrolled).toMatchObject([{ enrolment: { kiosk: 4, by: 1 } }]);
+    expect(office.tickets.roster.enrolledKiosks).toMatchObject([{ enrolment: { kiosk: 4, by: 1 } }]);
     office.setMembers(1, 2);
     steal([6]);
     for (const result of [enrol(4, 'other'), enrol(5, 'machine4'), enrol(2), enrol(3), enrol(6)])
@@ -67,6 +67,6 @@ describe('stolen', () => {
     expect(steal([1, 2], 2)).toMatchObject(refusal('stolen_self'));
     expect(steal([1, 2, 3], 7)).toMatchObject(refusal('members_only'));
     expect([steal([1, 3], 2), steal([2], 1)]).toMatchObject([{ ok: true }, refusal('kiosk_stolen')]);
-    expect(office.tickets.roster.stolen).toEqual([1, 3]);
+    expect(office.tickets.roster.stolenKiosks).toEqual([1, 3]);
   });
 });

@@ -9,26 +9,26 @@ export class Roster {
   constructor(private readonly current: RosterState = { enrolled: [], joining: [], stolen: [] }) {}
 
   /** The kiosks that were enrolled through the log, oldest first. This excludes kiosks whose keys were created with the site file. */
-  get enrolled(): readonly EnrolledKiosk[] {
+  get enrolledKiosks(): readonly EnrolledKiosk[] {
     return this.current.enrolled;
   }
 
-  get stolen(): readonly KioskId[] {
+  get stolenKiosks(): readonly KioskId[] {
     return this.current.stolen;
   }
 
   /** Returns the state to store in a snapshot, or null if no kiosk was ever enrolled or stolen. */
   state(): RosterState | null {
-    return this.enrolled.length + this.stolen.length === 0 ? null : this.current;
+    return this.enrolledKiosks.length + this.stolenKiosks.length === 0 ? null : this.current;
   }
 
   get(kiosk: KioskId): EnrolledKiosk | undefined {
-    return this.enrolled.find(({ enrolment }) => enrolment.kiosk === kiosk);
+    return this.enrolledKiosks.find(({ enrolment }) => enrolment.kiosk === kiosk);
   }
 
   /** Returns the enrolment that has the same link key or the same signing key. */
   findByKey({ link, signing }: Pick<Enrolment, 'link' | 'signing'>): Enrolment | undefined {
-    return this.enrolled.find(({ enrolment }) => enrolment.link === link || enrolment.signing === signing)?.enrolment;
+    return this.enrolledKiosks.find(({ enrolment }) => enrolment.link === link || enrolment.signing === signing)?.enrolment;
   }
 
   /** Reports whether a kiosk is enrolled but not yet a member, and is allowed to add itself as one. */
@@ -37,7 +37,7 @@ export class Roster {
   }
 
   isStolen(kiosk: KioskId): boolean {
-    return this.stolen.includes(kiosk);
+    return this.stolenKiosks.includes(kiosk);
   }
 
   /** Allows a kiosk to join. If it is already enrolled, its original record is kept. */

@@ -7,7 +7,7 @@ const ROW_BYTES_MAX = 0xffff;
 
 interface Chunk {
   /** The row number of this chunk's first row. */
-  readonly first: number;
+  readonly firstRow: number;
   bytes: Uint8Array;
   view: DataView;
   usedBytes: number;
@@ -16,14 +16,14 @@ interface Chunk {
   /** How many rows this chunk holds. */
   rowCount: number;
   /** True if a snapshot refers to these bytes. They must then be copied before they are changed. */
-  shared: boolean;
+  isShared: boolean;
 }
 
 /** A view of a row in the table's own memory. It is valid only until the table changes. */
 export interface Row {
   readonly view: DataView;
   /** The byte offset of the row in `view`. */
-  readonly at: number;
+  readonly start: number;
 }
 
 /**
@@ -42,7 +42,7 @@ export class Rows {
 
   /** The row number of the oldest row that has not been dropped. */
   get first(): number {
-    return this.chunks[0]?.first ?? this.nextRow;
+    return this.chunks[0]?.firstRow ?? this.nextRow;
   }
 
   /** Appends a copy of the first `length` bytes, and returns the new row's number. It throws InvariantError if the row is too long. */
@@ -62,19 +62,19 @@ export class Rows {
   /** Returns a view of a row. It throws InvariantError if there is no such row. */
   read(row: number): Row {
     const chunk = this.findChunk(row);
-    return { view: chunk.view, at: chunk.rowOffsets[row - chunk.first]! };
+    return { view: chunk.view, start: chunk.rowOffsets[row - chunk.firstRow]! };
   }
 
   /** Sets one byte of a row, copying its chunk first if a snapshot shares it. */
   setByte(row: number, offset: number, value: number): void {
     const chunk = this.findChunk(row);
-    if (chunk.shared) {
+    if (chunk.isShared) {
       // Copy with the constructor, because a snapshot read from disk consists of Buffers, whose `slice` does not copy.
       chunk.bytes = new Uint8Array(chunk.bytes);
       chunk.view = toDataView(chunk.bytes);
-      chunk.shared = false;
+      chunk.isShared = false;
     }
-    chunk.bytes[chunk.rowOffsets[row - chunk.first]! + offset] = value;
+    chunk.bytes[chunk.rowOffsets[row - chunk.firstRow]! + offset] = value;
   }
 
   /**
@@ -83,7 +83,7 @@ export class Rows {
    */
   dropWhile(isExpired: (lastRow: number) => boolean): boolean {
     let dropCount = 0;
-    while (dropCount + 1 < this.chunks.length && isExpired(this.chunks[dropCount + 1]!.first - 1)) dropCount += 1;
+    while (dropCount + 1 < this.chunks.length && isExpired(this.chunks[dropCount + 1]!.firstRow - 1)) dropCount += 1;
     this.chunks.splice(0, dropCount);
     return dropCount > 0;
   }
@@ -94,7 +94,7 @@ export class Rows {
       // Copy the last chunk, because rows are still being appended to it. The others are shared with the snapshot.
       if (index === this.chunks.length - 1) return chunk.bytes.slice(0, chunk.usedBytes);
       if (chunk.bytes.length !== chunk.usedBytes) chunk.bytes = chunk.bytes.subarray(0, chunk.usedBytes);
-      chunk.shared = true;
+      chunk.isShared = true;
       return chunk.bytes;
     });
   }
@@ -112,10 +112,11 @@ export class Rows {
       // The last chunk will grow, so it needs memory of its own.
       const chunk = rows.addChunk(isLast ? copyToFullSizeBuffer(bytes) : bytes);
       chunk.usedBytes = bytes.length;
-      chunk.shared = !isLast;
-      let at = 0;
-      for (; at + LENGTH_BYTES <= chunk.usedBytes; at += LENGTH_BYTES + chunk.view.getUint16(at)) addRowOffset(chunk, at + LENGTH_BYTES);
-      invariant(at === chunk.usedBytes, 'a table of the snapshot ends within a row');
+      chunk.isShared = !isLast;
+      let position = 0;
+      for (; position + LENGTH_BYTES <= chunk.usedBytes; position += LENGTH_BYTES + chunk.view.getUint16(position))
+        addRowOffset(chunk, position + LENGTH_BYTES);
+      invariant(position === chunk.usedBytes, 'a table of the snapshot ends within a row');
       invariant(chunk.rowCount > 0, 'a table of the snapshot has an empty part');
       rows.nextRow += chunk.rowCount;
     }
@@ -126,13 +127,13 @@ export class Rows {
     const previous = this.chunks.at(-1);
     if (previous !== undefined) previous.rowOffsets = previous.rowOffsets.slice(0, previous.rowCount);
     const chunk: Chunk = {
-      first: this.nextRow,
+      firstRow: this.nextRow,
       bytes,
       view: toDataView(bytes),
       usedBytes: 0,
       rowOffsets: NO_OFFSETS,
       rowCount: 0,
-      shared: false,
+      isShared: false,
     };
     this.chunks.push(chunk);
     return chunk;
@@ -146,7 +147,7 @@ export class Rows {
     let high = this.chunks.length - 1;
     while (low < high) {
       const middle = (low + high + 1) >> 1;
-      if (this.chunks[middle]!.first <= row) low = middle;
+      if (this.chunks[middle]!.firstRow <= row) low = middle;
       else high = middle - 1;
     }
     return this.chunks[low]!;
@@ -181,30 +182,30 @@ const writeView = toDataView(writeBuffer);
 
 /** Writes the fields of one row. All writers share one buffer, so a row must be added to its table before the next one is begun. */
 export class RowWriter {
-  private at = 0;
+  private position = 0;
 
   u8(value: number): this {
-    writeView.setUint8(this.at, value);
-    this.at += 1;
+    writeView.setUint8(this.position, value);
+    this.position += 1;
     return this;
   }
 
   u16(value: number): this {
-    writeView.setUint16(this.at, value);
-    this.at += 2;
+    writeView.setUint16(this.position, value);
+    this.position += 2;
     return this;
   }
 
   u32(value: number): this {
-    writeView.setUint32(this.at, value);
-    this.at += 4;
+    writeView.setUint32(this.position, value);
+    this.position += 4;
     return this;
   }
 
   /** Writes an integer of up to 53 bits, such as a slot or a time in ms, in 8 bytes. */
   u53(value: number): this {
-    writeView.setFloat64(this.at, value);
-    this.at += 8;
+    writeView.setFloat64(this.position, value);
+    this.position += 8;
     return this;
   }
 
@@ -217,22 +218,22 @@ export class RowWriter {
 
   /** Writes a UTF-8 string, prefixed with its length in bytes. */
   text(text: string): this {
-    const start = this.at + 2;
+    const start = this.position + 2;
     const { read, written } = encoder.encodeInto(text, writeBuffer.subarray(start));
     invariant(read === text.length, 'a text is too long for its row');
     this.u16(written);
-    this.at = start + written;
+    this.position = start + written;
     return this;
   }
 
   zeros(count: number): this {
-    writeBuffer.fill(0, this.at, this.at + count);
-    this.at += count;
+    writeBuffer.fill(0, this.position, this.position + count);
+    this.position += count;
     return this;
   }
 
   addTo(rows: Rows): number {
-    return rows.add(writeBuffer, this.at);
+    return rows.add(writeBuffer, this.position);
   }
 }
 
@@ -241,63 +242,63 @@ const decoder = new TextDecoder();
 
 /** Reads the fields of a row in the order they were written. */
 export class RowReader {
-  private at: number;
+  private position: number;
 
   constructor(private readonly row: Row) {
-    this.at = row.at;
+    this.position = row.start;
   }
 
   get offset(): number {
-    return this.at - this.row.at;
+    return this.position - this.row.start;
   }
 
   u8(): number {
-    this.at += 1;
-    return this.row.view.getUint8(this.at - 1);
+    this.position += 1;
+    return this.row.view.getUint8(this.position - 1);
   }
 
   u16(): number {
-    this.at += 2;
-    return this.row.view.getUint16(this.at - 2);
+    this.position += 2;
+    return this.row.view.getUint16(this.position - 2);
   }
 
   u32(): number {
-    this.at += 4;
-    return this.row.view.getUint32(this.at - 4);
+    this.position += 4;
+    return this.row.view.getUint32(this.position - 4);
   }
 
   u53(): number {
-    this.at += 8;
-    return this.row.view.getFloat64(this.at - 8);
+    this.position += 8;
+    return this.row.view.getFloat64(this.position - 8);
   }
 
   ascii(): string {
     const length = this.u8();
     let text = '';
-    for (let index = 0; index < length; index += 1) text += String.fromCharCode(this.row.view.getUint8(this.at + index));
-    this.at += length;
+    for (let index = 0; index < length; index += 1) text += String.fromCharCode(this.row.view.getUint8(this.position + index));
+    this.position += length;
     return text;
   }
 
   /** Reads an ASCII string and reports whether it equals `text`, without allocating. */
   matchesAscii(text: string): boolean {
     const length = this.u8();
-    const { at } = this;
-    this.at += length;
+    const { position } = this;
+    this.position += length;
     if (length !== text.length) return false;
-    for (let index = 0; index < length; index += 1) if (this.row.view.getUint8(at + index) !== text.charCodeAt(index)) return false;
+    for (let index = 0; index < length; index += 1) if (this.row.view.getUint8(position + index) !== text.charCodeAt(index)) return false;
     return true;
   }
 
   text(): string {
     const length = this.u16();
     const { buffer, byteOffset } = this.row.view;
-    this.at += length;
-    return decoder.decode(new Uint8Array(buffer, byteOffset + this.at - length, length));
+    this.position += length;
+    return decoder.decode(new Uint8Array(buffer, byteOffset + this.position - length, length));
   }
 
   skip(count: number): this {
-    this.at += count;
+    this.position += count;
     return this;
   }
 }

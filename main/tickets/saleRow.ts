@@ -6,17 +6,17 @@ import type { Row } from './rows';
 
 /** The status of a row. `never` marks a request that was cancelled before it made a sale. */
 export type RowStatus = SaleStatus | 'never';
-const STATUSES: readonly RowStatus[] = ['live', 'cancelled', 'void', 'never'];
+const ROW_STATUSES: readonly RowStatus[] = ['live', 'cancelled', 'void', 'never'];
 /** How many low bits of the status byte hold the status. The remaining bits count the receipt's print claims. */
 const STATUS_BITS = 2;
 export const RECEIPT_CLAIMS_MAX = 63;
 
 export function packStatus(status: RowStatus, receipts: number): number {
-  return STATUSES.indexOf(status) | (receipts << STATUS_BITS);
+  return ROW_STATUSES.indexOf(status) | (receipts << STATUS_BITS);
 }
 
 export function unpackStatus(byte: number): RowStatus {
-  return STATUSES[byte & (2 ** STATUS_BITS - 1)]!;
+  return ROW_STATUSES[byte & (2 ** STATUS_BITS - 1)]!;
 }
 
 export function unpackReceiptClaims(byte: number): number {
@@ -63,27 +63,27 @@ export class SaleMatcher {
     this.clerk = criteria.clerk === undefined ? null : encoder.encode(criteria.clerk);
   }
 
-  matches({ view, at }: Row): boolean {
+  matches({ view, start }: Row): boolean {
     const { status: wantedStatus, kiosk, shift, from, to, event, ticket } = this.criteria;
-    const status = unpackStatus(view.getUint8(at + ROW_OFFSETS.status));
+    const status = unpackStatus(view.getUint8(start + ROW_OFFSETS.status));
     if (status === 'never' || (wantedStatus !== undefined && status !== wantedStatus)) return false;
-    if (kiosk !== undefined && view.getUint8(at + ROW_OFFSETS.kiosk) !== kiosk) return false;
-    if (this.payment !== -1 && view.getUint8(at + ROW_OFFSETS.payment) !== this.payment) return false;
-    if (shift !== undefined && view.getUint32(at + ROW_OFFSETS.shift) !== shift) return false;
+    if (kiosk !== undefined && view.getUint8(start + ROW_OFFSETS.kiosk) !== kiosk) return false;
+    if (this.payment !== -1 && view.getUint8(start + ROW_OFFSETS.payment) !== this.payment) return false;
+    if (shift !== undefined && view.getUint32(start + ROW_OFFSETS.shift) !== shift) return false;
     if (from !== undefined || to !== undefined) {
-      const time = view.getFloat64(at + ROW_OFFSETS.at);
+      const time = view.getFloat64(start + ROW_OFFSETS.at);
       if (time < (from ?? 0) || time >= (to ?? Number.POSITIVE_INFINITY)) return false;
     }
     if (this.clerk === null && event === undefined && ticket === undefined) return true;
-    const clerkOffset = at + ROW_OFFSETS.id + 1 + view.getUint8(at + ROW_OFFSETS.id);
+    const clerkOffset = start + ROW_OFFSETS.id + 1 + view.getUint8(start + ROW_OFFSETS.id);
     if (this.clerk !== null && !equalsText(view, clerkOffset, this.clerk)) return false;
     return (event === undefined && ticket === undefined) || hasTicket(view, findLineItemsOffset(view, clerkOffset), event, ticket);
   }
 }
 
-function equalsText(view: DataView, at: number, text: Uint8Array): boolean {
-  if (view.getUint16(at) !== text.length) return false;
-  for (let index = 0; index < text.length; index += 1) if (view.getUint8(at + 2 + index) !== text[index]) return false;
+function equalsText(view: DataView, offset: number, text: Uint8Array): boolean {
+  if (view.getUint16(offset) !== text.length) return false;
+  for (let index = 0; index < text.length; index += 1) if (view.getUint8(offset + 2 + index) !== text[index]) return false;
   return true;
 }
 
@@ -94,15 +94,15 @@ function findLineItemsOffset(view: DataView, clerkOffset: number): number {
 }
 
 function hasTicket(view: DataView, itemsOffset: number, event: number | undefined, ticket: number | undefined): boolean {
-  let at = itemsOffset + 1;
+  let offset = itemsOffset + 1;
   for (let line = view.getUint8(itemsOffset); line > 0; line -= 1) {
-    const rangeCount = view.getUint16(at + LINE_ITEM_BYTES - 2);
-    const isEventMatch = event === undefined || view.getUint16(at) === event;
-    at += LINE_ITEM_BYTES;
+    const rangeCount = view.getUint16(offset + LINE_ITEM_BYTES - 2);
+    const isEventMatch = event === undefined || view.getUint16(offset) === event;
+    offset += LINE_ITEM_BYTES;
     if (isEventMatch && ticket === undefined) return true;
-    for (let range = 0; range < rangeCount; range += 1, at += RANGE_BYTES) {
-      const first = view.getUint32(at);
-      if (isEventMatch && ticket !== undefined && ticket >= first && ticket < first + view.getUint16(at + 4)) return true;
+    for (let range = 0; range < rangeCount; range += 1, offset += RANGE_BYTES) {
+      const first = view.getUint32(offset);
+      if (isEventMatch && ticket !== undefined && ticket >= first && ticket < first + view.getUint16(offset + 4)) return true;
     }
   }
   return false;
@@ -125,11 +125,11 @@ export interface SaleReportFields {
 }
 
 /** Reads only the fields that reports need from a sale's row. Returns null for a request that was cancelled before it made a sale. */
-export function readSaleReportFields({ view, at }: Row): SaleReportFields | null {
-  if (unpackStatus(view.getUint8(at + ROW_OFFSETS.status)) === 'never') return null;
-  const payment = PAYMENT_KINDS[view.getUint8(at + ROW_OFFSETS.payment)];
+export function readSaleReportFields({ view, start }: Row): SaleReportFields | null {
+  if (unpackStatus(view.getUint8(start + ROW_OFFSETS.status)) === 'never') return null;
+  const payment = PAYMENT_KINDS[view.getUint8(start + ROW_OFFSETS.payment)];
   invariant(payment !== undefined, 'a sale was paid in no known way');
-  const clerkOffset = at + ROW_OFFSETS.id + 1 + view.getUint8(at + ROW_OFFSETS.id);
+  const clerkOffset = start + ROW_OFFSETS.id + 1 + view.getUint8(start + ROW_OFFSETS.id);
   const clerk = decoder.decode(new Uint8Array(view.buffer, view.byteOffset + clerkOffset + 2, view.getUint16(clerkOffset)));
   const itemsOffset = findLineItemsOffset(view, clerkOffset);
   let offset = itemsOffset + 1;
@@ -143,5 +143,5 @@ export function readSaleReportFields({ view, at }: Row): SaleReportFields | null
     for (let range = 0; range < rangeCount; range += 1, offset += RANGE_BYTES) tickets += view.getUint16(offset + 4);
     return { event, category, tickets, cents: price * tickets };
   });
-  return { kiosk: view.getUint8(at + ROW_OFFSETS.kiosk), clerk, at: view.getFloat64(at + ROW_OFFSETS.at), payment, lines };
+  return { kiosk: view.getUint8(start + ROW_OFFSETS.kiosk), clerk, at: view.getFloat64(start + ROW_OFFSETS.at), payment, lines };
 }

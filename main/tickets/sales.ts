@@ -118,9 +118,9 @@ export class Sales {
   ) {
     for (const replacement of replacements) this.addReplacement(replacement);
     for (let row = rows.first; row < rows.count; row += 1) {
-      const { view, at } = rows.read(row);
-      this.index.addBytes(view, at + ROW_OFFSETS.id + 1, view.getUint8(at + ROW_OFFSETS.id), row);
-      if (view.getUint16(at + ROW_OFFSETS.index) & OFFLINE_FLAG) this.indexOfflineSale(this.read(row));
+      const { view, start } = rows.read(row);
+      this.index.addBytes(view, start + ROW_OFFSETS.id + 1, view.getUint8(start + ROW_OFFSETS.id), row);
+      if (view.getUint16(start + ROW_OFFSETS.index) & OFFLINE_FLAG) this.indexOfflineSale(this.read(row));
     }
   }
 
@@ -406,7 +406,7 @@ export function listValidIndexes({ returned }: Sale): number[] {
 
 /** Reports whether the sale has a valid ticket that is not confirmed as printed. Tickets for a cancelled event don't count. */
 export function needsPrinting({ items, confirmed, returned }: Sale): boolean {
-  const cancelled = items.flatMap(({ pool, tickets }) => tickets.map(() => pool.cancelled));
+  const cancelled = items.flatMap(({ pool, tickets }) => tickets.map(() => pool.isCancelled));
   return cancelled.some((isCancelled, index) => !isCancelled && !confirmed[index] && !returned[index]);
 }
 
@@ -491,7 +491,7 @@ export function toSaleView(
     return {
       event: pool.spec.id,
       eventName: pool.spec.name,
-      ...(pool.cancelled ? { cancelled: true as const } : {}),
+      ...(pool.isCancelled ? { cancelled: true as const } : {}),
       starts: pool.spec.starts ?? null,
       ...(pool.spec.allDay ? { allDay: true as const } : {}),
       category: category.id,

@@ -54,7 +54,7 @@ it('knows which commands are too new for the version in the log', () => {
     true,
   ]);
   // The command is not refused permanently, because this kiosk may simply not have applied the version entry yet.
-  expect(tickets.knownResult(newCommand)).toBeNull();
+  expect(tickets.findKnownResult(newCommand)).toBeNull();
   tickets.apply(2, { kind: 'version', version: RESERVES_VERSION });
   expect(tickets.requiresNewerVersion(newCommand)).toBe(false);
 });
@@ -184,46 +184,46 @@ describe('exactly once', () => {
       buy('a', '2 gala'),
       change('a', 'add', 4),
     ]) {
-      expect(tickets.knownResult(other)).toMatchObject({ ok: false, op: other.op, reason: 'id_reused' });
+      expect(tickets.findKnownResult(other)).toMatchObject({ ok: false, op: other.op, reason: 'id_reused' });
       expect(applyOne(tickets, other)).toMatchObject({ reason: 'id_reused', duplicate: true });
     }
-    expect(tickets.knownResult(buy('a', '2 match'))).toEqual(first);
+    expect(tickets.findKnownResult(buy('a', '2 match'))).toEqual(first);
     expect(tickets.events()[0]).toMatchObject({ sold: 2 });
     run(tickets, buy('r', '99 match'));
-    expect(tickets.knownResult(buy('r', '98 match'))).toMatchObject({ reason: 'id_reused' });
+    expect(tickets.findKnownResult(buy('r', '98 match'))).toMatchObject({ reason: 'id_reused' });
     run(tickets, change('c', 'add', 4, { outcome: 'already' }));
-    expect(tickets.knownResult(buy('c', '1 match'))).toMatchObject({ reason: 'id_reused' });
-    expect(tickets.knownResult(change('c', 'remove', 4))).toMatchObject({ reason: 'id_reused' });
-    expect(tickets.knownResult(change('c', 'add', 5))).toMatchObject({ reason: 'id_reused' });
+    expect(tickets.findKnownResult(buy('c', '1 match'))).toMatchObject({ reason: 'id_reused' });
+    expect(tickets.findKnownResult(change('c', 'remove', 4))).toMatchObject({ reason: 'id_reused' });
+    expect(tickets.findKnownResult(change('c', 'add', 5))).toMatchObject({ reason: 'id_reused' });
   });
 
   it('refuses a request that is too old, even before it enters the log', () => {
     const tickets = openOffice(['match', 10]);
     fillWithNoOps(tickets, EXPIRY_SLOTS + 1);
     const lateBuy = buy('a', '1 match', { issued: 1 });
-    expect(tickets.knownResult(lateBuy)).toBeNull();
+    expect(tickets.findKnownResult(lateBuy)).toBeNull();
     // Applied in slot EXPIRY_SLOTS + 2: a command issued in slot 1 is one slot too late, one issued in slot 2 is in time.
     const [expired, inTime] = run(tickets, lateBuy, buy('b', '1 match', { issued: 2 }));
     expect(expired).toMatchObject({ ok: false, reason: 'expired' });
     expect(inTime).toMatchObject({ ok: true });
-    expect(tickets.knownResult(lateBuy)).toEqual(expired);
-    expect(tickets.knownResult(buy('c', '1 match', { issued: 1 }))).toMatchObject({ reason: 'expired' });
-    expect(tickets.knownResult(change('d', 'add', 4, { issued: 1 }))).toMatchObject({ op: 'change', reason: 'expired' });
+    expect(tickets.findKnownResult(lateBuy)).toEqual(expired);
+    expect(tickets.findKnownResult(buy('c', '1 match', { issued: 1 }))).toMatchObject({ reason: 'expired' });
+    expect(tickets.findKnownResult(change('d', 'add', 4, { issued: 1 }))).toMatchObject({ op: 'change', reason: 'expired' });
   });
 
   it('remembers sales for ever and refusals for a while, and refuses old requests after that', () => {
     const tickets = openOffice(['match', 3]);
     run(tickets, buy('sold', '1 match'), buy('refused', '3 match'), change('done', 'add', 1, { outcome: 'already' }));
     fillWithNoOps(tickets, 2 + RESULTS_KEPT_SLOTS);
-    expect(tickets.knownResult(buy('refused', '3 match'))).toMatchObject({ reason: 'not_enough', remaining: 2 });
+    expect(tickets.findKnownResult(buy('refused', '3 match'))).toMatchObject({ reason: 'not_enough', remaining: 2 });
     fillWithNoOps(tickets, 3 + RESULTS_KEPT_SLOTS);
-    expect(tickets.knownResult(buy('refused', '3 match'))).toMatchObject({ reason: 'expired' });
+    expect(tickets.findKnownResult(buy('refused', '3 match'))).toMatchObject({ reason: 'expired' });
     expect(applyOne(tickets, buy('refused', '2 match'))).toMatchObject({ ok: false, reason: 'expired' });
-    expect(tickets.knownResult(buy('sold', '1 match'))).toMatchObject({ ok: true, sale: '2.1' });
+    expect(tickets.findKnownResult(buy('sold', '1 match'))).toMatchObject({ ok: true, sale: '2.1' });
     expect(applyOne(tickets, buy('sold', '1 match'))).toMatchObject({ ok: true, sale: '2.1', duplicate: true });
-    expect(tickets.knownResult(change('done', 'add', 1))).toMatchObject({ ok: true, slot: 2 });
+    expect(tickets.findKnownResult(change('done', 'add', 1))).toMatchObject({ ok: true, slot: 2 });
     // The late retry with other items was stored as a new refusal, so the original request now counts as a reuse of its id.
-    expect(tickets.knownResult(buy('refused', '3 match'))).toMatchObject({ reason: 'id_reused' });
+    expect(tickets.findKnownResult(buy('refused', '3 match'))).toMatchObject({ reason: 'id_reused' });
   });
 });
 
@@ -233,11 +233,11 @@ describe('change', () => {
     const { members } = bootstrap();
     const add = change('c', 'add', 4);
     const configuration: Value = { kind: 'configuration', command: add, members };
-    expect(tickets.knownResult(add)).toBeNull();
+    expect(tickets.findKnownResult(add)).toBeNull();
     expect(tickets.apply(2, configuration)).toEqual([{ ok: true, op: 'change', slot: 2 }]);
     expect(tickets.apply(3, configuration)).toEqual([{ ok: true, op: 'change', slot: 2, duplicate: true }]);
     const withAddress = change('c', 'add', 4, { change: { kind: 'add', kiosk: 4, host: '127.0.0.1', port: 7404 } });
-    expect(tickets.knownResult(withAddress)).toMatchObject({ ok: true });
+    expect(tickets.findKnownResult(withAddress)).toMatchObject({ ok: true });
   });
 
   it('is refused while another change is not yet in force', () => {
@@ -260,7 +260,7 @@ describe('change', () => {
     expect(tickets.apply(slot, { kind: 'configuration', command, members: bootstrap().members })).toEqual([
       { ok: true, op: 'change', slot },
     ]);
-    expect(tickets.knownResult(command)).toEqual({ ok: true, op: 'change', slot });
+    expect(tickets.findKnownResult(command)).toEqual({ ok: true, op: 'change', slot });
   });
 
   it("gets the leader's answer from the batch if it changes nothing", () => {
@@ -275,7 +275,7 @@ describe('change', () => {
     ]);
     expect(applyOne(tickets, change('plain', 'add', 4))).toMatchObject({ ok: false, reason: 'not_allowed' });
     // A change with a different `outcome` is still the same request, because the leader sets that field and not the client.
-    expect(tickets.knownResult(change('unknown_kiosk', 'remove', 7))).toEqual(results[2]);
+    expect(tickets.findKnownResult(change('unknown_kiosk', 'remove', 7))).toEqual(results[2]);
   });
 });
 

@@ -278,7 +278,7 @@ export class Tickets implements State {
   }
 
   /** Returns the result of a command if it is already certain, or null if the command has to go through the log. */
-  knownResult(command: Command): CommandResult | null {
+  findKnownResult(command: Command): CommandResult | null {
     return this.findEarlierResult(command) ?? (this.isExpired(command) ? refuseExpired(command) : null);
   }
 

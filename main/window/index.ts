@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { SHARE_ENV, Worker } from 'node:worker_threads';
 import { armShutdownWatchdog, installFailStop } from '../kiosk/failStop';
-import { homeFolder } from '../site/folders';
+import { appHomeFolder } from '../site/folders';
 import { isInstalled } from '../site/remedies';
 import { findToolArguments } from './commandLine';
 import { app } from './electron';
@@ -46,10 +46,10 @@ async function runKiosk(argv: readonly string[]): Promise<void> {
   const earlyWindow = spec === null ? undefined : await openWindow(spec);
   if (earlyWindow === null) return;
 
-  const { resolveKiosk, openWindowFor, startKioskInWorker } = await import('./kiosk');
+  const { resolveKiosk, loadSpecAndOpenWindow, startKioskInWorker } = await import('./kiosk');
   const kiosk = await resolveKiosk(argv);
   if (kiosk === null) return;
-  const window = earlyWindow ?? (await openWindowFor(kiosk));
+  const window = earlyWindow ?? (await loadSpecAndOpenWindow(kiosk));
   if (window === null) return;
   await startKioskInWorker(worker, kiosk, window);
 }
@@ -65,7 +65,7 @@ function setupApp(): void {
 }
 
 async function runCommandLineTool(argv: readonly string[]): Promise<void> {
-  app.setPath('userData', path.join(homeFolder(), 'tools'));
+  app.setPath('userData', path.join(appHomeFolder(), 'tools'));
   const { runTool } = await import('../cli/tool');
   exitApp(await runTool(argv));
 }

@@ -59,7 +59,7 @@ export async function resolveKiosk(argv: readonly string[]): Promise<KioskLaunch
 /**
  * Opens a kiosk's window. This is the slow path, used when `peekWindowSpec` returned null. On failure it ends the process and returns null.
  */
-export async function openWindowFor({ args, installation }: KioskLaunchOptions): Promise<KioskWindow | null> {
+export async function loadSpecAndOpenWindow({ args, installation }: KioskLaunchOptions): Promise<KioskWindow | null> {
   const { loadWindowSpec } = await import('./setup/machineSetup');
   const spec = await loadWindowSpec(args, installation);
   if (spec.ok) return openWindow(spec.value);

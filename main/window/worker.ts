@@ -79,7 +79,7 @@ let runningKiosk: RunningKiosk | undefined;
 /** Dispatches calls from the page. The main thread holds back all calls until the router is set. */
 let router: Router;
 
-const functions: KioskThread = {
+const kioskThread: KioskThread = {
   start,
   call(route, argument) {
     runningKiosk?.onActivity();
@@ -96,7 +96,7 @@ const functions: KioskThread = {
   onSuspendOrResume: () => runningKiosk?.onSleepOrWake(),
   stop: () => void runningKiosk?.stop(),
 };
-const main = createBirpc<MainThread, KioskThread>(functions, {
+const main = createBirpc<MainThread, KioskThread>(kioskThread, {
   post: (message) => parentPort!.postMessage(message),
   on: (listener) => parentPort!.on('message', listener),
   timeout: -1,

@@ -22,12 +22,12 @@ const PUSHED_ROUTES: readonly RouteName[] = ['view', 'printQueue', 'openSales', 
 /** Routes that are loaded before the first render and stay cached even while no screen uses them. */
 export const PRELOADED_ROUTES = ['view', 'settings', 'windowMode', 'till'] as const;
 
-for (const route of PUSHED_ROUTES) queryClient.setQueryDefaults([route], { staleTime: 'static', structuralSharing: keepNewer });
+for (const route of PUSHED_ROUTES) queryClient.setQueryDefaults([route], { staleTime: 'static', structuralSharing: pickNewerResult });
 for (const route of PRELOADED_ROUTES)
   queryClient.setQueryDefaults([route], { ...queryClient.getQueryDefaults([route]), staleTime: 'static', gcTime: Infinity });
 
 /** Keeps the result with the higher version, because a response and a push may arrive out of order. */
-function keepNewer(old: unknown, next: unknown): unknown {
+function pickNewerResult(old: unknown, next: unknown): unknown {
   const version = (data: unknown) => (data as { version: number } | undefined)?.version ?? 0;
   return version(old) > version(next) ? old : replaceEqualDeep(old, next);
 }

@@ -11,7 +11,7 @@ import { JoinSite } from './JoinSite';
 import { RecoverySheetStep } from './RecoverySheetStep';
 import { RestoreSite } from './RestoreSite';
 
-const FLOWS = [
+const SETUP_FLOWS = [
   { name: 'create', Flow: CreateSite, Icon: Store },
   { name: 'join', Flow: JoinSite, Icon: Link },
   { name: 'restore', Flow: RestoreSite, Icon: ArchiveRestore },
@@ -21,7 +21,7 @@ const FLOWS = [
 export function Assistant() {
   const language = useLanguage();
   const { data: state, error, refetch } = useRoute('setupState');
-  const [flow, setFlow] = useState<(typeof FLOWS)[number] | null>(null);
+  const [flow, setFlow] = useState<(typeof SETUP_FLOWS)[number] | null>(null);
   const texts = messages.assistant;
   if (state === undefined) return <ErrorLine error={error} />;
   const { template, oldSite, finished } = state;
@@ -42,7 +42,7 @@ export function Assistant() {
         />
       </header>
       {oldSite !== null && <p className="dialog-warning">{texts.oldData(oldSite)}</p>}
-      {FLOWS.map((choice) => (
+      {SETUP_FLOWS.map((choice) => (
         <button key={choice.name} type="button" className="assistant-choice flex-row assistant-flow" onClick={() => setFlow(choice)}>
           <choice.Icon aria-hidden="true" />
           <span>

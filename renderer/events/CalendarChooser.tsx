@@ -4,7 +4,7 @@ import { useRef } from 'react';
 import { CALENDAR_BYTES_MAX, CALENDAR_TIMEOUT_MS, type Calendar } from '../../shared/calendar/entry';
 import { AppError, appError } from '../../shared/i18n/messages';
 import { call } from '../api/call';
-import { siteTime } from '../api/clock';
+import { getSiteTime } from '../api/clock';
 import { routeQuery, windowMode } from '../api/queries';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -87,6 +87,6 @@ function readInWorker(bytes: Uint8Array, timeZone: string): Promise<Calendar> {
     setTimeout(() => reject(appError('calendar_too_slow')), CALENDAR_TIMEOUT_MS);
     worker.onmessage = ({ data }) => ('calendar' in data ? resolve(data.calendar) : reject(new AppError(data.error)));
     worker.onerror = ({ message }) => reject(new Error(message));
-    worker.postMessage([bytes, timeZone, siteTime()]);
+    worker.postMessage([bytes, timeZone, getSiteTime()]);
   }).finally(() => worker.terminate());
 }

@@ -6,7 +6,7 @@ import type { EventAction } from '../../shared/commands/event';
 import type { EventState } from '../../shared/domain/events';
 import { type EventPhase, getEventPhase, isOver, sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
-import { siteTime, useNow } from '../api/clock';
+import { getSiteTime, useNow } from '../api/clock';
 import { isOffline } from '../features/offline';
 import { getStockLevel, type StockLevel } from '../features/stock';
 import { toast } from '../features/Toast';
@@ -162,7 +162,7 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
   const { site } = view;
   const texts = messages.events;
   const stock = getStockLevel(event);
-  const date = event.starts === undefined ? null : formatEventDate(event.starts, site.timeZone, new Date(siteTime()), event.allDay);
+  const date = event.starts === undefined ? null : formatEventDate(event.starts, site.timeZone, new Date(getSiteTime()), event.allDay);
   const prices = event.categories.map(
     ({ name, price }) => `${name}\u00a0${price === 0 ? messages.sell.free : formatMoney(price, site.currency, true)}`,
   );

@@ -14,7 +14,7 @@ import {
   planImport,
   toImportAction,
 } from '../../shared/calendar/plan';
-import { siteTime } from '../api/clock';
+import { getSiteTime } from '../api/clock';
 import { describeFormError, toEventAction } from '../features/eventForm';
 import { ALL } from '../features/filters';
 import { useAction } from '../features/useAction';
@@ -60,7 +60,7 @@ interface ImportProgress {
  */
 function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: CalendarSource & { view: KioskView; onClose: () => void }) {
   const texts = messages.calendar;
-  const plan = useMemo(() => planImport(calendar.entries, events, site, siteTime()), [calendar, events, site]);
+  const plan = useMemo(() => planImport(calendar.entries, events, site, getSiteTime()), [calendar, events, site]);
   const [filter, setFilter] = useState({ text: '', place: ALL });
   /** Maps a game's UID to whether it is selected. Only games that the manager has checked or unchecked by hand have an entry. */
   const [selections, setSelections] = useState<ReadonlyMap<string, boolean>>(new Map());

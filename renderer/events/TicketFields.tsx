@@ -3,7 +3,7 @@ import type { EventState } from '../../shared/domain/events';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
 import type { VenueSettings } from '../../shared/domain/site';
-import { siteTime } from '../api/clock';
+import { getSiteTime } from '../api/clock';
 import { CATEGORIES_MAX, type CategoryForm, createFormFromTemplate, type EventForm, toEventForm } from '../features/eventForm';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
@@ -11,7 +11,7 @@ import { Checkbox, TextField } from '../ui/fields';
 
 /** Returns the form for a new event, prefilled with the capacity and prices of the next upcoming event. */
 export function createNewEventForm(events: readonly EventState[], site: VenueSettings): EventForm {
-  return createFormFromTemplate(toEventForm(sortByDate(events, siteTime())[0] ?? null, site));
+  return createFormFromTemplate(toEventForm(sortByDate(events, getSiteTime())[0] ?? null, site));
 }
 
 interface TicketFieldsProps {

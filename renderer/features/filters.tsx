@@ -1,7 +1,7 @@
 import { type Day, getDayRange, parseDay, toDateInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { sortByDate } from '../../shared/domain/eventTimes';
-import { siteTime } from '../api/clock';
+import { getSiteTime } from '../api/clock';
 import { DateField } from '../input/DateField';
 import { messages } from '../messages';
 import { type ChoiceProps, type Option, SelectField } from '../ui/fields';
@@ -15,7 +15,7 @@ export function Picker({ all, options, ...props }: ChoiceProps<string> & { all?:
 }
 
 export function listEventOptions(events: readonly EventState[]): readonly Option[] {
-  return sortByDate(events, siteTime()).map(({ id, name }) => ({ value: id, label: name }));
+  return sortByDate(events, getSiteTime()).map(({ id, name }) => ({ value: id, label: name }));
 }
 
 export const PERIOD_KINDS = ['today', 'yesterday', 'day', 'all'] as const;

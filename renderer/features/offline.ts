@@ -2,7 +2,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import { getSalesEndTime } from '../../shared/domain/eventTimes';
 import { mayBeSellingOffline } from '../../shared/readiness/members';
-import { siteTime } from '../api/clock';
+import { getSiteTime } from '../api/clock';
 
 type View = Pick<KioskView, 'reserve' | 'connection' | 'events'>;
 
@@ -17,7 +17,7 @@ export function isOffline({ reserve, connection }: Omit<View, 'events'>): boolea
  * Returns the events, with their stock limited to what this kiosk can sell. While the kiosk is offline, only its reserve counts as stock,
  * and an event is treated as closed if its sales have ended by `now`.
  */
-export function getEventsWithLocalStock(view: View, now = siteTime()): readonly EventState[] {
+export function getEventsWithLocalStock(view: View, now = getSiteTime()): readonly EventState[] {
   if (!isOffline(view)) return view.events;
   return view.events.map((event) => {
     const remaining = view.reserve?.left.find((stock) => stock.event === event.id)?.n ?? 0;

@@ -5,7 +5,7 @@ import { isInProgress, type PrintChoice } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import { localized } from '../../shared/i18n/messages';
 import { call } from '../api/call';
-import { siteTime } from '../api/clock';
+import { getSiteTime } from '../api/clock';
 import { routeQuery, sessionKey } from '../api/queries';
 import { useSettings } from '../api/useSettings';
 import { useConsole } from '../console/useConsole';
@@ -217,7 +217,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
     ...reports,
     ...listUnprintableNotices(view, queue?.blockedSaleCount ?? 0),
     ...listUnfinishedItemNotices(unfinishedItems),
-    ...listBackupNotices(view, siteTime(), setFlow, () => setScreen('kiosks')),
+    ...listBackupNotices(view, getSiteTime(), setFlow, () => setScreen('kiosks')),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.notice } as const] : []),
   ]);
   return (

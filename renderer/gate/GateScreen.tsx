@@ -6,7 +6,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { AdmitRequest } from '../../shared/commands/admit';
 import { CODE_LENGTH_MAX } from '../../shared/constants';
 import { send } from '../api/call';
-import { siteTime } from '../api/clock';
+import { getSiteTime } from '../api/clock';
 import { routeQuery } from '../api/queries';
 import { useSettings } from '../api/useSettings';
 import { ALL, listEventOptions, Picker } from '../features/filters';
@@ -99,7 +99,9 @@ export function GateScreen({ view }: { view: KioskView }) {
     sequence.shown = Math.max(sequence.shown, key);
     const tone = getVerdictTone(response);
     if (tone !== 'wait' && key === sequence.shown) playSound(SOUNDS[tone]);
-    setScans((old) => [{ key, at: siteTime(), ticket, isEntry, response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY_LENGTH));
+    setScans((old) =>
+      [{ key, at: getSiteTime(), ticket, isEntry, response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY_LENGTH),
+    );
   };
   const scan = (ticket: TicketInput, scanMode = mode) => {
     if (scanMode === 'verify') action.detach();

@@ -2,7 +2,7 @@ import { CircleCheckBig, CircleX, IdCard, ScanLine, TriangleAlert } from 'lucide
 import type { ReactNode } from 'react';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
-import { siteTime } from '../api/clock';
+import { getSiteTime } from '../api/clock';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { ErrorText, refusalError } from '../ui/errors';
@@ -151,5 +151,5 @@ function RefusalDetails({ response, view, hasEvents }: { readonly response: Refu
   const describe: typeof messages.gate.checkedInText =
     messages.gate[response.first ? 'checkedInText' : response.undone ? 'refundedText' : 'replacedText'];
   const clerkName = findName(view.session.clerks, stamp.clerk);
-  return <p>{describe(formatShortDateTime(stamp.at, timeZone, siteTime()), stamp.kiosk, clerkName, response.first?.manual)}</p>;
+  return <p>{describe(formatShortDateTime(stamp.at, timeZone, getSiteTime()), stamp.kiosk, clerkName, response.first?.manual)}</p>;
 }

@@ -6,7 +6,7 @@ import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, getSalesEndTime, parseTime, sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
-import { siteTime, useNow } from '../api/clock';
+import { getSiteTime, useNow } from '../api/clock';
 import { canBeSold } from '../features/stock';
 import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
@@ -183,10 +183,10 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
   const [quantity, setQuantity] = useState('2');
   const [eventId, setEventId] = useState('');
   // The selected event stays in the list even if it sells out, so that the selection never changes unnoticed.
-  const events = sortByDate(view.events, siteTime()).filter((other) => canBeSold(other) || other.id === eventId);
+  const events = sortByDate(view.events, getSiteTime()).filter((other) => canBeSold(other) || other.id === eventId);
   if (eventId === '' && events[0] !== undefined) setEventId(events[0].id);
   // The hold's expiry is derived from the selected event until the clerk edits it.
-  const defaultUntil = toDateTimeInput(getDefaultHoldExpiry(events.find(({ id }) => id === eventId) ?? {}, siteTime()), timeZone);
+  const defaultUntil = toDateTimeInput(getDefaultHoldExpiry(events.find(({ id }) => id === eventId) ?? {}, getSiteTime()), timeZone);
   const [until = defaultUntil, setUntil] = useState<string>();
   const { run, busy, error, dialog } = useAction(onClose);
   const count = /^\d+$/.test(quantity) ? Number(quantity) : 0;

@@ -1,5 +1,5 @@
 import { toDateInput } from '../../shared/domain/day';
-import { siteTime } from '../api/clock';
+import { getSiteTime } from '../api/clock';
 
 interface DateFieldProps {
   readonly label: string;
@@ -22,7 +22,7 @@ export function DateField({ label, type = 'datetime-local', timeZone, value, pla
       <input
         type={type}
         max={max}
-        data-today={toDateInput(siteTime(), timeZone)}
+        data-today={toDateInput(getSiteTime(), timeZone)}
         value={value}
         onChange={({ target }) => onValue(target.value)}
       />

@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 import type { KioskSummary, KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { isMember, isOnline } from '../../shared/readiness/members';
-import { siteTime } from '../api/clock';
+import { getSiteTime } from '../api/clock';
 import { useEffect } from '../ui/effects';
 
 /** The number of changes to keep, which is as many as fit next to the connection diagram. */
@@ -37,7 +37,7 @@ export function useKioskActivity({ kiosks }: KioskView): readonly KioskActivity[
   const [activity, setActivity] = useState<readonly KioskActivity[]>([]);
   const previousKiosks = useRef<readonly KioskSummary[]>([]);
   useEffect(() => {
-    const changes = diffKiosks(previousKiosks.current, kiosks, siteTime()).toReversed();
+    const changes = diffKiosks(previousKiosks.current, kiosks, getSiteTime()).toReversed();
     previousKiosks.current = kiosks;
     if (changes.length > 0) setActivity((old) => [...changes, ...old].slice(0, ACTIVITY_ITEMS_MAX));
   }, [kiosks]);

@@ -6,7 +6,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 import type { EventState } from '../../shared/domain/events';
 import { isMember } from '../../shared/readiness/members';
-import { siteTime } from '../api/clock';
+import { getSiteTime } from '../api/clock';
 import { ALL, listEventOptions, Picker } from '../features/filters';
 import { listEventsOnSale } from '../features/stock';
 import { messages } from '../messages';
@@ -200,7 +200,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
 function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Freshness | null; event: string | null }) {
   const [isStockOpen, setStockOpen] = useState(false);
   const members = view.kiosks.filter(isMember).map(({ id }) => id);
-  const onSaleEvents = listEventsOnSale(view.events, siteTime());
+  const onSaleEvents = listEventsOnSale(view.events, getSiteTime());
   const events = [...onSaleEvents, ...view.events.filter((other) => !onSaleEvents.includes(other))];
   const shown = events.find(({ id }) => id === event) ?? events[0];
   const formatLeft = ({ remaining, capacity }: EventState) => messages.sell.left(formatNumber(remaining), formatNumber(capacity));

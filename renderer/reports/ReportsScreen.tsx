@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { EventFigures, Figures, ReportQuery } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { toDateInput } from '../../shared/domain/day';
-import { siteTime, useNow } from '../api/clock';
+import { getSiteTime, useNow } from '../api/clock';
 import { routeQuery } from '../api/queries';
 import { CsvButton, PdfButton } from '../features/ExportButton';
 import { ALL, createPeriod, DayField, listEventOptions, PERIOD_KINDS, type Period, Picker, resolvePeriod } from '../features/filters';
@@ -22,7 +22,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
   const { currency, timeZone } = view.site;
   const [period, setPeriod] = useState<Period>({ kind: 'today', date: '' });
   const [event, setEvent] = useState(ALL);
-  const query: ReportQuery = { ...resolvePeriod(period, siteTime(), timeZone), ...(event === ALL ? {} : { event }) };
+  const query: ReportQuery = { ...resolvePeriod(period, getSiteTime(), timeZone), ...(event === ALL ? {} : { event }) };
   const { data: report = null, error } = useQuery({ ...routeQuery('report', query), placeholderData: keepPreviousData });
   const now = useNow(CLOCK_INTERVAL_MS);
   const unreportedCount = view.reserve?.unreported.length ?? 0;
@@ -34,7 +34,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           label={messages.sales.period}
           value={period.kind}
           options={toOptions(PERIOD_KINDS, messages.sales.periods)}
-          onChange={(kind) => setPeriod(createPeriod(kind, siteTime(), timeZone))}
+          onChange={(kind) => setPeriod(createPeriod(kind, getSiteTime(), timeZone))}
         />
         {period.kind === 'day' && <DayField timeZone={timeZone} period={period} onPeriodChange={setPeriod} />}
         <Picker

@@ -3,7 +3,7 @@ import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { type AuditStamp, findReplacements } from '../../shared/domain/sales';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
-import { siteTime } from '../api/clock';
+import { getSiteTime } from '../api/clock';
 import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline } from '../features/offline';
 import { findName, formatCount, groupByEvent } from '../features/orderText';
@@ -33,7 +33,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const { payment, reversals, replacements = [] } = sale;
   const money = (cents: number) => formatMoney(cents, currency);
   const formatStamp = ({ at, clerk, kiosk }: AuditStamp) =>
-    [formatShortDateTime(at, timeZone, siteTime()), clerkName(clerk), messages.common.kiosk(kiosk)].join(' · ');
+    [formatShortDateTime(at, timeZone, getSiteTime()), clerkName(clerk), messages.common.kiosk(kiosk)].join(' · ');
   return (
     <article className="details-card flex-column" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
       <header className="details-head flex-row">

@@ -5,7 +5,7 @@ import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
-import { siteTime } from '../api/clock';
+import { getSiteTime } from '../api/clock';
 import { useSaleView } from '../api/queries';
 import { CsvButton } from '../features/ExportButton';
 import {
@@ -130,7 +130,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
           <Picker
             label={messages.sales.period}
             value={filters.time.kind}
-            onChange={(kind) => update({ time: createPeriod(kind as PeriodKind, siteTime(), view.site.timeZone) })}
+            onChange={(kind) => update({ time: createPeriod(kind as PeriodKind, getSiteTime(), view.site.timeZone) })}
             options={toOptions(PERIOD_KINDS, messages.sales.periods)}
           />
           {filters.time.kind === 'day' && (
@@ -201,7 +201,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
 function toSearchFilter(filters: Filters, timeZone: string): SearchFilter {
   const { text, time, event, clerk, kiosk, payment, status } = filters;
   return {
-    ...resolvePeriod(time, siteTime(), timeZone),
+    ...resolvePeriod(time, getSiteTime(), timeZone),
     ...(text.trim() === '' ? {} : { text: text.trim() }),
     ...(event === ALL ? {} : { event }),
     ...(clerk === ALL ? {} : { clerk }),
@@ -227,7 +227,7 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
     <li>
       <button type="button" className={`row-button sale-row row-${status}`} aria-pressed={selected} onClick={onChoose}>
         <span className="sale-line strip semibold">
-          <span className="sale-key">{formatShortDateTime(sale.at, view.site.timeZone, siteTime())}</span>
+          <span className="sale-key">{formatShortDateTime(sale.at, view.site.timeZone, getSiteTime())}</span>
           <span className="sale-what fill clamp">{formatSoldCategories(items)}</span>
           <strong className="sale-what bold numeric">{formatMoney(sale.total, view.site.currency)}</strong>
         </span>

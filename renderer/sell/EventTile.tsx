@@ -2,7 +2,7 @@ import { CalendarDays, CircleSlash, TriangleAlert } from 'lucide-react';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import { getEventPhase } from '../../shared/domain/eventTimes';
-import { siteTime } from '../api/clock';
+import { getSiteTime } from '../api/clock';
 import { windowMode } from '../api/queries';
 import { isOffline, lacksReserve } from '../features/offline';
 import { canBeSold, getStockLevel, type StockLevel } from '../features/stock';
@@ -23,7 +23,7 @@ interface EventTileProps {
 export function EventTile({ event, view, school, selected, onSelect }: EventTileProps) {
   const reserveWarning = findReserveWarning(view, event);
   const stock = getStockLevel(event);
-  const phase = getEventPhase(event, siteTime());
+  const phase = getEventPhase(event, getSiteTime());
   return (
     <button type="button" className={`event event-${stock}`} aria-pressed={selected} disabled={!canBeSold(event)} onClick={onSelect}>
       <DateBadge event={event} timeZone={view.site.timeZone} />
@@ -56,7 +56,7 @@ function DateBadge({ event: { starts, allDay }, timeZone }: { event: EventState;
       </span>
     );
   }
-  const { month, day, weekdayAndTime } = formatEventDate(starts, timeZone, new Date(siteTime()), allDay);
+  const { month, day, weekdayAndTime } = formatEventDate(starts, timeZone, new Date(getSiteTime()), allDay);
   return (
     <span className="event-stub flex-column">
       <span className="visually-hidden">{formatFullDate(starts, timeZone, allDay)}</span>

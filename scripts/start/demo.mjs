@@ -15,7 +15,7 @@ const LOCK_FILE = 'start.pid';
 const OLD_DEMO_FOLDER = '0.1.0';
 
 /** Returns the folder with the data of this user's sites, as in main/site/folders.ts. */
-export function homeFolder() {
+export function appHomeFolder() {
   const { QUORUM_HOME, APPDATA, XDG_DATA_HOME } = process.env;
   if (QUORUM_HOME) return resolveFromInitCwd(QUORUM_HOME);
   if (process.platform === 'win32') return path.join(APPDATA ?? path.join(os.homedir(), 'AppData', 'Roaming'), 'quorum-kiosk');
@@ -24,7 +24,7 @@ export function homeFolder() {
 }
 
 export function demoFolder() {
-  return path.join(homeFolder(), 'demo');
+  return path.join(appHomeFolder(), 'demo');
 }
 
 /**

@@ -37,7 +37,7 @@ export class HistoryBuilder {
     const command = toCommand(call, kiosk);
     let response: object = { ok: false, reason: fate === 'not-sent' ? 'no_majority' : 'timeout' };
     if (fate === 'answered' || fate === 'response-lost') {
-      const result = (throughLog ? null : this.tickets.knownResult(command)) ?? this.append(batch(command))[0]!;
+      const result = (throughLog ? null : this.tickets.findKnownResult(command)) ?? this.append(batch(command))[0]!;
       const tickets = 'items' in result && { tickets: result.items.flatMap((item) => item.tickets) };
       if (fate === 'answered') response = { ...result, ...tickets, requestId: call.requestId };
     }

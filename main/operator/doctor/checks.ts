@@ -42,7 +42,7 @@ export function checkRuntime(version: string): Check {
 
 /** Checks that a kiosk's keys are still trusted by the site, and that no other user of this machine can read them. */
 export async function checkKeys(siteFolder: string, kiosk: number, keyring: Keyring): Promise<Check> {
-  const trust = keyring.trust(kiosk);
+  const trust = keyring.trustLevel(kiosk);
   if (trust === 'stolen' || trust === 'lost')
     return badCheck('keys', `they were marked as ${trust}, so no kiosk links with this one`, 'let it leave the site, and join again');
   const file = keysFile(siteFolder, kiosk);

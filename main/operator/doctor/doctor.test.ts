@@ -22,7 +22,7 @@ import { startEndpoint } from '../../client/endpoint';
 import { tlsOptions } from '../../mesh/tls';
 import { keysFile, loadKeys, readKeys, writeKeyring } from '../../site/keyFiles';
 import { EMPTY_KEYRING } from '../../site/keyring';
-import { siteFileIn } from '../../site/load';
+import { siteFilePath } from '../../site/load';
 import { checkRuntime } from './checks';
 import { runChecks } from './doctor';
 import { checkFonts, hasGlyph } from './fonts';
@@ -38,9 +38,9 @@ beforeEach(async () => {
   data = tempPath('data');
   expect(await cli('site', 'create', folder, '--site', 'test', '--kiosks', '3')).toMatchObject({ status: 0 });
   const ports = await findFreePorts(3);
-  site = JSON.parse(await readFile(siteFileIn(folder), 'utf8')) as SiteFile;
+  site = JSON.parse(await readFile(siteFilePath(folder), 'utf8')) as SiteFile;
   site = { ...site, kiosks: site.kiosks.map((kiosk, index) => ({ ...kiosk, port: ports[index]! })) };
-  await writeFile(siteFileIn(folder), JSON.stringify(site));
+  await writeFile(siteFilePath(folder), JSON.stringify(site));
   // Don't ask the real printers of this machine.
   vi.stubEnv('CUPS_SERVER', tempPath('no-cups'));
 });
@@ -64,7 +64,7 @@ async function startPeer(kiosk: number, keysOf = kiosk, date: string | null = nu
 
 /** Runs the doctor for kiosk 1, and returns its checks by name. */
 async function examine() {
-  return Object.fromEntries((await runChecks(1, siteFileIn(folder), data)).map((result) => [result.name, result]));
+  return Object.fromEntries((await runChecks(1, siteFilePath(folder), data)).map((result) => [result.name, result]));
 }
 
 /** Matches a check in this state, whose description and remedy contain these texts. */
@@ -76,7 +76,7 @@ describe('the doctor', () => {
   it('finds nothing wrong with a good kiosk, and changes nothing', async () => {
     await mkdir(data, { mode: 0o700 });
     await Promise.all([startPeer(2), startPeer(3)]);
-    const checks = await runChecks(1, siteFileIn(folder), data);
+    const checks = await runChecks(1, siteFilePath(folder), data);
     expect(checks.filter(({ state }) => state === 'bad')).toEqual([]);
     const names = ['runtime', 'site file', 'keys', 'data folder', 'disk space', 'disk speed', 'kiosk', 'port', 'kiosk 2', 'printer'];
     expect(checks.map(({ name }) => name)).toEqual(expect.arrayContaining([...names, 'clock of kiosk 3']));
@@ -164,7 +164,7 @@ describe('the doctor', () => {
     if (localAddress === undefined) return skipBecause(context, 'this machine has no network');
     const remedy = expect.stringContaining(localAddress);
     setHosts(localAddress, 'localhost', 'localhost');
-    await writeFile(siteFileIn(folder), JSON.stringify(site));
+    await writeFile(siteFilePath(folder), JSON.stringify(site));
     expect(await examine()).toMatchObject({
       address: { state: 'good', what: `${localAddress} leads to this machine` },
       'kiosk 2': { state: 'bad', what: 'localhost leads to this machine itself' },
@@ -236,13 +236,16 @@ describe('the doctor', () => {
 
   it('is a program with text, JSON and an exit status', async () => {
     const run = (...args: string[]) => cli('doctor', ...args);
-    const args = ['1', '--site', siteFileIn(folder), '--data', data];
+    const args = ['1', '--site', siteFilePath(folder), '--data', data];
     expect(await run(...args)).toMatchObject({
       status: 0,
       stdout: expect.stringMatching(/^\[ ok \] runtime: Node .*\n.*\[WARN\] kiosk 2: nothing listens .*\n {7}-> start kiosk 2/s),
     });
     expect(JSON.parse((await run(...args, '--json')).stdout)[0]).toMatchObject({ name: 'runtime' });
-    expect(await run('7', '--site', siteFileIn(folder))).toMatchObject({ status: 1, stdout: expect.stringContaining('[BAD ] site file') });
+    expect(await run('7', '--site', siteFilePath(folder))).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining('[BAD ] site file'),
+    });
     expect(await run('1', '--site', tempPath('none.json'))).toMatchObject({ status: 1 });
     expect(await run()).toMatchObject({ status: 2 });
     expect(checkRuntime('18.1.0')).toMatchObject({ state: 'bad' });

@@ -10,7 +10,7 @@ import type { Bootstrap, Value } from '../../log/values';
 import * as backupCode from '../../site/backupCode';
 import { makeSiteKeys, writeSite } from '../../site/create';
 import { highWaterMarkFolder } from '../../site/folders';
-import { loadSite, siteFileIn } from '../../site/load';
+import { loadSite, siteFilePath } from '../../site/load';
 import { Store } from '../../storage';
 import { Tickets } from '../../tickets';
 
@@ -103,7 +103,7 @@ export async function writeDataFolder(folder: string, entries: readonly AppliedE
 
 /** Creates the site `one` with two kiosks and the uid `UID`, and returns its site file. */
 export async function createTestSite(folder: string): Promise<string> {
-  const file = siteFileIn(folder);
+  const file = siteFilePath(folder);
   await cli('site', 'create', folder, '--site', 'one', '--kiosks', '2');
   await writeSite(file, await makeSiteKeys(folder, { ...unwrap(await loadSite(file)), uid: UID }));
   return file;

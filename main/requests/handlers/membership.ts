@@ -24,7 +24,8 @@ export class MembershipHandler {
     const refuse = refusalFactory(op, base.requestId);
     if (engine.problem !== null) return refuse('faulty', toMessageFields(engine.problem));
     const kind = op === 'add_kiosk' ? 'add' : request.change;
-    if (kind !== 'remove' && files.keyring.trust(kiosk) === 'stolen') return refuse('not_allowed', messageFields('kiosk_stolen', kiosk));
+    if (kind !== 'remove' && files.keyring.trustLevel(kiosk) === 'stolen')
+      return refuse('not_allowed', messageFields('kiosk_stolen', kiosk));
     let change: Change;
     if (kind === 'add') {
       if (host === undefined) await files.refreshSite();
@@ -48,7 +49,7 @@ export class MembershipHandler {
     const refuse = refusalFactory('change', requestId);
     const { problem } = this.deps.engine;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
-    if (!this.deps.engine.tickets.knownResult(command)?.ok) return this.submit('change', command, onProgress);
+    if (!this.deps.engine.tickets.findKnownResult(command)?.ok) return this.submit('change', command, onProgress);
     if (change.kind === 'leader' && this.deps.driver.view().leader !== change.kiosk)
       return refuse('not_allowed', messageFields('not_leading', change.kiosk));
     if (!this.deps.driver.view().inForce) return refuse('timeout', messageFields('unknown_yet', requestId));

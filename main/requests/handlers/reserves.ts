@@ -56,7 +56,7 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
     for (const command of step()) {
       const response = await submitter.submit(command, timeoutMs);
       // Other commands, such as ticket scans, count as imported even if they are refused, provided that the log has recorded the refusal.
-      if (!response.ok && (command.op === op || engine.tickets.knownResult(command) === null)) return { ...response, op, requestId };
+      if (!response.ok && (command.op === op || engine.tickets.findKnownResult(command) === null)) return { ...response, op, requestId };
       if (response.ok && response.op === op) reports.push(response);
     }
   }

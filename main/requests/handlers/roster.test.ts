@@ -34,7 +34,7 @@ function openKiosk() {
       site,
       keyring,
       keys: KEYS[0],
-      learnKeys: async (enrolments: Enrolment[], stolen: number[]) => [keyring.learnFromLog(enrolments), keyring.markStolen(stolen)],
+      addToKeyring: async (enrolments: Enrolment[], stolen: number[]) => [keyring.learnFromLog(enrolments), keyring.markStolen(stolen)],
     },
     engine: {
       problem: null,
@@ -67,7 +67,7 @@ describe('enrolling a machine', () => {
     expect(await enrol()).toMatchObject(number(5));
     keyring.markStolen([8]);
     expect(await enrol()).toMatchObject(number(9));
-    expect([5, 9].map((kiosk) => keyring.trust(kiosk))).toEqual(['pinned', 'pinned']);
+    expect([5, 9].map((kiosk) => keyring.trustLevel(kiosk))).toEqual(['pinned', 'pinned']);
   });
 
   it('takes the next number if another kiosk was faster', async () => {
@@ -110,7 +110,7 @@ describe('entering a theft', () => {
     const { network, keyring, steal } = openKiosk();
     network.respond = () => ({ kind: 'no_majority' });
     expect(await steal(2)).toMatchObject({ reason: 'no_majority', said: { code: 'stolen_only_here' } });
-    expect(keyring.trust(2)).toBe('stolen');
+    expect(keyring.trustLevel(2)).toBe('stolen');
   });
 
   it('locks nobody out if the list has this kiosk or an unknown one', async () => {

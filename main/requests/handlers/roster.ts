@@ -69,10 +69,10 @@ export async function enrolKiosk(
 
 /** Copies the enrolled and the stolen kiosks from the log into the keyring immediately, and resolves once the keyring is saved. */
 export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): Promise<void> {
-  const { enrolled, stolen } = engine.tickets.roster;
-  return files.learnKeys(
-    enrolled.map(({ enrolment }) => enrolment),
-    stolen,
+  const { enrolledKiosks, stolenKiosks } = engine.tickets.roster;
+  return files.addToKeyring(
+    enrolledKiosks.map(({ enrolment }) => enrolment),
+    stolenKiosks,
   );
 }
 
@@ -84,13 +84,13 @@ export async function handleStolen(command: StolenCommand, submitter: Submitter,
   const { op, requestId, kiosks } = command;
   const { self, files, engine, links } = deps;
   const refuse = refusalFactory(op, requestId);
-  const result = engine.tickets.knownResult(command) ?? checkTheftReport(engine.tickets, self.id, kiosks);
+  const result = engine.tickets.findKnownResult(command) ?? checkTheftReport(engine.tickets, self.id, kiosks);
   if (result?.ok === false) return refuse(result.reason, result);
   // A number that is marked as stolen can never be used again, so guard against typos by accepting only known kiosks.
   const unknown = kiosks.find((kiosk) => files.keyring.get(kiosk) === undefined && links.addresses.get(kiosk) === undefined);
   if (unknown !== undefined) return refuse('unknown_kiosk', messageFields('no_such_kiosk', unknown));
 
-  await files.learnKeys([], kiosks);
+  await files.addToKeyring([], kiosks);
   const outcome = await submitter.submitForOutcome(command, timeoutMs);
   if ('ok' in outcome)
     return outcome.reason === 'no_majority' ? refuse(outcome.reason, messageFields('stolen_only_here', kiosks.join(', '))) : outcome;
@@ -104,6 +104,10 @@ export async function handleStolen(command: StolenCommand, submitter: Submitter,
 function findHighestKioskId({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): KioskId {
   const { enrolments, stolen, lost } = files.keyring.export();
   const { roster, memberships } = engine.tickets;
-  const kiosks = [...enrolments, ...roster.enrolled.map(({ enrolment }) => enrolment), ...memberships.flatMap(({ members }) => members)];
+  const kiosks = [
+    ...enrolments,
+    ...roster.enrolledKiosks.map(({ enrolment }) => enrolment),
+    ...memberships.flatMap(({ members }) => members),
+  ];
   return Math.max(...kiosks.map(({ kiosk }) => kiosk), ...files.site.kiosks.map(({ id }) => id), ...stolen, ...lost);
 }

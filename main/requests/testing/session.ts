@@ -17,7 +17,7 @@ export function createSession(tickets: Tickets, overrides: Partial<ClerkSessionD
     engine: { tickets, findOpenShift: (clerk) => tickets.shifts.findOpen(1, clerk) },
     requests: { handle: () => Promise.reject(new Error('unexpected request')), findPendingCommand: () => null },
     driver: { confirm: async () => true, now: () => 0 },
-    feed: { changedUrgently: () => {} },
+    feed: { scheduleUrgentUpdate: () => {} },
     ...overrides,
   });
 }

@@ -6,7 +6,7 @@ import { gateAcceptsEvent } from '../../../shared/domain/eventTimes';
 import type { Note } from '../../../shared/domain/reserves';
 import type { AdmissionState, LastAdmission, TicketKey } from '../admissions';
 import type { Pool } from '../pool';
-import { type Refused, refuse, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
+import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../refusals';
 import { deriveReserveId, listEventNumbers, parseSaleSlot } from '../reserves';
 import { findTicketIndex, listReplacements, listSecrets, type SaleItem } from '../sales';
 import type { CommandHandler, State } from './handler';
@@ -20,9 +20,9 @@ interface FoundTicket<L = LastAdmission> {
   /** The refusal to give if the ticket was refunded or its sale was cancelled; null if it is valid. */
   readonly reversalRefusal: Refused | null;
   /** Extra fields to copy into the result of a successful scan. */
-  readonly details: Pick<AdmitResult, 'check' | 'unreported'>;
+  readonly resultFields: Pick<AdmitResult, 'check' | 'unreported'>;
   /** The ticket's most recent admission, or null if there is none. */
-  readonly last: L | null;
+  readonly lastAdmission: L | null;
 }
 
 /**
@@ -43,7 +43,7 @@ export const admit: CommandHandler<AdmitCommand> = {
     const { action, event, number, kiosk, clerk, at } = command;
     const isReport = command.offline !== undefined;
     const lookup = findTicket(state, command);
-    const admission = lookup.ok ? lookup.last?.admission : undefined;
+    const admission = lookup.ok ? lookup.lastAdmission?.admission : undefined;
     if (isReport && action !== 'in' && admission?.kiosk !== kiosk) {
       // This command may undo an offline scan that the log refused. In that case there is no admission to undo, so only withdraw the alarm
       // that the scan raised.
@@ -58,11 +58,11 @@ export const admit: CommandHandler<AdmitCommand> = {
       if (isReport && action === 'in') raiseAlarm(state, command, ticket);
       return ticket;
     }
-    const { pool, key, last } = ticket;
+    const { pool, key, lastAdmission } = ticket;
     if (action === 'in') state.admissions.add(key, { slot, at, kiosk, clerk, ...manualField(command) });
-    else if (action === 'out') state.admissions.leave(key, last!, at);
-    else state.admissions.undo(last!);
-    pool.inside += action === 'in' ? 1 : -1;
+    else if (action === 'out') state.admissions.leave(key, lastAdmission!, at);
+    else state.admissions.undo(lastAdmission!);
+    pool.insideCount += action === 'in' ? 1 : -1;
     return toAdmitResult(ticket, command, slot);
   },
 };
@@ -88,13 +88,17 @@ export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonl
   const isOlderScan = ({ secret }: AdmitCommand) =>
     secret !== undefined && secret !== scan.secret && (isUnknownCode || secrets.slice(0, -1).includes(secret));
   const scans = earlierScans.filter((other) => !isOlderScan(other));
-  const ticket = checkScan<AdmissionState>(state, lookup.ok ? { ...lookup, last: scans.reduce(applyScan, lookup.last) } : lookup, scan);
+  const ticket = checkScan<AdmissionState>(
+    state,
+    lookup.ok ? { ...lookup, lastAdmission: scans.reduce(applyScan, lookup.lastAdmission) } : lookup,
+    scan,
+  );
   return ticket.ok ? toAdmitResult(ticket, scan, state.applied) : ticket;
 }
 
-function toAdmitResult({ pool, details }: FoundTicket<AdmissionState>, scan: Scan, slot: Slot): AdmitResult {
+function toAdmitResult({ pool, resultFields }: FoundTicket<AdmissionState>, scan: Scan, slot: Slot): AdmitResult {
   const { action, sale, event, number } = scan;
-  return { ok: true, op: 'admit', action, sale, event, number, ...details, ...manualField(scan), inside: pool.inside, slot };
+  return { ok: true, op: 'admit', action, sale, event, number, ...resultFields, ...manualField(scan), inside: pool.insideCount, slot };
 }
 
 /**
@@ -111,10 +115,10 @@ export function hasUnknownSecret(state: State, { sale, event, number, secret }: 
  * and checked them out only after this scan. The holder was then still inside, so this scan is a conflict and not a re-entry.
  */
 function rewindToScan(ticket: FoundTicket | Refused, { kiosk, issued, at }: AdmitCommand): FoundTicket | Refused {
-  if (!ticket.ok || ticket.last?.leftAt === undefined) return ticket;
-  const { admission, leftAt } = ticket.last;
+  if (!ticket.ok || ticket.lastAdmission?.leftAt === undefined) return ticket;
+  const { admission, leftAt } = ticket.lastAdmission;
   const wasInside = admission.kiosk !== kiosk && admission.slot > issued && at < leftAt;
-  return wasInside ? { ...ticket, last: { ...ticket.last, presence: 'in' } } : ticket;
+  return wasInside ? { ...ticket, lastAdmission: { ...ticket.lastAdmission, presence: 'in' } } : ticket;
 }
 
 /** Returns the state of a ticket's admission after a successful scan. */
@@ -132,17 +136,17 @@ function manualField({ manual }: Scan): { manual?: true } {
 function checkScan<L extends AdmissionState>(state: State, ticket: FoundTicket<L> | Refused, scan: Scan): FoundTicket<L> | Refused {
   if (!ticket.ok) return ticket;
   const { action, event, number, clerk, at, manager } = scan;
-  const { pool, reversalRefusal, last } = ticket;
+  const { pool, reversalRefusal, lastAdmission } = ticket;
   if (action === 'in') return checkMayEnter(state, ticket, scan) ?? ticket;
   if (action === 'out' && pool.spec.reentry !== true) return refuse('admit', 'not_allowed', 'no_reentry', pool.spec.name);
   // Refuse to undo the admission of a refunded ticket. The refund kept the number off sale because the ticket had been used, and an undo
   // would contradict that. The holder can still be checked out.
   if (action === 'undo' && reversalRefusal !== null) return reversalRefusal;
-  if (last?.presence !== 'in') return refuse('admit', 'not_inside', 'not_inside', number, event);
+  if (lastAdmission?.presence !== 'in') return refuse('admit', 'not_inside', 'not_inside', number, event);
   if (action === 'out' || manager === true) return ticket;
-  if (at - last.admission.at > UNDO_WINDOW_MS) return refuse('admit', 'too_late', 'undo_late');
+  if (at - lastAdmission.admission.at > UNDO_WINDOW_MS) return refuse('admit', 'too_late', 'undo_late');
   // Clerks may undo only their own scans. Otherwise a clerk could mark a friend's used ticket as unused, and then refund it.
-  return last.admission.clerk === clerk ? ticket : refuse('admit', 'too_late', 'undo_other', last.admission.clerk);
+  return lastAdmission.admission.clerk === clerk ? ticket : refuse('admit', 'too_late', 'undo_other', lastAdmission.admission.clerk);
 }
 
 /** Raises an alarm for the manager when the log refuses a scan that an offline gate had already accepted. */
@@ -182,9 +186,9 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   if (item === undefined) return refuse('admit', 'unknown_sale', 'not_of_sale', id, number, event);
   const key = { sale: sale.row, ticketIndex };
   const reversalRefusal =
-    sale.status !== 'live' ? refuseNotLive('admit', sale) : sale.returned[ticketIndex] ? refuseRefunded('admit', sale) : null;
+    sale.status !== 'live' ? refuseReversedSale('admit', sale) : sale.returned[ticketIndex] ? refuseRefunded('admit', sale) : null;
   const details = { check: findIdCheckCategory(state, item) };
-  return { ok: true, pool: item.pool, key, reversalRefusal, details, last: state.admissions.find(key) };
+  return { ok: true, pool: item.pool, key, reversalRefusal, resultFields: details, lastAdmission: state.admissions.find(key) };
 }
 
 /**
@@ -202,7 +206,14 @@ function findUnreportedTicket(state: State, { sale, event, number }: Scan): Foun
 function toUnreportedTicket(state: State, event: string, number: number): FoundTicket {
   const key = deriveUnreportedKey(state, event, number);
   const pool = state.inventory.get(event)!;
-  return { ok: true, pool, key, reversalRefusal: null, details: { check: null, unreported: true }, last: state.admissions.find(key) };
+  return {
+    ok: true,
+    pool,
+    key,
+    reversalRefusal: null,
+    resultFields: { check: null, unreported: true },
+    lastAdmission: state.admissions.find(key),
+  };
 }
 
 /**
@@ -220,13 +231,13 @@ export function wasAdmittedUnreported(state: State, event: string, number: numbe
 
 /** Returns the reason to refuse this ticket at the gate, or null if its holder may enter. */
 function checkMayEnter(state: State, ticket: FoundTicket<AdmissionState>, { event, number, gate, at }: Scan): Refused | null {
-  const { pool, reversalRefusal, last } = ticket;
+  const { pool, reversalRefusal, lastAdmission } = ticket;
   if (reversalRefusal !== null) return reversalRefusal;
-  const { spec, cancelled } = pool;
-  if (cancelled) return refuse('admit', 'cancelled', 'event_cancelled', spec.name);
+  const { spec, isCancelled } = pool;
+  if (isCancelled) return refuse('admit', 'cancelled', 'event_cancelled', spec.name);
   if (!gateAcceptsEvent(gate, spec, at)) return { ...refuse('admit', 'wrong_event', 'wrong_event', spec.name), event };
-  if (last?.presence === 'out' && spec.reentry === true) return null;
-  const firstAdmission = (last ?? (pool.isSoldTwice(number) ? findDuplicateAdmission(state, event, number) : null))?.admission;
+  if (lastAdmission?.presence === 'out' && spec.reentry === true) return null;
+  const firstAdmission = (lastAdmission ?? (pool.isSoldTwice(number) ? findDuplicateAdmission(state, event, number) : null))?.admission;
   if (firstAdmission === undefined) return null;
   return {
     ...refuse('admit', 'already_used', 'used_before', number, event, firstAdmission.kiosk),

@@ -26,7 +26,7 @@ export const buy: CommandHandler<BuyCommand> = {
     const demands = [...quantities].map(([pool, n]) => ({
       pool,
       n,
-      available: pool === heldTickets?.pool ? pool.availableWith(heldTickets.hold) : pool.available,
+      available: pool === heldTickets?.pool ? pool.countAvailableForHold(heldTickets.hold) : pool.available,
     }));
     for (const demand of demands) {
       const refusal = checkAvailability(state, command, demand);

@@ -37,7 +37,7 @@ export const event: CommandHandler<EventCommand> = {
         pool.cancel();
         break;
       case 'open':
-        if (pool.cancelled) return refuse('event', 'not_allowed', 'event_cancelled', pool.spec.name);
+        if (pool.isCancelled) return refuse('event', 'not_allowed', 'event_cancelled', pool.spec.name);
         pool.reopen(now);
         break;
       case 'close':
@@ -66,7 +66,7 @@ function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity
     refuse('event', 'not_allowed', code, minCapacity, pool.spec.name);
   if (state.commandsVersion < OFFLINE_VERSION) {
     // Before version 3 of the commands, the capacity was also the highest ticket number.
-    const minCapacity = Math.max(pool.highestTaken, pool.spec.capacity - pool.available);
+    const minCapacity = Math.max(pool.highestTakenNumber, pool.spec.capacity - pool.available);
     return capacity < minCapacity ? refuseBelow(minCapacity, pool.lent > 0 ? 'below_lent' : 'below_sold') : null;
   }
   const remaining = checkAvailability(state, command, demand)?.remaining;

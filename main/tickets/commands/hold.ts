@@ -30,7 +30,7 @@ export const hold: CommandHandler<HoldCommand> = {
     const refusal = checkOnSale('hold', pool) ?? checkAvailability(state, command, demand);
     if (refusal !== null) return refusal;
     if (now >= parseTime(until)) return refuse('hold', 'too_late', 'hold_past');
-    if (parseTime(until) > (pool.salesEnd ?? Number.POSITIVE_INFINITY))
+    if (parseTime(until) > (pool.salesEndTime ?? Number.POSITIVE_INFINITY))
       return refuse('hold', 'too_late', 'hold_after_sales', pool.spec.name);
     if (pool.holds.all.length >= MAX_HOLDS) return refuse('hold', 'not_allowed', 'holds_full', pool.spec.name, MAX_HOLDS);
     const recallResult = recallIfNeeded(state, command, [demand]);

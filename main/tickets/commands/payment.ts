@@ -1,5 +1,5 @@
 import type { PaymentCommand } from '../../../shared/commands/payment';
-import { refuse, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
+import { refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../refusals';
 import { computeTotal, formatSaleId } from '../sales';
 import { toTransaction } from '../shifts';
 import { resolvePayment } from './buy';
@@ -15,7 +15,7 @@ export const payment: CommandHandler<PaymentCommand> = {
   apply({ sales, shifts, venueSettings }, command, slot) {
     const sale = sales.find(command.sale);
     if (sale === null) return refuseUnknownSale('payment', command.sale);
-    if (sale.status !== 'live') return refuseNotLive('payment', sale);
+    if (sale.status !== 'live') return refuseReversedSale('payment', sale);
     if (sale.returned.includes(true)) return refuseRefunded('payment', sale);
     const { shift } = sale;
     const { currency } = venueSettings!;

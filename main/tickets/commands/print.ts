@@ -1,7 +1,7 @@
 import type { ConfirmCommand } from '../../../shared/commands/confirm';
 import type { PrintCommand } from '../../../shared/commands/print';
 import type { CommandResult } from '../../../shared/commands/results';
-import { refuse, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
+import { refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../refusals';
 import { findTicketIndex, listReplacements, type PrintClaimTable } from '../sales';
 import type { CommandHandler, State } from './handler';
 
@@ -21,7 +21,7 @@ export const print = {
     const sale = sales.find(id);
     if (sale === null) return refuseUnknownSale('print', id);
     if (receipt === true) return { ok: true, op: 'print', sale: id, copies: [sales.claimReceipt(sale)], slot };
-    if (sale.status !== 'live') return refuseNotLive('print', sale);
+    if (sale.status !== 'live') return refuseReversedSale('print', sale);
     const ticketIndexes = tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
     if (ticketIndexes.includes(-1)) return refuseUnknownSale('print', id);
     if (ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex])) return refuseRefunded('print', sale);

@@ -21,7 +21,7 @@ export const replace: CommandHandler<ReplaceCommand> = {
     const allTickets = sale.items.flatMap(({ pool, tickets }) => tickets.map((number) => ({ pool, number })));
     const tickets = ticketIndexes.map((ticketIndex) => ({ ticketIndex, ...allTickets[ticketIndex]! }));
     for (const { ticketIndex, pool, number } of tickets) {
-      if (pool.cancelled) return refuse('replace', 'cancelled', 'event_cancelled', pool.spec.name);
+      if (pool.isCancelled) return refuse('replace', 'cancelled', 'event_cancelled', pool.spec.name);
       const last = state.admissions.find({ sale: sale.row, ticketIndex });
       if (last !== null && (last.presence === 'in' || pool.spec.reentry !== true))
         return refuse('replace', 'already_used', 'used_replace', number, last.admission.kiosk);

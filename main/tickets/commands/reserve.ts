@@ -185,7 +185,7 @@ function chooseRequestId(
  */
 function markNumberSold(state: State, pool: Pool, number: number): Sale | null {
   const { sales, reserves, inventory } = state;
-  if (reserves.takeSold(pool.spec.id, number) || pool.takeIfFree(number)) return null;
+  if (reserves.removeSoldNumber(pool.spec.id, number) || pool.takeIfFree(number)) return null;
   const matcher = new SaleMatcher({ event: inventory.pools.indexOf(pool), ticket: number });
   const other = sales.search(matcher, sales.count, sales.count, sales.count).sales.find((sale) => {
     const ticketIndex = findTicketIndex(sale, pool.spec.id, number);
@@ -203,7 +203,7 @@ function markNumberSold(state: State, pool: Pool, number: number): Sale | null {
 function describeChanges({ shifts, clerks, commandsVersion }: State, record: Sale): Note[] {
   const { items, shift } = record;
   const sale = formatSaleId(record);
-  const cancelledEvents = new Set(items.filter(({ pool }) => pool.cancelled).map(({ pool }) => pool.spec.id));
+  const cancelledEvents = new Set(items.filter(({ pool }) => pool.isCancelled).map(({ pool }) => pool.spec.id));
   const notes = [...cancelledEvents].map((event): Note => ({ kind: 'event_cancelled', sale, event }));
   if (items.some(({ pool, categoryIndex, price }) => pool.spec.categories[categoryIndex]!.price !== price))
     notes.push({ kind: 'price_changed', sale });
@@ -211,7 +211,7 @@ function describeChanges({ shifts, clerks, commandsVersion }: State, record: Sal
   if (commandsVersion < OFFLINE_VERSION) return notes;
   for (const pool of new Set(items.map((item) => item.pool))) {
     const event = pool.spec.id;
-    const wasClosed = pool.ended ? record.at >= (getSalesEndTime(pool.spec) ?? 0) : !pool.open && !pool.cancelled;
+    const wasClosed = pool.haveSalesEnded ? record.at >= (getSalesEndTime(pool.spec) ?? 0) : !pool.isOnSale && !pool.isCancelled;
     if (wasClosed) notes.push({ kind: 'event_closed', sale, event });
     if (items.some((item) => item.pool === pool && pool.exceedsQuota(item.categoryIndex)))
       notes.push({ kind: 'quota_exceeded', sale, event });

@@ -6,7 +6,7 @@ import type { VoidCommand } from '../../../shared/commands/void';
 import { UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { RequestId } from '../../../shared/domain/ids';
 import { computeRefund } from '../../../shared/domain/takings';
-import { type Refused, refuse, refuseNotLive, refuseRefunded, refuseUnknownSale } from '../refusals';
+import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../refusals';
 import { deriveReserveId } from '../reserves';
 import {
   computeTotal,
@@ -42,7 +42,7 @@ export const cancel: CommandHandler<CancelCommand> = {
       return nothingSold;
     }
     if (sale.status === 'cancelled' || sale.status === 'never') return nothingSold;
-    if (sale.status === 'void') return refuseNotLive('cancel', sale);
+    if (sale.status === 'void') return refuseReversedSale('cancel', sale);
     if (sale.returned.includes(true)) return refuse('cancel', 'already_void', 'refunded_in_part', formatSaleId(sale));
     const ticketIndexes = listValidIndexes(sale);
     const isUnissued = sale.receipts === 0 && sale.claims.every((claims, ticketIndex) => claims === 0 && !isUsed(state, sale, ticketIndex));
@@ -97,7 +97,7 @@ export const voidSale: CommandHandler<VoidCommand> = {
 /** Returns the sale that a command names, or a refusal if it is not in the log or was cancelled or fully refunded. */
 export function findLiveSale({ sales, reserves }: State, { op, sale: id }: VoidCommand | ReplaceCommand): Sale | Refused {
   const sale = sales.find(id);
-  if (sale !== null) return sale.status === 'live' ? sale : refuseNotLive(op, sale);
+  if (sale !== null) return sale.status === 'live' ? sale : refuseReversedSale(op, sale);
   const reserve = reserves.get(deriveReserveId(id));
   return reserve === undefined ? refuseUnknownSale(op, id) : refuse(op, 'unknown_sale', 'sale_unreported', id, reserve.kiosk);
 }

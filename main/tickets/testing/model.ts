@@ -364,7 +364,7 @@ export class Model {
 
   private refund({ sale: id, tickets: requestedTickets, manager, shift }: CommandOf<'void'>): ExpectedResult {
     const sale = this.sales.get(id);
-    if (sale?.status !== 'live') return refuseNotLive(sale);
+    if (sale?.status !== 'live') return refuseReversedSale(sale);
     if (requestedTickets?.some((ticket) => findTicket(sale, ticket) === undefined)) return refuse('unknown_sale');
     const validTickets = sale.tickets.filter(({ returned }) => !returned);
     const matchedTickets = requestedTickets?.map((ticket) => findTicket(sale, ticket));
@@ -387,7 +387,7 @@ export class Model {
 
   private replace({ sale: id, tickets: requestedTickets, seed }: CommandOf<'replace'>): ExpectedResult {
     const sale = this.sales.get(id);
-    if (sale?.status !== 'live') return refuseNotLive(sale);
+    if (sale?.status !== 'live') return refuseReversedSale(sale);
     const tickets =
       requestedTickets?.flatMap((ticket) => findTicket(sale, ticket) ?? []) ?? sale.tickets.filter(({ returned }) => !returned);
     if (tickets.length < (requestedTickets?.length ?? 0)) return refuse('unknown_sale');
@@ -418,7 +418,7 @@ export class Model {
 
   private correctPayment(command: CommandOf<'payment'>): ExpectedResult {
     const sale = this.sales.get(command.sale);
-    if (sale?.status !== 'live') return refuseNotLive(sale);
+    if (sale?.status !== 'live') return refuseReversedSale(sale);
     if (sale.tickets.some(({ returned }) => returned)) return refuse('already_void');
     if (this.shifts.get(sale.shift)?.open === false) return refuse('no_shift');
     const total = totalPrice(sale.tickets);
@@ -433,7 +433,7 @@ export class Model {
   private print(command: CommandOf<'print' | 'confirm'>): ExpectedResult {
     const sale = this.sales.get(command.sale);
     // A receipt can still be printed after a refund.
-    if (sale === undefined || (command.op === 'print' && !command.receipt && sale.status !== 'live')) return refuseNotLive(sale);
+    if (sale === undefined || (command.op === 'print' && !command.receipt && sale.status !== 'live')) return refuseReversedSale(sale);
     const tickets = command.tickets.flatMap((ticket) => findTicket(sale, ticket) ?? []);
     if (tickets.length < command.tickets.length) return refuse('unknown_sale');
     const pages = command.receipt ? [sale.receipt] : tickets;
@@ -480,7 +480,7 @@ export class Model {
     const { status, reentry } = this.event(command);
     const key = `${id} ${event} ${number}`;
     const last = this.admissions.get(key);
-    if (action !== 'out' && ticket?.returned) return refuseNotLive(sale);
+    if (action !== 'out' && ticket?.returned) return refuseReversedSale(sale);
     if (action === 'in') {
       if (status === 'cancelled') return refuse('cancelled');
       if (typeof gate === 'string' && gate !== event) return refuse('wrong_event');
@@ -736,6 +736,6 @@ function refuseShortage(remaining: number): ExpectedResult {
 }
 
 /** Refuses a command because its sale does not exist, was cancelled, or was refunded. */
-function refuseNotLive(sale: ModelSale | undefined): ExpectedResult {
+function refuseReversedSale(sale: ModelSale | undefined): ExpectedResult {
   return refuse(sale === undefined ? 'unknown_sale' : sale.status === 'cancelled' ? 'cancelled' : 'already_void');
 }

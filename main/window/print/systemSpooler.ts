@@ -29,7 +29,7 @@ const PREFLIGHT_ERRORS: ReadonlySet<string> = new Set([
 export class SystemSpooler implements Spooler {
   readonly tracksJobs = false;
   private cache: { readonly at: number; readonly printers: readonly PrinterView[] } | null = null;
-  private pendingList: Promise<readonly PrinterView[] | null> | null = null;
+  private pendingPrinterList: Promise<readonly PrinterView[] | null> | null = null;
   private defaultPrinter: string | null = null;
   private defaultFetchedAt = Number.NEGATIVE_INFINITY;
 
@@ -42,10 +42,10 @@ export class SystemSpooler implements Spooler {
 
   async printers(): Promise<readonly PrinterView[] | null> {
     if (this.cache !== null && performance.now() - this.cache.at < PRINTERS_TTL_MS) return this.cache.printers;
-    this.pendingList ??= this.list().finally(() => {
-      this.pendingList = null;
+    this.pendingPrinterList ??= this.list().finally(() => {
+      this.pendingPrinterList = null;
     });
-    return this.pendingList;
+    return this.pendingPrinterList;
   }
 
   async submit({ name, printer, size, document }: Submission): Promise<SubmitResult> {

@@ -14,7 +14,7 @@ import { PrintQueueStore, printFolder } from '../../printing/store';
 import { writeWithUniqueName } from '../../reports/exportFiles';
 import { createReceiptPrinterRoutes, route } from '../../requests/routes';
 import type { KioskFiles } from '../../site/create';
-import { dataFolder, homeFolder, restoredDataFolder } from '../../site/folders';
+import { appHomeFolder, dataFolder, restoredDataFolder } from '../../site/folders';
 import { type Installation, install, readOldInstallation } from '../../site/installation';
 import { Keyring } from '../../site/keyring';
 import type { Result } from '../../site/load';
@@ -37,7 +37,7 @@ export type AssistantRoutes = ReturnType<typeof createAssistantRoutes>;
 
 const choices = machineChoicesSchema;
 const typedTextSchema = z.string().max(300);
-const noArgument = z.void();
+const noArgumentSchema = z.void();
 
 /** Creates the routes of the setup assistant. They need no sign-in, because there are no clerks until a site is set up. */
 export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, onFinish, log }: AssistantDeps) {
@@ -62,7 +62,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       const sheet = buildRecoverySheet({ site, keys, keyring: new Keyring(site.uid, listPinnedEnrolments(site), files.keyring) }, kiosk);
       const { printer, paper, ...installationChoices } = machineChoices;
       const installation = await install(files, installationChoices, { data }).catch((error: NodeJS.ErrnoException) => {
-        throw appError('setup_unwritable', homeFolder(), error.code ?? error.message);
+        throw appError('setup_unwritable', appHomeFolder(), error.code ?? error.message);
       });
       const store = new PrintQueueStore(printFolder(dataFolder(site.site, kiosk)), log);
       await store
@@ -79,14 +79,14 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
   return {
     setupState: route(
       'anyone',
-      noArgument,
+      noArgumentSchema,
       async (): Promise<AssistantState> => ({
         template: await loadPackagedTemplate(),
         oldSite: (await readOldInstallation())?.site ?? null,
         finished: finished && { sheet: finished.sheet, choices: finished.choices },
       }),
     ),
-    listPrintersForSetup: route('anyone', noArgument, async () => [
+    listPrintersForSetup: route('anyone', noArgumentSchema, async () => [
       ...(await drivers.receipt.spooler.printers()),
       ...((await drivers.system.spooler.printers()) ?? []),
     ]),
@@ -109,9 +109,11 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
     ),
 
     /** Lists the backups and old data folders, except the partial folder of an interrupted restore. */
-    findBackups: route('anyone', noArgument, async () => (await findBackups()).filter((backup) => backup.path !== restoredDataFolder())),
+    findBackups: route('anyone', noArgumentSchema, async () =>
+      (await findBackups()).filter((backup) => backup.path !== restoredDataFolder()),
+    ),
     /** Asks for a folder and returns the backups in it. Returns null if the user cancels. */
-    browseBackups: route('anyone', noArgument, async () => {
+    browseBackups: route('anyone', noArgumentSchema, async () => {
       const folder = await chooseFolder();
       return folder === undefined ? null : findBackupsIn(folder);
     }),
@@ -122,8 +124,8 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       async ({ file, code }) => {
         inspected = null;
         // Backups from release 0.1.0 do not include the keys for signing tickets, but this machine's old installation may still have them.
-        const old = file.startsWith(homeFolder() + path.sep) ? null : await readOldInstallation();
-        inspected = unwrap(await inspectBackup(file, code, undefined, old === null ? undefined : path.join(homeFolder(), old.site)));
+        const old = file.startsWith(appHomeFolder() + path.sep) ? null : await readOldInstallation();
+        inspected = unwrap(await inspectBackup(file, code, undefined, old === null ? undefined : path.join(appHomeFolder(), old.site)));
         return inspected.summary;
       },
     ),
@@ -142,20 +144,20 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       },
     ),
 
-    printInitialRecoverySheet: route('anyone', noArgument, async () => {
+    printInitialRecoverySheet: route('anyone', noArgumentSchema, async () => {
       const { sheet, sheetSize, choices } = requireFinished();
       const { printer, paper, language } = choices;
       if (printer !== null) await printPage(drivers, printer, layOutRecoverySheet(sheet, language), { paper, sheet: sheetSize, language });
     }),
     /** Saves the recovery sheet as a PDF, and returns its path. */
-    saveInitialRecoverySheet: route('anyone', noArgument, async () => {
+    saveInitialRecoverySheet: route('anyone', noArgumentSchema, async () => {
       const { sheet, sheetSize, installation, choices } = requireFinished();
       const { language } = choices;
       const slip = layOutRecoverySheet(sheet, language);
       const { document } = await renderSlips([slip], { paper: 'sheet', sheet: sheetSize, language }, drivers.renderPdf);
       return writeWithUniqueName(documentsFolder(), `recovery-sheet-${installation.site}.pdf`, document);
     }),
-    startSelling: route('anyone', noArgument, () => onFinish(requireFinished().installation)),
+    startSelling: route('anyone', noArgumentSchema, () => onFinish(requireFinished().installation)),
   };
 }
 

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { ReceiptSpooler } from '../../printing';
 import { createRouter } from '../../requests/routes';
-import { homeFolder } from '../../site/folders';
+import { appHomeFolder } from '../../site/folders';
 import type { Installation } from '../../site/installation';
 import { app, dialog } from '../electron';
 import { IpcServer } from '../ipc/server';
@@ -21,7 +21,7 @@ const WINDOW_SIZE = { width: 1024, height: 720 };
 
 /** Shows the setup assistant in its own window. Resolves with null if the user closes the window before finishing. */
 export async function runAssistant(log: (line: string) => void): Promise<Installation | null> {
-  if (!lockProfile(path.join(homeFolder(), 'assistant'))) return null;
+  if (!lockProfile(path.join(appHomeFolder(), 'assistant'))) return null;
   await app.whenReady();
   setupSession();
   // Don't quit between closing this window and opening the kiosk's.

@@ -3,7 +3,7 @@ import { describeError } from '../../../shared/i18n/messages';
 import type { ArgumentsWithoutId, KioskArguments } from '../../cli/kioskArguments';
 import { log } from '../../kiosk/failStop';
 import type { JoinArguments } from '../../pairing/unattended';
-import { dataFolder, homeFolder } from '../../site/folders';
+import { appHomeFolder, dataFolder } from '../../site/folders';
 import { finishLeaving, type Installation, locateInstalledKiosk, readInstallation, writeInstallation } from '../../site/installation';
 import { loadSite, type Result, toFailure } from '../../site/load';
 import { findExpectedSite } from '../../site/template';
@@ -79,7 +79,7 @@ async function askForInstallation(): Promise<Installation | null> {
 
 /** Shows why the installation can't be read and keeps retrying. Restarts the program once the files have been repaired. */
 async function waitForRepair(firstResult: Result<Installation | null>): Promise<void> {
-  const folder = path.join(homeFolder(), 'assistant');
+  const folder = path.join(appHomeFolder(), 'assistant');
   const kioskWindow = await openWindow({ folder, title: 'Quorum Kiosk', kioskMode: false });
   if (kioskWindow === null) return;
   for (let result = firstResult; !result.ok; result = await findInstallation()) await showStartFailure(kioskWindow, result, true);

@@ -29,7 +29,7 @@ export function isSupervised(): boolean {
 }
 
 /** Quotes a string for a systemd unit file, which uses C-style escapes and needs `%` doubled. */
-function quote(text: string): string {
+function quoteUnitValue(text: string): string {
   return JSON.stringify(text).replaceAll('%', '%%');
 }
 
@@ -43,9 +43,9 @@ StartLimitIntervalSec=0
 
 [Service]
 Type=exec
-ExecStart=:${command.map(quote).join(' ')}
+ExecStart=:${command.map(quoteUnitValue).join(' ')}
 WorkingDirectory=-${folder.replaceAll('%', '%%')}
-${variables.map(([name, value]) => `Environment=${quote(`${name}=${value}`)}`).join('\n')}
+${variables.map(([name, value]) => `Environment=${quoteUnitValue(`${name}=${value}`)}`).join('\n')}
 Restart=on-failure
 # SIGALRM kills a kiosk that hangs during a requested stop, so it must not cause a restart.
 RestartPreventExitStatus=SIGALRM
