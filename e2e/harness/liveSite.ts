@@ -1,3 +1,5 @@
+import { readdir, readFile } from 'node:fs/promises';
+import path from 'node:path';
 import { expect, onTestFinished, type TestContext } from 'vitest';
 import type { LogEntryView } from '../../shared/api/log';
 import type { Request } from '../../shared/api/requests';
@@ -142,6 +144,17 @@ export class LiveSite extends Site {
 
   async expectStatus(kiosk: number, fields: object): Promise<void> {
     await expect.poll(() => this.status(kiosk), { message: `the status of kiosk ${kiosk}` }).toMatchObject(fields);
+  }
+
+  /**
+   * Waits until a kiosk's archive has the newest sale. The archive is written a moment after a sale is applied, and it is what `backup`,
+   * `restore` and `audit` read.
+   */
+  async waitUntilArchived(kiosk: number): Promise<void> {
+    const id = [...this.sold.keys()].at(-1);
+    const folder = path.join(this.dataFolder(kiosk), 'archive');
+    const readFiles = async () => (await Promise.all((await readdir(folder)).map((name) => readFile(path.join(folder, name))))).join('');
+    await expect.poll(readFiles, { message: `the archive of kiosk ${kiosk}` }).toContain(`"requestId":"${id}"`);
   }
 
   /** Waits until the first of `kiosks` knows a leader. Returns the kiosks reordered so that the first one has the given role. */

@@ -20,6 +20,7 @@ describe('a site that is lost', () => {
     const backedUpTickets = [await site.sellWithRetry(1, 'a', 2), await site.sellWithRetry(2, 'b', 3)].flat();
     expect(backedUpTickets).toEqual([1, 2, 3, 4, 5]);
     await expect.poll(() => site.firstEvent(3)).toMatchObject({ sold: 5 });
+    for (const kiosk of THREE_KIOSKS) await site.waitUntilArchived(kiosk);
     const backup = path.join(site.folder, 'season.backup');
     const codeFile = path.join(site.folder, 'backup.code');
     expect(await site.runProgram('backup', ['--new-code', codeFile])).toMatchObject({ status: 0, stderr: '' });
@@ -82,6 +83,8 @@ describe('a site that is lost', () => {
   it('can continue at one kiosk with recover, which does not sell what the others may have sold', async () => {
     await site.sellWithRetry(3, 'a', 4);
     await expect.poll(() => site.firstEvent(1)).toMatchObject({ sold: 4 });
+    // A kiosk may apply a sale before its own disk has it.
+    await site.waitUntilArchived(1);
     // While kiosk 1 is down, the other two sell the next tickets. Then both of them are lost.
     await site.kill(1);
     expect(await site.sellWithRetry(2, 'unseen', 2)).toEqual([5, 6]);

@@ -19,7 +19,7 @@ it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and l
     expect(await site.ask(1, { op: 'add_kiosk', kiosk, timeoutMs: 30_000 })).toMatchObject({ ok: true });
     await expectMoreSales();
   }
-  expect((await site.status(5)).members).toEqual([1, 2, 3, 4, 5]);
+  await site.expectStatus(5, { members: [1, 2, 3, 4, 5] });
   for (const kiosk of [1, 2]) {
     expect(await site.changeMembership(3, 'remove', kiosk)).toMatchObject({ ok: true });
     await expectMoreSales();

@@ -120,8 +120,8 @@ it('a kiosk waits for its port', async () => {
 it('a machine with the files of another kiosk does not take its links', async () => {
   await site.startSelling();
   const dataFolder = `${site.dataFolder(2)}-wrong`;
-  const impostor = site.launch(2, { args: ['--data', dataFolder] });
   const statusBefore = await site.status(2);
+  const impostor = await site.start(2, { args: ['--data', dataFolder] });
   expect(await impostor.waitForLine(/it refused: kiosk 2 runs twice/)).not.toBeNull();
   const connection = await Connection.open(await findEndpoint(dataFolder));
   await expect

@@ -1,4 +1,4 @@
-import { cp, readdir, readFile, rename, rm } from 'node:fs/promises';
+import { cp, readdir, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it, type TestContext } from 'vitest';
 import { LiveSite, openHosts, THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite';
@@ -67,10 +67,6 @@ async function makeLeader(site: LiveSite, kiosk: number): Promise<void> {
 function expectNoTicketSoldTwice(site: LiveSite): void {
   const soldTickets = [...site.sold.values()].flat().sort((a, b) => a - b);
   expect(new Set(soldTickets).size, `sold twice: ${soldTickets.join(' ')}`).toBe(soldTickets.length);
-}
-
-async function readAllFiles(folder: string): Promise<string> {
-  return (await Promise.all((await readdir(folder)).map((name) => readFile(path.join(folder, name), 'utf8')))).join('');
 }
 
 describe('nothing is sold twice', () => {
@@ -165,7 +161,7 @@ describe('nothing is sold twice', () => {
     await makeLeader(site, 1);
     for (let sale = 0; sale < 3; sale += 1) await site.sellWithRetry(1);
     // Wait until the archive has the last sale, while the journal is still waiting for the slow disk.
-    await expect.poll(() => readAllFiles(path.join(site.dataFolder(1), 'archive'))).toContain([...site.sold.keys()].at(-1));
+    await site.waitUntilArchived(1);
     await site.killKiosks(THREE_KIOSKS);
     expectNoTicketSoldTwice(site);
 
@@ -181,8 +177,7 @@ describe('nothing is sold twice', () => {
 
   it('by kiosks that lost all their data: they found no new site, and can be restored from old data', async () => {
     const site = await LiveSite.open();
-    // A restore reads the archive, which is written a moment after the journal.
-    await expect.poll(() => readAllFiles(path.join(site.dataFolder(3), 'archive'))).toContain([...site.sold.keys()].at(-1));
+    await site.waitUntilArchived(3);
     await site.killKiosks(THREE_KIOSKS);
     // Hide the data folders, as if their disks had not been mounted.
     for (const kiosk of THREE_KIOSKS) await rename(site.dataFolder(kiosk), `${site.dataFolder(kiosk)}-old`);
@@ -213,6 +208,7 @@ describe('nothing is sold twice', () => {
     expect(site.stderr(1)).toMatch(/The data were put aside in .*change readmit 1/);
     await expect.poll(() => site.changeMembership(2, 'readmit', 1)).toMatchObject({ ok: true });
     await site.sellWithRetry(1);
+    for (const kiosk of THREE_KIOSKS) await site.waitUntilArchived(kiosk);
     const folders = THREE_KIOSKS.map((kiosk) => site.dataFolder(kiosk));
     expect(await site.runProgram('audit', [...folders, '--site', site.siteFile])).toMatchObject({ status: 0 });
   });

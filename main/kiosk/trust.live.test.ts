@@ -97,6 +97,8 @@ describe('other users of the machine', () => {
     // The permissions must not depend on the umask.
     const previousUmask = process.umask(0);
     await site.startSelling().finally(() => process.umask(previousUmask));
+    // A running kiosk may rename a file after it has been listed. A killed one leaves its socket behind.
+    await site.kill(1);
     const exposedFiles: string[] = [];
     const checkModes = async (folder: string): Promise<void> => {
       for (const name of await readdir(folder)) {
