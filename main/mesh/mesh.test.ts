@@ -84,9 +84,11 @@ describe('links', () => {
     const closedNode = await network.startMesh(3, keys[2]);
     const staleAddress = at(2, closedNode);
     await closedNode.mesh.close();
-    const one = await network.startMesh(1, keys[0], {
-      peers: [staleAddress, { ...staleAddress, host: 'no-such-kiosk.invalid' }, { ...at(2, two), host: 'localhost' }],
-    });
+    const wrongAddresses = [staleAddress, { ...staleAddress, host: 'no-such-kiosk.invalid' }];
+    const one = await network.startMesh(1, keys[0], { peers: wrongAddresses });
+    // A link ends the dialling, so the right address is added only after the name service has answered.
+    await one.waitForRefusal(/is not known/);
+    one.mesh.setPeers([...wrongAddresses, { ...at(2, two), host: 'localhost' }]);
     await one.waitForLinks('+2');
     expect(one.refusals).toEqual(['no link with kiosk 2: the name no-such-kiosk.invalid is not known']);
     expect(one.mesh.linkError).toBe(null);

@@ -465,6 +465,8 @@ describe('the print queue with a real CUPS', () => {
   };
 
   it('prints each ticket as its own job, claimed before and confirmed afterwards', async () => {
+    // Stop the clock, because the queue confirms the pages separately if they come out seconds apart.
+    vi.spyOn(performance, 'now').mockReturnValue(performance.now());
     await open();
     const ids = await add();
     expect(ids).toHaveLength(3);

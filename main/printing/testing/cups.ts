@@ -70,7 +70,13 @@ export class TestCupsServer {
     // The backend processes outlive the daemon, so they must be killed separately.
     for (const name of await readdir('/proc')) {
       const command = /^\d+$/.test(name) ? await readFile(`/proc/${name}/cmdline`, 'utf8').catch(() => '') : '';
-      if (command.includes(path.join(this.folder, 'bin', 'backend'))) process.kill(Number(name), 'SIGKILL');
+      if (!command.includes(path.join(this.folder, 'bin', 'backend'))) continue;
+      try {
+        process.kill(Number(name), 'SIGKILL');
+      } catch (error) {
+        // A backend's subshells have the same command line, and end by themselves.
+        if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
+      }
     }
   }
 
