@@ -12,12 +12,12 @@ import { findCancelTarget } from '../tickets';
 
 /** Callbacks that tell the replica how to treat a command. They depend only on the command, not on the application's state. */
 export const COMMAND_TRAITS = {
-  cancels: findCancelTarget,
+  findCancelledRequest: findCancelTarget,
   // When a buy is committed, only the kiosk that submitted it is notified at once. Any other command is announced to all kiosks
   // immediately, so that a client that retries a buy at another kiosk sees whether the sale has been cancelled or voided.
   notifiesOriginOnly: ({ op }) => op === 'buy',
   // A recovery discards pending buys and holds, because the old majority may still be running and may have sold the same tickets.
-  discardsOnRecovery: ({ op }) => op === 'buy' || op === 'hold',
+  shouldDiscardOnRecovery: ({ op }) => op === 'buy' || op === 'hold',
 } satisfies Partial<ReplicaConfig<Shop>>;
 
 /** Returns the callback that writes the site's events, venue settings and first manager into slot 1. */

@@ -14,7 +14,17 @@ import type { PersistedState } from '../log/journal';
 import type { Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import { commandsIn, type Shop, type Value } from '../log/values';
-import { type Entry, type Envelope, HASH_INTERVAL, type Identity, type Input, type Lsn, type Millis, type Ready, Replica } from '../paxos';
+import {
+  type Entry,
+  type Envelope,
+  HASH_INTERVAL_SLOTS,
+  type Identity,
+  type Input,
+  type Lsn,
+  type Millis,
+  type Ready,
+  Replica,
+} from '../paxos';
 import { createOpenShift, type Tickets, toShiftView } from '../tickets';
 import { isAutomatic } from './automatic';
 import { COMMAND_TRAITS, createBootstrapCompleter, type EngineView, toEngineView } from './consensus';
@@ -100,7 +110,7 @@ export class Engine {
         isAutomatic,
         hasResult: (command) => this.application.findKnownResult(command) !== null,
         logVersion: () => this.application.commandsVersion,
-        deadline: () => this.application.deadline,
+        nextDeadline: () => this.application.deadline,
       },
       persisted,
       this.application.memberships,
@@ -212,7 +222,7 @@ export class Engine {
 
   /** Returns a conservative estimate of the round-trip time to a peer, or 0 if it is unknown. */
   responseMs(kiosk: KioskId): Millis {
-    return this.replica.responseMs(kiosk);
+    return this.replica.estimateRoundTripMs(kiosk);
   }
 
   isSilent(kiosk: KioskId): boolean {
@@ -317,8 +327,8 @@ export class Engine {
     // If a stalled disk has stopped sales, check after every step whether it has recovered, instead of waiting for the next tick.
     if (guard.problem?.code === 'disk_silent') guard.reevaluate();
     if (requests.awaitsMembershipChange) {
-      const { inForce, leader } = replica.view(this.now);
-      requests.onMembershipStatus(inForce, leader);
+      const { areMembersEffective, leader } = replica.view(this.now);
+      requests.onMembershipStatus(areMembersEffective, leader);
     }
     if (isTick) {
       guard.tick();
@@ -440,7 +450,7 @@ export class Engine {
   }
 
   private send(envelope: Envelope<Shop>): void {
-    if (!this.rules.maySend(envelope.after, this.durableLsn)) this.heldMessages.push(envelope);
+    if (!this.rules.maySend(envelope.afterLsn, this.durableLsn)) this.heldMessages.push(envelope);
     else this.effects.push({ type: 'send', to: envelope.to, message: envelope.message });
   }
 
@@ -457,7 +467,7 @@ export class Engine {
     this.effects.push({ type: 'applied', entry });
     for (const [index, command] of commandsIn(value).entries()) this.escrow.onApplied(command, results[index]!);
     this.requests.onEntry(entry);
-    if (slot % HASH_INTERVAL === 0) this.replica.step(this.now, { type: 'applied', slot, hash: entry.hash });
+    if (slot % HASH_INTERVAL_SLOTS === 0) this.replica.step(this.now, { type: 'applied', slot, hash: entry.hash });
     return true;
   }
 

@@ -105,7 +105,7 @@ export class Recalls {
     const { config, replica, now, tickets } = this.deps;
     if (!tickets().isMember(incarnation)) return false;
     if (kiosk === config.self.kiosk) return incarnation === config.self.incarnation && !this.ledger.mayBeMissingSales(id);
-    const peers = replica.view(now()).peers.filter(({ reached }) => reached);
+    const peers = replica.view(now()).peers.filter(({ isReachable }) => isReachable);
     const directPeer = peers.find((peer) => peer.kiosk === kiosk);
     return directPeer === undefined ? peers.some(({ reaches }) => reaches?.includes(kiosk)) : directPeer.incarnation === incarnation;
   }

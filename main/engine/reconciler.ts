@@ -61,8 +61,8 @@ export class Reconciler {
     const stolenMember = members.find(({ kiosk }) => roster.isStolen(kiosk));
     if (stolenMember !== undefined) {
       // Only the leader proposes the removal, so that the log gets one command and not one from each member.
-      const { role, inForce } = replica.view(now());
-      if (role === 'leader' && inForce) steps.push({ op: 'change', change: { kind: 'remove', kiosk: stolenMember.kiosk } });
+      const { role, areMembersEffective } = replica.view(now());
+      if (role === 'leader' && areMembersEffective) steps.push({ op: 'change', change: { kind: 'remove', kiosk: stolenMember.kiosk } });
     }
     return steps;
   }

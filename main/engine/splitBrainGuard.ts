@@ -137,7 +137,7 @@ export class SplitBrainGuard {
     const now = this.deps.now();
     const previousProblem = this.problem;
     const localLog = this.buildLocalLog(now);
-    const { disputedBy, canPropose, diskMs, members } = replica.view(now);
+    const { disputedBy, canPropose, diskDelayMs, members } = replica.view(now);
     this.evaluatedAt = now;
     if (canPropose) this.leaderReachedAt = now;
     const otherLogReason = this.findSavedSuspensionReason(members.length) ?? this.otherLogs.findReasonToStop(localLog, now);
@@ -146,7 +146,7 @@ export class SplitBrainGuard {
       this.raiseFence('other_log', otherLogReason) ??
       this.raiseFence('states_differ', rules.isDisputed(disputedBy) ? localized('states_differ', kiosk, disputedBy) : null) ??
       this.blocker ??
-      (diskMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null) ??
+      (diskDelayMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null) ??
       (now - this.leaderReachedAt > OTHER_LOG_TTL_MS ? newerLogReason : null);
     if (otherLogReason !== null) this.sellingSince = null;
     if (this.isSuspended !== (otherLogReason !== null)) {

@@ -164,7 +164,7 @@ class Kiosk implements DriverListener {
     this.links = new Links({ self, files, history, engine, driver, feed, log, onLostKiosk: () => this.checkBlockers() });
     const { links } = this;
     this.service = new Requests({ self, files, history, engine, driver, links, feed, log, kiosk: this });
-    this.actions = this.service.actions;
+    this.actions = this.service.outbox;
     this.session = this.service.session;
     this.status = new Status({ backups: this.backups, self, files, history, engine, driver, links, feed, log }, this.service);
     this.reports = createReports(files, history, engine, links);
@@ -426,7 +426,7 @@ class Kiosk implements DriverListener {
 function createReports(files: SiteFiles, history: History, engine: Engine, links: Links): Reports {
   return new Reports({
     tickets: () => engine.tickets,
-    unreported: () => engine.escrow.ledger.unreportedSales().flatMap(({ sale }) => engine.sale(sale) ?? []),
+    listUnreportedSales: () => engine.escrow.ledger.unreportedSales().flatMap(({ sale }) => engine.sale(sale) ?? []),
     history,
     kioskName: (id) => links.addresses.get(id)?.name ?? `Kiosk ${id}`,
     readCode: (text) => readCode(text, files),

@@ -8,7 +8,7 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import type { JournalRecord } from '../log/journal';
 import type { Bootstrap, Value } from '../log/values';
-import { HASH_INTERVAL } from '../paxos';
+import { HASH_INTERVAL_SLOTS } from '../paxos';
 import { highWaterMarkFolder } from '../site/folders';
 import { Store } from '../storage';
 import { FATAL_STATUS } from './failStop';
@@ -41,7 +41,7 @@ async function writeDivergentLogs(site: LiveSite, buyers: readonly string[]): Pr
   const founding: Bootstrap = { kind: 'founding', uid, locality: VENUE_SETTINGS, members, events };
   const ballot = { round: 1, priority: 0, kiosk: 1, incarnation: members[0]!.incarnation };
   for (const [index, store] of stores.entries()) {
-    const learnRecords = Array.from({ length: HASH_INTERVAL }, (_, slotIndex): JournalRecord => {
+    const learnRecords = Array.from({ length: HASH_INTERVAL_SLOTS }, (_, slotIndex): JournalRecord => {
       const slot = slotIndex + 1;
       return { t: 'learn', slot, ballot, value: slot === 1 ? founding : saleBatch(slot, buyers[index]!) };
     });

@@ -10,7 +10,7 @@ import { categorySchema, eventSchema, venueSettingsSchema } from '../../shared/d
 import type * as paxos from '../paxos';
 import { memberSchema, type Shop, SNAPSHOT_PART_KINDS } from './values';
 
-export { governsFrom, type MembershipEntry, SNAPSHOT_PART_BYTES, toMembershipEntry } from '../paxos';
+export { getFirstGovernedSlot, type MembershipEntry, SNAPSHOT_PART_BYTES, toMembershipEntry } from '../paxos';
 
 export type Snapshot = paxos.Snapshot<Shop>;
 export type SnapshotPart = paxos.SnapshotPart<Shop>;

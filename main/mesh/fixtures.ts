@@ -24,7 +24,7 @@ export interface TestKeys extends PrivateKeys, LinkKeys {
 }
 
 /** Makes the keys of kiosks 1 to 3 of a site, which pin each other. */
-export async function makeSiteKeys(uid = UID): Promise<readonly [TestKeys, TestKeys, TestKeys]> {
+export async function generateSiteKeys(uid = UID): Promise<readonly [TestKeys, TestKeys, TestKeys]> {
   const keys = generateKeys();
   const chain = [enrolRoot(uid, 1, keys)];
   const one = { ...keys, uid, chain, pins: chain, certificate: await createCertificate(keys.link, chain) };

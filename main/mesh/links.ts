@@ -272,8 +272,8 @@ export class Links {
     this.hasDuplicateId = false;
     this.addresses.learn([hello]);
     driver.input({ type: 'handshake', from: hello, status: hello, linked: true });
-    const remembers = hello.remembers.find((vote) => vote.kiosk === self.id && vote.incarnation === incarnation) ?? null;
-    driver.input({ type: 'connected', peer: { ...hello, remembers } });
+    const observedVote = hello.remembers.find((vote) => vote.kiosk === self.id && vote.incarnation === incarnation) ?? null;
+    driver.input({ type: 'connected', peer: { ...hello, observedVote } });
     this.reports.onConnected(hello.kiosk);
     this.linkedPeers.set(hello.kiosk, { hello, address });
     this.shareAddresses();

@@ -5,10 +5,10 @@ import { localized } from '../../shared/i18n/messages';
 import type { Message } from '../log/messages';
 import { ballot } from '../paxos/fixtures';
 import { batch, buy } from '../tickets/fixtures';
-import { at, listen, makeMessage, makeSiteKeys, type TestMesh, TestNetwork } from './fixtures';
+import { at, generateSiteKeys, listen, makeMessage, type TestMesh, TestNetwork } from './fixtures';
 import { HIGHER_ID_DELAY_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
 
-const keys = await makeSiteKeys();
+const keys = await generateSiteKeys();
 const network = new TestNetwork();
 
 async function linkDirectly() {

@@ -6,13 +6,13 @@ import { io, type Socket } from 'socket.io-client';
 import { describe, expect, it, vi } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { admit } from './admission';
-import { at, listen, makeHello, makeMessage, makeSiteKeys, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
+import { at, generateSiteKeys, listen, makeHello, makeMessage, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
 import { RefusalLog } from './refusals';
 import { HELLO_EVENT, LOGGED_REFUSALS_MAX, MESSAGE_EVENT, REFUSAL_LOG_INTERVAL_MS, SELECT_LINK_EVENT } from './settings';
 import { tlsOptions } from './tls';
 
-const keys = await makeSiteKeys();
-const foreignKeys = await makeSiteKeys('uid11111');
+const keys = await generateSiteKeys();
+const foreignKeys = await generateSiteKeys('uid11111');
 const network = new TestNetwork();
 
 /** Connects a raw socket.io client with a kiosk's keys, so that a test can send arbitrary messages. */

@@ -11,7 +11,7 @@ import { createCertificate } from '../site/certificate';
 import { Keyring } from '../site/keyring';
 import { derivePublicKeys } from '../site/keys';
 import type { PeerKey } from '../site/peerKey';
-import { at, enrol, makeHello, makeSiteKeys, type TestKeys, TestNetwork, UID } from './fixtures';
+import { at, enrol, generateSiteKeys, makeHello, type TestKeys, TestNetwork, UID } from './fixtures';
 import type { LinkRefusal } from './options';
 import {
   CONNECT_TIMEOUT_MS,
@@ -24,7 +24,7 @@ import {
 } from './settings';
 import { connectTls, PAIRING_PROTOCOL, tlsOptions } from './tls';
 
-const [keys1, keys2] = await makeSiteKeys();
+const [keys1, keys2] = await generateSiteKeys();
 const network = new TestNetwork();
 
 /** Returns a keyring that pins kiosks 1 to 3. */
@@ -161,7 +161,7 @@ it('a machine that wants to pair is handed over unread, and counts as a stranger
       socket.pipe(socket);
     },
   });
-  const [keys] = await makeSiteKeys('uid11111');
+  const [keys] = await generateSiteKeys('uid11111');
   const controller = new AbortController();
   network.onCleanup(() => controller.abort());
   const connect = async () => {

@@ -35,7 +35,7 @@ describe.each([
 ] as const)('%s', (_, records, act, responseType) => {
   it('is answered after a write that keeps the promise over a restart', () => {
     expect(run(records, (acceptor) => act(acceptor))).toMatchObject({
-      messages: [{ message: { t: responseType }, after: 1 }],
+      messages: [{ message: { t: responseType }, afterLsn: 1 }],
       promised: BALLOT,
       restored: BALLOT,
     });
@@ -70,5 +70,5 @@ it('a barrier is confirmed only for a chosen slot, and after that fact is writte
     core.savedCommitIndex = 1;
     sendBarrier(acceptor);
   });
-  expect(chosenInMemory).toMatchObject({ written: [{ t: 'chosen', slot: 2 }], messages: [{ message: { t: 'held' }, after: 1 }] });
+  expect(chosenInMemory).toMatchObject({ written: [{ t: 'chosen', slot: 2 }], messages: [{ message: { t: 'held' }, afterLsn: 1 }] });
 });

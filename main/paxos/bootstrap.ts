@@ -69,10 +69,10 @@ export class Bootstrapper {
   advance(): void {
     const { core } = this;
     if (core.isBootstrapped || !this.isInitialMember) return;
-    if (core.signed === null) {
+    if (core.signedBootstrap === null) {
       const bootstrap = this.buildEntry();
       if (bootstrap === null) return;
-      core.signed = bootstrap;
+      core.signedBootstrap = bootstrap;
       core.write({ t: 'sign', founding: bootstrap });
       this.sentAt = Number.NEGATIVE_INFINITY;
     }
@@ -80,7 +80,7 @@ export class Bootstrapper {
       this.sentAt = core.now;
       for (const kiosk of this.otherMembers()) this.sendSignature(kiosk);
     }
-    this.commitIfSigned(core.signed);
+    this.commitIfSigned(core.signedBootstrap);
   }
 
   onSign(from: Identity, bootstrap: Bootstrap): void {
@@ -94,15 +94,15 @@ export class Bootstrapper {
   }
 
   onConnected(kiosk: KioskId): void {
-    if (!this.core.isBootstrapped && this.core.signed !== null) this.sendSignature(kiosk);
+    if (!this.core.isBootstrapped && this.core.signedBootstrap !== null) this.sendSignature(kiosk);
   }
 
   private findConflict(kiosk: KioskId, bootstrap: Bootstrap, selfEntry: Member | undefined): Conflict | null {
     const { core } = this;
     if (bootstrap.uid !== core.config.uid) return { kind: 'other-cluster', kiosk };
     if (selfEntry !== undefined && selfEntry.incarnation !== core.config.self.incarnation) return { kind: 'old-incarnation', kiosk };
-    if (core.signed === null || canonicalJson(core.signed) === canonicalJson(bootstrap)) return null;
-    return { kind: 'other-entry', kiosk, ours: core.signed, theirs: bootstrap };
+    if (core.signedBootstrap === null || canonicalJson(core.signedBootstrap) === canonicalJson(bootstrap)) return null;
+    return { kind: 'other-entry', kiosk, ours: core.signedBootstrap, theirs: bootstrap };
   }
 
   private otherMembers(): readonly KioskId[] {
@@ -110,8 +110,8 @@ export class Bootstrapper {
   }
 
   private sendSignature(kiosk: KioskId): void {
-    if (this.core.signed === null || this.election.neighbour(kiosk) === undefined || !this.otherMembers().includes(kiosk)) return;
-    this.core.out.sendAfterWrites(kiosk, { t: 'sign', founding: this.core.signed });
+    if (this.core.signedBootstrap === null || this.election.neighbour(kiosk) === undefined || !this.otherMembers().includes(kiosk)) return;
+    this.core.out.sendAfterWrites(kiosk, { t: 'sign', founding: this.core.signedBootstrap });
   }
 
   /** Returns the bootstrap entry, or null while an initial member is not connected. */
@@ -141,7 +141,7 @@ export class Bootstrapper {
     const ballot = bootstrapBallot(signed);
     core.log.put(1, ballot, signed);
     core.write({ t: 'learn', slot: 1, ballot, value: signed });
-    core.log.choose(1);
+    core.log.markChosen(1);
   }
 }
 

@@ -14,7 +14,7 @@ import type { Identity } from './values';
 export class CatchUp {
   /** The page request in flight. There is at most one. */
   private request: { readonly kiosk: KioskId; readonly at: Millis } | null = null;
-  private readonly sizer: ChunkSizer;
+  private readonly chunkSizer: ChunkSizer;
   private commitIndexAtLastTick: Slot = 0;
 
   constructor(
@@ -22,7 +22,7 @@ export class CatchUp {
     private readonly election: Election,
     private readonly snapshots: SnapshotExchange,
   ) {
-    this.sizer = new ChunkSizer(core.config.pageBytes);
+    this.chunkSizer = new ChunkSizer(core.config.pageBytes);
   }
 
   /** Asks a peer for the entries above the commit index, unless this node is still waiting for a page or a snapshot. */
@@ -30,11 +30,11 @@ export class CatchUp {
     const { request, core } = this;
     if (this.snapshots.isBusy) return;
     if (request !== null) {
-      if (!this.sizer.isLate(core.now - request.at, this.election.responseMs(request.kiosk))) return;
-      this.sizer.onTimeout();
+      if (!this.chunkSizer.isLate(core.now - request.at, this.election.estimateRoundTripMs(request.kiosk))) return;
+      this.chunkSizer.onTimeout();
     }
     this.request = { kiosk, at: core.now };
-    core.out.send(kiosk, { t: 'log-request', from: core.log.commitIndex + 1, bytes: this.sizer.bytes });
+    core.out.send(kiosk, { t: 'log-request', from: core.log.commitIndex + 1, bytes: this.chunkSizer.bytes });
   }
 
   /** Responds with a page of committed entries. If those entries have been compacted, it sends the last compacted slot (`base`) instead. */
@@ -53,7 +53,8 @@ export class CatchUp {
   onPage(from: Identity, message: MessageOf<'log-page'>): void {
     const { core } = this;
     if (core.installing || !this.belongsToLocalLog(message)) return;
-    if (this.request?.kiosk === from.kiosk) this.sizer.onArrival(core.now - this.request.at, this.election.responseMs(from.kiosk));
+    if (this.request?.kiosk === from.kiosk)
+      this.chunkSizer.onArrival(core.now - this.request.at, this.election.estimateRoundTripMs(from.kiosk));
     if (message.base !== undefined && message.base > core.log.commitIndex) {
       this.request = null;
       this.snapshots.start(from.kiosk);
@@ -69,7 +70,7 @@ export class CatchUp {
         core.log.put(slot, ballot, value);
         core.write({ t: 'learn', slot, ballot, value });
       }
-      core.log.choose(slot);
+      core.log.markChosen(slot);
     }
     // A duplicate or late page must not trigger another request, because one is already in flight.
     if (core.log.commitIndex === previousCommitIndex) return;

@@ -107,7 +107,7 @@ function planWithdrawal(core: Core, leadership: Leadership, queue: ChangeQueue, 
  */
 function findReadyNode(core: Core, election: Election, kioskId: KioskId): Member | null {
   const neighbour = election.neighbour(kioskId);
-  if (neighbour?.status == null || !election.reaches(neighbour)) return null;
+  if (neighbour?.status == null || !election.isReachable(neighbour)) return null;
   // A node whose software is too old would stop at the first command that it does not know.
   if (neighbour.peer.supports < core.config.logVersion()) return null;
   if (neighbour.status.chosen + JOIN_LAG_SLOTS_MAX < core.log.commitIndex || neighbour.status.chosen === 0) return null;

@@ -32,7 +32,7 @@ export const BOOTSTRAP_RECORD = { t: 'learn', slot: 1, ballot: ballot(0), value:
 export const FIRST_LOG_ID = { generation: 1, recovery: '' } as const;
 
 export function peer(kiosk: number): Peer {
-  return { ...member(kiosk), supports: 1, remembers: null };
+  return { ...member(kiosk), supports: 1, observedVote: null };
 }
 
 /** Returns one of the two parts of a snapshot of slot 30. */
@@ -66,9 +66,9 @@ export class TestReplica {
         initialMembers: network.initialMembers,
         firstRound: 0,
         random: () => 0.5,
-        cancels: (command) => ('target' in command ? String(command.target) : null),
+        findCancelledRequest: (command) => ('target' in command ? String(command.target) : null),
         notifiesOriginOnly: ({ op }) => op === 'buy',
-        discardsOnRecovery: ({ op }) => op === 'buy',
+        shouldDiscardOnRecovery: ({ op }) => op === 'buy',
       },
       { snapshot: null, promised: ZERO_BALLOT, records: journal },
       [],

@@ -46,7 +46,7 @@ export interface ReplicaConfig<A extends App = App> {
    * Returns the next time at which the application's state changes by itself, in milliseconds since 1970, or null (the default). When that
    * time comes and no batch is in flight, the leader proposes an empty batch, so that all nodes make the change at the same slot.
    */
-  readonly deadline?: () => number | null;
+  readonly nextDeadline?: () => number | null;
   /** Reports whether the application already has a result for a command, in which case it is no longer pending. The default is false. */
   readonly hasResult?: (command: A['command']) => boolean;
   /**
@@ -58,7 +58,7 @@ export interface ReplicaConfig<A extends App = App> {
    * Returns the id of the request that a command cancels, or null (the default) if it cancels nothing. A command that cancels another is
    * journaled as soon as it is proposed, and is resent after a restart.
    */
-  readonly cancels?: (command: A['command']) => RequestId | null;
+  readonly findCancelledRequest?: (command: A['command']) => RequestId | null;
   /**
    * Reports whether a command must be journaled as pending before it is sent. This costs one sync, and ensures that after any crash the
    * node still knows that the command may have taken effect. The default is false.
@@ -87,7 +87,7 @@ export interface ReplicaConfig<A extends App = App> {
    * This applies only to commands that this node proposed as leader but never saw chosen. No client has been told that they succeeded, and
    * a surviving majority may have chosen other values for their slots.
    */
-  readonly discardsOnRecovery?: (command: A['command']) => boolean;
+  readonly shouldDiscardOnRecovery?: (command: A['command']) => boolean;
 }
 
 export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
@@ -102,16 +102,16 @@ export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
     bootstrapVersion: 1,
     logVersion: () => 1,
     completeBootstrap: (entry) => entry,
-    deadline: () => null,
+    nextDeadline: () => null,
     hasResult: () => false,
     isAutomatic: () => false,
-    cancels: () => null,
+    findCancelledRequest: () => null,
     mustJournalBeforeSending: () => false,
     vetoRemoval: () => null,
     isLockedOut: () => false,
     vetoAddition: () => null,
     notifiesOriginOnly: () => false,
-    discardsOnRecovery: () => false,
+    shouldDiscardOnRecovery: () => false,
     ...config,
   };
 }

@@ -46,7 +46,7 @@ export interface MembershipEntry {
  * Returns the first slot that the members of this entry decide. The delay of ALPHA slots lets a leader have ALPHA slots in flight and still
  * know which members decide each of them (Lamport, "Paxos Made Simple", section 3).
  */
-export function governsFrom({ slot, kind }: Pick<MembershipEntry, 'slot' | 'kind'>): Slot {
+export function getFirstGovernedSlot({ slot, kind }: Pick<MembershipEntry, 'slot' | 'kind'>): Slot {
   return kind === 'founding' ? 1 : kind === 'recovery' ? slot + 1 : slot + ALPHA;
 }
 
@@ -101,7 +101,7 @@ export class Configurations {
   private list: Configuration[] = [];
 
   /** Returns the configuration whose members decide a slot, or null before the bootstrap. */
-  governing(slot: Slot): Configuration | null {
+  findForSlot(slot: Slot): Configuration | null {
     for (let index = this.list.length - 1; index >= 0; index -= 1) {
       const configuration = this.list[index]!;
       if (configuration.from <= slot) return configuration;
@@ -123,8 +123,8 @@ export class Configurations {
   }
 
   /** Returns every configuration that governs this slot or a later one. */
-  governingFrom(slot: Slot): readonly Configuration[] {
-    const first = this.governing(slot);
+  listFromSlot(slot: Slot): readonly Configuration[] {
+    const first = this.findForSlot(slot);
     return this.list.filter((configuration) => configuration === first || configuration.from > slot);
   }
 
@@ -134,7 +134,7 @@ export class Configurations {
    */
   add({ slot, kind, members, generation }: MembershipEntry): void {
     const previous = this.newest;
-    const from = governsFrom({ slot, kind });
+    const from = getFirstGovernedSlot({ slot, kind });
     if (kind === 'founding') {
       invariant(slot === 1 && previous === null, `a bootstrap entry in slot ${slot}: only slot 1 may hold one`);
       this.list.push({ slot, from, members, generation, recovery: '' });

@@ -11,7 +11,7 @@ it.each<[string, (out: Output) => void, object]>([
   [
     'a message',
     (out) => out.send(2, { t: 'read', id: 'r', hops: 0 }),
-    { messages: [{ to: 2, message: { t: 'read', id: 'r', hops: 0 }, after: 0 }] },
+    { messages: [{ to: 2, message: { t: 'read', id: 'r', hops: 0 }, afterLsn: 0 }] },
   ],
   ['a confirmed read', (out) => out.confirmRead('r', 3), { reads: [{ id: 'r', index: 3 }] }],
   ['a command in flight', (out) => out.markInFlight('b'), { inFlight: ['b'] }],

@@ -14,12 +14,12 @@ import { type Bootstrap, type Command, type Entry, isSameValue, type Member, typ
 /** The part of a replica's state that survives a restart. `Core` describes the fields. */
 export interface DurableState {
   promised: Ballot;
-  signed: Bootstrap | null;
+  signedBootstrap: Bootstrap | null;
   readonly log: Log;
   savedCommitIndex: Slot;
   readonly pending: Map<RequestId, Command>;
   readonly observedVotes: Map<VoterKey, ObservedVote>;
-  followed: LogId | null;
+  followedLog: LogId | null;
 }
 
 /**
@@ -34,7 +34,7 @@ export class Core {
   /** The last slot that the application has reported as applied. */
   applied: Slot = 0;
   /** The bootstrap entry that this node has signed, if any. */
-  signed: Bootstrap | null;
+  signedBootstrap: Bootstrap | null;
   /** Set when the node is shutting down. It then takes no new commands as leader, and starts no election. */
   leaving = false;
   /** Whether the application has suspended this node with a `suspend` input. */
@@ -54,7 +54,7 @@ export class Core {
    * The requests that were still uncommitted when this node lost its majority as leader, or when it restarted. No client has been told that
    * they succeeded, so a forced recovery may discard them; see `recovery.ts`.
    */
-  readonly unacknowledged: Set<RequestId>;
+  readonly unacknowledgedRequests: Set<RequestId>;
   readonly observedVotes: ObservedVotes;
   /** The oldest slot in the application's archive of applied entries. */
   firstSlot: Slot = 1;
@@ -63,7 +63,7 @@ export class Core {
   /** The id of the log that this node has started to fetch. The node must not switch to another fork of the log; see `follow`. */
   private followedLog: LogId | null;
   /** The promised ballot and the log's last slot, as read from disk at startup. */
-  readonly atStartup: { readonly ballot: Ballot; readonly slot: Slot };
+  readonly startupState: { readonly ballot: Ballot; readonly slot: Slot };
   /** The highest slot in which this node has voted since startup. */
   lastVotedSlot: Slot = 0;
   private highestPromise: Ballot;
@@ -75,16 +75,16 @@ export class Core {
     durable: DurableState,
   ) {
     this.log = durable.log;
-    this.signed = durable.signed;
+    this.signedBootstrap = durable.signedBootstrap;
     this.highestPromise = durable.promised;
     this.highestRound = durable.promised.round;
     this.savedCommitIndex = durable.savedCommitIndex;
     this.applied = durable.log.base;
-    this.atStartup = { ballot: durable.promised, slot: durable.log.last };
+    this.startupState = { ballot: durable.promised, slot: durable.log.last };
     this.pending = durable.pending;
-    this.unacknowledged = new Set(durable.pending.keys());
+    this.unacknowledgedRequests = new Set(durable.pending.keys());
     this.observedVotes = new ObservedVotes(durable.observedVotes);
-    this.followedLog = durable.followed;
+    this.followedLog = durable.followedLog;
   }
 
   get promised(): Ballot {
@@ -180,7 +180,7 @@ export class Core {
   }
 
   /** Whether the newest configuration names another incarnation of this node. If so, this node cannot vote until it is readmitted. */
-  get lostData(): boolean {
+  get hasLostData(): boolean {
     const { kiosk, incarnation } = this.config.self;
     const members = this.log.configurations.newest?.members ?? [];
     return members.some((member) => member.kiosk === kiosk && member.incarnation !== incarnation);
@@ -256,7 +256,7 @@ export class Log {
    * Marks a slot as chosen, and advances the commit index as far as possible.
    * @throws InvariantError if the slot has no entry
    */
-  choose(slot: Slot): void {
+  markChosen(slot: Slot): void {
     if (this.isChosen(slot)) return;
     invariant(this.get(slot) !== undefined, `slot ${slot} is called chosen, but nothing is held there`);
     if (slot > this.committedSlot + 1) {
@@ -290,7 +290,7 @@ export class Log {
     this.lastSlot = Math.max(this.lastSlot, slot);
     this.configurations.replace(memberships);
     const next = slot + 1;
-    if (this.chosenAboveCommit.delete(next)) this.choose(next);
+    if (this.chosenAboveCommit.delete(next)) this.markChosen(next);
   }
 
   private drop(slot: Slot): void {
@@ -369,17 +369,17 @@ export class Output {
 
   /** Sends a message without waiting for the disk. Votes must never be sent this way. */
   send(to: KioskId, message: Message): void {
-    this.messages.push({ to, message, after: 0 });
+    this.messages.push({ to, message, afterLsn: 0 });
   }
 
   /** Sends a message once all records written so far are on disk. Votes are sent this way. */
   sendAfterWrites(to: KioskId, message: Message): void {
-    this.messages.push({ to, message, after: this.newestLsn });
+    this.messages.push({ to, message, afterLsn: this.newestLsn });
   }
 
   /** Sends a message once all records up to `lsn` are on disk. */
   sendAfter(lsn: Lsn, to: KioskId, message: Message): void {
-    this.messages.push({ to, message, after: lsn });
+    this.messages.push({ to, message, afterLsn: lsn });
   }
 
   confirmRead(id: RequestId, index: Slot): void {

@@ -23,8 +23,8 @@ class Node {
     this.self = { kiosk: id, incarnation: `disk-${id}`, name: `node ${id}`, host: 'localhost', port: id, priority: 0 };
     this.replica = new Replica({ self: this.self, initialMembers: [1, 2, 3], firstRound: 0, random: () => id / 10 });
     for (const other of nodes.values()) {
-      this.step({ type: 'connected', peer: { ...other.self, supports: 1, remembers: null } });
-      other.step({ type: 'connected', peer: { ...this.self, supports: 1, remembers: null } });
+      this.step({ type: 'connected', peer: { ...other.self, supports: 1, observedVote: null } });
+      other.step({ type: 'connected', peer: { ...this.self, supports: 1, observedVote: null } });
     }
     nodes.set(id, this);
   }

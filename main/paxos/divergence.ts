@@ -4,7 +4,7 @@ import type { Core } from './core';
 import type { Election } from './election';
 import type { StateHash } from './io';
 import type { PeerStatus } from './messages';
-import { DIVERGENCE_ROUNDS, HASH_INTERVAL, HEARTBEAT_MS } from './timing';
+import { DIVERGENCE_ROUNDS, HASH_INTERVAL_SLOTS, HEARTBEAT_MS } from './timing';
 import type { Identity } from './values';
 
 /** How many of its own recent state hashes a node keeps. A peer's hash for an older slot is ignored. */
@@ -21,12 +21,13 @@ interface PeerHash {
   readonly kiosk: KioskId;
   readonly slot: Slot;
   readonly hash: string;
-  readonly agrees: boolean;
+  readonly matchesOwn: boolean;
 }
 
 /**
  * Detects replicas whose states have diverged, like etcd's corruption check. Paxos guarantees equal logs, but a bug or bad memory can still
- * make the states differ. Each node therefore records its state hash every HASH_INTERVAL slots, and sends the latest one in its heartbeats.
+ * make the states differ. Each node therefore records its state hash every HASH_INTERVAL_SLOTS slots, and sends the latest one in its
+ * heartbeats.
  */
 export class DivergenceCheck {
   private readonly localHashes = new Map<Slot, string>();
@@ -41,9 +42,9 @@ export class DivergenceCheck {
   ) {}
 
   onApplied(slot: Slot, hash: string): void {
-    if (slot % HASH_INTERVAL !== 0) return;
+    if (slot % HASH_INTERVAL_SLOTS !== 0) return;
     this.localHashes.set(slot, hash);
-    this.election.hash = { slot, hash };
+    this.election.stateHash = { slot, hash };
     if (this.localHashes.size > HASHES_KEPT) this.localHashes.delete(this.localHashes.keys().next().value!);
   }
 
@@ -52,7 +53,7 @@ export class DivergenceCheck {
     const { slot, hash } = status.hash;
     const localHash = this.localHashes.get(slot);
     if (localHash === undefined) return;
-    this.peerHashes.set(voterKey(from), { kiosk: from.kiosk, slot, hash, agrees: localHash === hash });
+    this.peerHashes.set(voterKey(from), { kiosk: from.kiosk, slot, hash, matchesOwn: localHash === hash });
     this.updateHasMismatch();
   }
 
@@ -62,7 +63,7 @@ export class DivergenceCheck {
   }
 
   private updateHasMismatch(): void {
-    this.hasMismatch = [...this.peerHashes.values()].some(({ agrees }) => !agrees);
+    this.hasMismatch = [...this.peerHashes.values()].some(({ matchesOwn }) => !matchesOwn);
   }
 
   /** Evaluates the peers' hashes received so far. Returns null if this node may keep running normally. */
@@ -76,16 +77,16 @@ export class DivergenceCheck {
     const votersByState = new Map<string, Set<VoterKey>>();
     // Count a peer as agreeing only if its matching hash is for the first mismatched slot or a later one. A match at an earlier slot proves
     // nothing, because the states may not have diverged yet.
-    const firstMismatchSlot = Math.min(...[...this.peerHashes.values()].flatMap(({ slot, agrees }) => (agrees ? [] : [slot])));
-    for (const [voter, { slot, hash, agrees }] of this.peerHashes) {
+    const firstMismatchSlot = Math.min(...[...this.peerHashes.values()].flatMap(({ slot, matchesOwn }) => (matchesOwn ? [] : [slot])));
+    for (const [voter, { slot, hash, matchesOwn }] of this.peerHashes) {
       const state = `${slot} ${hash}`;
-      if (!agrees) votersByState.set(state, (votersByState.get(state) ?? new Set()).add(voter));
+      if (!matchesOwn) votersByState.set(state, (votersByState.get(state) ?? new Set()).add(voter));
       else if (slot >= firstMismatchSlot) agreeingVoters.add(voter);
     }
     for (const side of votersByState.values())
-      if (rules.quorum(voters, side)) return { kind: 'wrong', own: this.election.hash ?? { slot: 0, hash: 'none' } };
-    const dissenters = voters.filter((member) => this.peerHashes.get(voterKey(member))?.agrees === false).map(({ kiosk }) => kiosk);
-    if (rules.quorum(voters, agreeingVoters) || dissenters.length === 0 || !isMember(voters, config.self)) return null;
+      if (rules.isQuorum(voters, side)) return { kind: 'wrong', own: this.election.stateHash ?? { slot: 0, hash: 'none' } };
+    const dissenters = voters.filter((member) => this.peerHashes.get(voterKey(member))?.matchesOwn === false).map(({ kiosk }) => kiosk);
+    if (rules.isQuorum(voters, agreeingVoters) || dissenters.length === 0 || !isMember(voters, config.self)) return null;
     this.mismatchSince ??= now;
     // Wait a few rounds before suspending, because the remaining members may be about to give one side a majority.
     return now - this.mismatchSince < DIVERGENCE_ROUNDS * HEARTBEAT_MS ? null : { kind: 'disputed', by: dissenters };

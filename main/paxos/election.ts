@@ -33,7 +33,7 @@ export interface Neighbour {
   /** The start time of the newest heartbeat round that the peer answered. The link has worked in both directions since then. */
   reachedAt: Millis;
   /** How many times `extendTimeoutsAfterStall` has extended the peer's timeout since the peer last responded. */
-  extensions: number;
+  timeoutExtensionCount: number;
   pingedAt: Millis;
   /** The newest heartbeat round that the peer responded to. */
   lastRound: number;
@@ -68,29 +68,29 @@ export class Election {
   private readonly rounds = new Map<number, { readonly at: Millis; readonly stalledMs: Millis }>();
   private round: number;
   private roundStartedAt: Millis = Number.NEGATIVE_INFINITY;
-  private tickAt: Millis = Number.POSITIVE_INFINITY;
+  private lastTickAt: Millis = Number.POSITIVE_INFINITY;
   /** The total time for which this node's process has stalled, for example on a busy machine. Stalls are left out of round-trip times. */
   private stalledMs: Millis = 0;
   /** The time of the most recent activity, such as a command, anywhere in the cluster. `isIdle` is based on it. */
   private lastActivityAt: Millis | null = null;
   /** The number of consecutive failed campaigns, and the earliest time for the next one. */
   private failedCampaigns = 0;
-  private notBefore: Millis = Number.NEGATIVE_INFINITY;
+  private earliestCampaignAt: Millis = Number.NEGATIVE_INFINITY;
   /** The first heartbeat round after this node lost its leader. `shouldCampaign` ignores responses to earlier rounds. */
   private leaderlessRound = 0;
   private leaderlessSince: Millis | null = null;
   /** Caches the result of `reachesMajority`. The result is valid until the time `until`, as long as `voters` has not changed. */
   private cachedMajority: { readonly result: boolean; readonly voters: readonly Member[]; readonly until: Millis } | null = null;
-  readonly time: ClusterTime;
+  readonly clusterTime: ClusterTime;
   /** The state hash that this node reports in its heartbeats. */
-  hash: PeerStatus['hash'];
+  stateHash: PeerStatus['hash'];
 
   constructor(
     private readonly core: Core,
     private readonly claim: () => LeadershipClaim,
   ) {
     this.round = core.config.firstRound;
-    this.time = new ClusterTime(core);
+    this.clusterTime = new ClusterTime(core);
   }
 
   onConnected(peer: Peer): void {
@@ -102,7 +102,7 @@ export class Election {
       connectedAt: this.core.now,
       status: null,
       reachedAt: Number.NEGATIVE_INFINITY,
-      extensions: 0,
+      timeoutExtensionCount: 0,
       pingedAt: Number.NEGATIVE_INFINITY,
       lastRound: 0,
       heardAt: Number.NEGATIVE_INFINITY,
@@ -147,15 +147,15 @@ export class Election {
   }
 
   private reachableNeighbours(): readonly Neighbour[] {
-    return this.allNeighbours().filter((neighbour) => this.reaches(neighbour));
+    return this.allNeighbours().filter((neighbour) => this.isReachable(neighbour));
   }
 
   /** Reports whether the peer has responded to a recent round, which shows that the link works in both directions. */
-  reaches(neighbour: Neighbour): boolean {
+  isReachable(neighbour: Neighbour): boolean {
     return this.core.now <= this.reachableUntil(neighbour);
   }
 
-  /** Reports whether a connected peer has failed to respond in time. Unlike `reaches`, this allows time for a new link's first response. */
+  /** Reports whether a connected peer has failed to respond in time. Unlike `isReachable`, this waits for a new link's first response. */
   isSilent(kiosk: KioskId): boolean {
     const neighbour = this.neighbours.get(kiosk);
     return (
@@ -190,7 +190,7 @@ export class Election {
     const reachablePeers = wasIdle ? this.reachableNeighbours() : [];
     this.lastActivityAt = Math.max(this.lastActivityAt ?? at, at);
     if (!wasIdle || this.isIdle) return;
-    this.tickAt = this.core.now;
+    this.lastTickAt = this.core.now;
     for (const neighbour of reachablePeers) neighbour.reachedAt = Math.max(neighbour.reachedAt, this.core.now - HEARTBEAT_MS);
     this.cachedMajority = null;
     this.startRound();
@@ -198,7 +198,7 @@ export class Election {
 
   /**
    * Reports whether the peer is suspected to have failed, in which case it no longer counts as leader. The timeout used here is a little
-   * shorter than the one in `reaches`.
+   * shorter than the one in `isReachable`.
    */
   private isSuspected(neighbour: Neighbour): boolean {
     return this.core.now - neighbour.reachedAt > this.electionTimeoutMs(neighbour);
@@ -217,7 +217,7 @@ export class Election {
   }
 
   /** Returns an estimated upper bound on a peer's response time. Without an argument, it returns the bound for the slowest peer. */
-  responseMs(kiosk?: KioskId): Millis {
+  estimateRoundTripMs(kiosk?: KioskId): Millis {
     const neighbours = kiosk === undefined ? this.neighbours.values() : [this.neighbours.get(kiosk)];
     let longestMs = 0;
     for (const neighbour of neighbours) if (neighbour !== undefined) longestMs = Math.max(longestMs, neighbour.roundTrip.timeoutMs);
@@ -227,7 +227,7 @@ export class Election {
   /** Returns the nodes that this one reaches, including itself. */
   reachableVoters(): ReadonlySet<VoterKey> {
     const voters = new Set<VoterKey>([voterKey(this.core.config.self)]);
-    for (const neighbour of this.neighbours.values()) if (this.reaches(neighbour)) voters.add(voterKey(neighbour.peer));
+    for (const neighbour of this.neighbours.values()) if (this.isReachable(neighbour)) voters.add(voterKey(neighbour.peer));
     return voters;
   }
 
@@ -237,9 +237,10 @@ export class Election {
     if (!core.isBootstrapped) return false;
     const { voters } = core;
     if (cachedMajority !== null && cachedMajority.voters === voters && core.now <= cachedMajority.until) return cachedMajority.result;
-    const result = core.rules.quorum(voters, this.reachableVoters());
+    const result = core.rules.isQuorum(voters, this.reachableVoters());
     let until = Number.POSITIVE_INFINITY;
-    for (const neighbour of this.neighbours.values()) if (this.reaches(neighbour)) until = Math.min(until, this.reachableUntil(neighbour));
+    for (const neighbour of this.neighbours.values())
+      if (this.isReachable(neighbour)) until = Math.min(until, this.reachableUntil(neighbour));
     this.cachedMajority = { result, voters, until };
     return result;
   }
@@ -267,7 +268,7 @@ export class Election {
     let best: Neighbour | null = null;
     for (const neighbour of this.neighbours.values()) {
       const { status } = neighbour;
-      if (status === null || !status.claims || !status.serves || !status.connected || !this.reaches(neighbour)) continue;
+      if (status === null || !status.claims || !status.serves || !status.connected || !this.isReachable(neighbour)) continue;
       if (best?.status == null || compareBallots(status.promised, best.status.promised) > 0) best = neighbour;
     }
     return best;
@@ -288,9 +289,9 @@ export class Election {
       firstSlot: this.core.firstSlot,
       slow: this.core.hasSlowDisk,
       clock: this.core.config.clock(),
-      wrongClock: this.time.isLocalClockWrong,
+      wrongClock: this.clusterTime.isLocalClockWrong,
       reaches: this.reachableNeighbours().map(({ peer }) => peer.kiosk),
-      ...(this.hash === undefined ? {} : { hash: this.hash }),
+      ...(this.stateHash === undefined ? {} : { hash: this.stateHash }),
     };
   }
 
@@ -328,7 +329,7 @@ export class Election {
       neighbour.lastRound = round;
       neighbour.reachedAt = roundStart.at;
       this.cachedMajority = null;
-      neighbour.extensions = 0;
+      neighbour.timeoutExtensionCount = 0;
       neighbour.roundTrip.onResponse(
         this.core.now,
         roundStart.at,
@@ -336,7 +337,7 @@ export class Election {
         this.reachabilityTimeoutMs(neighbour),
       );
       neighbour.clockOffsetMs = status.clock - this.core.now;
-      this.time.update(this.neighbours.values());
+      this.clusterTime.update(this.neighbours.values());
       neighbour.lastPong = { round, promised: status.promised };
     }
     return true;
@@ -382,15 +383,18 @@ export class Election {
    */
   private extendTimeoutsAfterStall(): void {
     const { now } = this.core;
-    const previousTickAt = this.tickAt;
-    this.tickAt = now;
+    const previousTickAt = this.lastTickAt;
+    this.lastTickAt = now;
     const tickMs = this.isIdle ? IDLE_TICK_MS : TICK_MS;
     if (now - previousTickAt <= STALL_THRESHOLD_TICKS * tickMs) return;
     this.stalledMs += now - previousTickAt - tickMs;
     for (const neighbour of this.neighbours.values()) {
-      if (previousTickAt - neighbour.reachedAt > this.electionTimeoutMs(neighbour) || neighbour.extensions >= TIMEOUT_EXTENSIONS_MAX)
+      if (
+        previousTickAt - neighbour.reachedAt > this.electionTimeoutMs(neighbour) ||
+        neighbour.timeoutExtensionCount >= TIMEOUT_EXTENSIONS_MAX
+      )
         continue;
-      neighbour.extensions += 1;
+      neighbour.timeoutExtensionCount += 1;
       neighbour.reachedAt = Math.max(neighbour.reachedAt, now - this.electionTimeoutMs(neighbour) + HEARTBEAT_MS);
       this.cachedMajority = null;
     }
@@ -404,7 +408,7 @@ export class Election {
       this.failedCampaigns = 0;
       return false;
     }
-    if (this.core.now < this.notBefore) return false;
+    if (this.core.now < this.earliestCampaignAt) return false;
     if (this.leaderlessSince === null) {
       this.onActivity();
       this.leaderlessSince = this.core.now;
@@ -419,20 +423,23 @@ export class Election {
     }
     // Give the peers that still seem alive a moment to respond to `leaderlessRound`. Responses to earlier rounds don't count, because they
     // may date from before the leader was lost.
-    if (awaitedCount > 0 && this.core.now - this.leaderlessSince < Math.max(HEARTBEAT_MS, this.responseMs())) return false;
-    const reachableResponders = responders.filter((neighbour) => this.reaches(neighbour));
+    if (awaitedCount > 0 && this.core.now - this.leaderlessSince < Math.max(HEARTBEAT_MS, this.estimateRoundTripMs())) return false;
+    const reachableResponders = responders.filter((neighbour) => this.isReachable(neighbour));
     if (reachableResponders.some((neighbour) => neighbour.status?.content === true)) return false;
     const voters = new Set([voterKey(this.core.config.self), ...reachableResponders.map((neighbour) => voterKey(neighbour.peer))]);
-    if (!this.core.rules.quorum(this.core.voters, voters)) return false;
-    return this.core.now - this.leaderlessSince >= this.rank(reachableResponders) * Math.max(CAMPAIGN_STAGGER_MS, this.responseMs());
+    if (!this.core.rules.isQuorum(this.core.voters, voters)) return false;
+    return (
+      this.core.now - this.leaderlessSince >=
+      this.computeRank(reachableResponders) * Math.max(CAMPAIGN_STAGGER_MS, this.estimateRoundTripMs())
+    );
   }
 
   /**
    * Counts the peers that should campaign before this node. Nodes with a correct clock go first, then higher priorities, then lower ids.
    */
-  private rank(reachableResponders: readonly Neighbour[]): number {
+  private computeRank(reachableResponders: readonly Neighbour[]): number {
     const { self } = this.core.config;
-    const { isLocalClockWrong } = this.time;
+    const { isLocalClockWrong } = this.clusterTime;
     return reachableResponders.filter(({ peer, status }) => {
       if (status?.connected !== true || status.slow || !this.core.voters.some((member) => isSameIdentity(member, peer))) return false;
       if (status.wrongClock !== isLocalClockWrong) return isLocalClockWrong;
@@ -451,7 +458,7 @@ export class Election {
   onCampaignFailed(): void {
     const limitMs = Math.min(CAMPAIGN_BACKOFF_MAX_MS, CAMPAIGN_BACKOFF_MS * 2 ** this.failedCampaigns);
     this.failedCampaigns += 1;
-    this.notBefore = this.core.now + limitMs * this.core.config.random();
+    this.earliestCampaignAt = this.core.now + limitMs * this.core.config.random();
   }
 
   /** Sends this node's status to all peers now, instead of with the next routine round. */

@@ -7,13 +7,13 @@
 export type { BootstrapStatus } from './bootstrap';
 export { ChunkSizer } from './chunkSizer';
 export type { ReplicaConfig } from './config';
-export { governsFrom, type MembershipEntry, toMembershipEntry } from './configurations';
+export { getFirstGovernedSlot, type MembershipEntry, toMembershipEntry } from './configurations';
 export type { Envelope, Input, Lsn, Peer, Ready } from './io';
 export { createRecordSchema, type JournalRecord, type PersistedState } from './journal';
 export { createMessageSchema, type Message, type PeerStatus } from './messages';
 export { Replica } from './replica';
 export { RULES, type Rules } from './rules';
-export { ALPHA, CLOCK_SKEW_MAX_MS, HASH_INTERVAL, type Millis, TICK_MS } from './timing';
+export { ALPHA, CLOCK_SKEW_MAX_MS, HASH_INTERVAL_SLOTS, type Millis, TICK_MS } from './timing';
 export {
   type App,
   type AppSchemas,

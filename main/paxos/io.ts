@@ -15,7 +15,7 @@ export interface Peer extends Member {
   /**
    * The highest vote that the peer has seen this incarnation cast, or null. It is used to detect lost data; see `Replica.observedVotes`.
    */
-  readonly remembers: ObservedVote | null;
+  readonly observedVote: ObservedVote | null;
 }
 
 /** Where a compacted log begins. All slots up to `slot` are committed, and exist only in a snapshot. */
@@ -42,7 +42,7 @@ export type Input<A extends App = App> =
   | { readonly type: 'durable'; readonly lsn: Lsn }
   /**
    * The application has applied the log up to `slot`. The leader proposes at most ALPHA slots beyond this. To enable divergence detection,
-   * report every slot that is a multiple of HASH_INTERVAL, and include a hash of the state.
+   * report every slot that is a multiple of HASH_INTERVAL_SLOTS, and include a hash of the state.
    */
   | { readonly type: 'applied'; readonly slot: Slot; readonly hash?: string }
   /**
@@ -75,7 +75,7 @@ export type Input<A extends App = App> =
 
 /**
  * The output of a replica, which its driver must execute, like Ready in etcd/raft. Safety depends on one rule: a message must not be sent
- * until the journal record in its `Envelope.after` is on disk.
+ * until the journal record in its `Envelope.afterLsn` is on disk.
  */
 export interface Ready<A extends App = App> {
   /** Records to append to the journal, in this order. Report `durable` once they are synced. */
@@ -107,7 +107,7 @@ export interface Envelope<A extends App = App> {
   readonly to: KioskId;
   readonly message: Message<A>;
   /** The message may be sent once all journal records up to this LSN are on disk. 0 means that it may be sent immediately. */
-  readonly after: Lsn;
+  readonly afterLsn: Lsn;
 }
 
 /** Evidence of lost votes: `peer` has seen this node vote in a higher ballot or slot than this node's disk shows. */

@@ -19,7 +19,7 @@ interface ReceivedPromise extends PromiseState {
   readonly identity: Identity;
   /** The promise's entries have arrived for all slots below this one. It is Infinity once the last page has arrived. */
   receivedBelow: number;
-  complete: boolean;
+  isComplete: boolean;
   commitIndex: Slot;
 }
 
@@ -135,7 +135,7 @@ export class Leadership {
 
   /** Reports whether a command that cancels this request is proposed but not yet applied. */
   isCancelling(requestId: string): boolean {
-    return this.isAnyProposed((value) => commandsIn(value).some((command) => this.core.config.cancels(command) === requestId));
+    return this.isAnyProposed((value) => commandsIn(value).some((command) => this.core.config.findCancelledRequest(command) === requestId));
   }
 
   /** Reports whether a value of this kind is proposed but not yet applied. */
@@ -160,19 +160,19 @@ export class Leadership {
   onPromise(from: Identity, message: MessageOf<'promise'>): void {
     if (!isSameBallot(message.ballot, this.ballot)) return;
     const voter = voterKey(from);
-    const promise = this.promises.get(voter) ?? { identity: from, voter, receivedBelow: this.firstSlot, complete: false, commitIndex: 0 };
+    const promise = this.promises.get(voter) ?? { identity: from, voter, receivedBelow: this.firstSlot, isComplete: false, commitIndex: 0 };
     // Ignore a page that would leave a gap in the promise. This happens if `onDisconnected` has discarded the earlier pages.
     if (message.from > promise.receivedBelow) return;
     promise.commitIndex = Math.max(promise.commitIndex, message.chosen);
     promise.receivedBelow = Math.max(promise.receivedBelow, message.more ?? Number.POSITIVE_INFINITY);
-    promise.complete = promise.receivedBelow === Number.POSITIVE_INFINITY;
+    promise.isComplete = promise.receivedBelow === Number.POSITIVE_INFINITY;
     this.promises.set(voter, promise);
     for (const entry of message.entries) this.adopt(entry);
-    if (!promise.complete) this.sendPrepare(from.kiosk, promise.receivedBelow);
+    if (!promise.isComplete) this.sendPrepare(from.kiosk, promise.receivedBelow);
   }
 
   onAccepted(from: Identity, message: MessageOf<'accepted'>): void {
-    if (!this.core.rules.acceptanceCounts(this.ballot, message.ballot)) return;
+    if (!this.core.rules.mayCountAcceptance(this.ballot, message.ballot)) return;
     for (const slot of message.slots) this.recordVote(slot, voterKey(from));
   }
 
@@ -189,7 +189,7 @@ export class Leadership {
         identity: this.core.config.self,
         voter: self,
         receivedBelow: Number.POSITIVE_INFINITY,
-        complete: true,
+        isComplete: true,
         commitIndex: this.firstSlot - 1,
       });
     }
@@ -218,7 +218,7 @@ export class Leadership {
   /** Resends overdue Prepares and Accepts, and schedules a Commit for the peers that have not been told the commit index. */
   tick(): void {
     const { now } = this.core;
-    const resendMs = Math.max(RESEND_MS, this.election.responseMs());
+    const resendMs = Math.max(RESEND_MS, this.election.estimateRoundTripMs());
     if (now - this.prepareSentAt >= resendMs) this.sendPrepares();
     // Schedule a Commit for each peer that has not yet been sent the commit index as of the previous tick. This is rarely needed under
     // load, because every Accept carries the commit index.
@@ -236,7 +236,7 @@ export class Leadership {
 
   /** Whether the campaign has taken too long, and should be retried with a higher ballot. */
   get hasTimedOut(): boolean {
-    return !this.serving && this.core.now - this.startedAt >= CAMPAIGN_TIMEOUT_MS + 4 * this.election.responseMs();
+    return !this.serving && this.core.now - this.startedAt >= CAMPAIGN_TIMEOUT_MS + 4 * this.election.estimateRoundTripMs();
   }
 
   /**
@@ -250,11 +250,11 @@ export class Leadership {
     const proposals: Proposal[] = [];
     for (;;) {
       const slot = this.nextSlot;
-      if (!this.core.rules.withinWindow(slot, this.core.applied, ALPHA)) break;
+      if (!this.core.rules.isWithinWindow(slot, this.core.applied, ALPHA)) break;
       const members = this.core.electorate(slot);
       if (!this.hasPromiseQuorum(members)) break;
       this.startServing(slot);
-      const configuration = this.core.log.configurations.governing(slot);
+      const configuration = this.core.log.configurations.findForSlot(slot);
       invariant(configuration !== null, `slot ${slot} is proposed before the bootstrap`);
       if (!this.mayPropose(configuration)) break;
       const value = this.chooseValue(slot, configuration);
@@ -289,7 +289,8 @@ export class Leadership {
     const { successor, core } = this;
     if (successor === null) return;
     if (successor.askedAt !== null) {
-      if (core.now - successor.askedAt > HAND_OVER_TIMEOUT_MS + 2 * this.election.responseMs(successor.kiosk)) this.successor = null;
+      if (core.now - successor.askedAt > HAND_OVER_TIMEOUT_MS + 2 * this.election.estimateRoundTripMs(successor.kiosk))
+        this.successor = null;
       return;
     }
     if (!this.isIdle || core.log.commitIndex + 1 < this.nextSlot) return;
@@ -300,26 +301,26 @@ export class Leadership {
   private adopt(entry: Entry): void {
     if (this.core.log.isChosen(entry.slot)) return;
     const previous = this.adopted.get(entry.slot);
-    if (previous === undefined || this.core.rules.replaces(previous, entry)) {
+    if (previous === undefined || this.core.rules.shouldReplace(previous, entry)) {
       this.adopted.set(entry.slot, { ballot: entry.ballot, value: entry.value });
     }
   }
 
   private isOwnVoteValid(lsn: Lsn): boolean {
-    return this.core.rules.ownVoteCounts(this.core.out.isDurable(lsn));
+    return this.core.rules.mayCountOwnVote(this.core.out.isDurable(lsn));
   }
 
   private isPromiseUsable(promise: PromiseState): boolean {
-    return this.core.rules.promiseCounts(promise, this.core.log.commitIndex);
+    return this.core.rules.mayCountPromise(promise, this.core.log.commitIndex);
   }
 
-  /** Reports whether a majority of these members has sent a usable promise; see `promiseCounts` in `rules.ts`. */
+  /** Reports whether a majority of these members has sent a usable promise; see `mayCountPromise` in `rules.ts`. */
   private hasPromiseQuorum(members: readonly Member[]): boolean {
     // A true result can be cached, because a usable promise is never discarded and the commit index only grows.
     if (this.promiseQuorumMembers === members) return true;
     const voters = new Set<VoterKey>();
     for (const promise of this.promises.values()) if (this.isPromiseUsable(promise)) voters.add(promise.voter);
-    if (!this.core.rules.quorum(members, voters)) return false;
+    if (!this.core.rules.isQuorum(members, voters)) return false;
     this.promiseQuorumMembers = members;
     return true;
   }
@@ -369,9 +370,9 @@ export class Leadership {
     const proposal = this.inFlight.get(slot);
     if (proposal === undefined) return;
     proposal.acks.add(voter);
-    if (!this.core.rules.quorum(this.core.electorate(slot), proposal.acks)) return;
+    if (!this.core.rules.isQuorum(this.core.electorate(slot), proposal.acks)) return;
     this.inFlight.delete(slot);
-    this.core.log.choose(slot);
+    this.core.log.markChosen(slot);
   }
 
   private skipChosenSlots(): void {
@@ -392,12 +393,12 @@ export class Leadership {
   }
 
   private isBarrierComplete(configuration: Configuration): boolean {
-    return this.barrierSlot === configuration.from && this.core.rules.quorum(configuration.members, this.barrierAcks);
+    return this.barrierSlot === configuration.from && this.core.rules.isQuorum(configuration.members, this.barrierAcks);
   }
 
   /** Whether this leader has been removed and the new members have passed the barrier, so that it can hand over leadership. */
   get isRemovalComplete(): boolean {
-    const configuration = this.core.log.configurations.governing(this.core.log.commitIndex + 1);
+    const configuration = this.core.log.configurations.findForSlot(this.core.log.commitIndex + 1);
     if (configuration === null || isMember(configuration.members, this.core.config.self)) return false;
     return this.isBarrierComplete(configuration) || this.core.log.commitIndex >= configuration.from;
   }
@@ -417,7 +418,7 @@ export class Leadership {
       this.barrierLsn = this.core.write({ t: 'chosen', slot: commitIndex });
       this.core.savedCommitIndex = commitIndex;
     }
-    if (this.core.now - this.barrierSentAt < Math.max(RESEND_MS, this.election.responseMs())) return;
+    if (this.core.now - this.barrierSentAt < Math.max(RESEND_MS, this.election.estimateRoundTripMs())) return;
     this.barrierSentAt = this.core.now;
     for (const member of newest.members) {
       if (!this.barrierAcks.has(voterKey(member))) this.sendToMember(member, { t: 'hold', ballot: this.ballot, slot: commitIndex });
@@ -435,12 +436,12 @@ export class Leadership {
   private sendPrepares(): void {
     this.prepareSentAt = this.core.now;
     const recipients = new Set<KioskId>();
-    for (const { members } of this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1)) {
+    for (const { members } of this.core.log.configurations.listFromSlot(this.core.log.commitIndex + 1)) {
       for (const member of members) {
         if (recipients.has(member.kiosk) || !this.needsPromiseFrom(member.kiosk)) continue;
         recipients.add(member.kiosk);
         const promise = this.promises.get(voterKey(member));
-        this.sendPrepare(member.kiosk, promise === undefined || promise.complete ? this.firstSlot : promise.receivedBelow);
+        this.sendPrepare(member.kiosk, promise === undefined || promise.isComplete ? this.firstSlot : promise.receivedBelow);
       }
     }
   }
@@ -452,7 +453,7 @@ export class Leadership {
   private needsPromiseFrom(kiosk: KioskId): boolean {
     const neighbour = this.election.neighbour(kiosk);
     if (neighbour === undefined) return false;
-    const configurations = this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1);
+    const configurations = this.core.log.configurations.listFromSlot(this.core.log.commitIndex + 1);
     if (!configurations.some(({ members }) => isMember(members, neighbour.peer))) return false;
     const promise = this.promises.get(voterKey(neighbour.peer));
     return promise === undefined || !this.isPromiseUsable(promise);

@@ -44,7 +44,7 @@ const statusSchema = z.object({
   wrongClock: z.boolean(),
   /** The peers that the node reaches. This is for display only. */
   reaches: z.array(kioskIdSchema).max(255).optional(),
-  /** The node's state hash at the last applied slot that is a multiple of HASH_INTERVAL. */
+  /** The node's state hash at the last applied slot that is a multiple of HASH_INTERVAL_SLOTS. */
   hash: z.strictObject({ slot: slotSchema, hash: z.string().max(64) }).optional(),
 });
 export type PeerStatus = z.infer<typeof statusSchema>;

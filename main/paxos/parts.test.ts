@@ -87,7 +87,7 @@ describe('the votes heard from a peer', () => {
 describe('a state hash that differs from that of a peer', () => {
   it('blocks a kiosk after a few rounds, unless that peer has gone by then', () => {
     const [self, peer] = [member(1), member(2)] as const;
-    const core = { voters: [self, peer], rules: { quorum: isMajority }, config: { self }, now: 1_000 };
+    const core = { voters: [self, peer], rules: { isQuorum: isMajority }, config: { self }, now: 1_000 };
     const election = { hash: { slot: 64, hash: 'mine' } };
     for (const disconnects of [true, false]) {
       core.now = 1_000;
@@ -110,12 +110,12 @@ function learn(configurations: Configurations, slot: number, value: Value): void
 describe('configurations', () => {
   it('govern from ALPHA slots after their own', () => {
     const configurations = new Configurations();
-    expect(configurations.governing(1)).toBeNull();
+    expect(configurations.findForSlot(1)).toBeNull();
     learn(configurations, 1, bootstrap(1, 2, 3));
     learn(configurations, 5, change('c', 1, 2, 3, 4));
-    expect(configurations.governing(4 + ALPHA)?.members).toHaveLength(3);
-    expect(configurations.governing(5 + ALPHA)?.members).toHaveLength(4);
-    expect(configurations.governingFrom(6).map(({ from }) => from)).toEqual([1, 5 + ALPHA]);
+    expect(configurations.findForSlot(4 + ALPHA)?.members).toHaveLength(3);
+    expect(configurations.findForSlot(5 + ALPHA)?.members).toHaveLength(4);
+    expect(configurations.listFromSlot(6).map(({ from }) => from)).toEqual([1, 5 + ALPHA]);
     expect(configurations.removedFrom(member(3))).toBeNull();
     expect(configurations.removedFrom(member(3, 'another0'))).toBeNull();
     learn(configurations, 30, change('c', 1, 2));
@@ -142,8 +142,8 @@ describe('configurations', () => {
     learn(configurations, 1, bootstrap(1, 2, 3));
     learn(configurations, 5, change('c', 1, 2, 3, 4));
     learn(configurations, 9, { kind: 'recovery', generation: 2, members: [member(2)], at: 0 });
-    expect(configurations.governing(9)?.members).toHaveLength(3);
-    for (const slot of [10, 5 + ALPHA, 1_000]) expect(configurations.governing(slot)?.members).toEqual([member(2)]);
+    expect(configurations.findForSlot(9)?.members).toHaveLength(3);
+    for (const slot of [10, 5 + ALPHA, 1_000]) expect(configurations.findForSlot(slot)?.members).toEqual([member(2)]);
     expect(configurations.generation).toBe(2);
     expect(configurations.removedFrom(member(1))).toBe(10);
     const other = new Configurations();
@@ -158,11 +158,11 @@ describe('the log', () => {
     log.put(1, ballot(1), bootstrap(1));
     log.put(2, ballot(1), NO_OP);
     log.put(3, ballot(1), NO_OP);
-    log.choose(3);
+    log.markChosen(3);
     expect(log.commitIndex).toBe(0);
-    log.choose(1);
+    log.markChosen(1);
     expect(log.commitIndex).toBe(1);
-    log.choose(2);
+    log.markChosen(2);
     expect([log.commitIndex, log.last]).toEqual([3, 3]);
   });
 
@@ -171,9 +171,9 @@ describe('the log', () => {
     log.put(1, ballot(1), batch('a'));
     expect(() => log.put(1, ballot(1), batch('b'))).toThrow(/change its value/);
     log.put(1, ballot(2), batch('b'));
-    log.choose(1);
+    log.markChosen(1);
     expect(() => log.put(1, ballot(3), batch('a'))).toThrow(/change its value/);
-    expect(() => log.choose(2)).toThrow(/nothing is held/);
+    expect(() => log.markChosen(2)).toThrow(/nothing is held/);
     // This must not throw: the same value with its keys in a different order does not count as a change.
     log.put(1, ballot(4), JSON.parse('{"commands":[{"clerk":"ann","kiosk":1,"requestId":"b","op":"buy"}],"at":0,"kind":"batch"}') as Value);
   });
@@ -184,8 +184,8 @@ describe('the log', () => {
     const farSlot = 1_000_000_000;
     for (const slot of [farSlot, farSlot + 2]) log.put(slot, ballot(1), NO_OP);
     log.install({ slot: farSlot - 1, memberships: [] });
-    log.choose(farSlot + 2);
-    log.choose(farSlot);
+    log.markChosen(farSlot + 2);
+    log.markChosen(farSlot);
     expect([log.base, log.commitIndex, log.last]).toEqual([farSlot - 1, farSlot, farSlot + 2]);
     expect([log.get(farSlot)?.value, log.get(farSlot + 1), log.isChosen(farSlot + 2)]).toEqual([NO_OP, undefined, true]);
   });

@@ -21,7 +21,7 @@ export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>): void {
   const learn = (slot: number, value: Value) => {
     log.put(slot, ballot, value);
     core.write({ t: 'learn', slot, ballot, value });
-    log.choose(slot);
+    log.markChosen(slot);
   };
   const { last } = log;
   for (let slot = log.commitIndex + 1; slot <= last; slot += 1) learn(slot, chooseRecoveredValue(core, slot));
@@ -33,29 +33,29 @@ export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>): void {
 /**
  * Returns the value that a recovery commits in an uncommitted slot. This is normally the stored value, because it may have been chosen.
  * There are two exceptions: - An empty slot or a configuration entry becomes a no-op. - In a batch that this node proposed as leader, a
- * command is dropped if it was never acknowledged and `discardsOnRecovery` is true for it.
+ * command is dropped if it was never acknowledged and `shouldDiscardOnRecovery` is true for it.
  */
 function chooseRecoveredValue(core: Core, slot: Slot): Value {
   const stored = core.log.get(slot);
   if (stored === undefined || stored.value.kind === 'configuration') return NO_OP;
   if (stored.value.kind !== 'batch' || !isSameIdentity(stored.ballot, core.config.self)) return stored.value;
   const commands = stored.value.commands.filter(
-    (command) => !core.config.discardsOnRecovery(command) || !core.unacknowledged.has(command.requestId),
+    (command) => !core.config.shouldDiscardOnRecovery(command) || !core.unacknowledgedRequests.has(command.requestId),
   );
   return commands.length === 0 ? NO_OP : { ...stored.value, commands };
 }
 
 /**
- * Records in `core.unacknowledged` the commands that this node proposed as leader but did not commit. It is called when the leader loses
- * its majority. Commands from local clients are also journaled as pending, so that they are still known after a restart.
+ * Records in `core.unacknowledgedRequests` the commands that this node proposed as leader but did not commit. It is called when the leader
+ * loses its majority. Commands from local clients are also journaled as pending, so that they are still known after a restart.
  */
 export function recordUnacknowledged(core: Core): void {
-  const { log, config, pending, unacknowledged } = core;
+  const { log, config, pending, unacknowledgedRequests } = core;
   for (let slot = log.commitIndex + 1; slot <= log.last; slot += 1) {
     const stored = log.get(slot);
     if (stored === undefined || !isSameIdentity(stored.ballot, config.self)) continue;
     for (const command of commandsIn(stored.value)) {
-      unacknowledged.add(command.requestId);
+      unacknowledgedRequests.add(command.requestId);
       if (command.kiosk !== config.self.kiosk || pending.has(command.requestId)) continue;
       pending.set(command.requestId, command);
       core.write({ t: 'pending', command });

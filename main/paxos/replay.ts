@@ -13,12 +13,12 @@ import type { JournalRecord } from './journal';
 export function replayJournal(records: readonly JournalRecord[], start: LogStart | null, promised: Ballot): DurableState {
   const state: DurableState = {
     promised,
-    signed: null,
+    signedBootstrap: null,
     log: new Log(start),
     savedCommitIndex: start?.slot ?? 0,
     pending: new Map(),
     observedVotes: new Map(),
-    followed: null,
+    followedLog: null,
   };
   let commitIndex: Slot = start?.slot ?? 0;
   const raisePromise = (ballot: Ballot) => {
@@ -27,7 +27,7 @@ export function replayJournal(records: readonly JournalRecord[], start: LogStart
   for (const record of records) {
     switch (record.t) {
       case 'sign':
-        state.signed = record.founding;
+        state.signedBootstrap = record.founding;
         break;
       case 'promise':
         raisePromise(record.ballot);
@@ -50,7 +50,7 @@ export function replayJournal(records: readonly JournalRecord[], start: LogStart
         state.pending.set(record.command.requestId, record.command);
         break;
       case 'follow':
-        state.followed = { generation: record.generation, recovery: record.recovery };
+        state.followedLog = { generation: record.generation, recovery: record.recovery };
         break;
       case 'peer': {
         const { t: _t, ...vote } = record;
@@ -59,6 +59,6 @@ export function replayJournal(records: readonly JournalRecord[], start: LogStart
       }
     }
   }
-  for (let slot = state.log.commitIndex + 1; slot <= commitIndex; slot += 1) state.log.choose(slot);
+  for (let slot = state.log.commitIndex + 1; slot <= commitIndex; slot += 1) state.log.markChosen(slot);
   return state;
 }

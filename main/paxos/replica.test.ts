@@ -37,14 +37,14 @@ describe('a replica', () => {
   it('that slept stops leading, though its clock did not move, and sells again after a round with a majority', () => {
     const { cluster, leader } = elect();
     const viewBefore = leader.view;
-    expect(viewBefore).toMatchObject({ canPropose: true, majority: true });
+    expect(viewBefore).toMatchObject({ canPropose: true, reachesMajority: true });
     leader.tick(100);
     const sentBefore = cluster.queue.splice(0);
     leader.step({ type: 'slept' });
-    expect(leader.view).toMatchObject({ role: 'candidate', canPropose: false, majority: false, leader: null });
+    expect(leader.view).toMatchObject({ role: 'candidate', canPropose: false, reachesMajority: false, leader: null });
     // Responses to the heartbeats that the leader sent before it slept still arrive, but no longer prove that it reaches a majority.
     for (const { to, message } of sentBefore) if (message.t === 'ping') leader.receive(to, { ...message, t: 'pong' });
-    expect(leader.view).toMatchObject({ canPropose: false, majority: false });
+    expect(leader.view).toMatchObject({ canPropose: false, reachesMajority: false });
     sell(leader, 'awake');
     cluster.run(500);
     expect(leader.sold).toEqual(['awake']);
@@ -56,7 +56,7 @@ describe('a replica', () => {
     const [ping] = node.sentMessages('ping');
     node.tick(10_000);
     node.receive(2, { ...ping!, t: 'pong' });
-    expect(node.replica.responseMs(2)).toBe(0);
+    expect(node.replica.estimateRoundTripMs(2)).toBe(0);
   });
 
   it('expects responses to be as slow as the slow ones, even if every other one is fast', () => {
@@ -70,7 +70,7 @@ describe('a replica', () => {
       wait(round % 2 === 0 ? 25 : 300);
       node.receive(2, { ...ping, t: 'pong' });
     }
-    expect(node.replica.responseMs(2)).toBeGreaterThan(300);
+    expect(node.replica.estimateRoundTripMs(2)).toBeGreaterThan(300);
   });
 
   it('sends long entries in pages, and marks a promise that continues', () => {

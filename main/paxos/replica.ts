@@ -39,7 +39,7 @@ export class Replica<A extends App = App> {
   private readonly acceptor: Acceptor;
   private readonly catchUp: CatchUp;
   private readonly bootstrapper: Bootstrapper;
-  private readonly work: WorkQueue;
+  private readonly workQueue: WorkQueue;
   private readonly routing: Routing;
   private readonly divergence: DivergenceCheck;
   private readonly snapshots: SnapshotExchange;
@@ -80,8 +80,8 @@ export class Replica<A extends App = App> {
     if (snapshot !== null) this.snapshots.offer(snapshot);
     this.catchUp = new CatchUp(this.core, this.election, this.snapshots);
     this.bootstrapper = new Bootstrapper(this.core, this.election);
-    this.work = new WorkQueue(this.core, this.election);
-    this.routing = new Routing(this.core, this.election, this.catchUp, this.work);
+    this.workQueue = new WorkQueue(this.core, this.election);
+    this.routing = new Routing(this.core, this.election, this.catchUp, this.workQueue);
     this.divergence = new DivergenceCheck(this.core, this.election);
   }
 
@@ -107,9 +107,9 @@ export class Replica<A extends App = App> {
       committed.push({ slot: this.lastTakenSlot, ballot: stored.ballot, value: stored.value });
       for (const command of commandsIn(stored.value)) {
         this.routing.onCommitted(command.requestId);
-        this.work.onCommitted(command);
+        this.workQueue.onCommitted(command);
         // Stop resending the request that this command cancels. That request's outcome is final, even if the cancellation failed.
-        const cancelledId = this.core.config.cancels(command);
+        const cancelledId = this.core.config.findCancelledRequest(command);
         if (cancelledId !== null) this.routing.onCommitted(cancelledId);
       }
     }
@@ -132,8 +132,8 @@ export class Replica<A extends App = App> {
   }
 
   /** Returns an estimated upper bound on the round-trip time of a small message to a peer, or 0 if there is no estimate yet. */
-  responseMs(kiosk: KioskId): Millis {
-    return this.election.responseMs(kiosk);
+  estimateRoundTripMs(kiosk: KioskId): Millis {
+    return this.election.estimateRoundTripMs(kiosk);
   }
 
   /** Reports whether a connected peer has stopped responding. The transport may then try to replace the connection. */
@@ -143,7 +143,7 @@ export class Replica<A extends App = App> {
 
   /** The time that the members agree on, in milliseconds since 1970; see `clusterTime.ts`. */
   get clusterTime(): number {
-    return this.election.time.now;
+    return this.election.clusterTime.now;
   }
 
   /** Whether a command that is proposed now can be expected to commit: this node has caught up and has a route to a serving leader. */
@@ -321,8 +321,8 @@ export class Replica<A extends App = App> {
     this.leadership?.advance();
     this.routing.advance();
     // Routing may just have queued local commands. Propose them in this step rather than the next.
-    if (this.work.hasWork) this.leadership?.advance();
-    for (const { id, from, index } of this.work.takeConfirmedReads()) {
+    if (this.workQueue.hasWork) this.leadership?.advance();
+    for (const { id, from, index } of this.workQueue.takeConfirmedReads()) {
       if (from === this.core.config.self.kiosk) this.routing.onReadIndex(id, index);
       else {
         this.leadership?.sendCommitIndex(from);
@@ -409,8 +409,8 @@ export class Replica<A extends App = App> {
     if (installing) return;
     while (log.commitIndex < commitIndex) {
       const next = log.get(log.commitIndex + 1);
-      if (next === undefined || !rules.commitCounts(next.ballot, ballot)) break;
-      log.choose(log.commitIndex + 1);
+      if (next === undefined || !rules.mayCommit(next.ballot, ballot)) break;
+      log.markChosen(log.commitIndex + 1);
     }
     if (log.commitIndex < commitIndex) this.catchUp.requestPage(from.kiosk);
   }
@@ -422,7 +422,7 @@ export class Replica<A extends App = App> {
 
   /** Reports whether the sender belongs to any configuration that governs an uncommitted slot. */
   private isVotingMember(from: Identity): boolean {
-    const configurations = this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1);
+    const configurations = this.core.log.configurations.listFromSlot(this.core.log.commitIndex + 1);
     return configurations.some(({ members }) => isMember(members, from));
   }
 
@@ -454,7 +454,9 @@ export class Replica<A extends App = App> {
   private findSuccessor(): Peer | undefined {
     return this.election
       .allNeighbours()
-      .filter((neighbour) => isMember(this.core.voters, neighbour.peer) && this.election.reaches(neighbour) && neighbour.status !== null)
+      .filter(
+        (neighbour) => isMember(this.core.voters, neighbour.peer) && this.election.isReachable(neighbour) && neighbour.status !== null,
+      )
       .sort(
         (a, b) =>
           Number(b.status!.connected) - Number(a.status!.connected) ||
@@ -472,12 +474,12 @@ export class Replica<A extends App = App> {
    */
   private shouldYield(): boolean {
     const { core, election } = this;
-    if (!core.hasSlowDisk && !election.time.isLocalClockWrong) return false;
+    if (!core.hasSlowDisk && !election.clusterTime.isLocalClockWrong) return false;
     return election
       .allNeighbours()
       .some(
         (other) =>
-          election.reaches(other) &&
+          election.isReachable(other) &&
           isMember(core.voters, other.peer) &&
           other.status?.connected === true &&
           !other.status.slow &&
@@ -487,16 +489,16 @@ export class Replica<A extends App = App> {
 
   private onConnected(peer: Peer): void {
     const { core, election } = this;
-    const { remembers } = peer;
+    const { observedVote } = peer;
     // Check that this node has not forgotten a vote that the peer remembers. A peer that connects for the first time since startup can only
     // have seen votes from before the restart. In that case, compare with what was on disk at startup, because newer votes could hide a
     // loss.
     const stored = this.seenPeers.has(peer.kiosk)
-      ? { ballot: core.promised, slot: Math.max(core.atStartup.slot, core.lastVotedSlot) }
-      : core.atStartup;
+      ? { ballot: core.promised, slot: Math.max(core.startupState.slot, core.lastVotedSlot) }
+      : core.startupState;
     this.seenPeers.add(peer.kiosk);
-    if (remembers !== null && (compareBallots(remembers.ballot, stored.ballot) > 0 || remembers.slot > stored.slot)) {
-      core.out.reportAmnesia({ peer: peer.kiosk, observed: remembers, stored });
+    if (observedVote !== null && (compareBallots(observedVote.ballot, stored.ballot) > 0 || observedVote.slot > stored.slot)) {
+      core.out.reportAmnesia({ peer: peer.kiosk, observed: observedVote, stored });
       return;
     }
     election.onConnected(peer);
@@ -539,7 +541,7 @@ export class Replica<A extends App = App> {
 
   /**
    * Returns the votes that this node has seen from each incarnation of a peer. The transport sends them to that peer when it connects, and
-   * the peer's replica receives them as `Peer.remembers`.
+   * the peer's replica receives them as `Peer.observedVote`.
    */
   observedVotes(kiosk: KioskId): readonly ObservedVote[] {
     return this.core.observedVotes.forKiosk(kiosk);
@@ -547,8 +549,8 @@ export class Replica<A extends App = App> {
 
   private campaign(): void {
     const ballot = this.core.nextBallot();
-    this.leadership = new Leadership(this.core, this.election, this.work, ballot);
-    this.work.setLeadership(this.leadership);
+    this.leadership = new Leadership(this.core, this.election, this.workQueue, ballot);
+    this.workQueue.setLeadership(this.leadership);
     this.election.onCampaignStarted();
   }
 
@@ -556,7 +558,7 @@ export class Replica<A extends App = App> {
     if (this.leadership === null) return;
     if (!this.election.reachesMajority()) recordUnacknowledged(this.core);
     this.leadership = null;
-    this.work.setLeadership(null);
+    this.workQueue.setLeadership(null);
     this.election.broadcastStatus();
   }
 }

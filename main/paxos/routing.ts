@@ -81,7 +81,7 @@ export class Routing {
     for (const { value } of log.range(log.base + 1, log.commitIndex)) {
       for (const command of commandsIn(value)) {
         decidedIds.add(command.requestId);
-        const cancelledId = config.cancels(command);
+        const cancelledId = config.findCancelledRequest(command);
         if (cancelledId !== null) decidedIds.add(cancelledId);
       }
     }
@@ -95,7 +95,7 @@ export class Routing {
     if (this.commands.has(command.requestId)) return;
     this.add(command, false);
     // A cancellation must survive a restart even if no leader can be reached now.
-    if (this.core.config.cancels(command) !== null) this.journalPending(command);
+    if (this.core.config.findCancelledRequest(command) !== null) this.journalPending(command);
   }
 
   private add(command: Command, inFlight: boolean): void {
@@ -146,7 +146,7 @@ export class Routing {
 
   /** Reports whether a command is resent automatically after a restart. This applies only to cancellations and requests to add a member. */
   private resumesAfterRestart(command: Command): boolean {
-    return this.core.config.cancels(command) !== null || (isMembershipChange(command) && command.change.kind === 'add');
+    return this.core.config.findCancelledRequest(command) !== null || (isMembershipChange(command) && command.change.kind === 'add');
   }
 
   /** Whether this node is the serving leader, or reaches it directly or through one other node. */
@@ -260,7 +260,7 @@ export class Routing {
     if (leader !== null) return leader;
     for (const neighbour of this.election.allNeighbours()) {
       const { status } = neighbour;
-      if (status?.content === true && !status.claims && this.election.reaches(neighbour)) return neighbour.peer.kiosk;
+      if (status?.content === true && !status.claims && this.election.isReachable(neighbour)) return neighbour.peer.kiosk;
     }
     return null;
   }
@@ -379,7 +379,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
       this.commands.delete(id);
       commands.push(command);
     }
-    const now = this.election.time.now;
+    const now = this.election.clusterTime.now;
     return commands.length > 0 || this.needsEmptyBatch(now) ? { kind: 'batch', at: now, commands } : null;
   }
 
@@ -403,7 +403,9 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     const confirmedReads = this.reads.flatMap(({ id, from, confirmation }) => {
       if (confirmation === null) return [];
       const confirmingVoters = election.confirmingVoters(confirmation.round, leadership.ballot);
-      return core.rules.quorum(core.electorate(confirmation.index + 1), confirmingVoters) ? [{ id, from, index: confirmation.index }] : [];
+      return core.rules.isQuorum(core.electorate(confirmation.index + 1), confirmingVoters)
+        ? [{ id, from, index: confirmation.index }]
+        : [];
     });
     if (confirmedReads.length > 0) this.reads = this.reads.filter((queued) => !confirmedReads.some(({ id }) => id === queued.id));
     return confirmedReads;
@@ -435,7 +437,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
    * passed and no other batch is in flight.
    */
   private needsEmptyBatch(now: number): boolean {
-    const deadline = this.core.config.deadline();
+    const deadline = this.core.config.nextDeadline();
     return deadline !== null && now >= deadline && this.leadership?.isProposingKind('batch') !== true;
   }
 

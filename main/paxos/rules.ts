@@ -6,7 +6,7 @@ import type { Member, Value } from './values';
 export interface PromiseState {
   readonly voter: VoterKey;
   /** Whether all pages of the acceptor's promise have arrived. */
-  readonly complete: boolean;
+  readonly isComplete: boolean;
   /** The acceptor's commit index. Its promise omits the entries up to here. */
   readonly commitIndex: Slot;
 }
@@ -19,7 +19,7 @@ export const RULES = {
   /** An acceptor never promises or accepts a ballot below the one it has promised (P1a in Lamport, "Paxos Made Simple"). */
   mayVote: (promised: Ballot, ballot: Ballot): boolean => compare(ballot, promised) >= 0,
   /** A leader's own vote counts only once it is on disk, like any other. */
-  ownVoteCounts: (durable: boolean): boolean => durable,
+  mayCountOwnVote: (durable: boolean): boolean => durable,
   /** A heartbeat response confirms a read only if its round started after the read arrived. An older response may predate a new leader. */
   confirmsRead: (responseRound: number, readRound: number): boolean => responseRound >= readRound,
   /** Slot 1 is chosen only when every initial member has signed the same entry. */
@@ -29,26 +29,26 @@ export const RULES = {
   /** No slot is chosen while a snapshot is being installed, because the log could move past the snapshot. */
   mayChoose: (installing: boolean): boolean => !installing,
   /** An acceptance counts only if it was made in the leader's own ballot. An acceptance in another ballot may be for a different value. */
-  acceptanceCounts: (leaderBallot: Ballot, acceptedBallot: Ballot): boolean => isSameBallot(leaderBallot, acceptedBallot),
+  mayCountAcceptance: (leaderBallot: Ballot, acceptedBallot: Ballot): boolean => isSameBallot(leaderBallot, acceptedBallot),
   /**
    * A promise counts only when it is complete and the candidate has caught up with the acceptor's commit index. The promise omits
    * committed entries, so the candidate would otherwise fill their slots with no-ops.
    */
-  promiseCounts: (promise: PromiseState, commitIndex: Slot): boolean => promise.complete && promise.commitIndex <= commitIndex,
+  mayCountPromise: (promise: PromiseState, commitIndex: Slot): boolean => promise.isComplete && promise.commitIndex <= commitIndex,
   /** Of two values that were accepted for one slot, `b` replaces `a` if its ballot is higher (P2c in "Paxos Made Simple"). */
-  replaces: (a: { readonly ballot: Ballot }, b: { readonly ballot: Ballot }): boolean => compare(a.ballot, b.ballot) < 0,
+  shouldReplace: (a: { readonly ballot: Ballot }, b: { readonly ballot: Ballot }): boolean => compare(a.ballot, b.ballot) < 0,
   /**
    * A new leader must propose the value found in phase 1, because that value may have been chosen. If there is none, it proposes a no-op.
    */
   valueToRepropose: (adopted: Value | undefined, noOp: Value): Value => adopted ?? noOp,
   /** Each slot is decided by the configuration in force for that slot, which need not be the newest. Returns null before the bootstrap. */
-  electorate: (configurations: Configurations, slot: Slot): readonly Member[] | null => configurations.governing(slot)?.members ?? null,
+  electorate: (configurations: Configurations, slot: Slot): readonly Member[] | null => configurations.findForSlot(slot)?.members ?? null,
   /** A quorum is a majority of the members. */
-  quorum: (members: readonly Member[], voters: ReadonlySet<VoterKey>): boolean => isMajority(members, voters),
+  isQuorum: (members: readonly Member[], voters: ReadonlySet<VoterKey>): boolean => isMajority(members, voters),
   /** When a leader announces its commit index, a follower commits only the values that it accepted in that leader's ballot. */
-  commitCounts: (acceptedBallot: Ballot, leaderBallot: Ballot): boolean => isSameBallot(acceptedBallot, leaderBallot),
+  mayCommit: (acceptedBallot: Ballot, leaderBallot: Ballot): boolean => isSameBallot(acceptedBallot, leaderBallot),
   /** A slot is proposed only within `alpha` slots of the last applied one. Beyond that, its configuration is not yet known. */
-  withinWindow: (slot: Slot, applied: Slot, alpha: number): boolean => slot <= applied + alpha,
+  isWithinWindow: (slot: Slot, applied: Slot, alpha: number): boolean => slot <= applied + alpha,
   /** A campaign uses a round above every round that this node has used or seen, so that no ballot is used twice. */
   nextRound: (highestRound: number): number => highestRound + 1,
   /**

@@ -27,7 +27,7 @@ describe('what a disk holds', () => {
   ])('S13: counts as lost data only if a peer has heard more: %s', (_, round, slot, hasAmnesia) => {
     const node = new TestReplica(1, [BOOTSTRAP_RECORD, acceptRecord]);
     const { kiosk, incarnation } = member(1);
-    node.step({ type: 'connected', peer: { ...peer(9), remembers: { kiosk, incarnation, ballot: ballot(round, 2), slot } } });
+    node.step({ type: 'connected', peer: { ...peer(9), observedVote: { kiosk, incarnation, ballot: ballot(round, 2), slot } } });
     expect(node.hasAmnesia).toBe(hasAmnesia);
   });
 
@@ -169,7 +169,7 @@ describe('choosing values, message by message', () => {
     node.receive(3, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries });
     node.receive(3, { t: 'accepted', ballot: myBallot, slots: [2, 3] });
     expect(node.applied.map(({ value }) => value).slice(1)).toEqual([change('c1', 1, 2, 3, 4), change('c2', 1, 2, 3, 5)]);
-    expect(node.view).toMatchObject({ members: [{}, {}, {}, { kiosk: 4 }], inForceFrom: 2 + ALPHA });
+    expect(node.view).toMatchObject({ members: [{}, {}, {}, { kiosk: 4 }], membersEffectiveFrom: 2 + ALPHA });
   });
 
   it('S3: once new members may have sold, a read needs a majority of them, with promises', () => {
@@ -273,7 +273,7 @@ describe('a candidate', () => {
     const leaderBallot = ballot(3, 2);
     successor.receive(2, { t: 'prepare', ballot: leaderBallot, from: 2 });
     successor.answerPings(leaderBallot);
-    expect(successor.view).toMatchObject({ ballot: leaderBallot, majority: true });
+    expect(successor.view).toMatchObject({ ballot: leaderBallot, reachesMajority: true });
     successor.receive(2, { t: 'hand-over', ballot: leaderBallot, chosen: 1 });
     expect(successor.sentMessages('prepare')).toEqual([]);
   });

@@ -38,7 +38,7 @@ export class SnapshotExchange {
   /** Snapshots that a peer is fetching. They are kept when a newer one appears, so that a slow transfer can finish. */
   private readonly pinned = new Map<Slot, { readonly snapshot: Snapshot; requestedAt: Millis }>();
   private download: Download | null = null;
-  private readonly sizer = new ChunkSizer(SNAPSHOT_PART_BYTES);
+  private readonly chunkSizer = new ChunkSizer(SNAPSHOT_PART_BYTES);
 
   constructor(
     private readonly core: Core,
@@ -107,7 +107,7 @@ export class SnapshotExchange {
     if (slot !== download.slot || partCount !== download.partCount || hash !== download.hash) return;
     // Ignore a chunk that is not the next one, such as a duplicate.
     if (part !== download.parts.length || at !== totalLength(download.chunks) || bytes.length === 0) return;
-    this.sizer.onArrival(this.core.now - download.requestedAt, this.election.responseMs(from.kiosk));
+    this.chunkSizer.onArrival(this.core.now - download.requestedAt, this.election.estimateRoundTripMs(from.kiosk));
     download.chunks.push(bytes);
     if (totalLength(download.chunks) >= size) download.parts.push({ kind, bytes: concat(download.chunks.splice(0)) });
     if (download.parts.length < download.partCount) {
@@ -130,12 +130,12 @@ export class SnapshotExchange {
     if (
       download === null ||
       download.from === null ||
-      !this.sizer.isLate(now - download.requestedAt, this.election.responseMs(download.from))
+      !this.chunkSizer.isLate(now - download.requestedAt, this.election.estimateRoundTripMs(download.from))
     )
       return;
-    this.sizer.onTimeout();
+    this.chunkSizer.onTimeout();
     const source = this.election.neighbour(download.from);
-    if (source === undefined || !this.election.reaches(source)) download.from = null;
+    if (source === undefined || !this.election.isReachable(source)) download.from = null;
     else this.requestChunk(download);
   }
 
@@ -147,7 +147,7 @@ export class SnapshotExchange {
       slot: download.slot,
       part: download.parts.length,
       at,
-      bytes: this.sizer.bytes,
+      bytes: this.chunkSizer.bytes,
     });
   }
 }

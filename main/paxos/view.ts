@@ -17,16 +17,16 @@ export interface ReplicaView<A extends App = App> {
   readonly leader: KioskId | null;
   readonly canPropose: boolean;
   /** Whether this node can reach a majority of the members, counting itself. */
-  readonly majority: boolean;
-  readonly connected: readonly KioskId[];
+  readonly reachesMajority: boolean;
+  readonly connectedPeers: readonly KioskId[];
   readonly commitIndex: Slot;
   readonly applied: Slot;
   /** The members of the newest committed configuration. */
   readonly members: readonly Member[];
   /** The first slot that these members decide. */
-  readonly inForceFrom: Slot;
-  /** Whether the slot `inForceFrom` is committed. */
-  readonly inForce: boolean;
+  readonly membersEffectiveFrom: Slot;
+  /** Whether the slot `membersEffectiveFrom` is committed. */
+  readonly areMembersEffective: boolean;
   readonly generation: number;
   /** The id of the recovery that started this generation; see `LogId`. */
   readonly recovery: string;
@@ -35,13 +35,13 @@ export interface ReplicaView<A extends App = App> {
   /** Whether this node has lost its data, and the configuration still lists its old incarnation. It can vote again after `readmit`. */
   readonly lostData: boolean;
   /** How long the oldest unsynced journal record has been waiting. */
-  readonly diskMs: Millis;
+  readonly diskDelayMs: Millis;
   /** How far the local clock is ahead of the cluster time (negative if behind), or 0 if the difference is within tolerance. */
   readonly clockOffMs: Millis;
   /** The members whose state hash differs from this node's. Empty unless the hashes disagree and none has a majority. */
   readonly disputedBy: readonly KioskId[];
   /** The progress of catching up, counted in snapshot parts or in slots. It is null unless this node is far behind. */
-  readonly fetching: Progress | null;
+  readonly catchUpProgress: Progress | null;
   /** Local clients' commands whose outcome is not known yet, oldest first. They may still take effect. */
   readonly pending: readonly A['command'][];
   /** What the bootstrap is waiting for, or null once slot 1 is known. */
@@ -53,7 +53,7 @@ export interface ReplicaView<A extends App = App> {
     /** The time since the peer was last heard from. */
     readonly heardMs: Millis;
     /** Whether the peer has responded to a recent heartbeat. */
-    readonly reached: boolean;
+    readonly isReachable: boolean;
     readonly commitIndex: Slot;
     readonly applied: Slot;
     readonly firstSlot: Slot;
@@ -78,27 +78,27 @@ export function buildView(deps: ReplicaComponents, canPropose: boolean, now: Mil
     ballot: core.promised,
     leader: leadership !== null ? core.config.self.kiosk : findLeader(deps),
     canPropose,
-    majority: election.reachesMajority(),
-    connected: election.allNeighbours().map(({ peer }) => peer.kiosk),
+    reachesMajority: election.reachesMajority(),
+    connectedPeers: election.allNeighbours().map(({ peer }) => peer.kiosk),
     commitIndex: core.log.commitIndex,
     applied: core.applied,
     members: newest?.members ?? [],
-    inForceFrom: newest?.from ?? 0,
-    inForce: newest !== null && core.log.commitIndex >= newest.from,
+    membersEffectiveFrom: newest?.from ?? 0,
+    areMembersEffective: newest !== null && core.log.commitIndex >= newest.from,
     ...core.logId,
     removedFrom: core.removedFrom,
-    lostData: core.lostData,
+    lostData: core.hasLostData,
     disputedBy: core.disputedBy,
-    clockOffMs: election.time.skewMs,
-    diskMs: core.out.diskDelayMs(now),
-    fetching: catchUp.progress,
+    clockOffMs: election.clusterTime.skewMs,
+    diskDelayMs: core.out.diskDelayMs(now),
+    catchUpProgress: catchUp.progress,
     pending: [...core.pending.values()],
     bootstrap: bootstrapper.status,
     peers: election.allNeighbours().map((neighbour) => ({
       kiosk: neighbour.peer.kiosk,
       incarnation: neighbour.peer.incarnation,
       heardMs: Math.max(0, now - neighbour.heardAt),
-      reached: election.reaches(neighbour),
+      isReachable: election.isReachable(neighbour),
       commitIndex: neighbour.status?.chosen ?? 0,
       applied: neighbour.status?.applied ?? 0,
       firstSlot: neighbour.status?.firstSlot ?? 0,

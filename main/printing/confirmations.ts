@@ -21,7 +21,7 @@ export class Confirmations {
 
   constructor(
     private readonly jobs: Jobs,
-    private readonly deps: Pick<QueueDeps, 'sale' | 'owns' | 'isOffline' | 'execute' | 'log'>,
+    private readonly deps: Pick<QueueDeps, 'findSale' | 'ownsSale' | 'isOffline' | 'execute' | 'log'>,
   ) {
     for (const { id } of jobs.inState('done')) this.printedAt.set(id, 0);
   }
@@ -91,11 +91,11 @@ export class Confirmations {
   }
 
   private async confirm(saleId: string, jobs: readonly PrintJob[]): Promise<boolean> {
-    const sale = this.deps.sale(saleId);
+    const sale = this.deps.findSale(saleId);
     if (sale === null) return false;
     const tickets = jobs
       .flatMap((job) => job.tickets)
-      .filter((ticket) => findTicketStatus(sale, ticket)?.confirmed === false && !hasOldCode(sale, ticket));
+      .filter((ticket) => findTicketStatus(sale, ticket)?.isConfirmed === false && !hasOldCode(sale, ticket));
     if (tickets.length === 0) return true;
     const response = await this.deps.execute({
       op: 'confirm',

@@ -11,19 +11,19 @@ import type { SavedQueue } from './store';
 
 export interface QueueDeps {
   readonly kiosk: number;
-  readonly saved: SavedQueue;
+  readonly savedQueue: SavedQueue;
   /** The output folder of the "PDF to a folder" printer. */
   readonly ticketFolder: string;
   /** The operating system's spooler. It handles all printers except receipt printers. */
   readonly spooler: Spooler;
   readonly receiptSpooler: Spooler;
   /** Looks up a sale. Returns null if this kiosk does not know it yet. */
-  readonly sale: (id: string) => SaleView | null;
+  readonly findSale: (id: string) => SaleView | null;
   /** Whether this kiosk is cancelling the sale with this request id. If so, the queue does not claim the sale's tickets. */
   readonly isBeingCancelled: (requestId: string) => boolean;
   readonly isOffline: () => boolean;
   /** Whether this kiosk owns a sale, which means that it can claim the sale's tickets for printing even while it is offline. */
-  readonly owns: (sale: string) => boolean;
+  readonly ownsSale: (sale: string) => boolean;
   readonly execute: (request: PrintRequest | ConfirmRequest) => Promise<Response>;
   /**
    * Renders a job in the format that its printer's spooler needs, or as a PDF if it goes to the PDF folder. On failure, it rejects with a
@@ -39,8 +39,8 @@ export interface QueueDeps {
  * Reports whether printing a sale has to wait for the network. An offline kiosk can claim and confirm only the sales that it owns. It does
  * not attempt other sales, because each failed attempt would delay the next customer's tickets.
  */
-export function mustWaitForNetwork(deps: Pick<QueueDeps, 'owns' | 'isOffline'>, sale: string): boolean {
-  return sale !== NO_SALE && deps.isOffline() && !deps.owns(sale);
+export function mustWaitForNetwork(deps: Pick<QueueDeps, 'ownsSale' | 'isOffline'>, sale: string): boolean {
+  return sale !== NO_SALE && deps.isOffline() && !deps.ownsSale(sale);
 }
 
 /** A request to print a sale's tickets or its receipt. */

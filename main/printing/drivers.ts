@@ -44,5 +44,5 @@ export async function printPage(drivers: Drivers, printer: string, page: Slip, f
  * @throws AppError if the printer is not ready, or stops before the page is fully printed
  */
 export function testReceiptPrinter({ receipt }: Drivers, printer: string, language: Language): Promise<AckKind> {
-  return receipt.spooler.test(printer, (roll) => renderOnRoll([layOutTestPage(language)], roll, receipt.render));
+  return receipt.spooler.printTestPage(printer, (roll) => renderOnRoll([layOutTestPage(language)], roll, receipt.render));
 }

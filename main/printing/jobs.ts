@@ -163,9 +163,9 @@ export function includesTicket(tickets: readonly TicketRef[], ticket: TicketRef)
 
 interface TicketStatus {
   /** How many times the ticket has been claimed for printing. */
-  readonly claims: number;
-  readonly confirmed: boolean;
-  readonly void: boolean;
+  readonly claimCount: number;
+  readonly isConfirmed: boolean;
+  readonly isVoid: boolean;
 }
 
 /** Returns what the log says about a ticket, or null if the ticket is not in the sale. */
@@ -173,14 +173,18 @@ export function findTicketStatus(sale: SaleView, { event, number }: TicketRef): 
   for (const item of sale.items) {
     const ticketIndex = item.event === event ? item.tickets.indexOf(number) : -1;
     if (ticketIndex >= 0)
-      return { claims: item.printed[ticketIndex]!, confirmed: item.confirmed[ticketIndex]!, void: item.states[ticketIndex] === 'void' };
+      return {
+        claimCount: item.printed[ticketIndex]!,
+        isConfirmed: item.confirmed[ticketIndex]!,
+        isVoid: item.states[ticketIndex] === 'void',
+      };
   }
   return null;
 }
 
 /** Reports whether a job's ticket is no longer valid, because it was refunded, or was replaced after the job claimed it. */
 export function isVoid(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
-  return findTicketStatus(sale, ticket)?.void !== false || hasOldCode(sale, ticket);
+  return findTicketStatus(sale, ticket)?.isVoid !== false || hasOldCode(sale, ticket);
 }
 
 /** Reports whether a job's ticket was replaced after the job claimed it, in which case the job has an outdated code. */
@@ -191,5 +195,5 @@ export function hasOldCode(sale: SaleView, ticket: PrintJob['tickets'][number]):
 /** Reports whether a failed job no longer needs to print this ticket, because the ticket is void or was printed under a later claim. */
 export function isObsolete(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
   const status = findTicketStatus(sale, ticket);
-  return status === null || isVoid(sale, ticket) || (status.confirmed && status.claims > (ticket.copy ?? -1) + 1);
+  return status === null || isVoid(sale, ticket) || (status.isConfirmed && status.claimCount > (ticket.copy ?? -1) + 1);
 }

@@ -15,7 +15,7 @@ import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import type { PrintContext } from './format';
 import { layOutReceipt } from './receipt';
-import { divideSlip, drawSlip, measureSlip, SLIP_WIDTH, type Slip } from './slip';
+import { drawSlip, measureSlip, paginateSlip, SLIP_WIDTH, type Slip } from './slip';
 import type { Printout } from './spooler';
 import { box, INK_COLOR } from './svg';
 import { layOutTicket } from './ticket';
@@ -63,7 +63,7 @@ export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwn
         copy,
         lacksOriginal,
         isPrinted: item.confirmed[ticketIndex] ?? false,
-        svg: drawSlip(layOutTicket({ sale, item, number, code, copy }, deps)),
+        svg: drawSlip(layOutTicket({ sale, item, number, code, copyNumber: copy }, deps)),
       };
     }),
   );
@@ -106,14 +106,14 @@ function requireCopyNumber({ sale, copy }: PrintJob): number {
 function layOutClaimedTicket({ event, number, copy }: PrintJob['tickets'][number], sale: SaleView, deps: PageDeps): Slip {
   const item = sale.items.find((candidate) => candidate.event === event && candidate.tickets.includes(number));
   if (item === undefined || copy === null) throw new Error(`ticket ${number} of ${event} was not claimed from sale ${sale.sale}`);
-  return layOutTicket({ sale, item, number, copy, code: deps.encodeTicket({ event, number, sale: sale.sale }) }, deps);
+  return layOutTicket({ sale, item, number, copyNumber: copy, code: deps.encodeTicket({ event, number, sale: sale.sale }) }, deps);
 }
 
 /** Draws slips in cells that can be cut out. A ticket that is too long for its cell is scaled down. Lengths are in millimetres. */
 function drawSheets(slips: readonly Slip[], size: PageSize, language: Language): readonly string[] {
   const rows = slips.length > 1 ? 2 : 1;
   const maxHeight = (size.heightMm - 2 * SHEET_MARGIN_MM) / rows - 2 * PADDING_MM;
-  const pieces = rows > 1 ? slips : divideSlip(slips[0]!, maxHeight * DOTS_PER_MM, CATALOGUES[language].paper.page);
+  const pieces = rows > 1 ? slips : paginateSlip(slips[0]!, maxHeight * DOTS_PER_MM, CATALOGUES[language].paper.page);
   const length = Math.max(...pieces.map(measureSlip));
   const [width, height] = [SLIP_WIDTH / DOTS_PER_MM, Math.min(maxHeight, length / DOTS_PER_MM)];
   const [cellWidth, cellHeight] = [width + 2 * PADDING_MM, height + 2 * PADDING_MM];

@@ -40,7 +40,7 @@ const ITEM = SALE.items[0]!;
 const CODE = 'QK3'.padEnd(135, 'A7');
 
 const makeTicket = (content: Partial<TicketContent> = {}, deps = DEPS) =>
-  layOutTicket({ sale: SALE, item: ITEM, number: 4, code: CODE, copy: 0, ...content }, deps);
+  layOutTicket({ sale: SALE, item: ITEM, number: 4, code: CODE, copyNumber: 0, ...content }, deps);
 
 /** Returns the pages that `print` hands to a printer, and their size. */
 async function capture(print: (printer: DocumentRenderer) => Promise<{ readonly size: PageSize }>) {
@@ -108,14 +108,15 @@ describe('a ticket', () => {
 
   it('says on every print of a new code which replacement it is, and which of them are copies', () => {
     const replacements = [1, 3].map((copy) => ({ event: 'ucla', number: 4, copy, slot: 9, at: 0, kiosk: 1, clerk: 'ann' }));
-    const read = (number: number, copy: number) => extractText(drawSlip(makeTicket({ sale: { ...SALE, replacements }, number, copy })));
+    const read = (number: number, copy: number) =>
+      extractText(drawSlip(makeTicket({ sale: { ...SALE, replacements }, number, copyNumber: copy })));
     expect(read(4, 3)).toContain('REPLACEMENT 2');
     expect(read(4, 4)).toContain('REPLACEMENT 2 · COPY 4');
     expect(read(5, 0).join()).not.toContain('REPLACEMENT');
   });
 
   it('admits nobody to a cancelled event', () => {
-    const text = readSlip(makeTicket({ item: { ...ITEM, cancelled: true }, copy: 1 }));
+    const text = readSlip(makeTicket({ item: { ...ITEM, cancelled: true }, copyNumber: 1 }));
     expect(text).toContain('CANCELLED');
     expect(text).not.toContain('ADMIT');
   });
@@ -125,7 +126,7 @@ describe('a ticket', () => {
     ['roll58', 48, 4],
   ] as const)('is as wide as the head of a %s printer, and its code covers whole dots', async (paper, width, moduleDots) => {
     for (const eventName of NAMES) {
-      const { pages, widthMm, heightMm } = await printSlips([makeTicket({ item: { ...ITEM, eventName }, copy: 1 })], { paper });
+      const { pages, widthMm, heightMm } = await printSlips([makeTicket({ item: { ...ITEM, eventName }, copyNumber: 1 })], { paper });
       expect([widthMm, heightMm % 1]).toEqual([width, 0]);
       const placement = /translate\((\d+) (\d+)\) scale\((\d+)\)/.exec(pages[0]!)!.slice(1);
       const [x, y, module] = placement.map((length) => (Number(length) * width) / 72);
@@ -158,7 +159,7 @@ describe('a ticket', () => {
         const sale = { ...SALE, status, sale: '1234567.65535', kiosk: 255, clerk: name.slice(0, 64) };
         const item = { ...ITEM, eventName: name, categoryName: name.slice(0, 80), price: 10_000_000 };
         const deps = { ...DEPS, language, site: { ...DEPS.site, place: name } };
-        const ticket = makeTicket({ sale, item, number: 1_000_000, code: CODE.padEnd(235, 'B'), copy: 12 }, deps);
+        const ticket = makeTicket({ sale, item, number: 1_000_000, code: CODE.padEnd(235, 'B'), copyNumber: 12 }, deps);
         expect(findFaults(ticket)).toEqual([]);
         // The numbers and the mark must be whole, because the gate relies on them if the QR code is torn.
         const whole = ['1000000', '1234567.65535', expect.stringMatching(/^(COPY 12|VOID|KOPIE 12|UNGÜLTIG)$/)];
@@ -194,7 +195,7 @@ describe('a page', () => {
   it.each(SHEET_FORMATS)('of %s holds four of the longest tickets, half an inch from the edges', async (sheet) => {
     const item = { ...ITEM, eventName: NAMES[1]!, categoryName: NAMES[2]! };
     const deps = { ...DEPS, site: { ...DEPS.site, place: NAMES[3]! } };
-    const ticket = makeTicket({ item, code: CODE.padEnd(235, 'B'), copy: 1 }, deps);
+    const ticket = makeTicket({ item, code: CODE.padEnd(235, 'B'), copyNumber: 1 }, deps);
     const { pages, widthMm, heightMm } = await printSlips(Array(9).fill(ticket), { sheet });
     const cells = pages.map((svg) => [...svg.matchAll(/<svg [^>]* x="(.+?)" y="(.+?)" width="(.+?)" height="(.+?)"/g)]);
     expect(cells.map(({ length }) => length)).toEqual([4, 4, 1]);

@@ -28,7 +28,7 @@ const toPrintout = (text: string) => ({ document: Buffer.from(text), size: { wid
 
 /** Starts the queue from the test's folder. */
 async function openQueue(deps: Partial<QueueDeps>): Promise<void> {
-  queue = startQueue(log, { saved: await loadQueue(tempPath()), ticketFolder: tempPath('tickets'), log: () => undefined, ...deps });
+  queue = startQueue(log, { savedQueue: await loadQueue(tempPath()), ticketFolder: tempPath('tickets'), log: () => undefined, ...deps });
 }
 
 /** Makes the queue's timers run many times as fast. It is not for tests with CUPS, whose responses would time out. */
@@ -64,7 +64,7 @@ describe('a long print queue', () => {
       rounds.at(-1)!.push(id);
       return null;
     };
-    queue = startQueue(new FakeLog(1), { saved: makeSavedQueue(jobs), spooler: { ...EMPTY_SPOOLER, printers }, sale });
+    queue = startQueue(new FakeLog(1), { savedQueue: makeSavedQueue(jobs), spooler: { ...EMPTY_SPOOLER, printers }, findSale: sale });
     await vi.waitFor(() => expect(new Set(rounds.flat()).size).toBe(500), WAIT);
     expect(Math.max(...rounds.map(({ length }) => length))).toBe(50);
   });
@@ -77,9 +77,9 @@ describe('a long print queue', () => {
       const printers = vi.fn(async () => []);
       log = new FakeLog(1);
       queue = startQueue(log, {
-        saved: makeSavedQueue(jobs.map(countReads)),
+        savedQueue: makeSavedQueue(jobs.map(countReads)),
         spooler: { ...EMPTY_SPOOLER, printers },
-        sale: () => (++reads ? log.sale : null),
+        findSale: () => (++reads ? log.sale : null),
         isOffline: () => offline,
       });
       const add = (id: string) => queue.add({ sale: { ...log.sale, sale: id }, clerk: 'ann', printer: 'front', paper: 'roll80' });
@@ -116,9 +116,9 @@ describe('the print queue of a kiosk that is cut off', () => {
     ledger.sale = { ...ledger.sale, sale: '5.1001', unreported: true };
     const logFor = (sale: string) => (sale === ledger.sale.sale ? ledger : log);
     await openQueue({
-      sale: (id) => logFor(id).sale,
+      findSale: (id) => logFor(id).sale,
       isOffline: () => offline,
-      owns: (sale) => logFor(sale) === ledger,
+      ownsSale: (sale) => logFor(sale) === ledger,
       execute: (request) => {
         offline ||= request.op === disconnectOnOp;
         if (offline && logFor(request.sale) === log) log.refusals.push(request.op === 'print' ? 'timeout' : 'no_majority');
@@ -142,7 +142,7 @@ describe('the print queue of a kiosk that is cut off', () => {
   it('prints a report once, past a sale that waits, without any request to the log', async () => {
     offline = true;
     await add(log);
-    const addReport = () => queue.addReport({ shift: 3, z: null }, { label: '', head: [], body: [] }, 'ann');
+    const addReport = () => queue.addReport({ shift: 3, z: null }, { label: '', header: [], body: [] }, 'ann');
     const results = await Promise.allSettled([addReport(), addReport()]);
     expect(results).toMatchObject([{ status: 'fulfilled' }, { reason: { said: { code: 'report_under_way' } } }]);
     await waitForStates('queued', 'done');
@@ -151,7 +151,7 @@ describe('the print queue of a kiosk that is cut off', () => {
 
   it('keeps a report that has failed across a restart, until it is printed again', async () => {
     canRender = false;
-    const addReport = () => queue.addReport({ shift: 3, z: 1 }, { label: '', head: [], body: [] }, 'ann');
+    const addReport = () => queue.addReport({ shift: 3, z: 1 }, { label: '', header: [], body: [] }, 'ann');
     await addReport();
     await waitForStates('failed');
     expect((await loadQueue(tempPath())).jobs).toMatchObject([{ kind: 'report', report: { shift: 3, z: 1 }, state: 'failed' }]);
@@ -251,14 +251,14 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await queue.stop();
     await open();
     await waitForStates('unknown', 'unknown');
-    await queue.decide(jobs().find(({ tickets }) => tickets[0]!.number === 1)!.id, 'printed');
+    await queue.executeDecision(jobs().find(({ tickets }) => tickets[0]!.number === 1)!.id, 'printed');
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, false]), WAIT);
     // The other page did not come out.
-    await queue.decide(jobs().find(({ state }) => state === 'unknown')!.id, 'copy');
+    await queue.executeDecision(jobs().find(({ state }) => state === 'unknown')!.id, 'copy');
     await vi.waitFor(() => expect(sentDocuments).toHaveLength(3), WAIT);
     expect(sentDocuments).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0', 'ticket 2 copy 1']);
     await vi.waitFor(() => expect(states().sort()).toEqual(['done', 'unknown']), WAIT);
-    await queue.decide(jobs().find(({ state }) => state === 'unknown')!.id, 'printed');
+    await queue.executeDecision(jobs().find(({ state }) => state === 'unknown')!.id, 'printed');
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, true]), WAIT);
   });
 
@@ -284,7 +284,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     hangs = false;
     await open();
     await vi.waitFor(() => expect(queue.view().choice.printer).toBe('front'), WAIT);
-    await queue.decide(jobs().find(({ state }) => state === 'failed')!.id, 'copy');
+    await queue.executeDecision(jobs().find(({ state }) => state === 'failed')!.id, 'copy');
     await waitForStates('unknown', 'unknown');
     expect(sentDocuments).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0']);
   });
@@ -317,7 +317,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     submitResult = { kind: 'accepted' };
     sentDocuments.length = 0;
     await queue.setChoice({ printer: 'front', paper: 'roll80' });
-    await Promise.all([queue.decide(id, 'copy'), queue.decide(id, 'copy')]);
+    await Promise.all([queue.executeDecision(id, 'copy'), queue.executeDecision(id, 'copy')]);
     await waitForStates('unknown');
     expect(sentDocuments).toHaveLength(1);
     expect(kind === 'receipt' ? jobs()[0]!.copy : jobs()[0]!.tickets[0]!.copy).toBe(0);
@@ -328,7 +328,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await add();
     await waitForStates('unknown', 'unknown');
     const [{ id }] = jobs() as [PrintJob];
-    await Promise.all([queue.decide(id, 'printed'), queue.decide(id, 'printed')]);
+    await Promise.all([queue.executeDecision(id, 'printed'), queue.executeDecision(id, 'printed')]);
     await queue.stop();
     await open();
     expect(queue.view().choice.paper).toBe('roll80');
@@ -340,7 +340,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
       queue.subscribe(({ jobs: [first, second] }) => {
         if (droppedId !== '' || first?.state !== 'rendering' || second?.state !== 'queued') return;
         droppedId = second.id;
-        queue.decide(droppedId, 'drop').then(resolve, reject);
+        queue.executeDecision(droppedId, 'drop').then(resolve, reject);
       });
     });
     await add();
@@ -397,7 +397,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await add('nowhere', [1]);
     await waitForPrinter('nowhere', 'none');
     expect(log.item.printed).toEqual([0, 0]);
-    await queue.decide(jobs()[0]!.id, 'drop');
+    await queue.executeDecision(jobs()[0]!.id, 'drop');
     await add(null);
     await waitForStates('done');
     expect(await readdir(tempPath('tickets'))).toEqual([expect.stringMatching(/^match-sale-7\.1-qk-1-\w+\.pdf$/)]);
@@ -417,7 +417,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     // Nothing was written, so the next print is still the original.
     await rm(tempPath('tickets'));
     await queue.setChoice({ printer: null, paper: 'roll80' });
-    await queue.decide(jobs()[0]!.id, 'copy');
+    await queue.executeDecision(jobs()[0]!.id, 'copy');
     await vi.waitFor(() => expect(jobs().every(({ state }) => state === 'done')).toBe(true), WAIT);
     expect(jobs().flatMap(({ tickets }) => tickets.map(({ copy }) => copy))).not.toContain(1);
   });
@@ -529,12 +529,12 @@ describe('the print queue with a real CUPS', () => {
     await waitForStates('failed', 'failed');
     await cups.setMode('ok');
     await queue.setChoice({ printer: 'front', paper: 'roll80' });
-    await queue.decide(failedJob!.id, 'copy');
+    await queue.executeDecision(failedJob!.id, 'copy');
     await vi.waitFor(async () => expect(await printedTexts()).toEqual(['ticket 1 copy 1']), WAIT);
     // The clerk sees that the other page came out before it was cancelled.
     const cancelledJob = jobs().find(({ reason }) => reason === 'cancelled')!;
     expect(cancelledJob.detail).toBeNull();
-    await queue.decide(cancelledJob.id, 'printed');
+    await queue.executeDecision(cancelledJob.id, 'printed');
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, true, false]), WAIT);
   });
 
@@ -576,10 +576,10 @@ describe('the print queue with a real CUPS', () => {
     await waitForStates('unknown');
     const [job] = jobs();
     expect(job).toMatchObject({ reason: 'vanished' });
-    await expect(queue.decide(job!.id, 'drop')).rejects.toThrow(/unknown whether these tickets were printed/);
+    await expect(queue.executeDecision(job!.id, 'drop')).rejects.toThrow(/unknown whether these tickets were printed/);
     expect(await printedTexts()).toEqual([]);
     await queue.setChoice({ printer: 'front', paper: 'roll80' });
-    await queue.decide(job!.id, 'copy');
+    await queue.executeDecision(job!.id, 'copy');
     await waitForStates('done');
     expect(await printedTexts()).toEqual(['ticket 1 copy 1']);
   });
@@ -606,7 +606,7 @@ describe('the print queue with a real CUPS', () => {
     await waitForStates('failed');
     expect(jobs()[0]).toMatchObject({ reason: 'restarted' });
     await queue.setChoice({ printer: 'front', paper: 'roll80' });
-    await queue.decide(jobs()[0]!.id, 'copy');
+    await queue.executeDecision(jobs()[0]!.id, 'copy');
     await waitForStates('done');
     expect(await printedTexts()).toEqual(['ticket 1 copy 0']);
   });
@@ -629,7 +629,7 @@ describe('the print queue with a real CUPS', () => {
     await waitForStates('done', 'done', 'failed');
     await cups.setMode('ok');
     await queue.setChoice({ printer: 'front', paper: 'roll80' });
-    await queue.decide(jobs().at(-1)!.id, 'copy');
+    await queue.executeDecision(jobs().at(-1)!.id, 'copy');
     await waitForStates('done', 'done', 'done');
     expect(await printedTexts()).toContain('receipt copy 3');
   });

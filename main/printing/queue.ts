@@ -59,7 +59,7 @@ export class PrintQueue {
   private readonly listeners = new Set<(view: PrintQueueView) => void>();
 
   constructor(private readonly deps: QueueDeps) {
-    const { store, jobs, choice } = deps.saved;
+    const { store, jobs, choice } = deps.savedQueue;
     this.jobs = new Jobs(store, jobs, () => this.publish());
     this.printers = new Printers(deps, this.jobs);
     this.confirmations = new Confirmations(this.jobs, deps);
@@ -171,7 +171,7 @@ export class PrintQueue {
   }
 
   /** Executes a clerk's decision about a job. Concurrent calls for one job share a result. Rejects with an AppError for the clerk. */
-  decide(id: string, decision: PrintDecision): Promise<void> {
+  executeDecision(id: string, decision: PrintDecision): Promise<void> {
     const pendingDecision = this.pendingDecisions.get(id);
     if (pendingDecision !== undefined) return pendingDecision;
     const result = this.applyDecision(id, decision).finally(() => this.pendingDecisions.delete(id));
@@ -181,7 +181,7 @@ export class PrintQueue {
 
   /** Saves the printer and paper that the clerk has selected. */
   async setChoice(choice: PrintChoice): Promise<void> {
-    await this.deps.saved.store.saveChoice(choice);
+    await this.deps.savedQueue.store.saveChoice(choice);
     this.savedChoice = choice;
     this.publish();
   }
@@ -301,7 +301,7 @@ export class PrintQueue {
         continue;
       }
       if (job.kind === 'report') continue;
-      const sale = this.deps.sale(job.sale);
+      const sale = this.deps.findSale(job.sale);
       // An unreported sale exists only in this kiosk's offline ledger, so its job can be printed without waiting for a majority.
       if (sale?.unreported && job.reason === 'no_majority') await this.jobs.update(job, { reason: null });
       if (sale === null || job.kind === 'receipt') continue;
@@ -359,7 +359,7 @@ export class PrintQueue {
 
   private async sendGroup(lane: Lane, group: readonly PrintJob[]): Promise<void> {
     if (group[0]!.kind === 'report') return this.sendReport(lane, group[0]!);
-    const sale = this.deps.sale(group[0]!.sale);
+    const sale = this.deps.findSale(group[0]!.sale);
     if (sale === null) return;
     if (!this.deps.isBeingCancelled(sale.requestId)) return this.renderAndSubmit(lane, await lane.claims.claim(group));
     for (const job of group)
@@ -378,7 +378,7 @@ export class PrintQueue {
   /** Renders and submits jobs that have been claimed. Tickets that are no longer valid are left out. */
   private async renderAndSubmit(lane: Lane, jobs: readonly PrintJob[]): Promise<void> {
     for (const claimedJob of jobs) {
-      const sale = this.deps.sale(claimedJob.sale);
+      const sale = this.deps.findSale(claimedJob.sale);
       if (sale === null) continue;
       // Some tickets may have been refunded or replaced while the claim was in flight.
       const tickets = claimedJob.tickets.filter((ticket) => !isVoid(sale, ticket));
@@ -415,7 +415,7 @@ export class PrintQueue {
   }
 
   private async printAgain(job: PrintJob): Promise<void> {
-    const sale = this.deps.sale(job.sale);
+    const sale = this.deps.findSale(job.sale);
     if (!needsClerk(job) || sale === null) throw appError('print_not_failed');
     await this.add({ sale, clerk: job.clerk, tickets: job.tickets, receipt: job.kind === 'receipt', ...this.choice });
     if (job.kind === 'receipt') await this.remove(job);

@@ -48,7 +48,7 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
   ];
   return {
     label: `${texts.receipt}, ${texts.sale} ${sale.sale}`,
-    head: [
+    header: [
       paragraph(site.place || site.id, { ...BOLD, size: 42, maxHeight: 96 }),
       row(texts.receipt.toUpperCase(), `${texts.sale} ${sale.sale}`, { ...BOLD, size: 33 }),
       rule('thick'),

@@ -78,7 +78,7 @@ export function layOutShiftReport(
   const title = formatReportTitle(shift, closed?.z ?? null, catalogue);
   return {
     label: title,
-    head: [paragraph(site.place || site.id, BOLD), paragraph(title, { ...BOLD, size: 48, maxHeight: 66 }), rule('thick')],
+    header: [paragraph(site.place || site.id, BOLD), paragraph(title, { ...BOLD, size: 48, maxHeight: 66 }), rule('thick')],
     body: [
       paragraph(formatSeller(report, context), BOLD),
       paragraph(paper.opened(shift)),

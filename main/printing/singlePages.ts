@@ -14,7 +14,7 @@ export function layOutRecoverySheet({ site, fingerprint, backupCode, date }: Rec
   ];
   return {
     label: texts.title,
-    head: [paragraph(texts.title, { ...BOLD, size: 54 }), rule('thick')],
+    header: [paragraph(texts.title, { ...BOLD, size: 54 }), rule('thick')],
     body: [
       ...field(texts.site, site),
       ...field(texts.date, date),
@@ -40,7 +40,7 @@ export function layOutTestPage(language: Language): Slip {
     paragraph(CATALOGUES[language].assistant.testPage, { ...FRAMED_TEXT, size: 33 }),
     gap(36),
   ];
-  return { label: 'TEST', head: [], body: [frame(content, 0)] };
+  return { label: 'TEST', header: [], body: [frame(content, 0)] };
 }
 
 /** Splits a code into two lines at its middle dash, so that it can be printed in large type. */

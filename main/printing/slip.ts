@@ -9,7 +9,7 @@ export interface Slip {
   /** A description of the slip for screen readers. */
   readonly label: string;
   /** The blocks at the top. They are repeated if a long slip is divided to fit a sheet. */
-  readonly head: readonly Block[];
+  readonly header: readonly Block[];
   readonly body: readonly Block[];
 }
 
@@ -100,7 +100,7 @@ export function stamp(word: string): Block {
   return frame([paragraph(word.toUpperCase(), { ...FRAMED_TEXT, ...BOLD, size: 66, maxHeight: 72 })], MARGIN);
 }
 
-/** Stacks blocks vertically. `divideSlip` never splits a stack. */
+/** Stacks blocks vertically. `paginateSlip` never splits a stack. */
 export function stack(blocks: readonly Block[]): Block {
   return {
     height: blocks.reduce((sum, { height }) => sum + height, 0),
@@ -122,15 +122,15 @@ export function sideBySide(...blocks: readonly Block[]): Block {
 }
 
 /** Returns the length of paper that a slip needs. This is never less than the width, because some drivers rotate landscape pages. */
-export function measureSlip({ head, body }: Slip): number {
-  return Math.max(SLIP_WIDTH, roundUp(MARGIN + stack([...head, ...body]).height, LENGTH_STEP));
+export function measureSlip({ header, body }: Slip): number {
+  return Math.max(SLIP_WIDTH, roundUp(MARGIN + stack([...header, ...body]).height, LENGTH_STEP));
 }
 
 /**
  * Divides a slip into pieces that are no longer than `maxLength`.
  * @param formatPage formats the page number at the bottom of each piece. It is called only if the slip is divided
  */
-export function divideSlip(slip: Slip, maxLength: number, formatPage: (page: number, count: number) => string): readonly Slip[] {
+export function paginateSlip(slip: Slip, maxLength: number, formatPage: (page: number, count: number) => string): readonly Slip[] {
   if (measureSlip(slip) <= maxLength) return [slip];
   const numberPage = (page: number, count: number) => paragraph(formatPage(page, count), { anchor: 'end' });
   const bodies: Block[][] = [[]];
@@ -147,7 +147,7 @@ export function divideSlip(slip: Slip, maxLength: number, formatPage: (page: num
  * @param placement the attributes that give the element its size and position
  */
 export function drawSlip(slip: Slip, placement = '', length = measureSlip(slip)): string {
-  const content = box(0, 0, SLIP_WIDTH, length, `fill="${PAPER_COLOR}"`) + stack([...slip.head, ...slip.body]).draw(MARGIN);
+  const content = box(0, 0, SLIP_WIDTH, length, `fill="${PAPER_COLOR}"`) + stack([...slip.header, ...slip.body]).draw(MARGIN);
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${SLIP_WIDTH} ${length}" ${placement} role="img" aria-label="${escapeXml(slip.label)}">${content}</svg>`;
 }
 

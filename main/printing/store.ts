@@ -26,6 +26,7 @@ const compareIds = (a: string, b: string) => a.localeCompare(b, 'en', { numeric:
 /** Parses a paper type. It also accepts the names that earlier versions saved. */
 const paperSchema = z.preprocess((name) => (name === 'ticket' ? 'roll80' : name === 'a4' ? 'sheet' : name), z.enum(PAPER_TYPES));
 
+/** A job as it is saved on disk. `PrintJob` describes the fields. */
 const jobSchema = z.object({
   id: z.string().regex(/^[a-z0-9-]{1,60}$/),
   kind: z.enum(['tickets', 'receipt', 'report']),
@@ -141,6 +142,6 @@ function isUnsafeIfStale(job: PrintJob): boolean {
   return (job.state === 'rendering' || job.state === 'failed') && isClaimed(job);
 }
 
-export function printFolder(dataFolder: string): string {
+export function getPrintFolder(dataFolder: string): string {
   return path.join(dataFolder, 'printing');
 }

@@ -13,19 +13,19 @@ export interface TicketContent {
   readonly number: number;
   readonly code: string;
   /** The copy number: 0 is the original, and n is marked "COPY n". */
-  readonly copy: number;
+  readonly copyNumber: number;
 }
 
 /** Lays out a ticket: the event, date and price for the guest, and below them the QR code and the numbers for the gate. */
-export function layOutTicket({ sale, item, number, code, copy }: TicketContent, context: PrintContext): Slip {
+export function layOutTicket({ sale, item, number, code, copyNumber }: TicketContent, context: PrintContext): Slip {
   const { site } = context;
   const texts = CATALOGUES[context.language].paper;
   const invalidMark = item.cancelled ? texts.cancelled : sale.status === 'live' ? null : texts.void;
-  const ticket = { event: item.event, number, copy };
+  const ticket = { event: item.event, number, copy: copyNumber };
   const replacementCount = findReplacements(sale, ticket).length;
   const marks = [
     ...(replacementCount > 0 ? [texts.replacement(replacementCount)] : []),
-    ...(copy > 0 && !isReplacementPrint(sale, ticket) ? [texts.copy(copy)] : []),
+    ...(copyNumber > 0 && !isReplacementPrint(sale, ticket) ? [texts.copy(copyNumber)] : []),
   ];
   const mark = invalidMark ?? (marks.join(' · ') || null);
   const details = { ...BOLD, size: 33, maxHeight: 72 };
@@ -40,7 +40,7 @@ export function layOutTicket({ sale, item, number, code, copy }: TicketContent, 
   const isSaleBeside = measureText(sale.sale) * MIN_NUMBER_SIZE <= width;
   return {
     label: `${texts.ticket} ${number}, ${item.eventName}`,
-    head: [
+    header: [
       row(site.place || site.id, invalidMark === null ? texts.admit.toUpperCase() : '', { ...BOLD, maxHeight: 90 }),
       rule('thick'),
       ...(mark === null ? [] : [stamp(mark)]),

@@ -427,7 +427,7 @@ describe('reports', () => {
   it('contain each offline sale that matches the search once, before the sales of the log', async () => {
     const tickets = applySales(Array.from({ length: 250 }, (_, at) => ({ at })));
     const unreported = () => [{ ...tickets.sale('2.1')!, requestId: 'offline', at: 999, unreported: true as const }];
-    const reports = createReports(tickets, { unreported });
+    const reports = createReports(tickets, { listUnreportedSales: unreported });
     const { text, rows } = await reports.exportCsv({ what: 'sales', query: {} }, 'en');
     expect(rows).toBe(251);
     expect(text.split('\r\n')[1]).toContain('offline');

@@ -32,7 +32,7 @@ interface Cell {
 const SCOPES = ['site', 'event', 'category'] as const;
 type Scope = (typeof SCOPES)[number];
 
-type Line = SaleReportFields['lines'][number];
+type SaleLine = SaleReportFields['lines'][number];
 
 type MutableFigures = { -readonly [K in keyof Figures]: Figures[K] };
 
@@ -49,7 +49,7 @@ export interface TotalsDeps {
 export class SalesTotals {
   private cells = new Map<string, Cell>();
   /** The sums for the last query. They are updated with each new sale, so that refreshing a report need not add up all cells again. */
-  private sums: ReportAccumulator | null = null;
+  private accumulator: ReportAccumulator | null = null;
   private countedState: Tickets | null = null;
   private nextSale = 0;
   private nextReversal = 0;
@@ -84,7 +84,7 @@ export class SalesTotals {
   /** Starts counting from the beginning. This is needed after a snapshot has replaced the state, or a payment was corrected. */
   private reset(tickets: Tickets): void {
     this.cells = new Map();
-    this.sums = null;
+    this.accumulator = null;
     this.countedState = tickets;
     this.correctionCount = tickets.sales.corrections;
     this.nextSale = tickets.sales.first;
@@ -125,7 +125,7 @@ export class SalesTotals {
     { payment, lines }: SaleReportFields,
     { at, kiosk, clerk }: Pick<SaleReportFields, 'at' | 'kiosk' | 'clerk'>,
     effect: 1 | -1 | 'refund',
-    remainingLines: readonly Line[] = [],
+    remainingLines: readonly SaleLine[] = [],
   ): void {
     const hour = this.findHourStart(at);
     for (const line of lines) {
@@ -133,7 +133,8 @@ export class SalesTotals {
       const delta = emptyCell({ hour, event, category, kiosk, clerk, payment });
       const cell = getOrCreate(this.cells, `${hour} ${event} ${category} ${kiosk} ${payment} ${clerk}`, () => emptyCell(delta));
       for (const scope of SCOPES) {
-        const inScope = (other: Line) => scope === 'site' || (other.event === event && (scope === 'event' || other.category === category));
+        const inScope = (other: SaleLine) =>
+          scope === 'site' || (other.event === event && (scope === 'event' || other.category === category));
         const saleCount = lines.find(inScope) === line && !remainingLines.some(inScope) ? 1 : 0;
         const figures = delta.figures[scope];
         if (effect === 'refund') {
@@ -147,7 +148,7 @@ export class SalesTotals {
         }
         addFigures(cell.figures[scope], figures);
       }
-      this.sums?.add(delta);
+      this.accumulator?.add(delta);
     }
   }
 
@@ -164,14 +165,14 @@ export class SalesTotals {
     const tickets = this.deps.tickets();
     const applied = tickets.applied;
     const onlyEvent = event === undefined ? undefined : (tickets.eventIndex(event) ?? -1);
-    if (!isDeepStrictEqual(this.sums?.filter, { onlyEvent, from, to })) {
-      this.sums = new ReportAccumulator({ onlyEvent, from, to });
+    if (!isDeepStrictEqual(this.accumulator?.filter, { onlyEvent, from, to })) {
+      this.accumulator = new ReportAccumulator({ onlyEvent, from, to });
       for (const [index, cell] of [...this.cells.values()].entries()) {
-        this.sums.add(cell);
+        this.accumulator.add(cell);
         if (index % ROWS_PER_YIELD === ROWS_PER_YIELD - 1) await setImmediate();
       }
     }
-    const { totals, events, categories, hours, kiosks, clerks, payments } = this.sums!;
+    const { totals, events, categories, hours, kiosks, clerks, payments } = this.accumulator!;
     const eventStates = tickets.events();
     return {
       applied,

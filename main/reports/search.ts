@@ -18,14 +18,17 @@ const emptyRangeCache = new LastResultCache<Map<number, number>>();
 export interface SearchDeps {
   readonly tickets: () => Tickets;
   /** Returns the offline sales that are not in the log yet, oldest first. Those that match are listed at the top of the first page. */
-  readonly unreported?: () => readonly SaleView[];
+  readonly listUnreportedSales?: () => readonly SaleView[];
   readonly readCode: (text: string) => CodeCheckResult;
 }
 
 /** Finds sales, newest first. The text may be a sale id, a ticket number, a ticket code or a request id. */
-export async function searchSales(query: SearchQuery, { tickets: currentTickets, readCode, unreported }: SearchDeps): Promise<SearchPage> {
+export async function searchSales(
+  query: SearchQuery,
+  { tickets: currentTickets, readCode, listUnreportedSales }: SearchDeps,
+): Promise<SearchPage> {
   const tickets = currentTickets();
-  const unreportedSales = (query.before === undefined ? (unreported?.() ?? []) : []).filter(
+  const unreportedSales = (query.before === undefined ? (listUnreportedSales?.() ?? []) : []).filter(
     (sale) => matchesFilters(sale, query) && matchesText(sale, query.text ?? '', readCode),
   );
   const toPage = (sales: readonly SaleView[], next: number | null): SearchPage => ({

@@ -40,11 +40,11 @@ interface Action {
   /** The command to submit. It is null until the request has been validated and turned into a command. */
   command: Command | null;
   /** Whether the command must be kept on disk, because it has taken effect or still may. */
-  durable: boolean;
+  mustPersist: boolean;
   /** True until the command has been written to disk for the first time. */
-  unsaved?: boolean;
+  isUnsaved?: boolean;
   /** Whether the action is listed in the view, because it is slow, has reported progress or was restored from disk. */
-  delayed: boolean;
+  isListed: boolean;
   progress: ProgressResponse | null;
   response: Response | null;
   readonly outcome: Promise<Response>;
@@ -74,7 +74,8 @@ export class Outbox extends EventEmitter<{ change: [] }> {
 
   /** Resumes the actions saved by an earlier process. Call it once, before `run`. */
   restore(): void {
-    for (const command of this.read()) Object.assign(this.add(command.requestId, command, null), { command, durable: true, delayed: true });
+    for (const command of this.read())
+      Object.assign(this.add(command.requestId, command, null), { command, mustPersist: true, isListed: true });
   }
 
   /** Runs a request and resolves with its final response, however long that takes. A repeated id gets the first request's response. */
@@ -93,11 +94,11 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     if (action?.command !== null) return null;
     const refuse = refusalFactory(action.op, command.requestId);
     if (this.duplicatesPendingAction(command)) return refuse('no_majority', messageFields('still_checking'));
-    Object.assign(action, { command, durable: true, unsaved: true });
-    setTimeout(() => this.byId.get(command.requestId) === action && this.update(action, { delayed: true }), DELAY_THRESHOLD_MS).unref();
+    Object.assign(action, { command, mustPersist: true, isUnsaved: true });
+    setTimeout(() => this.byId.get(command.requestId) === action && this.update(action, { isListed: true }), DELAY_THRESHOLD_MS).unref();
     const errorCode = await this.write();
-    if (errorCode !== null) action.durable = false;
-    else action.unsaved = false;
+    if (errorCode !== null) action.mustPersist = false;
+    else action.isUnsaved = false;
     if (command.op === 'cancel') this.notify();
     return errorCode === null ? null : refuse('faulty', messageFields('action_unsaved', errorCode));
   }
@@ -115,11 +116,11 @@ export class Outbox extends EventEmitter<{ change: [] }> {
   }
 
   view(isVisible: (clerk: string, op: string) => boolean): ActionsView {
-    const actions = [...this.byId].flatMap(([id, { command, clerk, delayed, response, progress }]) => {
+    const actions = [...this.byId].flatMap(([id, { command, clerk, isListed, response, progress }]) => {
       // A cancellation is not listed itself. It shows as `cancelling` on the action that it cancels.
-      if (command === null || command.op === 'cancel' || !delayed || !isVisible(clerk, command.op)) return [];
+      if (command === null || command.op === 'cancel' || !isListed || !isVisible(clerk, command.op)) return [];
       const cancellation = this.findCancellation(id);
-      return [{ command: toCommandView(command), response, progress, cancelling: cancellation !== undefined && !cancellation.unsaved }];
+      return [{ command: toCommandView(command), response, progress, cancelling: cancellation !== undefined && !cancellation.isUnsaved }];
     });
     return { version: this.version, actions };
   }
@@ -127,26 +128,26 @@ export class Outbox extends EventEmitter<{ change: [] }> {
   /** Registers an action and starts it. `attempt` is null for an action restored from disk. */
   private add(id: RequestId, { clerk, op }: Pick<Action, 'clerk' | 'op'>, attempt: Attempt | null): Action {
     const outcome = Promise.resolve().then(async () => {
-      const onProgress = (progress: ProgressResponse) => this.update(action, { progress, delayed: true });
+      const onProgress = (progress: ProgressResponse) => this.update(action, { progress, isListed: true });
       const firstResponse = attempt === null ? null : await this.tryOnce(id, action, () => attempt(onProgress));
       const response = await this.retryUntilFinal(action, firstResponse, onProgress);
       if (action.command === null || op === 'cancel') this.forget(id, action);
       else this.update(action, { response });
       return response;
     });
-    const action: Action = { clerk, op, command: null, durable: false, delayed: false, progress: null, response: null, outcome };
+    const action: Action = { clerk, op, command: null, mustPersist: false, isListed: false, progress: null, response: null, outcome };
     this.byId.set(id, action);
     return action;
   }
 
   /** Retries until the response is final, and returns it. `firstResponse` is null for an action restored from disk. */
   private async retryUntilFinal(action: Action, firstResponse: Response | null, onProgress: ProgressListener): Promise<Response> {
-    if (firstResponse !== null && !action.durable) return firstResponse;
+    if (firstResponse !== null && !action.mustPersist) return firstResponse;
     if (firstResponse?.ok === false && firstResponse.reason !== 'timeout' && !isFinal(firstResponse)) {
       // The command never left this kiosk. Remove it from disk before reporting the refusal, or a restart could still send it.
-      action.durable = false;
+      action.mustPersist = false;
       if ((await this.write()) === null) return firstResponse;
-      action.durable = true;
+      action.mustPersist = true;
     }
     const command = action.command!;
     for (let response = firstResponse; ; ) {
@@ -171,7 +172,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
       return await attempt();
     } catch (error) {
       this.log(`${action.op} ${id} failed: ${String(error)}`);
-      return refusalFactory(action.op, id)(action.durable ? 'timeout' : 'faulty', toMessageFields(describeError(error)));
+      return refusalFactory(action.op, id)(action.mustPersist ? 'timeout' : 'faulty', toMessageFields(describeError(error)));
     }
   }
 
@@ -194,13 +195,13 @@ export class Outbox extends EventEmitter<{ change: [] }> {
 
   private update(action: Action, change: Partial<Action>): void {
     Object.assign(action, change);
-    if (action.delayed) this.notify();
+    if (action.isListed) this.notify();
   }
 
   private forget(id: RequestId, action: Action): void {
     this.byId.delete(id);
-    if (action.durable) void this.write();
-    if (action.delayed || action.op === 'cancel') this.notify();
+    if (action.mustPersist) void this.write();
+    if (action.isListed || action.op === 'cancel') this.notify();
   }
 
   private notify(): void {
@@ -221,7 +222,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
 
   /** Rewrites the outbox file once all earlier writes have finished. Resolves with the system's error code, or with null on success. */
   private write(): Promise<string | null> {
-    const durableCommands = () => [...this.byId.values()].filter(({ durable }) => durable).map(({ command }) => command);
+    const durableCommands = () => [...this.byId.values()].filter(({ mustPersist }) => mustPersist).map(({ command }) => command);
     this.nextWrite ??= this.lastWrite
       .then(() => {
         this.nextWrite = null;

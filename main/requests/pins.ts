@@ -6,7 +6,7 @@ const LOG2_COST = 14;
 const SALT_BYTES = 16;
 const KEY_BYTES = 32;
 /** How many wrong PINs in a row are tolerated without a delay, to allow for typos. */
-const FREE_ATTEMPTS = 3;
+const ATTEMPTS_BEFORE_BACKOFF = 3;
 /** The first delay once the free attempts are used up. It doubles with each further failure, up to the maximum. */
 const INITIAL_BACKOFF_MS = 5_000;
 const MAX_BACKOFF_MS = 5 * 60_000;
@@ -47,7 +47,10 @@ export class PinThrottle {
       return 0;
     }
     const failures = (this.attempts.get(clerk)?.failures ?? 0) + 1;
-    const waitMs = failures <= FREE_ATTEMPTS ? 0 : Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** (failures - FREE_ATTEMPTS - 1));
+    const waitMs =
+      failures <= ATTEMPTS_BEFORE_BACKOFF
+        ? 0
+        : Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** (failures - ATTEMPTS_BEFORE_BACKOFF - 1));
     this.attempts.set(clerk, { failures, retryAt: this.now() + waitMs });
     return waitMs;
   }

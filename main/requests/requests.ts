@@ -54,7 +54,7 @@ const SEED_BYTES = 16;
  * requests and multi-step requests have their own files in `handlers/`.
  */
 export class Requests implements KioskService {
-  readonly actions: Outbox;
+  readonly outbox: Outbox;
   readonly session: ClerkSession;
   readonly reprinter: Reprinter;
   readonly inviter: Inviter;
@@ -66,10 +66,10 @@ export class Requests implements KioskService {
 
   constructor(private readonly deps: HandlerDeps) {
     const { self, files, engine, driver, feed, log } = deps;
-    this.actions = new Outbox(path.join(engine.config.dataFolder, 'actions.json'), (...args) => this.resubmit(...args), log);
-    this.session = new ClerkSession({ kiosk: self.id, demo: files.site.demo ?? false, engine, driver, feed, requests: this });
-    this.submitter = new Submitter(deps, this.actions);
-    this.membership = new MembershipHandler(deps, this.actions);
+    this.outbox = new Outbox(path.join(engine.config.dataFolder, 'actions.json'), (...args) => this.resubmit(...args), log);
+    this.session = new ClerkSession({ kiosk: self.id, isDemo: files.site.demo ?? false, engine, driver, feed, requests: this });
+    this.submitter = new Submitter(deps, this.outbox);
+    this.membership = new MembershipHandler(deps, this.outbox);
     this.reprinter = new Reprinter(deps);
     this.inviter = createInviter(deps);
   }
@@ -80,7 +80,7 @@ export class Requests implements KioskService {
     const { op, id = this.submitter.newRequestId() } = request;
     // Only the first call with this id may open the drawer. The outbox skips the callback for an id that it already has.
     let drawerDeadline = 0;
-    const response = await this.actions.run(id, { op, clerk }, (reportProgress) => {
+    const response = await this.outbox.run(id, { op, clerk }, (reportProgress) => {
       if (!this.hasResult(id)) drawerDeadline = performance.now() + DRAWER_DEADLINE_MS;
       return this.authorizeAndExecute({ ...request, id }, actor, (progress) => {
         reportProgress(progress);
@@ -120,7 +120,7 @@ export class Requests implements KioskService {
    */
   findPendingCommand(id: string): Command | null {
     const { engine } = this.deps;
-    const command = this.actions.findPendingCommand(id) ?? engine.findPending(id);
+    const command = this.outbox.findPendingCommand(id) ?? engine.findPending(id);
     if (command === null || engine.wasServedOffline(id)) return null;
     const sale = engine.tickets.findSaleByRequest(id);
     return sale !== null && sale.slot <= command.issued ? null : command;

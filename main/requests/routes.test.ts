@@ -133,7 +133,7 @@ it.each<[string, object | null, LocalizedMessage | null, boolean]>([
   const kiosks = [...members, { standing: 'learner', stolen: null }];
   const view = () => ({ memberCount: members.length, kiosks, why: said && { kind: 'problem', said } });
   const kiosk = { service: { view }, session: { requireManager() {} }, markDataUnusable: vi.fn() };
-  const routes = createRunningRoutes({ kiosk, machine: { restart() {} } } as unknown as RouteDeps);
+  const routes = createRunningRoutes({ kiosk, lifecycle: { restart() {} } } as unknown as RouteDeps);
   expect(await routerFor(signedIn(), routes)('rejoin', { approval: null })).toMatchObject({ ok: isAllowed });
   expect(kiosk.markDataUnusable).toHaveBeenCalledTimes(Number(isAllowed));
 });

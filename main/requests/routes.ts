@@ -49,13 +49,13 @@ import type { SettingsFile } from './settings';
 export interface Desktop {
   printWindowToPdf(sheet: Sheet): Promise<Uint8Array>;
   /** Starts the hidden print page in advance, to speed up the next print. */
-  warmPrintPage(): void;
+  preloadPrintPage(): void;
   /** Opens a file in its default application. Resolves with an error message, or '' on success. */
   openPath(file: string): Promise<string>;
 }
 
 /** What the routes need in order to restart this kiosk, or to take it out of its site. */
-export interface Machine {
+export interface KioskLifecycle {
   /** False if the kiosk was chosen on the command line. Such a kiosk has no setup assistant to return to, so it can't leave its site. */
   readonly isInstalled: boolean;
   /** Stops the kiosk, and starts the program again. */
@@ -71,7 +71,7 @@ export interface RouteDeps {
   readonly queue: PrintQueue;
   readonly openSales: Pick<OpenSales, 'view'>;
   readonly desktop: Desktop;
-  readonly machine: Machine;
+  readonly lifecycle: KioskLifecycle;
   readonly getPrintDeps: () => PageDeps;
   readonly drivers: Drivers;
   readonly openDrawer: () => void;
@@ -146,7 +146,7 @@ export function createStartupRoutes(
 
 /** The routes of a running kiosk. Each has an access rule, an argument schema and a handler. */
 export function createRunningRoutes(deps: RouteDeps) {
-  const { kiosk, exportFolder, queue, openSales, desktop, machine, getPrintDeps, drivers, mode } = deps;
+  const { kiosk, exportFolder, queue, openSales, desktop, lifecycle, getPrintDeps, drivers, mode } = deps;
   const { service, session, reports, actions } = kiosk;
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
@@ -213,7 +213,7 @@ export function createRunningRoutes(deps: RouteDeps) {
   const rejoin = async () => {
     if (isOnlyMember(service.view())) throw appError('only_member_rejoins');
     await kiosk.markDataUnusable();
-    await machine.restart();
+    await lifecycle.restart();
   };
   /**
    * Defines a route that needs a manager's PIN in addition to `access`, regardless of who is signed in.
@@ -272,7 +272,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     invitation: route(['kiosks'], noArgument, () => kiosk.invitation),
     /** Checks a manager's PIN at the start of a guided flow. It grants nothing: each step of the flow sends the PIN again. */
     checkManager: route('clerk', signInSchema, (approval) => session.requireManager(approval)),
-    machine: route('clerk', noArgument, () => ({ isInstalled: machine.isInstalled, addresses: kiosk.addresses })),
+    machine: route('clerk', noArgument, () => ({ isInstalled: lifecycle.isInstalled, addresses: kiosk.addresses })),
     /** Returns the paths of the ledger files on the drives that are plugged in, for the `import` command. */
     ledgers: route('clerk', noArgument, () => findLedgers()),
     calendars: route(['events'], noArgument, () => findCalendars()),
@@ -286,7 +286,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     }),
     /** Quarantines this kiosk's data and restarts it, as `--rejoin` does. */
     rejoin: managerRoute('clerk', approvalArgumentSchema, rejoin, { isRepair: () => true }),
-    leaveSite: managerRoute('clerk', approvalArgumentSchema.extend({ erase: z.boolean() }), ({ erase }) => machine.leaveSite({ erase }), {
+    leaveSite: managerRoute('clerk', approvalArgumentSchema.extend({ erase: z.boolean() }), ({ erase }) => lifecycle.leaveSite({ erase }), {
       isRepair: ({ erase }) => !erase,
     }),
     sale: route(SALES_ACCESS, saleIdSchema, (id) => service.sale(id)),
@@ -335,7 +335,7 @@ export function createRunningRoutes(deps: RouteDeps) {
 
     tickets: route(PRINT_ACCESS, saleIdSchema, (id) => {
       // A preview is usually followed by a print.
-      desktop.warmPrintPage();
+      desktop.preloadPrintPage();
       const deps = getPrintDeps();
       const mayReprint = hasAccess(session.view(), ['reprint']);
       // A preview with a valid code could be used as a copy, so already printed tickets get a dummy code unless the clerk may reprint.
@@ -362,7 +362,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       async ({ id, decision }) => {
         // Regenerate a report instead of copying it, because the original may contain figures that this clerk is not allowed to see.
         const report = decision === 'copy' ? queue.find(id)?.report : undefined;
-        await (report === undefined ? queue.decide(id, decision) : printShiftReport(report.shift));
+        await (report === undefined ? queue.executeDecision(id, decision) : printShiftReport(report.shift));
       },
     ),
     printChoice: route(PRINT_ACCESS, printChoiceSchema, (choice) => queue.setChoice(choice)),

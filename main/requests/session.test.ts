@@ -48,7 +48,7 @@ function createKiosk({ demo = false, hasLog = true } = {}) {
     return resultToResponse(command.op, requestId, applyOne(tickets, command));
   };
   const session = createSession(tickets, {
-    demo,
+    isDemo: demo,
     requests: { handle: (request) => execute({ request }), findPendingCommand: (id) => (OPEN_COMMANDS[id] as Command | undefined) ?? null },
     driver: {
       confirm: async () => {
@@ -384,7 +384,7 @@ describe('the guided flows', () => {
     };
     const queue = { view: () => ({ choice: { printer: 'front' } }) };
     const getPrintDeps = () => ({ site: { timeZone: 'UTC' }, language: 'en' });
-    const deps = { kiosk, queue, getPrintDeps, machine: { restart() {}, leaveSite: takeEffect } };
+    const deps = { kiosk, queue, getPrintDeps, lifecycle: { restart() {}, leaveSite: takeEffect } };
     const router = createRouter(
       createRunningRoutes(deps as unknown as RouteDeps),
       () => session.view(),

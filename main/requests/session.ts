@@ -23,7 +23,7 @@ const OVERDRAFT_ATTEMPTS_MAX = 2;
 
 export interface ClerkSessionDeps {
   readonly kiosk: KioskId;
-  readonly demo: boolean;
+  readonly isDemo: boolean;
   readonly engine: Pick<Engine, 'tickets' | 'findOpenShift'>;
   readonly driver: Pick<Driver, 'confirm' | 'now'>;
   readonly feed: Pick<ViewFeed, 'scheduleUrgentUpdate'>;
@@ -47,7 +47,7 @@ interface SignInState {
   readonly clerk: string;
   /** The clerk's PIN hash at sign-in. If the PIN changes, the session ends. */
   readonly pinHash: string | undefined;
-  readonly locked: boolean;
+  readonly isLocked: boolean;
 }
 
 /**
@@ -55,7 +55,7 @@ interface SignInState {
  * a reload of the page, but not a restart of the kiosk.
  */
 export class ClerkSession {
-  private signedIn: SignInState | null = null;
+  private signInState: SignInState | null = null;
   private readonly throttle: PinThrottle;
   private pinCheckQueue: Promise<void> = Promise.resolve();
   /** True once a majority has confirmed that the site has no clerks. It is never reset, because clerks added later show up in the log. */
@@ -69,16 +69,17 @@ export class ClerkSession {
   }
 
   view(): SessionView {
-    const { demo } = this.deps;
-    const { signedIn } = this;
+    const { isDemo: demo } = this.deps;
+    const { signInState } = this;
     const clerks = this.clerks.map(toClerkView);
     if (clerks.length === 0) return { state: 'set_up', clerk: OPERATOR_VIEW, shift: null, clerks, demo };
-    const clerk = clerks.find(({ id, active }) => active && id === signedIn?.clerk && this.getPinHash(id) === signedIn.pinHash) ?? null;
+    const clerk =
+      clerks.find(({ id, active }) => active && id === signInState?.clerk && this.getPinHash(id) === signInState.pinHash) ?? null;
     // End the session if the clerk was deactivated or the PIN was changed, so that reactivating the clerk does not resume it.
-    if (clerk === null) this.signedIn = null;
-    if (signedIn === null || clerk === null) return { state: 'signed_out', clerk: null, shift: null, clerks, demo };
+    if (clerk === null) this.signInState = null;
+    if (signInState === null || clerk === null) return { state: 'signed_out', clerk: null, shift: null, clerks, demo };
     const shift = this.findShift(clerk.id);
-    return { state: signedIn.locked ? 'locked' : 'signed_in', clerk, shift: shift && toShiftHeader(shift), clerks, demo };
+    return { state: signInState.isLocked ? 'locked' : 'signed_in', clerk, shift: shift && toShiftHeader(shift), clerks, demo };
   }
 
   /** Signs a clerk in. This also unlocks a locked screen, even if another clerk locked it. */
@@ -89,14 +90,14 @@ export class ClerkSession {
   }
 
   signOut(): void {
-    this.signedIn = null;
+    this.signInState = null;
     this.deps.feed.scheduleUrgentUpdate();
   }
 
   /** Locks the screen. The cart stays, and nothing works until a PIN is entered. */
   lock(): void {
-    if (this.signedIn === null) return;
-    this.signedIn = { ...this.signedIn, locked: true };
+    if (this.signInState === null) return;
+    this.signInState = { ...this.signInState, isLocked: true };
     this.deps.feed.scheduleUrgentUpdate();
   }
 
@@ -117,7 +118,7 @@ export class ClerkSession {
     const permission = this.isProbingDrawer(request, clerk) ? 'reports' : this.findRequiredPermission(request, clerk.id);
     if (permission === 'operator')
       return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
-    if (needsFreshPin(request, permission, this.clerks) && !this.deps.demo) {
+    if (needsFreshPin(request, permission, this.clerks) && !this.deps.isDemo) {
       // Managers must enter their old PIN to change it. That request needs no specific permission, so the approval is checked against one
       // of the clerk's manager permissions instead.
       const needs = permission === 'clerk' ? (MANAGER_PERMISSIONS.find((own) => clerk.permissions.includes(own)) ?? 'kiosks') : permission;
@@ -144,7 +145,7 @@ export class ClerkSession {
   async requireManager(approval: Approval | null, isRepair = false): Promise<void> {
     if (this.clerks.length === 0 && (isRepair || (await this.confirmNoClerks()))) return;
     if (this.areClerksUnknown) throw appError('no_pin_to_check');
-    if (this.deps.demo && hasAccess(this.view(), ['kiosks'])) return;
+    if (this.deps.isDemo && hasAccess(this.view(), ['kiosks'])) return;
     if (approval === null) throw appError('needs_pin');
     const result = await this.checkApproval({ op: 'stop' }, 'kiosks', approval);
     if ('ok' in result) throw new AppError(result.said!);
@@ -188,7 +189,7 @@ export class ClerkSession {
 
   /** Signs in the first manager of a new site as soon as that clerk is created. */
   onResponse(response: Response): void {
-    if (this.signedIn === null && response.ok && response.op === 'clerk') this.startSession(response.clerk);
+    if (this.signInState === null && response.ok && response.op === 'clerk') this.startSession(response.clerk);
   }
 
   /** The active clerk, or null if nobody is signed in or the screen is locked. */
@@ -198,7 +199,7 @@ export class ClerkSession {
 
   /** Called when the window opens. On a demo site it signs in the demo clerk as soon as there is a majority. */
   open(): void {
-    if (this.deps.demo) void this.signInDemoClerk();
+    if (this.deps.isDemo) void this.signInDemoClerk();
   }
 
   private async signInDemoClerk(): Promise<void> {
@@ -222,7 +223,7 @@ export class ClerkSession {
       if (!response.ok) return false;
     }
     if (this.findShift(id) === null && !(await runAsOperator({ op: 'shift', action: { kind: 'open', float }, clerk: id })).ok) return false;
-    this.signedIn ??= { clerk: id, pinHash: this.getPinHash(id), locked: false };
+    this.signInState ??= { clerk: id, pinHash: this.getPinHash(id), isLocked: false };
     this.deps.feed.scheduleUrgentUpdate();
     return true;
   }
@@ -250,7 +251,7 @@ export class ClerkSession {
   }
 
   private startSession(clerk: string): void {
-    this.signedIn = { clerk, pinHash: this.getPinHash(clerk), locked: false };
+    this.signInState = { clerk, pinHash: this.getPinHash(clerk), isLocked: false };
     this.deps.feed.scheduleUrgentUpdate();
   }
 

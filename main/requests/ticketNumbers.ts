@@ -36,7 +36,7 @@ export async function findByNumber(
     { text: sale ?? String(number), limit: Number.POSITIVE_INFINITY },
     {
       tickets: () => tickets,
-      unreported: () => ledger.unreportedSales().flatMap((offlineSale) => ledger.view(offlineSale.sale) ?? []),
+      listUnreportedSales: () => ledger.unreportedSales().flatMap((offlineSale) => ledger.view(offlineSale.sale) ?? []),
       readCode: () => ({ ok: false, why: localized('code_unreadable') }),
     },
   );

@@ -43,7 +43,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   {
     name: 'treats the first page of a promise as the whole',
     firstSeed: 16,
-    rules: { promiseCounts: (promise, commitIndex) => promise.commitIndex <= commitIndex },
+    rules: { mayCountPromise: (promise, commitIndex) => promise.commitIndex <= commitIndex },
     caughtBy: DISAGREEMENT,
   },
   {
@@ -71,13 +71,13 @@ const RED_VARIANTS: readonly RedVariant[] = [
   {
     name: 'lets the old members decide after an addition (S3)',
     firstSeed: 7,
-    rules: { electorate: (configurations, slot) => configurations.governing(Math.max(1, slot - 16))?.members ?? null },
+    rules: { electorate: (configurations, slot) => configurations.findForSlot(Math.max(1, slot - 16))?.members ?? null },
     caughtBy: /quorum:|one value per slot|would change its value|another value/,
   },
   {
     name: 'treats any two members as a majority (S7)',
     rules: {
-      quorum: (members, voters) =>
+      isQuorum: (members, voters) =>
         members.filter((member) => voters.has(`${member.kiosk}:${member.incarnation}`)).length >= Math.min(2, members.length),
     },
     caughtBy: DISAGREEMENT,
@@ -85,14 +85,14 @@ const RED_VARIANTS: readonly RedVariant[] = [
   {
     name: 'counts promises that leave out chosen slots (S1)',
     firstSeed: 2,
-    rules: { promiseCounts: (promise) => promise.complete },
+    rules: { mayCountPromise: (promise) => promise.isComplete },
     caughtBy: DISAGREEMENT,
   },
-  { name: 'applies a stale value below the commit index (S6)', firstSeed: 6, rules: { commitCounts: () => true }, caughtBy: DISAGREEMENT },
+  { name: 'applies a stale value below the commit index (S6)', firstSeed: 6, rules: { mayCommit: () => true }, caughtBy: DISAGREEMENT },
   {
     name: 'proposes beyond the window (S4)',
     firstSeed: 14,
-    rules: { withinWindow: () => true },
+    rules: { isWithinWindow: () => true },
     caughtBy: /window:|is proposed before|not yet in force/,
   },
   {
@@ -110,7 +110,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   {
     name: "counts a leader's own vote before it is durable",
     firstSeed: 3,
-    rules: { ownVoteCounts: () => true },
+    rules: { mayCountOwnVote: () => true },
     caughtBy: /quorum:|founding:|durable first|one value/,
   },
   {
@@ -135,7 +135,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
     name: 'ignores the incarnation of votes (S14)',
     firstSeed: 14,
     rules: {
-      quorum: (members, voters) => {
+      isQuorum: (members, voters) => {
         const kiosks = new Set([...voters].map((voter) => voter.split(':')[0]));
         return 2 * members.filter(({ kiosk }) => kiosks.has(String(kiosk))).length > members.length;
       },
@@ -145,7 +145,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   {
     name: 'counts the votes of learners (S7)',
     firstSeed: 17,
-    rules: { quorum: (members, voters) => 2 * voters.size > members.length },
+    rules: { isQuorum: (members, voters) => 2 * voters.size > members.length },
     caughtBy: new RegExp(`${DISAGREEMENT.source}|is proposed`),
   },
   {
@@ -448,7 +448,7 @@ describe('red variants', () => {
   );
 
   it('counts accepts across ballots (S7): caught by the scenario', () => {
-    const red = new TestReplica(1, [BOOTSTRAP_RECORD], { acceptanceCounts: () => true });
+    const red = new TestReplica(1, [BOOTSTRAP_RECORD], { mayCountAcceptance: () => true });
     sendInvalidVotes(red);
     expect(red.applied.length, 'an accept of another ballot chose slot 2').toBe(2);
   });
@@ -499,7 +499,9 @@ describe('red variants', () => {
       return node.sentMessages('accept')[0]?.entries[0]?.value;
     };
     expect(proposeWith({})).toEqual(batch('newer'));
-    expect(proposeWith({ replaces: (a, b) => a.ballot.round > b.ballot.round }), 'the old value is proposed again').toEqual(batch('older'));
+    expect(proposeWith({ shouldReplace: (a, b) => a.ballot.round > b.ballot.round }), 'the old value is proposed again').toEqual(
+      batch('older'),
+    );
   });
 
   it('confirms a read by old answers (S29): caught by the scenario', () => {

@@ -239,7 +239,7 @@ function recover(site: Site, random: Random, ids: readonly number[], survivors: 
     site.wipe(id, true);
     site.start(id);
     const addRequest = site.changeMembership(survivor, 'add', id);
-    if (!site.runUntil(() => addRequest.result?.ok === true && site.view(survivor).inForce, LIVENESS_MS))
+    if (!site.runUntil(() => addRequest.result?.ok === true && site.view(survivor).areMembersEffective, LIVENESS_MS))
       throw new Error(`liveness: kiosk ${id} was not added to the recovered site`);
   }
   checkSellsEverywhere(site, ids);

@@ -577,8 +577,8 @@ export class Site implements World {
   private describePeer(other: KioskId, to: KioskId): Peer {
     const { member: self, supports, engine } = this.kiosk(other);
     const { incarnation } = this.kiosk(to).member;
-    const remembers = engine?.observedVotes(to).find((vote) => vote.incarnation === incarnation) ?? null;
-    return { ...self, supports, remembers };
+    const observedVote = engine?.observedVotes(to).find((vote) => vote.incarnation === incarnation) ?? null;
+    return { ...self, supports, observedVote };
   }
 
   private unlink(self: KioskId, other: KioskId, delayMs: number): void {

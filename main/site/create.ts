@@ -51,7 +51,7 @@ export async function createSite(options: CreateOptions): Promise<Result<SiteFil
     return toFailure(`${folder} holds the keys of a site whose site.json is gone; bring that file back, or choose another folder`);
   await makeSiteFolder(folder);
   await writeDurably(markerFile, '');
-  const site = await makeSiteKeys(folder, parsed.site);
+  const site = await generateSiteKeys(folder, parsed.site);
   // Write this file last: a folder with a site file is complete.
   await writeSite(file, site);
   await rm(markerFile);
@@ -62,7 +62,7 @@ export async function createSite(options: CreateOptions): Promise<Result<SiteFil
  * Generates and writes the keys of all kiosks. The first kiosk signs its own enrolment and those of the others. Returns a copy of the site
  * file that pins the new public keys.
  */
-export async function makeSiteKeys(folder: string, draft: SiteFile): Promise<SiteFile> {
+export async function generateSiteKeys(folder: string, draft: SiteFile): Promise<SiteFile> {
   const [rootId, ...otherIds] = draft.kiosks.map(({ id }) => id) as [KioskId, ...KioskId[]];
   const root = { kiosk: rootId, keys: { ...generateKeys(), backupCode: generateBackupCode() }, keyring: EMPTY_KEYRING };
   let site = pinKeys(draft, enrolRoot(draft.uid, rootId, root.keys));

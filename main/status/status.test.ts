@@ -10,7 +10,7 @@ it('reports that it does not sell if it reaches the leader but is blocked', () =
   const blocked = { canPropose: true, online: false, problem: localized('lost_kiosk_runs', 2) };
   const deps = {
     engine: { ...blocked, tickets: new Tickets(), escrow: { ledger }, config: { dataFolder: '.' } },
-    driver: { view: () => ({ clockOffMs: 0, diskMs: 0, members: [] }) },
+    driver: { view: () => ({ clockOffMs: 0, diskDelayMs: 0, members: [] }) },
     history: { firstSlot: 1 },
     backups: { state: { target: null } },
     links: { reports: { announce } },

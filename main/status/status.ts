@@ -52,7 +52,7 @@ export class Status {
 
   constructor(
     private readonly deps: StatusDeps,
-    private readonly requests: { readonly session: ClerkSession; readonly actions: Outbox },
+    private readonly requests: { readonly session: ClerkSession; readonly outbox: Outbox },
   ) {}
 
   onOpen(): void {
@@ -84,11 +84,11 @@ export class Status {
   /** Updates this kiosk's report, and sends it to the others if it has changed. It never waits for the disk or the printer. */
   announce(): void {
     const { self, history, engine, driver, links } = this.deps;
-    const { clockOffMs, diskMs, members } = driver.view();
+    const { clockOffMs, diskDelayMs, members } = driver.view();
     const { reserves, now } = engine.tickets;
     const { ledger } = engine.escrow;
     const { target, lastGoodAt, error, isOnOwnDisk } = this.deps.backups.state;
-    const isDiskStalled = diskMs > DISK_STALL_MS || findStalledWrite(WRITE_STALLED_MS) !== null;
+    const isDiskStalled = diskDelayMs > DISK_STALL_MS || findStalledWrite(WRITE_STALLED_MS) !== null;
     links.reports.announce({
       version: APP_VERSION,
       isSelling: engine.online,
@@ -148,7 +148,7 @@ export class Status {
     const { driver, self } = this.deps;
     const { members, peers } = driver.view();
     const now = driver.now();
-    const reachedPeers = peers.filter((peer) => peer.reached);
+    const reachedPeers = peers.filter((peer) => peer.isReachable);
     const unlinkedKiosks = members
       .map(({ kiosk }) => kiosk)
       .filter(
@@ -171,7 +171,7 @@ export class Status {
       ...this.listLinkWarnings(),
       lostReserve === null ? null : localized('own_reserve_lost', lostReserve.id),
       stalledFile === null ? null : localized('write_stalled', stalledFile),
-      this.requests.actions.warning,
+      this.requests.outbox.warning,
       checkClock(driver.view().clockOffMs),
       checkVenueSettings(files.site, engine.tickets.venueSettings),
     ].filter((warning) => warning !== null);

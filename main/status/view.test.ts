@@ -12,7 +12,13 @@ import { buildClusterView, classifyConnection, type ViewSources } from './view';
 
 /** A kiosk in a site of three that has not heard from the others yet. */
 const ISOLATED_KIOSK = {
-  replica: { canPropose: false, role: 'follower', bootstrap: null, members: [{ kiosk: 1 }, { kiosk: 2 }, { kiosk: 3 }], connected: [] },
+  replica: {
+    canPropose: false,
+    role: 'follower',
+    bootstrap: null,
+    members: [{ kiosk: 1 }, { kiosk: 2 }, { kiosk: 3 }],
+    connectedPeers: [],
+  },
   self: { id: 1, name: '', host: '127.0.0.1', port: 7401, priority: 0 },
   problem: null,
   isStarting: true,
@@ -54,7 +60,7 @@ describe('the list of kiosks', () => {
     kiosk,
     incarnation: `i${kiosk}`,
     heardMs: 20,
-    reached: true,
+    isReachable: true,
     commitIndex: 40,
     applied: 40,
     firstSlot: 1,
@@ -73,20 +79,20 @@ describe('the list of kiosks', () => {
         role: 'follower',
         canPropose: true,
         leader: 2,
-        majority: true,
+        reachesMajority: true,
         ballot: ZERO_BALLOT,
         members: [1, 2, 3].map(member),
-        inForce: true,
+        areMembersEffective: true,
         commitIndex: 38,
         applied: 38,
         pending: [],
         bootstrap: null,
         removedFrom: null,
-        fetching: null,
+        catchUpProgress: null,
         lostData: false,
         generation: 1,
-        connected: [2, 4],
-        peers: [peer(2, { heardMs: 3_900, reached: false }), peer(4, { commitIndex: 10, reaches: [1, 2] })],
+        connectedPeers: [2, 4],
+        peers: [peer(2, { heardMs: 3_900, isReachable: false }), peer(4, { commitIndex: 10, reaches: [1, 2] })],
         ...replica,
       } as unknown as ViewSources['replica'],
       self: site.kiosks[0]!,
@@ -137,7 +143,7 @@ describe('the list of kiosks', () => {
       role: 'learner',
       canPropose: false,
       members: [],
-      majority: false,
+      reachesMajority: false,
       bootstrap: { kind: 'founding', awaited: [2] },
     };
     expect(view({}, freshReplica).why).toMatchObject({ kind: 'founding' });
@@ -147,7 +153,7 @@ describe('the list of kiosks', () => {
   it('shows who lost its data, who is joining, and who was removed', () => {
     const standings = (replica: object) => view({}, replica).kiosks.map(({ standing }) => standing);
     expect(standings({ peers: [peer(2, { incarnation: 'new' })] })[1]).toBe('lost');
-    expect(standings({ inForce: false })).toEqual(['joining', 'joining', 'joining', 'learner', 'none']);
+    expect(standings({ areMembersEffective: false })).toEqual(['joining', 'joining', 'joining', 'learner', 'none']);
     expect(standings({ role: 'removed' })[0]).toBe('removed');
     expect(standings({ lostData: true })[0]).toBe('lost');
     expect(standings({ members: [2, 3].map(member), role: 'learner' })[0]).toBe('learner');

@@ -69,7 +69,7 @@ export function buildClusterView(sources: ViewSources) {
 
 function listReachableMembers(replica: EngineView, self: number): readonly number[] {
   const isReached = ({ kiosk, incarnation }: Member) =>
-    replica.peers.some((peer) => peer.kiosk === kiosk && peer.incarnation === incarnation && peer.reached);
+    replica.peers.some((peer) => peer.kiosk === kiosk && peer.incarnation === incarnation && peer.isReachable);
   return replica.members.filter((member) => member.kiosk === self || isReached(member)).map(({ kiosk }) => kiosk);
 }
 
@@ -84,27 +84,27 @@ export function classifyConnection(
   // A removal or a disagreement among the initial members is shown immediately, even during startup.
   const isCertain = replica.role === 'removed' || reportedRemovedFrom !== null || replica.bootstrap?.kind === 'disagreement';
   if (isStarting && !isCertain) return 'starting';
-  const reachedPeers = replica.members.length > 0 ? reached.filter((kiosk) => kiosk !== self.id) : replica.connected;
+  const reachedPeers = replica.members.length > 0 ? reached.filter((kiosk) => kiosk !== self.id) : replica.connectedPeers;
   return reachedPeers.length === 0 && replica.members.length !== 1 ? 'cut_off' : 'waiting';
 }
 
 function explainNotSelling({ replica, problem, reportedRemovedFrom, linkError }: ViewSources, reached: readonly number[]): NotSelling {
   if (problem !== null) return { kind: 'problem', said: problem };
-  const isCutOff = !replica.majority && replica.bootstrap?.kind !== 'disagreement';
+  const isCutOff = !replica.reachesMajority && replica.bootstrap?.kind !== 'disagreement';
   if (linkError !== null && isCutOff) return { kind: 'linkError', said: linkError };
   const removedFrom = reportedRemovedFrom ?? replica.removedFrom;
   // Check for removal before bootstrap. Otherwise a new machine with a removed kiosk's id would claim to be waiting for the site to open.
   if (removedFrom !== null && replica.bootstrap?.kind !== 'disagreement') return { kind: 'removed', slot: removedFrom };
   if (replica.bootstrap !== null) return replica.bootstrap;
-  if (replica.fetching !== null) return { kind: 'fetching', have: replica.fetching.done, of: replica.fetching.total };
-  return { kind: replica.majority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
+  if (replica.catchUpProgress !== null) return { kind: 'fetching', have: replica.catchUpProgress.done, of: replica.catchUpProgress.total };
+  return { kind: replica.reachesMajority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
 }
 
 function listKiosks({ replica, addresses, keyring, roster, reports, msSinceHeard, self }: ViewSources): readonly KioskSummary[] {
   const highestCommitIndex = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
   return addresses.all().map(({ kiosk, name, host, port }) => {
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
-    const reachedPeer = peer?.reached ? peer : undefined;
+    const reachedPeer = peer?.isReachable ? peer : undefined;
     const isSelf = kiosk === self.id;
     const kioskCommitIndex = isSelf ? replica.commitIndex : peer?.commitIndex;
     const by = keyring.get(kiosk)?.by ?? null;
@@ -120,7 +120,7 @@ function listKiosks({ replica, addresses, keyring, roster, reports, msSinceHeard
       commitIndex: isSelf ? replica.commitIndex : (reachedPeer?.commitIndex ?? null),
       lag: kioskCommitIndex === undefined ? null : highestCommitIndex - kioskCommitIndex,
       heardMs: isSelf ? 0 : roundElapsedMs(peer === undefined ? msSinceHeard(kiosk) : peer.heardMs),
-      reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (reachedPeer?.reaches ?? null),
+      reaches: isSelf ? replica.peers.filter(({ isReachable }) => isReachable).map((other) => other.kiosk) : (reachedPeer?.reaches ?? null),
       report: reports.get(kiosk),
       enrolment: by === null ? null : { by, clerk, at },
       enrolled: listEnrolledBy([kiosk], keyring, addresses, self.id),
@@ -163,9 +163,9 @@ function classifyMembership(
   if (isSelf) {
     if (replica.role === 'removed') return 'removed';
     if (replica.lostData) return 'lost';
-    return replica.role === 'learner' ? 'learner' : replica.inForce || member === undefined ? 'member' : 'joining';
+    return replica.role === 'learner' ? 'learner' : replica.areMembersEffective || member === undefined ? 'member' : 'joining';
   }
   if (member === undefined) return incarnation === undefined ? 'none' : 'learner';
   if (incarnation !== undefined && incarnation !== member.incarnation) return 'lost';
-  return replica.inForce ? 'member' : 'joining';
+  return replica.areMembersEffective ? 'member' : 'joining';
 }

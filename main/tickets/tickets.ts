@@ -12,7 +12,7 @@ import type { VenueSettings } from '../../shared/domain/site';
 import type { MessageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { canonicalJson } from '../hash';
-import { governsFrom, type MembershipEntry, type Snapshot, type SnapshotPart, toMembershipEntry } from '../log/snapshot';
+import { getFirstGovernedSlot, type MembershipEntry, type Snapshot, type SnapshotPart, toMembershipEntry } from '../log/snapshot';
 import type { Bootstrap, ConfigurationEntry, Member, Value } from '../log/values';
 import { Admissions } from './admissions';
 import { admit } from './commands/admit';
@@ -373,7 +373,7 @@ export class Tickets implements State {
     const membership = toMembershipEntry(
       slot,
       value,
-      previousMembership === undefined ? null : { ...previousMembership, from: governsFrom(previousMembership) },
+      previousMembership === undefined ? null : { ...previousMembership, from: getFirstGovernedSlot(previousMembership) },
     );
     if (membership !== null) this.membership.push(membership);
     for (const { kiosk } of membership?.members ?? []) this.roster.endJoining(kiosk);

@@ -180,7 +180,7 @@ function createDesktopFunctions({ window }: KioskWindow) {
     warmUpBitmapRenderer: () => warmUpBitmapRenderer(printPage),
     encodeBand,
     printWindowToPdf: (sheet: Sheet) => printWindowToPdf(window, sheet),
-    warmPrintPage: () => printPage.warmUp(),
+    preloadPrintPage: () => printPage.warmUp(),
     printers: spooler.printers.bind(spooler),
     submit: spooler.submit.bind(spooler),
     find: spooler.find.bind(spooler),

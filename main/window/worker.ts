@@ -14,9 +14,9 @@ import type { KioskArguments } from '../cli/kioskArguments';
 import { type RunningKiosk, startKiosk } from '../kiosk';
 import { armShutdownWatchdog } from '../kiosk/failStop';
 import { type DocumentRenderer, type Drivers, type PrintQueue, ReceiptSpooler, type Spooler } from '../printing';
-import { PrintQueueStore, printFolder, type SavedQueue } from '../printing/store';
+import { getPrintFolder, PrintQueueStore, type SavedQueue } from '../printing/store';
 import { OpenSales } from '../requests/openSales';
-import { createRouter, createRunningRoutes, createStartupRoutes, type Desktop, type Machine, type Router } from '../requests/routes';
+import { createRouter, createRunningRoutes, createStartupRoutes, type Desktop, type KioskLifecycle, type Router } from '../requests/routes';
 import { SettingsFile } from '../requests/settings';
 import type { Installation } from '../site/installation';
 import type { Result } from '../site/load';
@@ -50,7 +50,7 @@ export interface KioskThread {
 }
 
 /** The functions that the kiosk's thread can call in the main thread (`kiosk.ts`). The `Spooler` methods are used only on Windows. */
-export interface MainThread extends Desktop, Omit<Machine, 'isInstalled'>, Omit<Spooler, 'tracksJobs'> {
+export interface MainThread extends Desktop, Omit<KioskLifecycle, 'isInstalled'>, Omit<Spooler, 'tracksJobs'> {
   log(line: string): void;
   /** Called once this process has locked the data folder, so that a log file may be opened in it. */
   onFolderLocked(folder: string): void;
@@ -149,7 +149,7 @@ async function loadSavedData(folder: string, installation: Installation | null):
   const { language, printsAtOnce } = installation ?? DEFAULT_SETTINGS;
   const [settings, savedQueue] = await Promise.all([
     SettingsFile.open(folder, log, { ...DEFAULT_SETTINGS, language, printsAtOnce }),
-    new PrintQueueStore(printFolder(folder), log).load(),
+    new PrintQueueStore(getPrintFolder(folder), log).load(),
   ]);
   return { settings, savedQueue };
 }
@@ -202,10 +202,10 @@ function setupServices(
     openSales: new OpenSales(kiosk, queue, () => void publisher.publish('openSales')),
     desktop: {
       openPath: main.openPath,
-      warmPrintPage: main.warmPrintPage,
+      preloadPrintPage: main.preloadPrintPage,
       printWindowToPdf: (sheet) => main.printWindowToPdf(sheet).catch(throwPdfFailed),
     },
-    machine: { isInstalled: installation !== null, restart: main.restart, leaveSite: main.leaveSite },
+    lifecycle: { isInstalled: installation !== null, restart: main.restart, leaveSite: main.leaveSite },
     getPrintDeps: () => createPageDeps(printingDeps),
     drivers,
     openDrawer,

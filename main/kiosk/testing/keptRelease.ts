@@ -8,7 +8,7 @@ import { Site } from '../../../e2e/harness/site';
 import { assignFreePorts } from '../../../scripts/ports.mjs';
 import type { ShowResponse } from '../../../shared/api/responses';
 import type { RefundsResponse } from '../../../shared/commands/refunds';
-import { makeSiteKeys, writeSite } from '../../site/create';
+import { generateSiteKeys, writeSite } from '../../site/create';
 import { highWaterMarkFolder } from '../../site/folders';
 import { encodeSigningKey } from '../../site/keys';
 import { ensureAnchor } from '../../storage/anchor';
@@ -101,7 +101,7 @@ export async function createSiteFromRelease(): Promise<{ readonly site: Site; re
   if (key === undefined) await assignFreePorts(site.siteFile);
   else {
     const draft = { ...(await site.readSite()), uid, oldTicketKeys: [encodeSigningKey(createPublicKey(key))] };
-    await writeSite(site.siteFile, await makeSiteKeys(site.siteFolder, draft));
+    await writeSite(site.siteFile, await generateSiteKeys(site.siteFolder, draft));
   }
   return { site, said };
 }

@@ -8,7 +8,7 @@ import { cli } from '../../cli/testing/run';
 import type { AppliedEntry } from '../../log/appliedEntry';
 import type { Bootstrap, Value } from '../../log/values';
 import * as backupCode from '../../site/backupCode';
-import { makeSiteKeys, writeSite } from '../../site/create';
+import { generateSiteKeys, writeSite } from '../../site/create';
 import { highWaterMarkFolder } from '../../site/folders';
 import { loadSite, siteFilePath } from '../../site/load';
 import { Store } from '../../storage';
@@ -105,7 +105,7 @@ export async function writeDataFolder(folder: string, entries: readonly AppliedE
 export async function createTestSite(folder: string): Promise<string> {
   const file = siteFilePath(folder);
   await cli('site', 'create', folder, '--site', 'one', '--kiosks', '2');
-  await writeSite(file, await makeSiteKeys(folder, { ...unwrap(await loadSite(file)), uid: UID }));
+  await writeSite(file, await generateSiteKeys(folder, { ...unwrap(await loadSite(file)), uid: UID }));
   return file;
 }
 

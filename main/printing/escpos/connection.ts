@@ -95,7 +95,7 @@ export class Connection {
    */
   private hasBacklog = true;
   private silentTicks = 0;
-  private settleTicks: number;
+  private settleTicksLeft: number;
   private staleResponses = 0;
   /**
    * Whether the printer has sent a GS r response that was not requested. If so, its GS r responses can't be trusted as acknowledgements.
@@ -111,7 +111,7 @@ export class Connection {
     private readonly onChange: () => void,
   ) {
     const { settings, isInterrupted } = printer;
-    this.settleTicks = settings.proof === 'status' ? FIRST_SETTLE_TICKS : 0;
+    this.settleTicksLeft = settings.proof === 'status' ? FIRST_SETTLE_TICKS : 0;
     link.on('data', (chunk: Buffer) => {
       this.bytesThisTick += chunk.length;
       if (this.bytesThisTick > BYTES_PER_TICK_MAX) return this.close();
@@ -174,7 +174,7 @@ export class Connection {
     const { inFlight, state } = this;
     // If no acknowledgement is expected, the page counts as delivered only once the link's write buffer is empty.
     const isDelivered = inFlight?.isWritten && (inFlight.expectedAck !== 'none' || this.link.writableLength === 0);
-    if (isPrinterUsable(state) && this.settleTicks > 0 && --this.settleTicks === 0) this.wake();
+    if (isPrinterUsable(state) && this.settleTicksLeft > 0 && --this.settleTicksLeft === 0) this.wake();
     if (state === 'unreachable' && this.silentTicks >= DISCONNECT_TICKS) this.close();
     else if (isDelivered && isPrinterUsable(state) && --inFlight.ticksLeft <= 0) this.onTimeout(inFlight);
     // Stop polling a silent printer, so that unanswered polls don't pile up. They would also suppress TCP's keep-alive probes.
@@ -202,7 +202,7 @@ export class Connection {
       if (response.id !== inFlight?.id) return;
       inFlight.ack = 'id';
       if (inFlight.expectedAck === 'id') this.finishPage('printed');
-    } else if (this.settleTicks > 0 && ++this.staleResponses <= STALE_RESPONSES_MAX) this.settleTicks = SETTLE_TICKS;
+    } else if (this.settleTicksLeft > 0 && ++this.staleResponses <= STALE_RESPONSES_MAX) this.settleTicksLeft = SETTLE_TICKS;
     else if (inFlight?.expectedAck === 'status' && inFlight.isWritten && !this.sendsUnsolicitedStatus) {
       if (inFlight.ack === 'none') inFlight.ack = 'status';
       this.finishPage(response.hasPaper ? 'printed' : 'lost');
@@ -213,11 +213,11 @@ export class Connection {
     if (!this.link.writable) return;
     if (performance.now() < this.printer.pulseDeadline && !(this.fault && this.hasBacklog)) {
       this.printer.pulseDeadline = 0;
-      this.write(this.fault ? escpos.REAL_TIME_PULSE : escpos.PULSE);
+      this.write(this.fault ? escpos.REAL_TIME_DRAWER_PULSE : escpos.DRAWER_PULSE);
     }
     if (this.fault) return;
     this.printer.isInterrupted = false;
-    const page = this.settleTicks === 0 ? this.printer.pendingPages.shift() : undefined;
+    const page = this.settleTicksLeft === 0 ? this.printer.pendingPages.shift() : undefined;
     if (page !== undefined) this.send(page).catch(() => this.close());
   }
 

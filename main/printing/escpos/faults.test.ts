@@ -64,7 +64,7 @@ describe.each(['GS ( H', 'GS r', 'nothing'] as const)(
         const findQuestion = () => station.jobs.find(needsClerk);
         while (!isConfirmed()) {
           await advanceUntil(() => isConfirmed() || findQuestion() !== undefined);
-          if (!isConfirmed()) await station.queue.decide(findQuestion()!.id, 'copy');
+          if (!isConfirmed()) await station.queue.executeDecision(findQuestion()!.id, 'copy');
         }
         await advanceUntil(() => answers !== 'nothing' || readPaper(station.printer).includes('5'));
 

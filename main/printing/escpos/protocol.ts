@@ -20,9 +20,9 @@ export const QUERY_STATE = toBytes(0x10, 0x04, 2);
 /** GS r 1 asks for the paper status. It is answered only after all earlier data has been printed. */
 export const QUERY_PAPER = toBytes(0x1d, 0x72, 1);
 /** ESC p opens the drawer once the data before it has been printed. */
-export const PULSE = toBytes(0x1b, 0x70, 0, 25, 250);
+export const DRAWER_PULSE = toBytes(0x1b, 0x70, 0, 25, 250);
 /** DLE DC4 1 opens the drawer immediately, even without paper. Some printers don't support it, and many ignore it after an error. */
-export const REAL_TIME_PULSE = toBytes(0x10, 0x14, 1, 0, 1);
+export const REAL_TIME_DRAWER_PULSE = toBytes(0x10, 0x14, 1, 0, 1);
 
 /**
  * Returns the command GS ( H, which makes the printer echo `id` after printing all earlier data. `id` is four printable ASCII characters.

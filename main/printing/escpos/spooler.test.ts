@@ -16,7 +16,7 @@ async function printUntilPaperOut(station: PrintStation, ticket: number): Promis
 
 /** Prints a test page that looks like the ticket with this number, and advances the clock until the test has ended. */
 async function printTestPage({ spooler }: PrintStation, number: number) {
-  const result = spooler.test(NAME, async (paper) => drawTicket(number, 0, paper));
+  const result = spooler.printTestPage(NAME, async (paper) => drawTicket(number, 0, paper));
   let hasEnded = false;
   void Promise.allSettled([result]).then(() => (hasEnded = true));
   await advanceUntil(() => hasEnded);

@@ -21,7 +21,7 @@ import { openLink } from './link';
 const RECONNECT_INTERVAL_MS = 1_000;
 /** A request to open the drawer is dropped if it can't be sent within this time, because the clerk may have walked away. */
 const PULSE_DEADLINE_MS = 3_000;
-/** How long `test` waits for a printer's first response. */
+/** How long `printTestPage` waits for a printer's first response. */
 const FIRST_RESPONSE_TIMEOUT_MS = 1_500;
 /** How many page outcomes are kept. The queue fetches each one as soon as it is known. */
 const OUTCOMES_MAX = 100;
@@ -147,7 +147,7 @@ export class ReceiptSpooler implements Spooler {
    * Prints a test page, detects how the printer acknowledges pages, and saves the result in the printer's settings.
    * @throws AppError if the printer is not ready, or stops before the page is fully printed
    */
-  async test(name: string, render: (paper: Roll) => Promise<Printout>): Promise<AckKind> {
+  async printTestPage(name: string, render: (paper: Roll) => Promise<Printout>): Promise<AckKind> {
     const printer = this.requirePrinter(name);
     const printout = await render(printer.settings.paper);
     const signal = AbortSignal.timeout(FIRST_RESPONSE_TIMEOUT_MS);

@@ -30,13 +30,13 @@ export function makeSavedQueue(jobs: readonly PrintJob[], save?: (job: PrintJob)
 export function startQueue(log: FakeLog, deps: Partial<QueueDeps>): PrintQueue {
   const queue = new PrintQueue({
     kiosk: 1,
-    saved: makeSavedQueue([]),
+    savedQueue: makeSavedQueue([]),
     ticketFolder: '',
     spooler: EMPTY_SPOOLER,
     receiptSpooler: { ...EMPTY_SPOOLER },
-    sale: (id) => (id === log.sale.sale ? log.sale : null),
+    findSale: (id) => (id === log.sale.sale ? log.sale : null),
     isOffline: () => false,
-    owns: () => false,
+    ownsSale: () => false,
     isBeingCancelled: () => false,
     execute: log.execute,
     render: () => expect.unreachable(),

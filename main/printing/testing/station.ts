@@ -126,7 +126,7 @@ export class PrintStation {
       openLink: (address) => (this.link = this.connect(address)),
     });
     const queue = startQueue(log, {
-      saved,
+      savedQueue: saved,
       ticketFolder: tempPath(),
       spooler: { ...EMPTY_SPOOLER, printers: () => new Promise(() => {}) },
       receiptSpooler: this.spooler,

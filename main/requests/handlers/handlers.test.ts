@@ -5,7 +5,7 @@ import type { HandlerDeps } from './handler';
 import { handleRecover } from './recover';
 import { handleShow } from './show';
 
-function createIsolatedKiosk(fetching: { readonly done: number; readonly total: number } | null) {
+function createIsolatedKiosk(catchUpProgress: { readonly done: number; readonly total: number } | null) {
   const recoveries: unknown[] = [];
   const events = [
     { id: 'match', remaining: 9 },
@@ -13,7 +13,7 @@ function createIsolatedKiosk(fetching: { readonly done: number; readonly total: 
     { id: 'cup', remaining: 0, holds: [{ n: 9 }], downward: true },
     { id: 'over', remaining: 0 },
   ];
-  const replica = { members: [{ kiosk: 1 }, { kiosk: 2 }], majority: false, canPropose: false, fetching, generation: 2 };
+  const replica = { members: [{ kiosk: 1 }, { kiosk: 2 }], reachesMajority: false, canPropose: false, catchUpProgress, generation: 2 };
   const deps = {
     self: { id: 1 },
     files: { site: { site: 'test' } },

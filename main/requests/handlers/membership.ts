@@ -52,7 +52,7 @@ export class MembershipHandler {
     if (!this.deps.engine.tickets.findKnownResult(command)?.ok) return this.submit('change', command, onProgress);
     if (change.kind === 'leader' && this.deps.driver.view().leader !== change.kiosk)
       return refuse('not_allowed', messageFields('not_leading', change.kiosk));
-    if (!this.deps.driver.view().inForce) return refuse('timeout', messageFields('unknown_yet', requestId));
+    if (!this.deps.driver.view().areMembersEffective) return refuse('timeout', messageFields('unknown_yet', requestId));
     return this.buildResponse('change', requestId, change.kiosk, null);
   }
 
@@ -87,14 +87,14 @@ export class MembershipHandler {
   }
 
   private buildResponse(op: ChangeResponse['op'], requestId: string, kiosk: number, slot: Slot | null): ChangeResponse {
-    const { members, inForceFrom } = this.deps.driver.view();
+    const { members, membersEffectiveFrom } = this.deps.driver.view();
     return {
       ok: true,
       op,
       requestId,
       kiosk,
       members: members.map((member) => member.kiosk),
-      ...(slot !== null && slot + ALPHA === inForceFrom ? { inForce: inForceFrom } : {}),
+      ...(slot !== null && slot + ALPHA === membersEffectiveFrom ? { inForce: membersEffectiveFrom } : {}),
     };
   }
 
@@ -104,7 +104,7 @@ export class MembershipHandler {
     const replica = this.deps.driver.view();
     const chosenSlot = this.deps.engine.requests.findChosenSlot(command);
     if (chosenSlot !== null) return { ...base, progress: 'voting', percent: toPercent(replica.commitIndex - chosenSlot, ALPHA) };
-    if (command.change.kind === 'remove') return this.measureRemoval(base, replica, kiosk);
+    if (command.change.kind === 'remove') return this.measureRemovalProgress(base, replica, kiosk);
     if (command.change.kind === 'leader' || command.change.kind === 'address') return { ...base, progress: 'voting', percent: 0 };
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
     if (kiosk === this.deps.self.id)
@@ -118,7 +118,11 @@ export class MembershipHandler {
   }
 
   /** Returns the progress of a removal, which has to wait until a majority of the remaining members have the whole history. */
-  private measureRemoval(base: Omit<ProgressResponse, 'progress' | 'percent'>, replica: EngineView, kiosk: number): ProgressResponse {
+  private measureRemovalProgress(
+    base: Omit<ProgressResponse, 'progress' | 'percent'>,
+    replica: EngineView,
+    kiosk: number,
+  ): ProgressResponse {
     const remainingMembers = replica.members.filter((member) => member.kiosk !== kiosk);
     const fractions = remainingMembers.map((member) => {
       if (member.kiosk === this.deps.self.id) return computeHistoryFraction(this.deps.history.firstSlot, replica.applied);
@@ -134,12 +138,13 @@ export class MembershipHandler {
 
   /** Explains why there is no majority for a change, if possible by naming the members that are missing. */
   private explainNoMajority(): MessageFields {
-    const { members, peers, majority } = this.deps.driver.view();
+    const { members, peers, reachesMajority } = this.deps.driver.view();
     const unreachableMembers = members.filter(
       (member) =>
         member.kiosk !== this.deps.self.id && !peers.some((peer) => peer.kiosk === member.kiosk && peer.incarnation === member.incarnation),
     );
-    if (unreachableMembers.length === 0 || majority || this.deps.feed.view.role === 'removed') return explainNotSent('changed', this.deps);
+    if (unreachableMembers.length === 0 || reachesMajority || this.deps.feed.view.role === 'removed')
+      return explainNotSent('changed', this.deps);
     return messageFields(
       'majority_away',
       unreachableMembers.map(({ kiosk }) => kiosk),

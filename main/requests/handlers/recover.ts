@@ -16,9 +16,9 @@ export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequ
   if (replica.members.length === 0) return refuse('not_allowed', messageFields('no_log'));
   // A removed kiosk never reaches a majority, even if the site is healthy, so it can't tell whether a recovery is needed.
   if (deps.feed.view.role === 'removed') return refuse('not_allowed', messageFields('recover_removed'));
-  if (replica.majority || replica.canPropose) return refuse('not_allowed', messageFields('nothing_to_recover'));
+  if (replica.reachesMajority || replica.canPropose) return refuse('not_allowed', messageFields('nothing_to_recover'));
   // Recovery is not possible while this kiosk is catching up, because a snapshot may be about to replace its log.
-  if (replica.fetching !== null) return refuse('not_allowed', messageFields('recover_while_fetching'));
+  if (replica.catchUpProgress !== null) return refuse('not_allowed', messageFields('recover_while_fetching'));
   const events = deps.engine.tickets.events();
   const eventIds = events.map(({ id }) => id);
   const unknownEntry = heldBack.find(({ event }) => !eventIds.includes(event));

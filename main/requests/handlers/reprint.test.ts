@@ -18,11 +18,11 @@ async function replaceBoth() {
   const response = { ...result, requestId: 'lost', tickets: [11, 12] } as ReplaceResponse;
   const sale = (id: string) => office.tickets.sale(id);
   const queuedNumbers: number[] = [];
-  const add = async (jobs: QueueDeps['saved']['jobs']) =>
+  const add = async (jobs: QueueDeps['savedQueue']['jobs']) =>
     queuedNumbers.push(...jobs.flatMap(({ tickets }) => tickets.map(({ number }) => number)));
   const spooler = { printers: async () => [] };
-  const saved = { store: { add }, jobs: [], choice: null };
-  const queue = new PrintQueue({ saved, spooler, receiptSpooler: spooler, sale } as unknown as QueueDeps);
+  const savedQueue = { store: { add }, jobs: [], choice: null };
+  const queue = new PrintQueue({ savedQueue, spooler, receiptSpooler: spooler, findSale: sale } as unknown as QueueDeps);
   await queue.stop();
   const reprinter = new Reprinter({ engine: { sale, problem: null }, log: vi.fn() } as unknown as HandlerDeps);
   reprinter.enqueue = (order) => queue.add({ ...order, clerk: 'ann', printer: null, paper: 'sheet' });

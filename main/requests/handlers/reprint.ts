@@ -29,7 +29,7 @@ export class Reprinter {
     const sale = this.deps.engine.sale(response.sale)!;
     const tickets = (sale.replacements ?? []).filter((replacement) => {
       const status = findTicketStatus(sale, replacement)!;
-      return replacement.slot === response.slot && !status.void && status.claims === replacement.copy;
+      return replacement.slot === response.slot && !status.isVoid && status.claimCount === replacement.copy;
     });
     const references = tickets.map(({ event, number }) => ({ event, number }));
     if (references.length === 0) return response;

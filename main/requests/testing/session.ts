@@ -13,7 +13,7 @@ export function hashTestPin(pin: string): PinHash {
 export function createSession(tickets: Tickets, overrides: Partial<ClerkSessionDeps> = {}): ClerkSession {
   return new ClerkSession({
     kiosk: 1,
-    demo: false,
+    isDemo: false,
     engine: { tickets, findOpenShift: (clerk) => tickets.shifts.findOpen(1, clerk) },
     requests: { handle: () => Promise.reject(new Error('unexpected request')), findPendingCommand: () => null },
     driver: { confirm: async () => true, now: () => 0 },

@@ -61,7 +61,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     const site = openSite(seed, { kiosks: 4 });
     const slot = site.checker.length + 1;
     addKiosks(site, 1, [4]);
-    expect(site.view(2).inForceFrom).toBe(slot + ALPHA);
+    expect(site.view(2).membersEffectiveFrom).toBe(slot + ALPHA);
     awaitConvergence(site);
     // Now a majority is three of four.
     site.isolate(3);

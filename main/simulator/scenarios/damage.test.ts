@@ -35,7 +35,7 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     // The wiped kiosk can't be added as a new member. It has to be readmitted.
     expect(awaitResult(site, site.changeMembership(leader, 'add', victim))).toMatchObject({ ok: false, reason: 'not_allowed' });
     expect(awaitResult(site, site.changeMembership(victim, 'readmit', victim))).toMatchObject({ ok: true });
-    waitUntil(site, () => site.view(leader).inForce && !site.view(victim).lostData, 10_000);
+    waitUntil(site, () => site.view(leader).areMembersEffective && !site.view(victim).lostData, 10_000);
     expect(site.checker.members).toHaveLength(3);
     // The readmitted kiosk's vote counts, so the site sells without the other kiosk.
     site.crash(other);
@@ -89,7 +89,7 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
       const pendingSale = site.buy(3, 1);
       site.run(3_000);
       expect(pendingSale.result).toBeNull();
-      expect(site.view(3)).toMatchObject({ majority: false, canPropose: false });
+      expect(site.view(3)).toMatchObject({ reachesMajority: false, canPropose: false });
       site.recover(3);
       expect(site.view(3)).toMatchObject({ generation: 2, members: [{ kiosk: 3 }] });
       expect(awaitResult(site, pendingSale)).toMatchObject({ ok: true });
@@ -98,7 +98,7 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
       const oldGenerationSale = site.buy(1, 1);
       site.run(3_000);
       expect(oldGenerationSale.result).toBeNull();
-      expect(site.view(1)).toMatchObject({ generation: 1, connected: [] });
+      expect(site.view(1)).toMatchObject({ generation: 1, connectedPeers: [] });
       site.crash(1);
       site.crash(3);
       site.start(3);

@@ -53,6 +53,10 @@ export function restartOffline(site: Site, id: number): void {
 export function addKiosks(site: Site, viaKiosk: number, kiosks: readonly number[]): void {
   for (const kiosk of kiosks) {
     expect(awaitResult(site, site.changeMembership(viaKiosk, 'add', kiosk))).toMatchObject({ ok: true });
-    waitUntil(site, () => site.view(viaKiosk).inForce && site.view(viaKiosk).members.some((member) => member.kiosk === kiosk), 10_000);
+    waitUntil(
+      site,
+      () => site.view(viaKiosk).areMembersEffective && site.view(viaKiosk).members.some((member) => member.kiosk === kiosk),
+      10_000,
+    );
   }
 }

@@ -80,13 +80,13 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     expect(awaitResult(site, removal)).toMatchObject({ ok: true });
     expect(longestWaitMs).toBeLessThan(400);
     waitUntil(site, () => site.view(leader).role === 'removed', 5_000);
-    expect(site.view(leader).removedFrom).toBe(site.view(follower).inForceFrom);
+    expect(site.view(leader).removedFrom).toBe(site.view(follower).membersEffectiveFrom);
   });
 
   it('change address moves a member, and its vote still counts', () => {
     const site = openSite(seed);
     expect(awaitResult(site, site.move(1, 2, 7_555))).toMatchObject({ ok: true });
-    waitUntil(site, () => site.view(1).inForce, 10_000);
+    waitUntil(site, () => site.view(1).areMembersEffective, 10_000);
     expect(site.view(3).members.find(({ kiosk }) => kiosk === 2)?.port).toBe(7_555);
     site.crash(site.leader() === 1 ? 3 : 1);
     expect(awaitResult(site, site.buy(2, 1))).toMatchObject({ ok: true });

@@ -68,11 +68,11 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     awaitResult(site, site.buy(4, 1));
     for (const kiosk of [1, 2, 4]) {
       expect(awaitResult(site, site.changeMembership(3, 'remove', kiosk))).toMatchObject({ ok: true });
-      waitUntil(site, () => site.view(3).inForce && site.view(3).canPropose, 10_000);
+      waitUntil(site, () => site.view(3).areMembersEffective && site.view(3).canPropose, 10_000);
       awaitResult(site, site.buy(3, 1));
     }
     expect(awaitResult(site, site.changeMembership(3, 'remove', 5))).toMatchObject({ ok: true });
-    waitUntil(site, () => site.view(3).inForce, 10_000);
+    waitUntil(site, () => site.view(3).areMembersEffective, 10_000);
     for (const kiosk of [1, 2, 4, 5]) site.crash(kiosk);
     site.crash(3);
     site.start(3);
@@ -114,7 +114,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     const sellDuring = (change: ClientRequest) => {
       const sellAndCheck = () => {
         sales.push(site.buy(((sales.length * 7) % 3) + 3, 1));
-        return change.result !== null && site.view(3).inForce;
+        return change.result !== null && site.view(3).areMembersEffective;
       };
       waitUntil(site, sellAndCheck, 30_000);
       expect(change.result).toMatchObject({ ok: true });
@@ -137,7 +137,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     const [leader, offlineKiosk, follower] = leaderFirst(site);
     site.crash(offlineKiosk);
     awaitResult(site, site.changeMembership(follower, 'remove', offlineKiosk));
-    waitUntil(site, () => site.view(follower).inForce, 10_000);
+    waitUntil(site, () => site.view(follower).areMembersEffective, 10_000);
     site.start(offlineKiosk);
     waitUntil(site, () => site.view(offlineKiosk).role === 'removed', 5_000);
     expect(site.leader()).toBe(leader);

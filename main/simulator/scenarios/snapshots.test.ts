@@ -84,7 +84,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
     addKiosks(site, 1, [4, 5]);
     for (const kiosk of [1, 2]) {
       expect(awaitResult(site, site.changeMembership(3, 'remove', kiosk), 30_000)).toMatchObject({ ok: true });
-      waitUntil(site, () => site.view(3).inForce, 10_000);
+      waitUntil(site, () => site.view(3).areMembersEffective, 10_000);
     }
     expect([3, 4, 5].filter((kiosk) => site.kiosk(kiosk).disk.firstSlot === 1).length).toBeGreaterThanOrEqual(2);
     awaitResult(site, site.buy(4, 1));

@@ -58,14 +58,14 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
   let latestView = service.view();
   const queue = new PrintQueue({
     kiosk: latestView.kiosk.id,
-    saved: deps.savedQueue,
+    savedQueue: deps.savedQueue,
     ticketFolder: deps.ticketFolder,
     spooler: system.spooler,
     receiptSpooler: receipt.spooler,
-    sale: (id) => service.sale(id),
+    findSale: (id) => service.sale(id),
     isBeingCancelled: (requestId) => isBeingCancelled(service.view(), requestId),
     isOffline: () => latestView.connection !== 'selling',
-    owns: (sale) => deps.kiosk.owns(sale),
+    ownsSale: (sale) => deps.kiosk.owns(sale),
     // Attribute each print claim to the clerk who is signed in now, because that clerk hands the ticket out.
     execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
     render: (job, subject) =>

@@ -10,7 +10,7 @@ import { findBackups, findBackupsIn } from '../../operator/findBackups';
 import { type InspectedBackup, inspectBackup, restoreAsNewSite } from '../../operator/newSite';
 import { joinSite } from '../../pairing/joiner';
 import { type Drivers, layOutRecoverySheet, layOutTestPage, printPage, renderSlips } from '../../printing';
-import { PrintQueueStore, printFolder } from '../../printing/store';
+import { getPrintFolder, PrintQueueStore } from '../../printing/store';
 import { writeWithUniqueName } from '../../reports/exportFiles';
 import { createReceiptPrinterRoutes, route } from '../../requests/routes';
 import type { KioskFiles } from '../../site/create';
@@ -64,7 +64,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       const installation = await install(files, installationChoices, { data }).catch((error: NodeJS.ErrnoException) => {
         throw appError('setup_unwritable', appHomeFolder(), error.code ?? error.message);
       });
-      const store = new PrintQueueStore(printFolder(dataFolder(site.site, kiosk)), log);
+      const store = new PrintQueueStore(getPrintFolder(dataFolder(site.site, kiosk)), log);
       await store
         .saveChoice({ printer, paper })
         .then(() => store.saveReceiptPrinters(drivers.receipt.spooler.settings))
