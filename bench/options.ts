@@ -1,7 +1,7 @@
 import os from 'node:os';
 import { Argument } from 'commander';
 import { createProgram } from '../main/cli/command';
-import { integerParser, parsePath } from '../main/cli/options';
+import { createIntegerParser, parsePath } from '../main/cli/options';
 
 export interface Options {
   readonly bench: string;
@@ -43,15 +43,19 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     .addHelpText('after', BENCHES_HELP)
     .addArgument(new Argument('[bench]', 'the bench to run').choices(benches).default('compare'))
     .option('--only <part>', 'run one part of compare or window')
-    .option('--passes <n>', 'how often latency, evening and growth repeat a measurement', integerParser('--passes', 1, 100), 5)
+    .option('--passes <n>', 'how often latency, evening and growth repeat a measurement', createIntegerParser('--passes', 1, 100), 5)
     .option(
       '--seconds <n>',
       'the length of a pass; the warm-up of latency and a pass of the evening take three times as long',
-      integerParser('--seconds', 1, 30),
+      createIntegerParser('--seconds', 1, 30),
       3,
     )
-    .option('--rounds <n>', 'how often outage, start, click and printer repeat', integerParser('--rounds', 1, 1_000), 20)
-    .option('--count <n>', 'the number of sales (default: 100000 for window, 1000000 for growth)', integerParser('--count', 1, 1_000_000))
+    .option('--rounds <n>', 'how often outage, start, click and printer repeat', createIntegerParser('--rounds', 1, 1_000), 20)
+    .option(
+      '--count <n>',
+      'the number of sales (default: 100000 for window, 1000000 for growth)',
+      createIntegerParser('--count', 1, 1_000_000),
+    )
     .option(
       '--baseline <dir>',
       "another built checkout to measure in evening, start and click; the evening's bound is a third of its time",

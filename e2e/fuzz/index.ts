@@ -1,5 +1,5 @@
 import { createProgram, FAILURE_STATUS, runProgram } from '../../main/cli/command';
-import { integerParser } from '../../main/cli/options';
+import { createIntegerParser } from '../../main/cli/options';
 import { type FuzzResult, fuzz, type Latencies, openSite } from './run';
 
 const DEFAULT_COUNT = 1_000_000;
@@ -50,8 +50,8 @@ const program = createProgram('npm run fuzz --')
       'of a fourth kiosk, and as a machine that wants to join. It fails if an attacker joins, a kiosk dies, ' +
       'a sale is refused, or a response takes 5 s.',
   )
-  .option('--count <n>', 'how many frames and messages to send', integerParser('--count', 1), DEFAULT_COUNT)
-  .option('--seed <n>', 'decides what is sent (default: random)', integerParser('--seed', 0))
+  .option('--count <n>', 'how many frames and messages to send', createIntegerParser('--count', 1), DEFAULT_COUNT)
+  .option('--seed <n>', 'decides what is sent (default: random)', createIntegerParser('--seed', 0))
   .option('--json', 'print the result as JSON')
   .action(main);
 

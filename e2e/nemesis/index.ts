@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { Option } from 'commander';
 import { createProgram, FAILURE_STATUS, runProgram } from '../../main/cli/command';
-import { integerParser } from '../../main/cli/options';
+import { createIntegerParser } from '../../main/cli/options';
 import { TestProcess } from '../harness/process';
 import { type RunMode, type RunOptions, type RunResult, run } from './run';
 import { findSandbox, prepareSandbox, type Sandbox } from './sandbox';
@@ -106,21 +106,21 @@ const program = createProgram('npm run nemesis --')
   .option(
     '--runs <n>',
     `the number of runs (default: ${DEFAULT_RUNS}; 1 with --cuts or --reserves)`,
-    integerParser('--runs', 1, SECONDS_MAX),
+    createIntegerParser('--runs', 1, SECONDS_MAX),
   )
   .option(
     '--seconds <n>',
     'the length of a run; its faults are repeated if too little got done',
-    integerParser('--seconds', 1, SECONDS_MAX),
+    createIntegerParser('--seconds', 1, SECONDS_MAX),
     DEFAULT_SECONDS,
   )
   .option(
     '--seed <n>',
     'the seed of the first run; the next ones count up. It repeats the faults, not the timing',
-    integerParser('--seed', 0),
+    createIntegerParser('--seed', 0),
   )
-  .option('--cuts <n>', 'instead: n kiosks, with every minority cut off in one or both directions', integerParser('--cuts', 3, 5))
-  .option('--most <n>', 'at most this many of those cuts', integerParser('--most', 1, SECONDS_MAX))
+  .option('--cuts <n>', 'instead: n kiosks, with every minority cut off in one or both directions', createIntegerParser('--cuts', 3, 5))
+  .option('--most <n>', 'at most this many of those cuts', createIntegerParser('--most', 1, SECONDS_MAX))
   .addOption(
     new Option(
       '--reserves',

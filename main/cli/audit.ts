@@ -6,7 +6,7 @@ import { type HistorySource, openSourceWithSiteCode } from '../operator/source';
 import { loadTrustAnchor, NO_TRUST_ANCHOR } from '../operator/trustAnchor';
 import { loadSite } from '../site/load';
 import { FAILURE_STATUS, print, USAGE_STATUS, unwrap } from './command';
-import { fingerprintOption, parsePath, siteOption } from './options';
+import { createFingerprintOption, createSiteOption, parsePath } from './options';
 
 interface Options {
   readonly site?: string;
@@ -15,7 +15,7 @@ interface Options {
   readonly json?: true;
 }
 
-export function define(command: Command, installedSite?: string): void {
+export function defineSubcommand(command: Command, installedSite?: string): void {
   command
     .description(
       'Checks the history of a site entry by entry: each has to follow from the one before by the chain of hashes, and applying ' +
@@ -25,8 +25,8 @@ export function define(command: Command, installedSite?: string): void {
         'earlier signed backup shows it.',
     )
     .argument('<history...>', "a kiosk's data folder or a backup")
-    .addOption(siteOption(installedSite, "the site's site.json, against which a history's site and a backup's signer are checked"))
-    .addOption(fingerprintOption())
+    .addOption(createSiteOption(installedSite, "the site's site.json, against which a history's site and a backup's signer are checked"))
+    .addOption(createFingerprintOption())
     .option('--code-file <file>', 'the code that a backup was encrypted with', parsePath)
     .option('--json', 'print one line of JSON for each history')
     .addHelpText('after', '\nExit status: 0 verified, 1 not verified, 2 wrong arguments.')

@@ -7,7 +7,7 @@ import { readCodeFile, writeCodeFile } from '../operator/encryptedFile';
 import { locateKiosk } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { CommandError, print, printError, UsageError, unwrap } from './command';
-import { dataOption, type PathOptions, parseKioskId, parsePath, siteOption } from './options';
+import { createDataOption, createSiteOption, type PathOptions, parseKioskId, parsePath } from './options';
 
 interface Options extends PathOptions {
   readonly codeFile?: string;
@@ -15,7 +15,7 @@ interface Options extends PathOptions {
   readonly job?: string;
 }
 
-export function define(command: Command, installedSite?: string): void {
+export function defineSubcommand(command: Command, installedSite?: string): void {
   command
     .description(
       'Writes everything that was sold into one file, which can be checked (audit) and restored (restore). The kiosk can sell ' +
@@ -27,8 +27,8 @@ export function define(command: Command, installedSite?: string): void {
     )
     .argument('[kiosk_id]', "the kiosk's number", parseKioskId)
     .argument('[file]', 'the backup to write', parsePath)
-    .addOption(siteOption(installedSite))
-    .addOption(dataOption())
+    .addOption(createSiteOption(installedSite))
+    .addOption(createDataOption())
     .option('--code-file <file>', 'encrypt the backup with the code in this file; audit and restore need the same code', parsePath)
     .option('--new-code <file>', 'make such a file with a new code, instead of a backup', parsePath)
     .addOption(new Option('--job <json>').hideHelp())

@@ -6,7 +6,7 @@ import { Client } from '../client/client';
 import { locateKiosk, type Result } from '../site/load';
 import { isInstalled, toolCommand } from '../site/remedies';
 import { CommandError, printError, UsageError } from './command';
-import { dataOption, type PathOptions, parseKioskId, siteOption } from './options';
+import { createDataOption, createSiteOption, type PathOptions, parseKioskId } from './options';
 
 /** The exit status after an internal error. It must differ from 1, which says that a request was refused and had no effect. */
 const FATAL_STATUS = 70;
@@ -17,7 +17,7 @@ interface Options extends PathOptions {
   readonly json?: true;
 }
 
-export function define(command: Command, installedSite?: string): void {
+export function defineSubcommand(command: Command, installedSite?: string): void {
   command
     .description(
       'Sends a command to a running kiosk. Without a command it reads commands, one per line, and does not wait for an answer ' +
@@ -25,8 +25,8 @@ export function define(command: Command, installedSite?: string): void {
     )
     .argument('<kiosk_id>', "the kiosk's number")
     .argument('[command...]', 'one of the commands below')
-    .addOption(siteOption(installedSite))
-    .addOption(dataOption())
+    .addOption(createSiteOption(installedSite))
+    .addOption(createDataOption())
     .option('--json', 'print each answer as one line of JSON')
     // Let unknown options through, because they belong to the command that is sent to the kiosk, as in `buy 2 --id a1`.
     .allowUnknownOption()

@@ -4,11 +4,11 @@ import type { Check } from '../../shared/domain/findings';
 import { runChecks } from '../operator/doctor/doctor';
 import { defaultSiteFile } from '../site/folders';
 import { FAILURE_STATUS, print } from './command';
-import { dataOption, type PathOptions, parseKioskId, siteOption } from './options';
+import { createDataOption, createSiteOption, type PathOptions, parseKioskId } from './options';
 
 const LABELS = { good: ' ok ', warning: 'WARN', bad: 'BAD ' } as const;
 
-export function define(command: Command, installedSite?: string): void {
+export function defineSubcommand(command: Command, installedSite?: string): void {
   command
     .description(
       'Checks everything that a kiosk needs on this machine, and says how to fix what is wrong: site file, keys, ' +
@@ -17,8 +17,8 @@ export function define(command: Command, installedSite?: string): void {
         'can be switched off. It changes nothing.',
     )
     .argument('<kiosk_id>', "the kiosk's number", parseKioskId)
-    .addOption(siteOption(installedSite))
-    .addOption(dataOption())
+    .addOption(createSiteOption(installedSite))
+    .addOption(createDataOption())
     .option('--json', 'print the results as JSON')
     .addHelpText('after', '\nExit status: 0 good or only warnings, 1 something is bad, 2 wrong arguments.')
     .action(async (kiosk: KioskId, { site, data, json }: PathOptions & { readonly json?: true }) => {

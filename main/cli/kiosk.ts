@@ -10,7 +10,7 @@ import { addKioskOptions, findJoinedKiosk, type KioskArguments, type KioskOption
  * Defines the `kiosk` subcommand, which runs a kiosk without a window. `npm run kiosk` uses this subcommand if it is given `--headless`,
  * and starts Electron otherwise.
  */
-export function define(command: Command): void {
+export function defineSubcommand(command: Command): void {
   addKioskOptions(command)
     .description(
       "Runs one kiosk in a window. Ctrl-C stops it, and so does the client's command stop. Closing the window kills the process, " +

@@ -6,7 +6,7 @@ import type { Result } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { type MetricsAddress, parseMetricsAddress } from '../status/metricsAddress';
 import { createProgram, describeUsageError, UsageError } from './command';
-import { dataOption, type PathOptions, parseKioskId, parsePath, siteOption } from './options';
+import { createDataOption, createSiteOption, type PathOptions, parseKioskId, parsePath } from './options';
 
 export interface KioskArguments {
   readonly kiosk: KioskId;
@@ -40,8 +40,8 @@ const USAGE =
 export function addKioskOptions(command: Command): Command {
   return command
     .argument('[kiosk_id]', "the kiosk's number (default: the kiosk that has joined with --join)", parseKioskId)
-    .addOption(siteOption())
-    .addOption(dataOption())
+    .addOption(createSiteOption())
+    .addOption(createDataOption())
     .option('--join <address>', 'join the site of the kiosk at HOST[:PORT], and run as a new kiosk. Give it at the first start only')
     .option('--code-file <file>', 'with --join: the file with the code that the command invite has shown there', parsePath)
     .option('--name <name>', "with --join: the new kiosk's name")

@@ -7,7 +7,7 @@ import { UsageError } from './command';
 /** The options and value parsers that several commands share. Every parser throws a `UsageError` if its text is invalid. */
 
 /** Returns a parser for integers from `min` to `max`, written in plain digits. `name` is used in its error message. */
-export function integerParser(name: string, min: number, max = Number.MAX_SAFE_INTEGER): (text: string) => number {
+export function createIntegerParser(name: string, min: number, max = Number.MAX_SAFE_INTEGER): (text: string) => number {
   return (text) => {
     const value = Number(text);
     if (/^\d+$/.test(text) && value >= min && value <= max) return value;
@@ -15,7 +15,7 @@ export function integerParser(name: string, min: number, max = Number.MAX_SAFE_I
   };
 }
 
-export const parseKioskId: (text: string) => KioskId = integerParser('a kiosk id', 1, KIOSK_ID_MAX);
+export const parseKioskId: (text: string) => KioskId = createIntegerParser('a kiosk id', 1, KIOSK_ID_MAX);
 
 /** Resolves a path relative to the folder in which the user typed the command. @throws UsageError if it is empty or is an option */
 export function parsePath(text: string): string {
@@ -26,22 +26,25 @@ export function parsePath(text: string): string {
 }
 
 /** Returns the `--site` option. On an installed kiosk it defaults to `installedSite`. */
-export function siteOption(installedSite?: string, description = "the site's site.json (default: the demo site of npm start)"): Option {
+export function createSiteOption(
+  installedSite?: string,
+  description = "the site's site.json (default: the demo site of npm start)",
+): Option {
   const option = new Option('--site <file>', installedSite === undefined ? description : "the site's site.json").argParser(parsePath);
   return installedSite === undefined ? option : option.default(installedSite, 'the site that this machine was set up for');
 }
 
 /** Returns the `--data` option. Its value is an absolute path. */
-export function dataOption(): Option {
+export function createDataOption(): Option {
   const description = "the kiosk's data folder (default: the site's folder in $QUORUM_HOME or in your data folder)";
   return new Option('--data <dir>', description).argParser(parsePath);
 }
 
-export function fingerprintOption(): Option {
+export function createFingerprintOption(): Option {
   return new Option('--fingerprint <text>', "the fingerprint on the site's recovery sheet, against which a backup's signer is checked");
 }
 
-/** The values of `siteOption` and `dataOption`, as absolute paths. */
+/** The values of `createSiteOption` and `createDataOption`, as absolute paths. */
 export interface PathOptions {
   readonly site?: string;
   readonly data?: string;

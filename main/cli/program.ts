@@ -3,8 +3,8 @@ import { createProgram, runProgram } from './command';
 
 export interface Subcommand {
   readonly summary: string;
-  /** Imports the subcommand's module. The module's `define` function sets up the arguments, help text and action. */
-  readonly load: () => Promise<{ define(command: Command, installedSite?: string): void }>;
+  /** Imports the subcommand's module. The module's `defineSubcommand` function sets up the arguments, help text and action. */
+  readonly load: () => Promise<{ defineSubcommand(command: Command, installedSite?: string): void }>;
 }
 
 /** The subcommands that are available both in a source checkout and in an installed app. */
@@ -35,7 +35,7 @@ export async function runCli(
   const selectedName = args.find((word) => word !== 'help');
   for (const [name, { summary, load }] of Object.entries(subcommands)) {
     const command = program.command(name).summary(summary);
-    if (name === selectedName) (await load()).define(command, installedSite);
+    if (name === selectedName) (await load()).defineSubcommand(command, installedSite);
   }
   return runProgram(program, args);
 }

@@ -15,7 +15,7 @@ import { formatFingerprint } from '../site/keys';
 import { locateKiosk, siteFilePath } from '../site/load';
 import { exists } from '../storage/files';
 import { CommandError, print, UsageError, unwrap } from './command';
-import { dataOption, fingerprintOption, type PathOptions, parseKioskId, parsePath, siteOption } from './options';
+import { createDataOption, createFingerprintOption, createSiteOption, type PathOptions, parseKioskId, parsePath } from './options';
 
 interface Options extends PathOptions {
   readonly fingerprint?: string;
@@ -25,7 +25,7 @@ interface Options extends PathOptions {
   readonly nothingSince?: true;
 }
 
-export function define(command: Command, installedSite?: string): void {
+export function defineSubcommand(command: Command, installedSite?: string): void {
   command
     .description(
       "Restores a site from one backup (or one kiosk's data folder) when all kiosks with newer data are lost for good. It makes a " +
@@ -49,9 +49,9 @@ export function define(command: Command, installedSite?: string): void {
     )
     .option('--nothing-since', 'nothing was sold after the backup, for example because all kiosks were stopped')
     .option('--code-file <file>', 'the code that the backup was encrypted with', parsePath)
-    .addOption(siteOption(installedSite))
-    .addOption(fingerprintOption())
-    .addOption(dataOption())
+    .addOption(createSiteOption(installedSite))
+    .addOption(createFingerprintOption())
+    .addOption(createDataOption())
     .addHelpText('after', '\nExit status: 0 restored, 1 not restored, 2 wrong arguments.')
     .action(restoreKiosk);
 }

@@ -10,7 +10,7 @@ import { loadSite, type Result, siteFilePath } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { loadTemplate } from '../site/template';
 import { CommandError, print, UsageError, unwrap } from './command';
-import { integerParser, parseKioskId, parsePath } from './options';
+import { createIntegerParser, parseKioskId, parsePath } from './options';
 
 const DEFAULT_KIOSKS = 5;
 const DEFAULT_MEMBERS = 3;
@@ -18,20 +18,20 @@ const DEFAULT_EVENT = 'demo=100:1200';
 const MEMBERS_MAX = 9;
 const PORT_MAX = 65_535;
 
-export function define(site: Command): void {
+export function defineSubcommand(site: Command): void {
   const subcommand = (name: string, description: string) =>
     site.command(name).description(description).argument('<folder>', "the site's folder", parsePath);
 
   subcommand('create', 'make a site: site.json, and the keys of each kiosk')
     .option('--site <id>', "the site's name", parseSiteId)
-    .option('--kiosks <n>', `the number of kiosks (default: ${DEFAULT_KIOSKS})`, integerParser('--kiosks', 1, KIOSK_ID_MAX))
+    .option('--kiosks <n>', `the number of kiosks (default: ${DEFAULT_KIOSKS})`, createIntegerParser('--kiosks', 1, KIOSK_ID_MAX))
     .option(
       '--members <n>',
       `how many of them vote from the start (default: ${DEFAULT_MEMBERS})`,
-      integerParser('--members', 1, MEMBERS_MAX),
+      createIntegerParser('--members', 1, MEMBERS_MAX),
     )
     .option('--host <host>', 'the address of all kiosks', parseHost, LOCAL_HOST)
-    .option('--base-port <port>', 'the port of kiosk 1; the others count up', integerParser('--base-port', 1, PORT_MAX), BASE_PORT)
+    .option('--base-port <port>', 'the port of kiosk 1; the others count up', createIntegerParser('--base-port', 1, PORT_MAX), BASE_PORT)
     .option('--currency <code>', 'for example USD', parseCurrency)
     .option('--time-zone <name>', 'for example America/Los_Angeles', parseTimeZone)
     .option(
@@ -44,14 +44,14 @@ export function define(site: Command): void {
   subcommand('add', 'add a kiosk to site.json and make its keys')
     .requiredOption('--kiosk <id>', "the new kiosk's number", parseKioskId)
     .option('--host <host>', "its address (default: the other kiosks' address)", parseHost)
-    .option('--port <port>', 'its port (default: the next free one)', integerParser('--port', 1, PORT_MAX))
-    .action(add);
+    .option('--port <port>', 'its port (default: the next free one)', createIntegerParser('--port', 1, PORT_MAX))
+    .action(runAdd);
   subcommand(
     'template',
     'print what an installer for this site fills in. A site file or a template may be given instead of the folder',
   ).action(async (source: string) => print(JSON.stringify(unwrap(await loadTemplate(source)), null, 2)));
-  subcommand('check', 'check site.json and the keys').action(check);
-  subcommand('list', 'list kiosks and events').action(list);
+  subcommand('check', 'check site.json and the keys').action(runCheck);
+  subcommand('list', 'list kiosks and events').action(runList);
 
   site
     .usage('<command> <folder> [options]')
@@ -113,19 +113,19 @@ async function create(folder: string, options: CreateOptions): Promise<void> {
   print(`start its kiosks with: ${toolCommand('kiosk')} 1 --site ${siteFilePath(folder)}`);
 }
 
-async function add(folder: string, options: { kiosk: KioskId; host?: string; port?: number }): Promise<void> {
+async function runAdd(folder: string, options: { kiosk: KioskId; host?: string; port?: number }): Promise<void> {
   const { id, ...spec } = await unwrapFileResult(addKiosk({ folder, ...options }));
   const address = formatAddress(spec);
   print(`kiosk ${id} added at ${address}; start it, then add it to the running site with add_kiosk ${id} ${address}`);
 }
 
-async function check(folder: string): Promise<void> {
+async function runCheck(folder: string): Promise<void> {
   const { problems, kiosks } = await unwrapFileResult(checkSite(folder));
   if (problems.length > 0) throw new CommandError(problems.join('\n'));
   print(`site in ${folder}: no problems found (site.json and the keys of ${kiosks} ${kiosks === 1 ? 'kiosk' : 'kiosks'})`);
 }
 
-async function list(folder: string): Promise<void> {
+async function runList(folder: string): Promise<void> {
   const site = await unwrapFileResult(loadSite(siteFilePath(folder)));
   print(`site ${site.site} (uid ${site.uid}), ${site.place || 'no place given'}, ${site.currency}, ${site.timeZone}`);
   for (const { id, name, host, port } of site.kiosks)

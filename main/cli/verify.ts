@@ -7,16 +7,16 @@ import { readKeyring } from '../site/keyFiles';
 import { buildKeyring } from '../site/keyring';
 import { loadSite } from '../site/load';
 import { FAILURE_STATUS, print, USAGE_STATUS, unwrap } from './command';
-import { siteOption } from './options';
+import { createSiteOption } from './options';
 
-export function define(command: Command, installedSite?: string): void {
+export function defineSubcommand(command: Command, installedSite?: string): void {
   command
     .description(
       "Checks the code of a ticket with the kiosks' public keys in the site's folder. It needs no network and no running kiosk, so it " +
         'does not know whether the ticket was refunded or used. To check that, ask a kiosk (admit, verify).',
     )
     .argument('<code>', 'the code, as a scanner reads it')
-    .addOption(siteOption(installedSite))
+    .addOption(createSiteOption(installedSite))
     .option('--json', 'print the result as JSON')
     .addHelpText('after', "\nExit status: 0 valid, 1 not valid or can't be checked here, 2 wrong arguments or unreadable files.")
     .action(verify);

@@ -11,7 +11,7 @@ import { NO_CURRENCY } from '../../shared/domain/money';
 import { SerialQueue } from '../serialQueue';
 import { type Result, toFailure } from '../site/load';
 import { findEndpoint } from './address';
-import { Connection, clientRefusal } from './connection';
+import { Connection, createClientRefusal } from './connection';
 import { formatLogEntry, formatProgress, formatResponse } from './format';
 import { collectShowResponse, startShow } from './show';
 
@@ -56,10 +56,10 @@ export class Client {
       const requestId = changesState(op) ? { requestId: id ?? this.newId() } : {};
       return this.printResponse(line, { ok: false, op, ...requestId, reason: 'bad_request', message });
     }
-    const request = this.withId(parsed.request);
+    const request = this.withRequestId(parsed.request);
     if (request.op === 'help') return this.printResponse(line, { ok: true, op: 'help', text: HELP_TEXT });
     const openResult = await this.connect();
-    if (!openResult.ok) return this.printResponse(line, clientRefusal(request, 'unreachable', openResult.message));
+    if (!openResult.ok) return this.printResponse(line, createClientRefusal(request, 'unreachable', openResult.message));
     if (request.op === 'show') return this.show(openResult.value, line, request);
     if (request.op === 'status' && request.watch) return this.watch(line);
     const response = await openResult.value.execute(request, (progress) => this.printProgress(line, progress));
@@ -69,14 +69,14 @@ export class Client {
   private async importEvents(line: number, text: string): Promise<void> {
     // Load this on demand, because it imports ical.js.
     const { formatImport, importEvents } = await import('./eventImport');
-    const response = await importEvents(text, (request) => this.execute(this.withId(request)));
+    const response = await importEvents(text, (request) => this.execute(this.withRequestId(request)));
     if (!response.ok) this.status = Math.max(this.status, exitStatus(response));
     await this.print(this.options.json ? formatJson(line, response) : formatImport(response));
   }
 
   private async execute(request: Request): Promise<Response> {
     const openResult = await this.connect();
-    return openResult.ok ? openResult.value.execute(request) : clientRefusal(request, 'unreachable', openResult.message);
+    return openResult.ok ? openResult.value.execute(request) : createClientRefusal(request, 'unreachable', openResult.message);
   }
 
   /** Polls the status forever and prints every change, including when the kiosk stops or restarts. */
@@ -118,7 +118,7 @@ export class Client {
   }
 
   /** Adds an id to a request that has none, so that the user can retry it even if the kiosk dies. */
-  private withId(request: Request): Request {
+  private withRequestId(request: Request): Request {
     return isMutating(request) && request.id === undefined ? { ...request, id: this.newId() } : request;
   }
 
@@ -158,7 +158,7 @@ export class Client {
     const show = await startShow(execute, request);
     if (!show.ok) return this.printResponse(line, show);
     const failure = await this.outputQueue.run(async () => {
-      await this.write(formatResponse({ ...show.first, log: [] }, connection.currency));
+      await this.write(formatResponse({ ...show.firstResponse, log: [] }, connection.currency));
       for await (const page of show.pages) {
         if (!page.ok) return page;
         if (page.log.length > 0) await this.write(page.log.map((entry) => formatLogEntry(entry, connection.currency)).join('\n'));

@@ -11,7 +11,7 @@ import { type EndpointReply, LineReader } from './protocol';
 /** The maximum size of a response, in bytes. Even `show` with 10,000 full log entries stays far below this limit. */
 const REPLY_LINE_MAX_BYTES = 256 * 1024 * 1024;
 /** How long the client waits for a response beyond the request's own timeout. */
-const GRACE_MS = 3_000;
+const RESPONSE_GRACE_MS = 3_000;
 const READ_TIMEOUT_MS = 15_000;
 /** The time limit for connecting. Without one, connecting to a Windows named pipe would wait for as long as its server is busy. */
 const CONNECT_TIMEOUT_MS = 5_000;
@@ -62,13 +62,13 @@ export class Connection {
    */
   execute(request: Request, onProgress: (progress: ProgressResponse) => void = () => {}): Promise<Response> {
     if (!this.socket.writable)
-      return Promise.resolve(clientRefusal(request, 'unreachable', 'the kiosk has ended; this request was not sent'));
+      return Promise.resolve(createClientRefusal(request, 'unreachable', 'the kiosk has ended; this request was not sent'));
     this.seq += 1;
     const { seq } = this;
     const response = new Promise<Response>((resolve) => this.pending.set(seq, { request, resolve, onProgress }));
     this.socket.write(`${JSON.stringify({ seq, request })}\n`);
     return withTimeout(response, responseTimeoutMs(request), request.op)
-      .catch(() => missingResponse(request, 'the kiosk does not answer'))
+      .catch(() => createFallbackResponse(request, 'the kiosk does not answer'))
       .finally(() => this.pending.delete(seq));
   }
 
@@ -97,23 +97,23 @@ export class Connection {
 function responseTimeoutMs(request: Request): number {
   if (!isMutating(request)) return READ_TIMEOUT_MS;
   const defaultMs = request.op === 'add_kiosk' || request.op === 'change' ? CHANGE_TIMEOUT_MS : DEFAULT_REQUEST_TIMEOUT_MS;
-  return (request.timeoutMs ?? defaultMs) + GRACE_MS;
+  return (request.timeoutMs ?? defaultMs) + RESPONSE_GRACE_MS;
 }
 
 /** Returns the response to a request whose connection was lost. For `exit` and `stop`, losing the connection means success. */
 function responseOnClose(request: Request): Response {
   if (request.op === 'exit' || request.op === 'stop') return { ok: true, op: request.op };
-  return missingResponse(request, 'the kiosk ended before it answered');
+  return createFallbackResponse(request, 'the kiosk ended before it answered');
 }
 
 /** Returns a substitute for a response that never arrived. If the request changes the state, its outcome is unknown. */
-function missingResponse(request: Request, cause: string): Response {
-  if (!isMutating(request)) return clientRefusal(request, 'unreachable', cause);
+function createFallbackResponse(request: Request, cause: string): Response {
+  if (!isMutating(request)) return createClientRefusal(request, 'unreachable', cause);
   const advice = `repeat it, here or at another kiosk, with --id ${request.id ?? 'ID'}`;
-  return clientRefusal(request, 'timeout', `${cause}: outcome unknown, the request may still complete; ${advice}`);
+  return createClientRefusal(request, 'timeout', `${cause}: outcome unknown, the request may still complete; ${advice}`);
 }
 
 /** Builds a refusal on the client side, for a request that the kiosk did not answer. */
-export function clientRefusal(request: Request, reason: 'timeout' | 'unreachable', message: string): Response {
+export function createClientRefusal(request: Request, reason: 'timeout' | 'unreachable', message: string): Response {
   return { ok: false, op: request.op, ...('id' in request && request.id !== undefined ? { requestId: request.id } : {}), reason, message };
 }

@@ -13,7 +13,7 @@ export interface LineHandlers {
 
 /** Splits a byte stream into UTF-8 lines. It buffers at most `maxBytes` per line. */
 export class LineReader {
-  private pieces: Buffer[] = [];
+  private chunks: Buffer[] = [];
   private byteCount = 0;
   private dropping = false;
 
@@ -36,21 +36,21 @@ export class LineReader {
     if (this.dropping || piece.length === 0) return;
     if (this.byteCount + piece.length > this.maxBytes) {
       this.dropping = true;
-      this.pieces = [];
+      this.chunks = [];
       this.byteCount = 0;
       this.handlers.onTooLong();
       return;
     }
-    this.pieces.push(piece);
+    this.chunks.push(piece);
     this.byteCount += piece.length;
   }
 
   private endLine(): void {
-    const { pieces, dropping } = this;
-    this.pieces = [];
+    const { chunks, dropping } = this;
+    this.chunks = [];
     this.byteCount = 0;
     this.dropping = false;
-    if (!dropping) this.handlers.onLine((pieces.length === 1 ? pieces[0]! : Buffer.concat(pieces)).toString('utf8'));
+    if (!dropping) this.handlers.onLine((chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks)).toString('utf8'));
   }
 }
 

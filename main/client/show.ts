@@ -11,9 +11,9 @@ type Execute = (request: ShowRequest) => Promise<Response>;
 interface PagedShow {
   readonly ok: true;
   /** The response to the first request, which contains the kiosk's state. */
-  readonly first: ShowResponse;
+  readonly firstResponse: ShowResponse;
   /** The newest slot in the requested range. */
-  readonly end: number;
+  readonly lastSlot: number;
   /** All pages of the log. If one can't be read, its refusal is the last item. */
   readonly pages: AsyncIterable<ShowResponse | Refusal>;
 }
@@ -42,7 +42,7 @@ export async function startShow(execute: Execute, request: ShowRequest): Promise
     }
     yield page;
   }
-  return { ok: true, first, end, pages: readPages(isFromEnd ? { ...first, log: [], nextSlot: from } : first) };
+  return { ok: true, firstResponse: first, lastSlot: end, pages: readPages(isFromEnd ? { ...first, log: [], nextSlot: from } : first) };
 }
 
 /** Collects all pages of `show` into one response. By default it covers the newest 10,000 slots. */
@@ -54,8 +54,8 @@ export async function collectShowResponse(execute: Execute, request: ShowRequest
     if (!page.ok) return page;
     log.push(...page.log);
   }
-  const { nextSlot: _, ...first } = show.first;
-  return { ...first, log, ...(show.end < first.state.applied ? { nextSlot: show.end + 1 } : {}) };
+  const { nextSlot: _, ...first } = show.firstResponse;
+  return { ...first, log, ...(show.lastSlot < first.state.applied ? { nextSlot: show.lastSlot + 1 } : {}) };
 }
 
 async function fetchPage(execute: Execute, request: ShowRequest): Promise<ShowResponse | Refusal> {

@@ -8,7 +8,7 @@ import type { EngineDeps } from './effects';
 import type { LedgerWriter } from './ledgerWriter';
 
 /** The target size of a kiosk's reserve, in tickets, by event id. */
-type Shares = ReadonlyMap<string, number>;
+type FairShares = ReadonlyMap<string, number>;
 
 /**
  * Reports this kiosk's offline work from its ledger to the log, and keeps its reserve close to its fair share of the remaining tickets. To
@@ -17,7 +17,7 @@ type Shares = ReadonlyMap<string, number>;
  */
 export class Borrower {
   /** The most recent report of offline sales to the log: the reserve, the number of sales, and any notes. Null before the first report. */
-  reported: LocalReserveView['reported'] = null;
+  lastReport: LocalReserveView['reported'] = null;
   /** Set when the kiosk is shutting down. It then returns its reserve and borrows no other. */
   isStopping = false;
   /** The automatic command (such as `lend` or `settle`) that is in flight, and the fair shares at the time it was proposed. */
@@ -56,14 +56,14 @@ export class Borrower {
     if (command.op !== 'settle' || !result.ok || result.op !== 'settle' || result.sales.length + result.notes.length === 0) return;
     for (const { kind, sale } of result.notes) if (kind === 'event_lost') this.ledger.skipReporting(sale);
     const { reserve } = command;
-    const previous = this.reported?.reserve === reserve ? this.reported : { sales: 0, notes: [] };
-    this.reported = { reserve, sales: previous.sales + result.sales.length, notes: [...previous.notes, ...result.notes] };
+    const previous = this.lastReport?.reserve === reserve ? this.lastReport : { sales: 0, notes: [] };
+    this.lastReport = { reserve, sales: previous.sales + result.sales.length, notes: [...previous.notes, ...result.notes] };
   }
 
   /**
    * Called after a snapshot is installed. Abandons the command in flight, because its result may be in a slot that the snapshot skipped.
    */
-  onInstalled(): void {
+  onSnapshotInstalled(): void {
     if (this.inFlight !== null) this.deps.enqueueInput({ type: 'withdraw', requestId: this.inFlight.command.requestId });
     this.inFlight = null;
   }
@@ -75,7 +75,7 @@ export class Borrower {
     for (const command of this.supportsOfflineVersion ? this.ledger.listReportableCommands(MAX_SALES_PER_SETTLE) : [])
       if (!replica.isSending(command.requestId)) enqueueInput({ type: 'propose', command });
     if (this.inFlight !== null) return;
-    const { shares } = this;
+    const shares = this.fairShares;
     const body = this.nextSiteFileCommand() ?? this.nextCommand(shares);
     if (body === null) return;
     this.commandCount += 1;
@@ -94,7 +94,7 @@ export class Borrower {
   }
 
   /** Returns the next command to propose. Returns null if there is nothing to do, or if a ledger record must become durable first. */
-  private nextCommand(shares: Shares): CommandBody | null {
+  private nextCommand(shares: FairShares): CommandBody | null {
     const { ledger, heldReserves } = this;
     const newest = heldReserves.at(-1);
     const current = newest?.state === 'open' && ledger.inUse && !ledger.isClosed(newest.id) ? newest : null;
@@ -165,7 +165,7 @@ export class Borrower {
    *
    * See "An idle site writes nothing" in docs/reserves.md.
    */
-  private classifySize(reserve: Reserve, shares: Shares): 'large' | 'small' | 'right' {
+  private classifySize(reserve: Reserve, shares: FairShares): 'large' | 'small' | 'right' {
     const { ledger, lastLoan } = this;
     const countUnsold = (event: string) => ledger.unsoldNumbers(reserve, event).length;
     const reserveLimit = (event: string) => this.deps.tickets().inventory.get(event)!.spec.keep ?? 0;
@@ -183,7 +183,7 @@ export class Borrower {
     return Math.min(n, this.deps.tickets().inventory.get(event)!.available);
   }
 
-  private get shares(): Shares {
+  private get fairShares(): FairShares {
     const { config, tickets } = this.deps;
     const { kiosk, incarnation } = config.self;
     const { reserves, memberships, now } = tickets();

@@ -23,9 +23,9 @@ export interface EngineConfig
   readonly venueSettings: VenueSettings;
   readonly manager?: FirstManager | undefined;
   /** The number of slots after which a snapshot is taken. This limits how much a restart has to replay. */
-  readonly snapshotSlots: number;
-  /** The number of commands after which a snapshot is taken, even if `snapshotSlots` has not been reached. */
-  readonly snapshotCommands: number;
+  readonly snapshotIntervalSlots: number;
+  /** The number of commands after which a snapshot is taken, even if `snapshotIntervalSlots` has not been reached. */
+  readonly snapshotIntervalCommands: number;
   /** Creates the ticket state machine, either empty or from a snapshot. */
   readonly createApplication: (snapshot: Snapshot | null) => Tickets;
   /** Returns the ids of the kiosks marked as stolen in the local keyring. Some of these thefts may not be in the log yet. */

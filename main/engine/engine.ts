@@ -102,7 +102,7 @@ export class Engine {
         vetoAddition: (command) => {
           const { roster } = this.application;
           const { kiosk } = command.change;
-          if (!rules.mayAdd(roster.isStolen(kiosk))) return 'not_allowed';
+          if (!rules.mayAddKiosk(roster.isStolen(kiosk))) return 'not_allowed';
           return isAutomatic(command) && !rules.mayAddItself(roster.isJoining(kiosk)) ? 'withdrawn' : null;
         },
         mustJournalBeforeSending: (command) =>
@@ -162,7 +162,7 @@ export class Engine {
   }
 
   /** Returns a sale from this kiosk's ledger or from the log, or null if neither has it. */
-  sale(id: string): SaleView | null {
+  findSale(id: string): SaleView | null {
     return this.escrow.ledger.view(id) ?? this.application.sale(id);
   }
 
@@ -211,7 +211,7 @@ export class Engine {
   }
 
   /** Whether this kiosk is allowed to sell and can reach a leader that accepts commands. */
-  get online(): boolean {
+  get isOnline(): boolean {
     return this.problem === null && this.replica.canPropose;
   }
 
@@ -267,7 +267,7 @@ export class Engine {
         this.fences.raise(event.kind, event.cause);
         return;
       case 'blocker':
-        this.guard.onBlocker(event.reason);
+        this.guard.setBlocker(event.reason);
         return;
       case 'fences-saved':
         this.fences.onSaved(event.fences);
@@ -289,7 +289,7 @@ export class Engine {
       }
       case 'slept':
       case 'recover':
-        this.guard.onInterrupted();
+        this.guard.resetSellingSince();
         break;
       case 'leave':
         this.guard.onLeave();
@@ -332,8 +332,8 @@ export class Engine {
     }
     if (isTick) {
       guard.tick();
-      requests.tick(guard.problem === null && (replica.canPropose || replica.isElecting), this.escrow.offline);
-      this.reads.tick(this.online);
+      requests.tick(guard.problem === null && (replica.canPropose || replica.isElecting), this.escrow.isSellingOffline);
+      this.reads.tick(this.isOnline);
       this.reconciler.tick();
     }
     if (this.inputs.length > 0) this.advance(false);
@@ -369,8 +369,8 @@ export class Engine {
     this.application = this.config.createApplication(snapshot);
     this.commandsSinceSnapshot = 0;
     this.effects.push({ type: 'installed', snapshot });
-    this.escrow.onInstalled();
-    this.requests.onInstalled();
+    this.escrow.onSnapshotInstalled();
+    this.requests.onSnapshotInstalled();
     return { type: 'installed', start: { slot: snapshot.slot, memberships: this.application.memberships } };
   }
 
@@ -479,12 +479,14 @@ export class Engine {
     if (this.activeSave !== null) return;
     const { snapshotToInstall: toInstall, application, config } = this;
     this.snapshotToInstall = null;
-    const isDue = application.applied >= this.snapshotSlot + config.snapshotSlots || this.commandsSinceSnapshot >= config.snapshotCommands;
+    const isDue =
+      application.applied >= this.snapshotSlot + config.snapshotIntervalSlots ||
+      this.commandsSinceSnapshot >= config.snapshotIntervalCommands;
     if (toInstall === null && (!isDue || application.applied === this.snapshotSlot)) return;
     this.commandsSinceSnapshot = 0;
     const snapshot = toInstall ?? application.snapshot();
-    // `installsEarly` is always false in production. A mutation test breaks the `mayInstall` rule to make it true.
-    const installsEarly = toInstall !== null && this.rules.mayInstall(false);
+    // `installsEarly` is always false in production. A mutation test breaks the `mayInstallSnapshot` rule to make it true.
+    const installsEarly = toInstall !== null && this.rules.mayInstallSnapshot(false);
     this.activeSave = { snapshot, installs: toInstall !== null && !installsEarly };
     this.effects.push({ type: 'save-snapshot', snapshot });
     if (!installsEarly) return;

@@ -60,8 +60,8 @@ export class Escrow {
     this.borrower = new Borrower(deps, this.writer);
   }
 
-  get offline(): boolean {
-    return this.seller.offline;
+  get isSellingOffline(): boolean {
+    return this.seller.isSellingOffline;
   }
 
   /**
@@ -80,19 +80,19 @@ export class Escrow {
 
   /** Returns the state of offline sales for display, or null if this kiosk has never borrowed a reserve or worked offline. */
   view(): LocalReserveView | null {
-    const { ledger, offline } = this;
+    const { ledger, isSellingOffline } = this;
     if (ledger.length === 0) return null;
     const unreported = ledger.unreportedSales().map(({ sale }) => sale);
     const scans = ledger.unreportedCommands().filter((command) => command.op === 'admit');
     const inside = new Map<string, number>();
     for (const { event, action } of scans) inside.set(event, (inside.get(event) ?? 0) + (action === 'in' ? 1 : -1));
     return {
-      alone: offline,
+      alone: isSellingOffline,
       left: this.seller.remainingByEvent,
       unreported,
       scans: scans.length,
       inside: [...inside].map(([event, n]) => ({ event, n })),
-      reported: this.borrower.reported,
+      reported: this.borrower.lastReport,
     };
   }
 
@@ -108,8 +108,8 @@ export class Escrow {
     return this.seller.withLedgerFields(command);
   }
 
-  owns(sale: string): boolean {
-    return this.seller.owns(sale);
+  ownsSale(sale: string): boolean {
+    return this.seller.ownsSale(sale);
   }
 
   get hasReturnedReserves(): boolean {
@@ -157,10 +157,10 @@ export class Escrow {
     this.isUpkeepDue ||= !result.ok || result.op !== 'buy';
   }
 
-  onInstalled(): void {
-    this.seller.onInstalled();
-    this.recalls.onInstalled();
-    this.borrower.onInstalled();
+  onSnapshotInstalled(): void {
+    this.seller.onSnapshotInstalled();
+    this.recalls.onSnapshotInstalled();
+    this.borrower.onSnapshotInstalled();
   }
 
   /** Runs after every step of the replica. */

@@ -18,7 +18,7 @@ export const FENCE_MIN_DURATION_MS = 5_000;
  * kiosk is a member and has caught up with a leader. From then on, the log determines whether the kiosk's reserve is still valid.
  */
 export class Fences {
-  private current: FencesByKind;
+  private fencesByKind: FencesByKind;
   /** When each kind of fence was last raised. Fences that were loaded from disk and not raised again have no entry. */
   private readonly raisedAt = new Map<FenceKind, Millis>();
 
@@ -27,12 +27,12 @@ export class Fences {
     private readonly deps: EngineDeps,
     private durable: FencesByKind,
   ) {
-    this.current = durable;
+    this.fencesByKind = durable;
   }
 
   /** Whether any fence bars this kiosk from selling, including one that has not been saved yet. */
   get isFenced(): boolean {
-    return Object.values(this.current).some((fence) => this.isActive(fence));
+    return Object.values(this.fencesByKind).some((fence) => this.isActive(fence));
   }
 
   /** The slot at which this kiosk's removal takes effect, as reported by another kiosk; null if no such fence is active. */
@@ -60,14 +60,14 @@ export class Fences {
   raise(kind: FenceKind, fence: { reason: LocalizedMessage } | { removedFrom: Slot }): void {
     if (this.wasReaddedAfterRemoval(fence)) return;
     this.raisedAt.set(kind, this.deps.now());
-    const previous = this.current[kind];
+    const previous = this.fencesByKind[kind];
     const isKnown = 'reason' in fence ? fence.reason.code === previous?.reason?.code : fence.removedFrom <= (previous?.removedFrom ?? -1);
     if (!isKnown || previous?.liftedAt !== undefined) this.save(kind, fence);
   }
 
   /** Lifts the fences whose cause is gone. Call it only while this kiosk can reach a leader that accepts commands. */
   lift(): void {
-    for (const [kind, fence] of Object.entries(this.current) as [FenceKind, Fence][]) {
+    for (const [kind, fence] of Object.entries(this.fencesByKind) as [FenceKind, Fence][]) {
       if (fence.liftedAt !== undefined || !this.isMember) continue;
       const isRecent = this.deps.now() - (this.raisedAt.get(kind) ?? Number.NEGATIVE_INFINITY) < FENCE_MIN_DURATION_MS;
       if (isRecent && !this.wasReaddedAfterRemoval(fence)) continue;
@@ -89,8 +89,8 @@ export class Fences {
   }
 
   private save(kind: FenceKind, fence: Fence): void {
-    this.current = { ...this.current, [kind]: fence };
-    this.deps.emit({ type: 'save-fences', fences: this.current });
+    this.fencesByKind = { ...this.fencesByKind, [kind]: fence };
+    this.deps.emit({ type: 'save-fences', fences: this.fencesByKind });
   }
 
   private get replicaView() {

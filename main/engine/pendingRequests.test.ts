@@ -251,7 +251,7 @@ describe('a cancel', () => {
     requests.restore([buy('r3')]);
     fakeEngine.known.set('r2', SALE_RESULT);
     fakeEngine.known.set('x1', { ok: true, op: 'cancel', target: 'r1', sale: null, items: [], slot: 3 });
-    requests.onInstalled();
+    requests.onSnapshotInstalled();
     expect(await Promise.all(outcomes)).toMatchObject([{ kind: 'applied', own: false }, { kind: 'applied' }]);
     expect(requests.isBeingCancelled('r1')).toBe(false);
     expect([requests.findIssuedSlot('r2'), requests.findIssuedSlot('r3')]).toEqual([null, 7]);

@@ -14,14 +14,14 @@ interface PendingRequest {
   readonly handle: number;
   readonly command: Command;
   /** True if no earlier request with this id is waiting or in flight at this kiosk. */
-  readonly isFirst: boolean;
+  readonly isFirstAttempt: boolean;
   readonly startedAt: Millis;
   readonly deadlineAt: Millis;
   /**
    * Set once the request's membership change is chosen. The request then waits until the change is in force. For a transfer of leadership,
    * it waits until the kiosk in `leader` has taken over.
    */
-  chosen: { readonly slot: Slot; readonly leader: KioskId | null } | null;
+  chosenChange: { readonly slot: Slot; readonly leader: KioskId | null } | null;
 }
 
 /** Looks up the results of commands in the log and the ledger. `Engine` implements this interface. */
@@ -66,7 +66,7 @@ export class PendingRequests {
 
   /** Returns the slot in which a membership change was chosen; null if it is not chosen yet. */
   findChosenSlot(command: ChangeCommand): Slot | null {
-    for (const { chosen } of this.byId.get(command.requestId) ?? []) if (chosen !== null) return chosen.slot;
+    for (const { chosenChange } of this.byId.get(command.requestId) ?? []) if (chosenChange !== null) return chosenChange.slot;
     return null;
   }
 
@@ -91,8 +91,11 @@ export class PendingRequests {
     }
     const startedAt = this.deps.now();
     const others = this.byId.get(requestId) ?? [];
-    const isFirst = others.length === 0 && !this.inFlight.has(requestId);
-    this.byId.set(requestId, [...others, { handle, command, isFirst, startedAt, deadlineAt: startedAt + timeoutMs, chosen: null }]);
+    const isFirstAttempt = others.length === 0 && !this.inFlight.has(requestId);
+    this.byId.set(requestId, [
+      ...others,
+      { handle, command, isFirstAttempt, startedAt, deadlineAt: startedAt + timeoutMs, chosenChange: null },
+    ]);
     // A cancel is written to the journal at once, even without a leader.
     if (command.op === 'cancel') this.inFlight.set(requestId, command);
     this.deps.submit({ type: 'propose', command });
@@ -144,7 +147,7 @@ export class PendingRequests {
   }
 
   /** Responds to the requests whose results are in a newly installed snapshot. */
-  onInstalled(): void {
+  onSnapshotInstalled(): void {
     const commands = [...this.inFlight.values(), ...[...this.all()].map(({ command }) => command)];
     for (const command of commands) if (this.results.findResult(command) !== null) this.complete(command.requestId, null, null, false);
   }
@@ -156,7 +159,7 @@ export class PendingRequests {
    */
   onMembershipStatus(inForce: boolean, leader: KioskId | null): void {
     for (const request of this.chosenChanges) {
-      const { slot, leader: targetLeader } = request.chosen!;
+      const { slot, leader: targetLeader } = request.chosenChange!;
       const isDone = targetLeader === null ? inForce : targetLeader === leader;
       if (isDone) this.respond(request, { kind: 'applied', result: { ok: true, op: 'change', slot }, slot, own: true });
     }
@@ -202,7 +205,7 @@ export class PendingRequests {
     this.inFlight.delete(id);
     for (const request of this.byId.get(id) ?? []) {
       const { command } = request;
-      const isOwn = appliedCommand !== null && request.isFirst && isSameAttempt(command, appliedCommand);
+      const isOwn = appliedCommand !== null && request.isFirstAttempt && isSameAttempt(command, appliedCommand);
       // Two requests may use the same id for different commands, so each request gets the log's result for its own command.
       const hasFinalResult =
         isOwn && finalResult !== undefined && finalResult.duplicate === undefined && !this.results.wasServedOffline(id);
@@ -215,7 +218,7 @@ export class PendingRequests {
       // A retried membership change may be in the log twice. Its first entry determines when it comes into force.
       const isRepeat = result.ok && result.op === 'change' && (slot === null || result.slot < slot);
       if (result.ok && result.op === 'change' && (isConfiguration || isRepeat || leader !== null)) {
-        request.chosen ??= { slot: result.slot, leader };
+        request.chosenChange ??= { slot: result.slot, leader };
         this.chosenChanges.add(request);
       } else this.respond(request, { kind: 'applied', result, slot, own: isOwn });
     }

@@ -41,7 +41,7 @@ export class Reads {
     }
   }
 
-  /** Ends the reads that have timed out. The timeout is shorter while this kiosk is not `online`. */
+  /** Ends the reads that have timed out. The timeout is shorter while this kiosk is not online. */
   tick(online: boolean): void {
     const now = this.deps.now();
     if (online || this.upToDateAt === null) this.upToDateAt = now;

@@ -76,7 +76,7 @@ export class Recalls {
   }
 
   /** Rechecks all tracked commands, because the installed snapshot may have skipped their results. */
-  onInstalled(): void {
+  onSnapshotInstalled(): void {
     const tickets = this.deps.tickets();
     for (const [id, { command, inFlight }] of this.tracked) {
       if (tickets.findKnownResult(command) !== null) this.forget(id);

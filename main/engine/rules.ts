@@ -7,7 +7,7 @@ export interface EngineRules extends Rules {
   /** A message may be sent only once the journal is durable up to `after`, the last record that the message depends on. */
   maySend(after: Lsn, durable: Lsn): boolean;
   /** A snapshot from another kiosk may be installed only once it has been saved to disk. */
-  mayInstall(saved: boolean): boolean;
+  mayInstallSnapshot(saved: boolean): boolean;
   /** The response to an offline request may be sent only once the ledger is durable up to `after`, the last record that it depends on. */
   mayRespond(after: number, durable: number): boolean;
   /** A reserve may be settled only once every record written to the ledger is durable (Barbará and Garcia-Molina, 1992). */
@@ -34,7 +34,7 @@ export interface EngineRules extends Rules {
    */
   isDisputed(by: readonly KioskId[]): boolean;
   /** The leader may add or readmit a kiosk only if that kiosk is not marked as stolen. */
-  mayAdd(isStolen: boolean): boolean;
+  mayAddKiosk(isStolen: boolean): boolean;
   /** A kiosk may add itself to the members only while it is joining. Otherwise a delayed request could undo its removal. */
   mayAddItself(isJoining: boolean): boolean;
 }
@@ -42,7 +42,7 @@ export interface EngineRules extends Rules {
 export const ENGINE_RULES: EngineRules = {
   ...RULES,
   maySend: (after, durable) => after <= durable,
-  mayInstall: (saved) => saved,
+  mayInstallSnapshot: (saved) => saved,
   mayRespond: (after, durable) => after <= durable,
   maySettle: (written, durable) => written <= durable,
   mayReturnLostReserve: (isEmpty) => isEmpty,
@@ -54,6 +54,6 @@ export const ENGINE_RULES: EngineRules = {
   mustJournalBeforeSending: (command) => ['print', 'cancel', 'admit'].includes(command.op) && !('offline' in command),
   mayRefuse: (isInFlight) => !isInFlight,
   isDisputed: (by) => by.length > 0,
-  mayAdd: (isStolen) => !isStolen,
+  mayAddKiosk: (isStolen) => !isStolen,
   mayAddItself: (isJoining) => isJoining,
 };

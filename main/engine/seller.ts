@@ -69,8 +69,8 @@ export class Seller {
   }
 
   /** Whether this kiosk is offline and has a reserve, so that it serves buys from the reserve. */
-  get offline(): boolean {
-    return this.isCutOff && this.reserve !== null;
+  get isSellingOffline(): boolean {
+    return this.shouldWorkOffline && this.reserve !== null;
   }
 
   /** How many tickets of each event in the reserve can be sold offline. */
@@ -85,12 +85,12 @@ export class Seller {
 
   /** Returns why the reserve can't serve this buy; null if it can, or if the kiosk is not offline. */
   findRefusal(command: BuyCommand): Refused | null {
-    const plan = this.offline ? this.ledger.planSale(command, this.reserve!, this.siteTime) : null;
+    const plan = this.isSellingOffline ? this.ledger.planSale(command, this.reserve!, this.siteTime) : null;
     return plan !== null && 'ok' in plan ? plan : null;
   }
 
   /** Reports whether this kiosk owns a sale, and so can print it without the network. */
-  owns(id: string): boolean {
+  ownsSale(id: string): boolean {
     const { tickets, config } = this.deps;
     if (this.ledger.findUnreportedSale(id) !== null) return true;
     const sale = tickets().sales.find(id);
@@ -115,10 +115,10 @@ export class Seller {
       case 'void':
         return this.withShiftNumber(command);
       case 'print':
-        return this.asOwner(command, command.sale);
+        return this.withOwnerIncarnation(command, command.sale);
       case 'cancel': {
         const sale = tickets.sales.findByRequest(command.target);
-        return this.asOwner(command, sale === null ? String(tickets.applied) : formatSaleId(sale));
+        return this.withOwnerIncarnation(command, sale === null ? String(tickets.applied) : formatSaleId(sale));
       }
       default:
         return command;
@@ -146,7 +146,7 @@ export class Seller {
   }
 
   /** Forgets the commands whose results are in the installed snapshot. */
-  onInstalled(): void {
+  onSnapshotInstalled(): void {
     for (const [id, { command }] of this.proposed) if (this.deps.tickets().findKnownResult(command) !== null) this.proposed.delete(id);
   }
 
@@ -169,7 +169,7 @@ export class Seller {
   }
 
   /** Whether this kiosk should work offline: no leader is reachable, no election is about to produce one, and offline sales are allowed. */
-  private get isCutOff(): boolean {
+  private get shouldWorkOffline(): boolean {
     const { replica } = this.deps;
     if (replica.canPropose || (replica.isElecting && this.leaderlessMs < ELECTION_WAIT_MS)) return false;
     return this.guard.maySellOffline;
@@ -243,7 +243,7 @@ export class Seller {
     // could come back during the wait, and the log could apply the two commands in the wrong order.
     const isDue =
       Math.max(this.leaderlessMs, now() - since) >= OFFLINE_AFTER_MS || (command.op !== 'buy' && this.ledger.mustExecuteLocally(command));
-    if (!isDue || !this.isCutOff) return false;
+    if (!isDue || !this.shouldWorkOffline) return false;
     // There is nothing left to do if the log already has a result, for example because the request was cancelled.
     if (tickets().findKnownResult(command) !== null) return true;
     if (command.op === 'buy') return this.sell(command);
@@ -266,7 +266,7 @@ export class Seller {
 
   private canExecute(command: OfflineCommand): boolean {
     const tickets = this.deps.tickets();
-    if (command.op === 'print' || command.op === 'confirm') return this.deps.rules.mayPrintOffline(this.owns(command.sale));
+    if (command.op === 'print' || command.op === 'confirm') return this.deps.rules.mayPrintOffline(this.ownsSale(command.sale));
     if (tickets.commandsVersion < OFFLINE_VERSION) return false;
     // A scan requires a known event, because the event's date has to be checked. Opening a shift requires a reserve, because there would be
     // nothing to sell without one.
@@ -284,7 +284,7 @@ export class Seller {
     const isUndecided = (other: Command) =>
       !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().findKnownResult(other) === null;
     const inFlight = deps.replica.view(deps.now()).pending.filter((other) => other.requestId !== command.requestId && isUndecided(other));
-    const request = command.op === 'print' ? this.asOwner(command, command.sale) : command;
+    const request = command.op === 'print' ? this.withOwnerIncarnation(command, command.sale) : command;
     this.finish(command, ledger.planCommand(request, this.siteTime, deps.rules.selectInFlight(inFlight)));
   }
 
@@ -321,7 +321,7 @@ export class Seller {
    * Adds this kiosk's incarnation to a command, to show that it comes from the sale's owner. Returns the command unchanged if the ledger
    * may have lost any of the sale's print records.
    */
-  private asOwner<C extends Command>(command: C, sale: string): C {
+  private withOwnerIncarnation<C extends Command>(command: C, sale: string): C {
     const { config, rules } = this.deps;
     return rules.mayActAsOwner(this.ledger.isComplete(sale)) ? { ...command, incarnation: config.self.incarnation } : command;
   }

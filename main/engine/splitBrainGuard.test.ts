@@ -53,9 +53,9 @@ it('a recovery is dated after the last sale, even if the wall clock is behind', 
 it('a blocker stops all sales, also from the reserve, only for as long as it lasts', () => {
   const { guard, effects } = startGuard({}, [1]);
   const reason = localized('lost_kiosk_runs', 2);
-  guard.onBlocker(reason);
+  guard.setBlocker(reason);
   expect([guard.problem, guard.maySellOffline]).toEqual([reason, false]);
-  guard.onBlocker(null);
+  guard.setBlocker(null);
   expect([guard.problem, guard.maySellOffline]).toEqual([null, true]);
   expect(effects.map(({ type }) => type)).toEqual(['log', 'log']);
 });

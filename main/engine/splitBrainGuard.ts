@@ -90,11 +90,11 @@ export class SplitBrainGuard {
    * Resets `sellingSince`, the time at which the site started selling. After a system sleep or a recovery, this kiosk does not know whether
    * the site is selling until it reaches a leader again.
    */
-  onInterrupted(): void {
+  resetSellingSince(): void {
     this.sellingSince = null;
   }
 
-  onBlocker(reason: LocalizedMessage | null): void {
+  setBlocker(reason: LocalizedMessage | null): void {
     this.blocker = reason;
     this.reevaluate();
   }

@@ -92,6 +92,6 @@ export class HistoryExchange {
     const { firstSlot } = this.history;
     if (firstSlot === this.reportedFirstSlot) return;
     this.reportedFirstSlot = firstSlot;
-    this.driver.input({ type: 'history', firstSlot });
+    this.driver.dispatch({ type: 'history', firstSlot });
   }
 }

@@ -42,7 +42,7 @@ class TestKiosk {
       now: () => this.now,
       engine: { responseMs: () => 0 },
       view: () => ({ peers: [{ kiosk: 2, firstSlot: 1, applied: 1 }] }),
-      input: ({ firstSlot }: { firstSlot: number }) => Object.assign(this, { firstSlot }),
+      dispatch: ({ firstSlot }: { firstSlot: number }) => Object.assign(this, { firstSlot }),
       fail: (error: Error) => this.faults.push(error),
     };
     const links = { send: (_to: number, message: Message) => this.sent.push(message) };

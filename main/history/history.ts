@@ -62,7 +62,7 @@ export class History {
   }
 
   /** The last slot in the history, whether its entry is queued, archived or covered by the snapshot. */
-  get last(): Slot {
+  get lastSlot(): Slot {
     return Math.max(this.queue.at(-1)?.slot ?? 0, this.archive.last, this.base.slot);
   }
 

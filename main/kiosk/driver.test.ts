@@ -58,8 +58,8 @@ async function bootstrapDriver() {
       keptSlots: ALPHA,
       pageBytes: PAGE_BYTES,
       batchesInFlight: 2,
-      snapshotSlots: 1_000,
-      snapshotCommands: 1_000,
+      snapshotIntervalSlots: 1_000,
+      snapshotIntervalCommands: 1_000,
       listStolen: () => [],
       // This path is a file rather than a folder, so every write to the data folder fails.
       dataFolder: import.meta.filename,
@@ -113,7 +113,7 @@ describe('commands', () => {
     void driver.request(buy('b'), TIMEOUT_MS);
     await nextTurn();
     void driver.request(buy('c'), TIMEOUT_MS);
-    driver.input({ type: 'withdraw', requestId: 'c' });
+    driver.dispatch({ type: 'withdraw', requestId: 'c' });
     void driver.request(buy('d'), TIMEOUT_MS);
     await settle();
     expect(slots()).toEqual([['a', 'b'], ['d']]);
@@ -134,7 +134,7 @@ it('clients get a response when the kiosk fails, and afterwards', async () => {
 
 it('a fence that cannot be written fails the kiosk', async () => {
   const { driver, faults } = await bootstrapDriver();
-  driver.input({ type: 'fence', kind: 'removed', cause: { removedFrom: 30 } });
+  driver.dispatch({ type: 'fence', kind: 'removed', cause: { removedFrom: 30 } });
   await driver.flushFences();
   expect(faults).toHaveLength(1);
   expect([driver.engine.fences.isFenced, driver.engine.fences.removedFrom]).toEqual([true, null]);
@@ -144,7 +144,7 @@ it('a kiosk stops once a peer says that its log has commands of a newer version'
   const { driver, stops } = await bootstrapDriver();
   const [status] = SAMPLES.flatMap((message) => (message.t === 'ping' ? [message.status] : []));
   const receivePing = (version: number) =>
-    driver.input({ type: 'message', from: { ...MEMBER, kiosk: 2 }, message: { t: 'ping', round: 1, status: { ...status!, version } } });
+    driver.dispatch({ type: 'message', from: { ...MEMBER, kiosk: 2 }, message: { t: 'ping', round: 1, status: { ...status!, version } } });
   receivePing(COMMANDS_VERSION);
   expect(stops).toEqual([]);
   receivePing(COMMANDS_VERSION + 1);

@@ -102,7 +102,7 @@ export class Driver {
   }
 
   /** Gives an event to the engine and executes the effects. Does nothing once the engine has stopped. */
-  input(event: Event): void {
+  dispatch(event: Event): void {
     if (this.stopped) return;
     // Most events must enter the engine after the batched requests. Otherwise a tick, for example, could time out a request whose retry is
     // still in the batch. Messages and disk events can't cause a timeout, so they may overtake the batch.
@@ -135,7 +135,7 @@ export class Driver {
   }
 
   private startTickTimer(): NodeJS.Timeout {
-    return setInterval(() => this.input({ type: 'tick' }), this.tickMs);
+    return setInterval(() => this.dispatch({ type: 'tick' }), this.tickMs);
   }
 
   /**
@@ -220,14 +220,14 @@ export class Driver {
       if (!this.stopped) this.fail(error as Error);
       return;
     }
-    this.input({ type: doneEvent });
+    this.dispatch({ type: doneEvent });
   }
 
   private saveFences(fences: FencesByKind): void {
     this.fenceWrites = this.fenceWrites
       .then(() => writeFences(this.engine.config.dataFolder, fences))
       .then(
-        () => this.input({ type: 'fences-saved', fences }),
+        () => this.dispatch({ type: 'fences-saved', fences }),
         (error: Error) => this.fail(error),
       );
   }

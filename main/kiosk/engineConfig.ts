@@ -5,7 +5,7 @@ import type { EngineConfig } from '../engine';
 import type { SiteFiles } from '../site/siteFiles';
 import type { Store } from '../storage';
 import { Tickets } from '../tickets';
-import { BATCHES_IN_FLIGHT, KEPT_SLOTS, SNAPSHOT_COMMANDS, SNAPSHOT_SLOTS } from './timing';
+import { BATCHES_IN_FLIGHT, KEPT_SLOTS, SNAPSHOT_INTERVAL_COMMANDS, SNAPSHOT_INTERVAL_SLOTS } from './timing';
 
 /**
  * Each process starts numbering its heartbeat rounds at a random multiple of this value, so that it does not reuse the numbers of an
@@ -43,8 +43,8 @@ export function createEngineConfig(
     keptSlots: KEPT_SLOTS,
     pageBytes: PAGE_BYTES,
     batchesInFlight: BATCHES_IN_FLIGHT,
-    snapshotSlots: SNAPSHOT_SLOTS,
-    snapshotCommands: SNAPSHOT_COMMANDS,
+    snapshotIntervalSlots: SNAPSHOT_INTERVAL_SLOTS,
+    snapshotIntervalCommands: SNAPSHOT_INTERVAL_COMMANDS,
     createApplication: (snapshot) => new Tickets(snapshot),
   };
 }

@@ -4,7 +4,7 @@ import { tempPath } from '../../shared/testing/folder';
 import { killSelfAfter } from '../childProcess';
 import { LogFile } from '../status/logFile';
 import { attachLogFile, FATAL_STATUS, flushLog, installFailStop, log, redactSecrets } from './failStop';
-import { STOP_KILL_MS } from './timing';
+import { KILL_AFTER_STOP_MS } from './timing';
 
 vi.mock('../childProcess');
 
@@ -21,7 +21,7 @@ describe('a kiosk', () => {
     for (const name of ['uncaughtException', 'unhandledRejection']) listeners.get(name)!(new Error(name));
     expect(exit.mock.calls).toEqual([[FATAL_STATUS], [FATAL_STATUS]]);
     // A watchdog must be started, because both flushing the log and exiting may hang.
-    expect(killSelfAfter).toHaveBeenCalledWith(STOP_KILL_MS, 'KILL');
+    expect(killSelfAfter).toHaveBeenCalledWith(KILL_AFTER_STOP_MS, 'KILL');
     expect(stderrWrite.mock.calls.map(([text]) => String(text))).toEqual([
       expect.stringContaining('uncaught: Error: uncaughtException'),
       expect.stringContaining('uncaught: Error: unhandledRejection'),

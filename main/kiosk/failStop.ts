@@ -1,6 +1,6 @@
 import { killSelfAfter } from '../childProcess';
 import type { LogFile } from '../status/logFile';
-import { STOP_KILL_MS } from './timing';
+import { KILL_AFTER_STOP_MS } from './timing';
 
 export const FATAL_STATUS = 70;
 
@@ -37,13 +37,13 @@ export function flushLog(): void {
 let isShuttingDown = false;
 
 /**
- * Ensures that this process exits within `STOP_KILL_MS` of the first call, even if shutdown hangs. Killing the process loses no data,
+ * Ensures that this process exits within `KILL_AFTER_STOP_MS` of the first call, even if shutdown hangs. Killing the process loses no data,
  * because the kiosk acknowledges only what is already on disk.
  * @param status the intended exit status. If it is 0, the watchdog uses SIGALRM instead of SIGKILL, so that systemd does not restart the
  * kiosk.
  */
 export function armShutdownWatchdog(status = 0): void {
-  if (!isShuttingDown) killSelfAfter(STOP_KILL_MS, status === 0 ? 'ALRM' : 'KILL');
+  if (!isShuttingDown) killSelfAfter(KILL_AFTER_STOP_MS, status === 0 ? 'ALRM' : 'KILL');
   isShuttingDown = true;
 }
 

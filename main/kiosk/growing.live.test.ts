@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
 import { findFreePorts } from '../../scripts/ports.mjs';
-import { SNAPSHOT_COMMANDS } from './timing';
+import { SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
 it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and loses or repeats no sale', async () => {
   const site = await LiveSite.create({ members: 1 });
@@ -67,7 +67,7 @@ it('a kiosk that has moved is found again, also after restarts that only have it
   await site.sellWithRetry(1, 'first');
   expect(await site.ask(1, { op: 'add_kiosk', kiosk: 2 })).toMatchObject({ ok: true, members: [1, 2] });
   // Sell until a snapshot has replaced the entry with the address of kiosk 2.
-  await site.sellUpTo(1, SNAPSHOT_COMMANDS + 1);
+  await site.sellUpTo(1, SNAPSHOT_INTERVAL_COMMANDS + 1);
   await expect.poll(() => readdir(path.join(site.dataFolder(1), 'snapshot'))).toContainEqual(expect.stringMatching(/^manifest.*\.db$/));
   await site.kill(1);
   await setPort(wrongPort);

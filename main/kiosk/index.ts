@@ -98,10 +98,10 @@ export async function startKiosk(options: KioskOptions): Promise<KioskStartResul
 /** A running kiosk. It creates the components, passes the engine's effects to them, and starts and stops them in order. */
 class Kiosk implements DriverListener {
   readonly service: Requests;
-  readonly actions: Outbox;
+  readonly outbox: Outbox;
   readonly session: ClerkSession;
   readonly reports: Reports;
-  readonly unprinted: UnprintedSales;
+  readonly unprintedSales: UnprintedSales;
   readonly links: Links;
   readonly backups: AutomaticBackups;
   private readonly self: KioskSpec;
@@ -155,7 +155,7 @@ class Kiosk implements DriverListener {
       kiosk: self.id,
       dataFolder,
       countClosedShifts: () => (engine.tickets.applied === 0 ? null : engine.tickets.shifts.closedCount),
-      isOnline: () => engine.online,
+      isOnline: () => engine.isOnline,
       flush: () => history.flush(),
       runJob: createJobRunner(),
       onChange: () => feed.scheduleUpdate(),
@@ -164,11 +164,11 @@ class Kiosk implements DriverListener {
     this.links = new Links({ self, files, history, engine, driver, feed, log, onLostKiosk: () => this.checkBlockers() });
     const { links } = this;
     this.service = new Requests({ self, files, history, engine, driver, links, feed, log, kiosk: this });
-    this.actions = this.service.outbox;
+    this.outbox = this.service.outbox;
     this.session = this.service.session;
     this.status = new Status({ backups: this.backups, self, files, history, engine, driver, links, feed, log }, this.service);
     this.reports = createReports(files, history, engine, links);
-    this.unprinted = new UnprintedSales(engine);
+    this.unprintedSales = new UnprintedSales(engine);
   }
 
   /** The details that the kiosk prints in its `ready` line once it has started. */
@@ -219,12 +219,12 @@ class Kiosk implements DriverListener {
 
   /** Call this when somebody uses the window. The kiosk leaves its idle mode, so that the next request is fast. */
   onActivity(): void {
-    if (this.driver.isIdle) this.driver.input({ type: 'activity' });
+    if (this.driver.isIdle) this.driver.dispatch({ type: 'activity' });
   }
 
   /** Call this before and after the machine sleeps, because another kiosk may take over meanwhile. */
   onSleepOrWake(): void {
-    this.driver.input({ type: 'slept' });
+    this.driver.dispatch({ type: 'slept' });
   }
 
   setUnplugged(isUnplugged: boolean): Promise<void> {
@@ -232,8 +232,8 @@ class Kiosk implements DriverListener {
   }
 
   /** Reports whether this kiosk owns a sale, and so can print it without the network. */
-  owns(sale: string): boolean {
-    return this.engine.escrow.owns(sale);
+  ownsSale(sale: string): boolean {
+    return this.engine.escrow.ownsSale(sale);
   }
 
   /** Reports whether a sale belongs to another kiosk, or to an earlier incarnation of this one. This kiosk then prints only copies. */
@@ -254,9 +254,9 @@ class Kiosk implements DriverListener {
     const { engine, driver } = this;
     // The split-brain guard supplies the log status for handshakes, so it must be initialized before the links open. The first tick starts
     // the guard, and the `last-command-time` event tells it when the log was last used.
-    driver.input({ type: 'tick' });
+    driver.dispatch({ type: 'tick' });
     const lastCommandAt = engine.guard.lastCommandAt ?? (await this.history.findLastCommandTime());
-    if (lastCommandAt !== null) driver.input({ type: 'last-command-time', at: lastCommandAt });
+    if (lastCommandAt !== null) driver.dispatch({ type: 'last-command-time', at: lastCommandAt });
     this.syncRoster();
     this.checkBlockers();
     void this.runPeriodicTasks();
@@ -309,7 +309,7 @@ class Kiosk implements DriverListener {
   }
 
   onStep(): void {
-    if (this.session.areClerksUnknown && this.engine.online) this.session.checkForClerks();
+    if (this.session.areClerksUnknown && this.engine.isOnline) this.session.checkForClerks();
     this.status.onStep();
     this.links.onStep();
   }
@@ -363,7 +363,7 @@ class Kiosk implements DriverListener {
     const reason = lostKiosk === null ? clockError : localized('lost_kiosk_runs', lostKiosk);
     if (isDeepStrictEqual(reason, this.blocker)) return;
     this.blocker = reason;
-    this.driver.input({ type: 'blocker', reason });
+    this.driver.dispatch({ type: 'blocker', reason });
   }
 
   private tick(): void {
@@ -406,9 +406,9 @@ class Kiosk implements DriverListener {
       const deadline = performance.now() + limitMs;
       while (!this.hasFailed && isBusy() && performance.now() < deadline) await sleep(STOP_POLL_MS);
     };
-    driver.input({ type: 'stopping' });
+    driver.dispatch({ type: 'stopping' });
     await waitWhile(() => engine.canPropose && !engine.escrow.hasReturnedReserves, RESERVE_RETURN_TIMEOUT_MS);
-    driver.input({ type: 'leave' });
+    driver.dispatch({ type: 'leave' });
     await waitWhile(() => driver.view().role === 'leader' && driver.view().members.length > 1, HAND_OVER_TIMEOUT_MS);
     clearInterval(this.housekeepingTimer);
     clearInterval(this.periodicTasksTimer);
@@ -426,7 +426,7 @@ class Kiosk implements DriverListener {
 function createReports(files: SiteFiles, history: History, engine: Engine, links: Links): Reports {
   return new Reports({
     tickets: () => engine.tickets,
-    listUnreportedSales: () => engine.escrow.ledger.unreportedSales().flatMap(({ sale }) => engine.sale(sale) ?? []),
+    listUnreportedSales: () => engine.escrow.ledger.unreportedSales().flatMap(({ sale }) => engine.findSale(sale) ?? []),
     history,
     kioskName: (id) => links.addresses.get(id)?.name ?? `Kiosk ${id}`,
     readCode: (text) => readCode(text, files),

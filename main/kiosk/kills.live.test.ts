@@ -18,7 +18,7 @@ import {
   withSyscallLog,
 } from '../../e2e/harness/strace';
 import { type Ballot, compareBallots } from '../../shared/ballot';
-import { SNAPSHOT_COMMANDS } from './timing';
+import { SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
 /** The tests sell until the first snapshot is only this many sales away. */
 const SALES_BEFORE_SNAPSHOT = 16;
@@ -110,7 +110,7 @@ describe('kill -9 at every step (S11)', () => {
   it('during a restart and a snapshot: no sale is lost', async () => {
     const site = await DiskSite.make(1);
     await site.startSelling();
-    await site.sellUpTo(1, SNAPSHOT_COMMANDS - SALES_BEFORE_SNAPSHOT);
+    await site.sellUpTo(1, SNAPSHOT_INTERVAL_COMMANDS - SALES_BEFORE_SNAPSHOT);
     await site.kill(1);
     const restore = await site.save(1);
     const promisedBallot = await site.readPromisedBallot(1);
@@ -142,7 +142,7 @@ describe('kill -9 at every step (S11)', () => {
       const victim = site.launch(1, withKillAt(step));
       // Make exactly as many sales as the recorded run, whose last sale triggered the snapshot. An extra sale would keep the journal's
       // first segment from being deleted. To avoid one, retry unanswered requests with the same id.
-      const isDone = () => victim.hasEnded || site.sold.size >= SNAPSHOT_COMMANDS;
+      const isDone = () => victim.hasEnded || site.sold.size >= SNAPSHOT_INTERVAL_COMMANDS;
       if ((await victim.waitForLine(READY_PATTERN)) !== null) {
         for (let id = site.newId(); !isDone(); ) if ((await site.buy(1, id)).ok) id = site.newId();
       }
@@ -166,7 +166,7 @@ describe('kill -9 at every step (S11)', () => {
   it('of all three during their snapshots: no sale is lost, and all have the same log', async () => {
     const site = await DiskSite.make(3);
     await site.startSelling(TRACEABLE);
-    await site.sellUpTo(1, SNAPSHOT_COMMANDS - SALES_BEFORE_SNAPSHOT);
+    await site.sellUpTo(1, SNAPSHOT_INTERVAL_COMMANDS - SALES_BEFORE_SNAPSHOT);
     const promisedBallots = await Promise.all(THREE_KIOSKS.map((kiosk) => site.readPromisedBallot(kiosk)));
     // Kill the kiosks at different stages, aiming for: writing the parts, before renaming the manifest, and before deleting the segment.
     const kills = Promise.all([

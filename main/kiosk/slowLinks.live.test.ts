@@ -2,7 +2,7 @@ import { expect, it, type TestContext } from 'vitest';
 import { LiveSite, THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite';
 import { type LinkQuality, SlowNetwork } from '../../e2e/harness/slowNetwork';
 import type { Response } from '../../shared/api/responses';
-import { SNAPSHOT_COMMANDS } from './timing';
+import { SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
 /** Tests real kiosks on slow and lossy links, which the simulator can't cover because it does not model TCP. */
 
@@ -74,7 +74,7 @@ it('S1: a kiosk that was off catches up over a slow link and says so, installs a
   // Let kiosk 3 fall so far behind that it needs a snapshot. Kiosk 2 then dies, so the site needs kiosk 3's vote during the transfer.
   await site.kill(3);
   // With only eight sales in a slot, the snapshot is more than `KEPT_SLOTS` ahead of kiosk 3.
-  await site.sellUpTo(1, SNAPSHOT_COMMANDS + 100, 8);
+  await site.sellUpTo(1, SNAPSHOT_INTERVAL_COMMANDS + 100, 8);
   network.setQuality(3, { delayMs: 20, kbitPerSecond: 1_000 });
   const bytesBeforeSnapshot = network.receivedBytes(3);
   const restartedKiosk = await site.start(3);

@@ -1,8 +1,8 @@
 /** How often the kiosk logs new warnings and requests missing history. */
 export const HOUSEKEEPING_INTERVAL_MS = 500;
-/** A snapshot is taken after this many slots or `SNAPSHOT_COMMANDS` commands. That limits how much a restart has to replay. */
-export const SNAPSHOT_SLOTS = 4_096;
-export const SNAPSHOT_COMMANDS = 8_192;
+/** A snapshot is taken after this many slots or `SNAPSHOT_INTERVAL_COMMANDS` commands. That limits how much a restart has to replay. */
+export const SNAPSHOT_INTERVAL_SLOTS = 4_096;
+export const SNAPSHOT_INTERVAL_COMMANDS = 8_192;
 /**
  * How many log entries are kept in memory after a snapshot covers them. A peer that is slightly behind can catch up from these entries
  * instead of fetching the snapshot.
@@ -22,7 +22,7 @@ export const FINISH_WORK_TIMEOUT_MS = 4_000;
 /** The time limit for a graceful shutdown. When it expires, the kiosk exits without waiting for anything else. */
 export const STOP_TIMEOUT_MS = 8_000;
 /** The process is killed if it is still running this long after `stop`. The docs promise that it ends within 10 s. */
-export const STOP_KILL_MS = 9_000;
+export const KILL_AFTER_STOP_MS = 9_000;
 /** How long a starting kiosk waits for a previous process to release the lock on the data folder. */
 export const LOCK_WAIT_MS = 5_000;
 export const LOCK_POLL_MS = 100;

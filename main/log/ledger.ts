@@ -55,7 +55,7 @@ export interface LedgerOnDisk {
   /** False if the data folder is a copy. */
   readonly isOriginal: boolean;
   /** True if the journal has every record up to its high-water mark, which is stored outside the data folder. */
-  readonly journalIsCurrent: boolean;
+  readonly isJournalCurrent: boolean;
 }
 
 /** The reason why a ledger may be missing sales, and what the kiosk must discard as a result. */
@@ -71,12 +71,12 @@ export interface LedgerFault {
 }
 
 /** Checks a ledger for missing records. Returns null if the ledger can be trusted. */
-export function findLedgerFault({ records, expectedCount, isOriginal, journalIsCurrent }: LedgerOnDisk): LedgerFault | null {
-  // If the ledger has fewer records than were counted, the whole folder has lost data. Ignore `journalIsCurrent` in this case, because it
+export function findLedgerFault({ records, expectedCount, isOriginal, isJournalCurrent }: LedgerOnDisk): LedgerFault | null {
+  // If the ledger has fewer records than were counted, the whole folder has lost data. Ignore `isJournalCurrent` in this case, because it
   // relies on a high-water mark that is not synced and may be out of date.
   if (records.length < (expectedCount ?? 0)) return { reason: 'lacks records that were written to it', discards: 'folder' };
   if (records.length === 0) return null;
-  const discards = journalIsCurrent ? 'reserve' : 'folder';
+  const discards = isJournalCurrent ? 'reserve' : 'folder';
   // Accept a copied folder only if the last record is `ended`. The kiosk then has no reserve, so its folder can safely be moved.
   if (!isOriginal && records.at(-1)?.t !== 'ended') return { reason: 'is a copy', discards };
   return expectedCount === null ? { reason: 'has no counter outside the data folder', discards } : null;

@@ -25,6 +25,7 @@ const openShiftSchema = z.strictObject({
   clerk: z.string().min(1).max(64),
   openedAt: z.int().min(0),
   openedSlot: z.int().min(1),
+  /** The cash in the drawer when the shift was opened. */
   float: centsSchema,
   totals: z.strictObject({
     sold: byPaymentSchema,
@@ -48,13 +49,18 @@ const poolSchema = z.strictObject({
   /** `ended` if sales were closed automatically; `reopened` if a manager then reopened them. */
   past: z.enum(['ended', 'reopened']).optional(),
   cancelled: z.literal(true).optional(),
+  /** The ranges of unsold ticket numbers. */
   free: rangesSchema,
   /** The number of tickets sold in each category. */
   taken: z.array(z.int().min(0)),
+  /** The number of ticket holders who are inside the venue. */
   inside: countSchema,
+  /** The number of tickets that are withheld from sale because they may already have been sold. */
   heldBack: countSchema,
+  /** Set if the highest free number is sold first. */
   downward: z.literal(true).optional(),
   holds: z.array(holdSchema).readonly().optional(),
+  /** The number of tickets that are lent to open reserves. */
   lent: countSchema,
   /** Present while the kiosks are being asked to return their reserves for this event. */
   recalled: z
@@ -69,6 +75,7 @@ const poolSchema = z.strictObject({
     .optional(),
   /** The ticket numbers that were removed when the capacity was lowered. */
   gaps: rangesSchema.optional(),
+  /** The ticket numbers that were sold twice because a reserve was written off wrongly. */
   soldTwice: z.array(z.int().min(1)).optional(),
 });
 export type PoolState = z.infer<typeof poolSchema>;
@@ -118,6 +125,7 @@ export const snapshotHeaderSchema = z.strictObject({
   hash: z.string().length(64),
   /** The newest version of the command set that the log may contain. */
   version: z.int().min(1),
+  /** The venue settings: currency, time zone and name. */
   locality: venueSettingsSchema,
   pools: z.array(poolSchema),
   membership: z

@@ -5,24 +5,24 @@ import type { PeerKey } from '../site/peerKey';
 import type { LinkRefusal, MeshOptions } from './options';
 import { sanitizeForLog } from './refusals';
 
-type Refused = { readonly ok: false } & LinkRefusal;
+type RefusalResult = { readonly ok: false } & LinkRefusal;
 
 /**
  * The result of `checkKey`. If `ok` is true, `kiosk` is the owner of the key. If `refusal` is also set, that kiosk may not link, but the
  * handshake continues so that it can be told why.
  */
-export type KeyCheck = { readonly ok: true; readonly kiosk: KioskId; readonly refusal: LinkRefusal | null } | Refused;
+export type KeyCheck = { readonly ok: true; readonly kiosk: KioskId; readonly refusal: LinkRefusal | null } | RefusalResult;
 
-export type Admission = { readonly ok: true; readonly hello: Hello } | Refused;
+export type Admission = { readonly ok: true; readonly hello: Hello } | RefusalResult;
 
 type KeyOptions = Pick<MeshOptions, 'keyring' | 'acceptsVouched' | 'onLostKioskHandshake'>;
 
 /** Checks a peer's key against the keyring. It is first called right after the TLS handshake, before any data is exchanged. */
 export function checkKey({ keyring, acceptsVouched, onLostKioskHandshake }: KeyOptions, peer: PeerKey | null): KeyCheck {
-  if (peer === null) return refused('it is not a kiosk: it shows no key');
+  if (peer === null) return refuse('it is not a kiosk: it shows no key');
   const identity = keyring.identify(peer.link, peer.chain);
   if (identity === null) {
-    return refused(
+    return refuse(
       peer.chain.length === 0
         ? 'it is not a kiosk, or one of version 0.1.0, which must be updated and join the site again'
         : 'its key is not known here: it belongs to another site, or a stolen kiosk has enrolled it',
@@ -33,7 +33,7 @@ export function checkKey({ keyring, acceptsVouched, onLostKioskHandshake }: KeyO
   const trust = keyring.trustLevel(kiosk);
   if (trust === 'lost') {
     onLostKioskHandshake(kiosk);
-    return refused(`it is kiosk ${kiosk}, or was let in by it, before the site was restored: switch it off, or let it leave the site`);
+    return refuse(`it is kiosk ${kiosk}, or was let in by it, before the site was restored: switch it off, or let it leave the site`);
   }
   if (trust === 'stolen')
     return { ok: true, kiosk, refusal: { message: `kiosk ${kiosk} was marked as stolen, so its keys are refused`, isStolen: true } };
@@ -51,31 +51,35 @@ export function findKeyRefusal(check: KeyCheck): LinkRefusal | null {
  * Validates a peer's hello and decides whether to link with it. The peer must have the same protocol version and belong to the same site,
  * and its key must match the kiosk id that it claims. Membership is not checked here, but when votes are counted.
  */
-export function admit({ hello: self, onUnlisted }: Pick<MeshOptions, 'hello' | 'onUnlisted'>, value: unknown, check: KeyCheck): Admission {
+export function admit(
+  { hello: self, onUnlistedKiosk }: Pick<MeshOptions, 'hello' | 'onUnlistedKiosk'>,
+  value: unknown,
+  check: KeyCheck,
+): Admission {
   if (!check.ok) return check;
   const { kiosk, refusal } = check;
   if (refusal?.isStolen) return { ok: false, ...refusal };
   // Check the protocol version before parsing, because another version's hello may have a different shape.
   const protocol = (value as { readonly protocol?: unknown } | null)?.protocol;
   if (typeof protocol === 'number' && protocol !== PROTOCOL_VERSION)
-    return refused(
+    return refuse(
       `kiosk ${kiosk} speaks protocol version ${protocol}, kiosk ${self.kiosk} version ${PROTOCOL_VERSION}: update the older one`,
     );
   const parsed = helloSchema.safeParse(value);
-  if (!parsed.success) return refused(`the greeting of kiosk ${kiosk} could not be read`);
+  if (!parsed.success) return refuse(`the greeting of kiosk ${kiosk} could not be read`);
   const hello = parsed.data;
-  if (hello.kiosk !== kiosk) return refused(`kiosk ${kiosk} claims to be kiosk ${hello.kiosk}, but its key says otherwise`);
-  if (hello.kiosk === self.kiosk) return refused(`kiosk ${self.kiosk} runs twice: end one of the two`);
+  if (hello.kiosk !== kiosk) return refuse(`kiosk ${kiosk} claims to be kiosk ${hello.kiosk}, but its key says otherwise`);
+  if (hello.kiosk === self.kiosk) return refuse(`kiosk ${self.kiosk} runs twice: end one of the two`);
   if (hello.uid !== self.uid || hello.site !== self.site) {
-    return refused(
+    return refuse(
       `kiosk ${kiosk} belongs to site ${sanitizeForLog(hello.site)} (uid ${sanitizeForLog(hello.uid)}), kiosk ${self.kiosk} to site ${self.site} (uid ${self.uid}): give both the same site file`,
     );
   }
   if (refusal === null) return { ok: true, hello };
-  onUnlisted(hello);
+  onUnlistedKiosk(hello);
   return { ok: false, ...refusal };
 }
 
-function refused(message: string): Refused {
+function refuse(message: string): RefusalResult {
   return { ok: false, message };
 }

@@ -117,14 +117,14 @@ export class Links {
         return findLinkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.refuseDuplicate(hello);
       },
       acceptsVouched: (kiosk) => this.acceptsVouched(kiosk),
-      onUnlisted: (hello) => this.addresses.learn([hello]),
+      onUnlistedKiosk: (hello) => this.addresses.learn([hello]),
       onLostKioskHandshake: (kiosk) => {
         this.lostSeenAt.set(kiosk, performance.now());
         this.deps.onLostKiosk();
       },
       onPairing: (socket, peer, onAuthenticated) => this.onPairing(socket, peer, onAuthenticated),
-      onRemoved: (removedFrom) => driver.input({ type: 'fence', kind: 'removed', cause: { removedFrom } }),
-      onStolen: () => this.onStolen(),
+      onRemoved: (removedFrom) => driver.dispatch({ type: 'fence', kind: 'removed', cause: { removedFrom } }),
+      onReportedStolen: () => this.onReportedStolen(),
       onDuplicateId: () => {
         this.hasDuplicateId = true;
         feed.scheduleUpdate();
@@ -141,7 +141,7 @@ export class Links {
         if (message.t === 'forward') for (const command of message.commands) this.learnAddress(command);
         if (message.t === 'addresses') return this.addresses.learnFromPeer(message.addresses);
         if (this.reports.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
-        driver.input({ type: 'message', from, message });
+        driver.dispatch({ type: 'message', from, message });
       },
       // The message might say that this kiosk has stopped selling, so log it only after that state is saved in the fence file.
       onRefused: (message) => void driver.flushFences().then(() => log(message)),
@@ -184,7 +184,7 @@ export class Links {
   /** Closes the links that are no longer allowed. Called regularly, and whenever the keyring changes. */
   tick(): void {
     const { files, self } = this.deps;
-    if (this.closePromise === null && files.keyring.trustLevel(self.id) === 'stolen') this.onStolen();
+    if (this.closePromise === null && files.keyring.trustLevel(self.id) === 'stolen') this.onReportedStolen();
     this.mesh?.closeDisallowedLinks();
   }
 
@@ -238,14 +238,14 @@ export class Links {
     return !engine.canPropose || this.joiningKiosks.has(kiosk) || driver.view().members.some((member) => member.kiosk === kiosk);
   }
 
-  private onStolen(): void {
+  private onReportedStolen(): void {
     const { driver, self } = this.deps;
-    driver.input({ type: 'fence', kind: 'revoked', cause: { reason: localized('own_certificate_revoked', self.id) } });
+    driver.dispatch({ type: 'fence', kind: 'revoked', cause: { reason: localized('own_certificate_revoked', self.id) } });
   }
 
   /** Passes a peer's log status to the engine. The call is deferred, because the mesh is in the middle of a handshake. */
   private reportPeerLogStatus(from: Identity, status: LogStatus): void {
-    setImmediate(() => this.deps.driver.input({ type: 'handshake', from, status, linked: false }));
+    setImmediate(() => this.deps.driver.dispatch({ type: 'handshake', from, status, linked: false }));
   }
 
   private async shutDown(): Promise<void> {
@@ -271,9 +271,9 @@ export class Links {
     const { incarnation } = engine.config.self;
     this.hasDuplicateId = false;
     this.addresses.learn([hello]);
-    driver.input({ type: 'handshake', from: hello, status: hello, linked: true });
+    driver.dispatch({ type: 'handshake', from: hello, status: hello, linked: true });
     const observedVote = hello.remembers.find((vote) => vote.kiosk === self.id && vote.incarnation === incarnation) ?? null;
-    driver.input({ type: 'connected', peer: { ...hello, observedVote } });
+    driver.dispatch({ type: 'connected', peer: { ...hello, observedVote } });
     this.reports.onConnected(hello.kiosk);
     this.linkedPeers.set(hello.kiosk, { hello, address });
     this.shareAddresses();
@@ -293,7 +293,7 @@ export class Links {
     const peer = this.deps.engine.view(now).peers.find((other) => other.kiosk === kiosk);
     if (peer !== undefined && Number.isFinite(peer.heardMs)) this.heardAt.set(kiosk, now - peer.heardMs);
     this.linkedPeers.delete(kiosk);
-    this.deps.driver.input({ type: 'disconnected', kiosk });
+    this.deps.driver.dispatch({ type: 'disconnected', kiosk });
   }
 
   /** Starts mDNS discovery. The module is large, so it is imported lazily. */

@@ -37,7 +37,7 @@ export class Mesh {
   private readonly callbacks: LinkCallbacks = {
     shouldAccept: (hello) => this.shouldAccept(hello),
     onResolved: (address) => this.listener.addKioskAddress(address),
-    onLink: (socket, hello, address, key) => this.link(socket, hello, address, key),
+    onLink: (socket, hello, address, key) => this.addLink(socket, hello, address, key),
     onUnlink: (kiosk, socket) => this.unlink(kiosk, socket),
     onRefused: (message) => this.refusals.add(message),
     onRefusedBy: (kiosk, value) => this.onRefusedBy(kiosk, value),
@@ -133,7 +133,7 @@ export class Mesh {
 
   /** Drops all links so that they are redialled. Call it when a new handshake is needed, as after a recovery. */
   relink(): void {
-    for (const [kiosk, { socket }] of [...this.links]) this.drop(kiosk, socket);
+    for (const [kiosk, { socket }] of [...this.links]) this.dropLink(kiosk, socket);
   }
 
   /**
@@ -151,7 +151,7 @@ export class Mesh {
       else {
         this.refusals.add(`ended a link: ${refusal.message}`);
         socket.emit(LINK_REFUSED_EVENT, refusal);
-        this.drop(kiosk, socket);
+        this.dropLink(kiosk, socket);
       }
     }
   }
@@ -160,7 +160,7 @@ export class Mesh {
     if (this.closed) return;
     const { removedFrom, isStolen, isDouble, standing } = (value ?? {}) as { readonly [field in keyof LinkRefusal]?: unknown };
     if (typeof removedFrom === 'number' && Number.isSafeInteger(removedFrom)) this.options.onRemoved(removedFrom);
-    if (isStolen === true) this.options.onStolen();
+    if (isStolen === true) this.options.onReportedStolen();
     if (isDouble === true) this.options.onDuplicateId();
     const parsed = logStatusSchema.safeParse(standing);
     if (parsed.success) this.options.onOtherLog(kiosk, parsed.data);
@@ -188,7 +188,7 @@ export class Mesh {
   }
 
   /** Installs a connection as the link to a kiosk. Any existing link is replaced, because it may have died without this side noticing. */
-  private link(socket: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void {
+  private addLink(socket: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void {
     const oldLink = this.links.get(hello.kiosk);
     if (this.closed || oldLink?.socket === socket) return;
     if (oldLink !== undefined) {
@@ -205,7 +205,7 @@ export class Mesh {
     this.options.onConnected(hello, address);
   }
 
-  private drop(kiosk: KioskId, socket: LinkSocket): void {
+  private dropLink(kiosk: KioskId, socket: LinkSocket): void {
     this.unlink(kiosk, socket);
     socket.disconnect(true);
   }

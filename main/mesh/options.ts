@@ -47,14 +47,14 @@ export interface MeshOptions {
   /** Reports whether to accept a kiosk whose key is vouched for but is not yet in the site file or the log (trust level `vouched`). */
   acceptsVouched(kiosk: KioskId): boolean;
   /** Called when `acceptsVouched` refuses a kiosk. This lets the operator see that kiosk and add it. */
-  onUnlisted(hello: Hello): void;
+  onUnlistedKiosk(hello: Hello): void;
   /** Called after each TLS handshake with a lost kiosk (one that predates a restore from backup). */
   onLostKioskHandshake(kiosk: KioskId): void;
   readonly onPairing: PairingHandler;
   /** Called when a peer reports that this kiosk was removed from the site at `slot`. */
   onRemoved(slot: Slot): void;
   /** Called when a peer says that this kiosk has been reported as stolen. */
-  onStolen(): void;
+  onReportedStolen(): void;
   /** Called when a peer reports that another machine is using this kiosk's id. */
   onDuplicateId(): void;
   /** Called when a peer refuses a link because it has a different log. That peer may no longer be a member. */

@@ -103,7 +103,7 @@ describe('strangers (S15)', () => {
 
   it('the key identifies the sender; another protocol version is refused before its hello is read', () => {
     const keyOf = (kiosk: number) => ({ ok: true, kiosk, refusal: null }) as const;
-    const self = { hello: makeHello(2), onUnlisted: () => undefined };
+    const self = { hello: makeHello(2), onUnlistedKiosk: () => undefined };
     expect(admit(self, makeHello(1), keyOf(1))).toEqual({ ok: true, hello: makeHello(1) });
     for (const check of [
       keyOf(3),

@@ -48,22 +48,22 @@ export async function auditOne(
 }
 
 async function compare(readers: readonly HistoryReader[]): Promise<readonly AuditResult[]> {
-  for (let slot = 1; readers.some((reader) => reader.reading); slot += 1) {
-    for (const reader of readers) await reader.step(slot);
-    const activeReaders = readers.filter((reader) => reader.current !== undefined);
-    if (activeReaders.every(({ current }) => current!.hash === activeReaders[0]!.current!.hash)) continue;
+  for (let slot = 1; readers.some((reader) => reader.isReading); slot += 1) {
+    for (const reader of readers) await reader.readSlot(slot);
+    const activeReaders = readers.filter((reader) => reader.currentEntry !== undefined);
+    if (activeReaders.every(({ currentEntry }) => currentEntry!.hash === activeReaders[0]!.currentEntry!.hash)) continue;
     for (const reader of activeReaders)
-      reader.markDivergence(activeReaders.find(({ current }) => current!.hash !== reader.current!.hash)!, slot);
+      reader.markDivergence(activeReaders.find(({ currentEntry }) => currentEntry!.hash !== reader.currentEntry!.hash)!, slot);
   }
   const longest = readers.reduce((longestSoFar, other) => (other.slots > longestSoFar.slots ? other : longestSoFar));
   return readers.map((reader) => reader.result(longest));
 }
 
-/** Reads and verifies one history, one slot per `step`. */
+/** Reads and verifies one history, one slot per `readSlot`. */
 class HistoryReader {
-  /** The entry read by the last call to `step`. Undefined if this history has ended, or diverged at an earlier slot. */
-  current: { readonly hash: unknown } | undefined;
-  reading = true;
+  /** The entry read by the last call to `readSlot`. Undefined if this history has ended, or diverged at an earlier slot. */
+  currentEntry: { readonly hash: unknown } | undefined;
+  isReading = true;
   readonly verifier = new HistoryVerifier();
   private finding: InvalidEntry | null = null;
   private signature: AuditResult['signature'];
@@ -96,24 +96,24 @@ class HistoryReader {
     return { source: this.name, totals: verifier.totals, offline, notes, finding, problems, behind, signature, signer };
   }
 
-  async step(slot: number): Promise<void> {
-    this.current = undefined;
-    if (!this.reading) return;
+  async readSlot(slot: number): Promise<void> {
+    this.currentEntry = undefined;
+    if (!this.isReading) return;
     const next = await this.source.entries.next();
     if (next.done) {
-      this.reading = false;
-      this.end(next.value);
+      this.isReading = false;
+      this.checkEnd(next.value);
       return;
     }
     const finding = this.verifier.verify(next.value);
     if (finding !== null) {
       this.finding ??= finding;
-      this.reading = false;
+      this.isReading = false;
       await this.source.entries.return({ kind: 'whole', trailer: null, offline: [] });
       return;
     }
     const entry = next.value as { readonly hash: unknown };
-    if (this.finding === null) this.current = entry;
+    if (this.finding === null) this.currentEntry = entry;
     const { snapshot } = this.source;
     if (snapshot?.slot === slot && snapshot.hash !== entry.hash) {
       this.problems.push(
@@ -124,12 +124,12 @@ class HistoryReader {
 
   /** Records that this history differs from `other` at `slot`. The rest is still read, to compute the totals and check the signature. */
   markDivergence(other: HistoryReader, slot: number): void {
-    const [entry, otherEntry] = [this, other].map(({ current, verifier }) => formatEntry(current, verifier.currency));
+    const [entry, otherEntry] = [this, other].map(({ currentEntry, verifier }) => formatEntry(currentEntry, verifier.currency));
     const what = `it differs here from ${other.name}, which has: ${otherEntry}. One of the two was rewritten, with new hashes: compare them with a third one, or with a signed backup`;
     this.finding = { slot, what, entry: entry! };
   }
 
-  private end(end: HistoryEnd): void {
+  private checkEnd(end: HistoryEnd): void {
     if (end.kind === 'broken') {
       this.problems.push(end.what);
       return;

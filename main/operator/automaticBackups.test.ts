@@ -44,7 +44,7 @@ function start(runJob = runHere) {
 
 async function startOnStick(runJob = runHere) {
   const backups = start(runJob);
-  await backups.choose(tempPath('stick'));
+  await backups.chooseTarget(tempPath('stick'));
   await backups.backUp();
   return backups;
 }
@@ -114,7 +114,7 @@ describe('an automatic backup', () => {
     expect(await readdir(tempPath('stick'))).toEqual([]);
     expect([await listDrives([tempPath()]), await isEmptyMountPoint(tempPath('stick'), [tempPath()])]).toEqual([[], true]);
     await rm(tempPath('stick'), { recursive: true });
-    await expect(backups.choose(tempPath('stick'))).rejects.toMatchObject({ said: { code: 'backup_folder_unknown' } });
+    await expect(backups.chooseTarget(tempPath('stick'))).rejects.toMatchObject({ said: { code: 'backup_folder_unknown' } });
     await rename(tempPath('pocket'), tempPath('stick'));
     expect([await attemptsAfter(backups, 1), await attemptsAfter(backups, MINUTE_MS)]).toEqual([false, true]);
     expect(backups.state).toMatchObject({ lastGoodAt: Date.now(), error: null });
@@ -169,7 +169,7 @@ describe('an automatic backup', () => {
     await expect(hang('drives', null, 100)).rejects.toMatchObject({ said: { code: 'backup_target_silent' } });
     await expect(runScript('process.exit(7)')('drives', null, MINUTE_MS)).rejects.toMatchObject({ said: localized('backup_crashed', '7') });
     const backups = start((name, ...rest) => (name === 'prepare' ? runHere : hang)(name, ...rest));
-    await backups.choose(tempPath('stick'));
+    await backups.chooseTarget(tempPath('stick'));
     await backups.abort();
     expect(backups.state).toMatchObject({ isRunning: false, error: null });
   });

@@ -66,7 +66,7 @@ export class AutomaticBackups {
   private readonly file: string;
   private record: BackupRecord;
   private error: LocalizedMessage | null = null;
-  private running: { readonly controller: AbortController; readonly done: Promise<void> } | null = null;
+  private activeBackup: { readonly controller: AbortController; readonly done: Promise<void> } | null = null;
   /** The earliest time of the next attempt, by the monotonic clock. */
   private notBefore = performance.now() + START_DELAY_MS;
   private readonly saveQueue = new SerialQueue();
@@ -78,7 +78,7 @@ export class AutomaticBackups {
 
   get state(): BackupState {
     const { target, isOnOwnDisk, good } = this.record;
-    return { target, isOnOwnDisk, lastGoodAt: good.at(-1)?.at ?? null, error: this.error, isRunning: this.running !== null };
+    return { target, isOnOwnDisk, lastGoodAt: good.at(-1)?.at ?? null, error: this.error, isRunning: this.activeBackup !== null };
   }
 
   /** Starts a backup if one is due. Call it regularly. */
@@ -101,7 +101,7 @@ export class AutomaticBackups {
    * Makes `target` the drive or folder for all later backups, and starts the first one.
    * @throws AppError if `target` can't be used. The previous target is then kept
    */
-  async choose(target: string): Promise<void> {
+  async chooseTarget(target: string): Promise<void> {
     const { isOnOwnDisk } = await this.deps.runJob('prepare', { target, data: this.deps.dataFolder }, INTERACTIVE_TIMEOUT_MS);
     await this.abort();
     await this.save({ ...this.record, target, isOnOwnDisk, closedShifts: null });
@@ -115,28 +115,28 @@ export class AutomaticBackups {
    */
   backUp(): Promise<void> {
     const { target } = this.record;
-    if (this.running === null && target !== null) {
+    if (this.activeBackup === null && target !== null) {
       const controller = new AbortController();
       const done = this.attempt(target, controller.signal).finally(() => {
-        this.running = null;
+        this.activeBackup = null;
         this.deps.onChange();
       });
-      this.running = { controller, done };
+      this.activeBackup = { controller, done };
       this.deps.onChange();
     }
-    return this.running?.done ?? Promise.resolve();
+    return this.activeBackup?.done ?? Promise.resolve();
   }
 
   /** Starts a backup if one is due, and resolves once no backup is running. A kiosk calls this before it stops. */
   async finish(): Promise<void> {
     this.tick();
-    await this.running?.done;
+    await this.activeBackup?.done;
   }
 
   /** Aborts the running backup, if any, and resolves once it has ended. An aborted backup does not count as failed. */
   async abort(): Promise<void> {
-    this.running?.controller.abort();
-    await this.running?.done;
+    this.activeBackup?.controller.abort();
+    await this.activeBackup?.done;
   }
 
   private async attempt(target: string, signal: AbortSignal): Promise<void> {
@@ -171,7 +171,7 @@ export class AutomaticBackups {
 }
 
 /** Returns a `JobRunner` that starts a child process for each job. The argument is the command line that starts this program's CLI. */
-export function createJobRunner([program, ...args]: readonly string[] = ownCliCommand()): JobRunner {
+export function createJobRunner([program, ...args]: readonly string[] = getCliCommand()): JobRunner {
   return async (name, argument, timeoutMs, signal) => {
     const output = await runCommand(program!, [...args, 'backup', '--job', JSON.stringify([name, argument])], timeoutMs, signal).catch(
       (error: NodeJS.ErrnoException & { readonly signal?: string }) => {
@@ -187,7 +187,7 @@ export function createJobRunner([program, ...args]: readonly string[] = ownCliCo
 }
 
 /** Returns the command line that starts this program's CLI. A packaged Electron app can't run as plain Node, so it is passed `--tool`. */
-function ownCliCommand(): readonly string[] {
+function getCliCommand(): readonly string[] {
   const [, script = ''] = process.argv;
   if (process.versions.electron === undefined) return [process.execPath, script];
   // In a source checkout, Electron must be given the app's root folder, which is derived from the script's path (out/main/worker.js).

@@ -44,17 +44,17 @@ export function formatDriveName(mountPoint: string): string {
 
 async function isMounted(folder: string): Promise<boolean> {
   const parent = path.dirname(folder);
-  const stats = await tryOnDrive(Promise.all([stat(folder), stat(parent)]));
+  const stats = await withDriveTimeout(Promise.all([stat(folder), stat(parent)]));
   if (stats === null) return false;
   return stats[0].isDirectory() && (parent === folder || stats[0].dev !== stats[1].dev);
 }
 
 /** Returns the names in a folder, or an empty list if reading it fails or times out. */
 export async function listFolder(folder: string): Promise<readonly string[]> {
-  return (await tryOnDrive(readdir(folder))) ?? [];
+  return (await withDriveTimeout(readdir(folder))) ?? [];
 }
 
 /** Returns the result of an operation on a drive, or null if it fails or takes too long. */
-export function tryOnDrive<T>(operation: Promise<T>): Promise<T | null> {
+export function withDriveTimeout<T>(operation: Promise<T>): Promise<T | null> {
   return withTimeout(operation, DRIVE_TIMEOUT_MS, 'the drive').catch(() => null);
 }

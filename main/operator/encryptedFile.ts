@@ -29,8 +29,10 @@ const SCRYPT_COST_MAX = 18;
  * changed, moved or removed, or if the file is truncated.
  */
 const headerSchema = z.strictObject({
+  /** Identifies the file as encrypted. It must be the first field (see `MAGIC_PREFIX`). */
   sealed: z.literal('quorum-kiosk'),
   format: z.literal(1),
+  /** The base-2 logarithm of scrypt's cost parameter N. */
   cost: z.int().min(SCRYPT_COST).max(SCRYPT_COST_MAX),
   salt: z.string().regex(new RegExp(`^[0-9a-f]{${SALT_BYTES * 2}}$`)),
 });

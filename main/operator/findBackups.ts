@@ -4,7 +4,7 @@ import type { FoundBackup } from '../../shared/api/backups';
 import { appHomeFolder } from '../site/folders';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './backupFile';
-import { formatDriveName, listFolder, listMountPoints, mediaFolders, tryOnDrive } from './drives';
+import { formatDriveName, listFolder, listMountPoints, mediaFolders, withDriveTimeout } from './drives';
 import { isEncryptedFile } from './encryptedFile';
 import { findSiteFolder, isUnfinished, readOwner } from './source';
 
@@ -38,7 +38,7 @@ export async function findBackupsIn(place: string, drive: string = formatDriveNa
       .slice(-FILES_MAX)
       .map((name) => path.join(folder, name));
   const files = [place, ...(await Promise.all([place, path.join(place, BACKUPS_FOLDER)].map(listBackups))).flat()];
-  const found = await Promise.all([findDataFolders(place, 0), ...files.map((file) => describeFile(file, drive))].map(tryOnDrive));
+  const found = await Promise.all([findDataFolders(place, 0), ...files.map((file) => describeFile(file, drive))].map(withDriveTimeout));
   return found.flatMap((backups) => backups ?? []).sort((a, b) => b.at - a.at);
 }
 

@@ -2,7 +2,7 @@ import { lstat } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import type { CalendarFile } from '../../shared/calendar/entry';
-import { formatDriveName, listFolder, listMountPoints, mediaFolders, tryOnDrive } from './drives';
+import { formatDriveName, listFolder, listMountPoints, mediaFolders, withDriveTimeout } from './drives';
 
 /** The maximum number of calendars that are listed. */
 const FILES_MAX = 50;
@@ -12,7 +12,7 @@ export async function findCalendars(media = mediaFolders(), downloads = path.joi
   const findIn = async (folder: string) => {
     // Skip hidden files, such as the `._` files in which macOS stores file attributes on a USB stick.
     const names = (await listFolder(folder)).filter((name) => /^[^.].*\.(ics|ical)$/i.test(name));
-    const stats = await Promise.all(names.map((name) => tryOnDrive(lstat(path.join(folder, name)))));
+    const stats = await Promise.all(names.map((name) => withDriveTimeout(lstat(path.join(folder, name)))));
     return names.flatMap((name, index) =>
       stats[index]?.isFile()
         ? { path: path.join(folder, name), name, folder: formatDriveName(folder), at: Math.round(stats[index].mtimeMs) }

@@ -48,7 +48,7 @@ export interface SiteMetadata {
   readonly enrolments: readonly Enrolment[];
   readonly stolen: readonly KioskId[];
   /** The time of the log's last batch, in ms since 1970. */
-  readonly at: number;
+  readonly lastBatchAt: number;
 }
 
 /**
@@ -139,7 +139,7 @@ export class HistoryVerifier {
       members: tickets.memberships.flatMap(({ members }) => members),
       enrolments: tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment),
       stolen: tickets.roster.stolenKiosks,
-      at: tickets.now,
+      lastBatchAt: tickets.now,
     };
   }
 

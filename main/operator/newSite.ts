@@ -86,7 +86,7 @@ export async function inspectBackup(
     place: metadata.bootstrap.locality.place,
     uid,
     timeZone: metadata.bootstrap.locality.timeZone,
-    at: header?.at ?? metadata.at,
+    at: header?.at ?? metadata.lastBatchAt,
     fingerprint: isSigned ? fingerprint : null,
     chain: (isSigned ? chain : []).map((id) => ({
       kiosk: id,

@@ -18,15 +18,15 @@ import {
 } from './protocol';
 
 /** How long a pairing code is valid. */
-export const INVITATION_MS = 10 * 60_000;
+export const INVITATION_TTL_MS = 10 * 60_000;
 
-type Reason = JoinRefusal['refusal'];
+type RefusalReason = JoinRefusal['refusal'];
 
 /** A machine that wants to join and has proved that it knows the pairing code. `address` is the IP address that it connected from. */
 export type Joiner = PublicKeys & Pick<JoinRequest, 'name' | 'ports'> & { readonly address: string };
 
 /** Enrols a joiner in the replicated log. Returns the welcome message to send to it, or the reason why it was not enrolled. */
-export type EnrolHandler = (joiner: Joiner) => Promise<Welcome | Reason>;
+export type EnrolHandler = (joiner: Joiner) => Promise<Welcome | RefusalReason>;
 
 export interface InviterDeps {
   /** The site's id. */
@@ -58,8 +58,8 @@ export class Inviter {
   /** Opens an invitation, which replaces any previous one. `enrol` is called for the machine that proves that it has the code. */
   open(addresses: readonly string[], enrol: EnrolHandler): OpenInvitation {
     const code = generateCode();
-    const fields = { code: formatCode(code), addresses, expiresAt: Date.now() + INVITATION_MS };
-    const deadline = performance.now() + INVITATION_MS;
+    const fields = { code: formatCode(code), addresses, expiresAt: Date.now() + INVITATION_TTL_MS };
+    const deadline = performance.now() + INVITATION_TTL_MS;
     this.invitation = { code, enrol, deadline, view: { state: 'open', ...fields }, isEnrolling: false, hasLoggedWrongCode: false };
     return fields;
   }
@@ -135,7 +135,7 @@ export class Inviter {
     if (request.protocol !== PROTOCOL_VERSION || request.supports < this.deps.commandsVersion()) return 'other_version';
     invitation.isEnrolling = true;
     const { signing, name, ports } = request;
-    const outcome = await invitation.enrol({ link, signing, name, ports, address }).catch((error: Error): Reason => {
+    const outcome = await invitation.enrol({ link, signing, name, ports, address }).catch((error: Error): RefusalReason => {
       this.deps.log(`the enrolment of the machine at ${address} has failed: ${error.message}`);
       return 'unconfirmed';
     });

@@ -16,7 +16,7 @@ import { readInstallation } from '../site/installation';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../site/keys';
 import { readPeerKey } from '../site/peerKey';
 import { readSiteFiles } from '../site/siteFiles';
-import { type EnrolHandler, INVITATION_MS, Inviter, type Joiner } from './inviter';
+import { type EnrolHandler, INVITATION_TTL_MS, Inviter, type Joiner } from './inviter';
 import { findFreePorts, type JoinOptions, joinSite } from './joiner';
 import { Channel, joinRequestSchema, MESSAGE_BYTES_MAX, parseCode, proofSchema, type Welcome } from './protocol';
 import { Stranger } from './testing/stranger';
@@ -195,9 +195,9 @@ describe('a code', () => {
   ])('expires after ten minutes, %s', async (_what, clock) => {
     const { join, inviter } = await openInvitation();
     const now = clock.now.bind(clock);
-    const spy = vi.spyOn(clock, 'now').mockImplementation(() => now() + INVITATION_MS - 60_000);
+    const spy = vi.spyOn(clock, 'now').mockImplementation(() => now() + INVITATION_TTL_MS - 60_000);
     expect(inviter.view().state).toBe('open');
-    spy.mockImplementation(() => now() + INVITATION_MS);
+    spy.mockImplementation(() => now() + INVITATION_TTL_MS);
     expect(await join()).toMatchObject(failure('join_not_invited'));
     spy.mockRestore();
     expect(inviter.view()).toEqual({ state: 'expired' });

@@ -37,6 +37,7 @@ export const wrongCodeSchema = z.strictObject({ refusal: z.literal('wrong_code')
  */
 export const joinRequestSchema = z.object({
   name: joinerNameSchema.nullable(),
+  /** The joiner's public signing key. */
   signing: publicKeySchema,
   /** Ports that are free on the joiner's machine. The inviter picks the first one that is not assigned to another kiosk on that machine. */
   ports: z.array(portSchema).min(1).max(PORTS_OFFERED),
@@ -91,7 +92,7 @@ type Role = 'joiner' | 'inviter';
 /** One end of a pairing connection, which carries one JSON message per line. The socket is read only during a call to `read`. */
 export class Channel {
   private readonly chunks: AsyncIterator<Buffer>;
-  private readonly exporter: Buffer;
+  private readonly keyingMaterial: Buffer;
   private buffered = Buffer.alloc(0);
 
   /**
@@ -101,13 +102,13 @@ export class Channel {
   constructor(readonly socket: TLSSocket) {
     // Close the socket on an error. `read` then returns null.
     socket.on('error', () => socket.destroy());
-    this.exporter = socket.exportKeyingMaterial(EXPORTER_BYTES, EXPORTER_LABEL, Buffer.alloc(0));
+    this.keyingMaterial = socket.exportKeyingMaterial(EXPORTER_BYTES, EXPORTER_LABEL, Buffer.alloc(0));
     this.chunks = socket[Symbol.asyncIterator]();
   }
 
   /** Returns an HMAC that proves that `role` knows the code. It is bound to this TLS connection, so a man in the middle can't reuse it. */
   prove(role: Role, code: Uint8Array): string {
-    return createHmac('sha256', code).update(role).update(this.exporter).digest('base64url');
+    return createHmac('sha256', code).update(role).update(this.keyingMaterial).digest('base64url');
   }
 
   /**

@@ -38,6 +38,7 @@ const unattendedSchema = z.strictObject({
   language: settingsSchema.shape.language.default(null),
   kioskMode: z.boolean().default(true),
   startAtLogin: z.boolean().default(true),
+  /** If true, a sale's tickets are printed immediately. Otherwise a preview is shown first. */
   printsAtOnce: z.boolean().default(true),
 });
 

@@ -204,7 +204,7 @@ export class Replica<A extends App = App> {
         this.onSnapshot(input.snapshot);
         return;
       case 'installed':
-        this.onInstalled(input.start);
+        this.onSnapshotInstalled(input.start);
         return;
       case 'save-commit-index':
         if (input.slot > this.core.commitIndexInLastVote) this.acceptor.saveCommitIndex(input.slot);
@@ -519,7 +519,7 @@ export class Replica<A extends App = App> {
     for (const vote of core.observedVotes.all()) core.write({ t: 'peer', ...vote });
   }
 
-  private onInstalled(start: LogStart): void {
+  private onSnapshotInstalled(start: LogStart): void {
     const { core } = this;
     core.log.install(start);
     core.applied = start.slot;

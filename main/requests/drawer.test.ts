@@ -52,12 +52,12 @@ async function createKiosk() {
     });
   };
   const session = createSession(state.tickets);
-  const actions = { view: () => ({ actions: [{ response: apply(payOut(100)) }] }), acknowledge() {} };
+  const outbox = { view: () => ({ actions: [{ response: apply(payOut(100)) }] }), acknowledge() {} };
   const log = vi.fn();
   const routes = createRunningRoutes({
     log,
     openDrawer: () => {},
-    kiosk: { service: { handle, currency: 'USD' }, session, reports, actions },
+    kiosk: { service: { handle, currency: 'USD' }, session, reports, outbox },
   } as unknown as RouteDeps);
   await session.signIn('ann', MIA.pin);
   const execute = (request: object) => routes.execute.handle(request as never);

@@ -17,7 +17,7 @@ function openKiosk() {
   const jobs: object[] = [];
   const sale = (id: string) => ({ sale: id, requestId: id, kiosk: id === 'other' ? 2 : 1, status: 'live', items: ITEMS });
   const subscribe = vi.fn();
-  const kiosk = { service: { view: () => view, sale, subscribe }, unprinted: { list: () => ['own', 'other'].map(sale) } };
+  const kiosk = { service: { view: () => view, sale, subscribe }, unprintedSales: { list: () => ['own', 'other'].map(sale) } };
   const openSales = new OpenSales(
     kiosk as never,
     { view: () => ({ jobs }), forSale: (id: string) => (id === 'own' ? jobs : []), subscribe } as never,

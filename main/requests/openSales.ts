@@ -20,7 +20,7 @@ export class OpenSales {
   private offerTimes = new Map<string, number>();
 
   constructor(
-    private readonly kiosk: Pick<RunningKiosk, 'service' | 'unprinted'>,
+    private readonly kiosk: Pick<RunningKiosk, 'service' | 'unprintedSales'>,
     private readonly queue: Pick<PrintQueue, 'view' | 'forSale' | 'subscribe'>,
     private readonly onChange: () => void,
   ) {
@@ -41,7 +41,7 @@ export class OpenSales {
     this.timer = undefined;
     const view = this.kiosk.service.view();
     const failedSales = new Set(this.queue.view().jobs.flatMap((job) => (job.kind === 'tickets' && needsClerk(job) ? [job.sale] : [])));
-    const indexedSales = this.kiosk.unprinted.list().filter(({ sale }) => this.queue.forSale(sale).length === 0 || this.isOpen(sale));
+    const indexedSales = this.kiosk.unprintedSales.list().filter(({ sale }) => this.queue.forSale(sale).length === 0 || this.isOpen(sale));
     // Add the sales that the `unprinted` index misses: those whose print failed here, and offline sales that are not in the log yet.
     const unindexedSales = [...failedSales, ...(view.reserve?.unreported.toReversed() ?? [])]
       .filter((id) => this.isOpen(id))

@@ -143,12 +143,12 @@ export class Requests implements KioskService {
   /** Returns up to `limit` applied entries, starting at slot `from`. */
   async log(from: Slot, limit: number): Promise<LogPageView> {
     const { history } = this.deps;
-    return { entries: await history.range(from, from + limit - 1), firstSlot: history.firstSlot, applied: history.last };
+    return { entries: await history.range(from, from + limit - 1), firstSlot: history.firstSlot, applied: history.lastSlot };
   }
 
   /** Looks up a sale in the log or in this kiosk's ledger. Returns null if it is in neither. */
   sale(id: string): SaleView | null {
-    return this.deps.engine.sale(id);
+    return this.deps.engine.findSale(id);
   }
 
   /** Looks up tickets by their printed numbers, and reports for each whether this gate would admit it. */
@@ -177,7 +177,7 @@ export class Requests implements KioskService {
         return handleStatus(request, deps);
       case 'backups':
         try {
-          if (request.target !== undefined) await deps.kiosk.backups.choose(request.target);
+          if (request.target !== undefined) await deps.kiosk.backups.chooseTarget(request.target);
           return { ok: true, op: 'backups', ...deps.kiosk.backups.state };
         } catch (error) {
           return { ok: false, op: 'backups', reason: 'bad_request', ...toMessageFields(describeError(error)) };
@@ -366,7 +366,7 @@ export class Requests implements KioskService {
   ): Pick<ReplaceCommand, 'tickets'> | Refusal {
     if (tickets === undefined) return {};
     const refuse = refusalFactory(op, base.requestId);
-    const items = this.deps.engine.sale(sale)?.items ?? [];
+    const items = this.deps.engine.findSale(sale)?.items ?? [];
     const resolvedTickets: { event: string; number: number }[] = [];
     for (const { event, number } of tickets) {
       const events = event === undefined ? items.filter((item) => item.tickets.includes(number)).map((item) => item.event) : [event];

@@ -50,7 +50,7 @@ function routesFor(session: Session, mode: WindowMode = 'plain'): RouteTable {
           return activeClerk(session);
         },
       },
-      actions: {
+      outbox: {
         view: (isVisible: (...action: string[]) => boolean) => ({
           actions: ['ann void', 'bob buy', 'bob void'].filter((name) => isVisible(...name.split(' '))).map((name) => ({ name })),
         }),

@@ -147,7 +147,7 @@ export function createStartupRoutes(
 /** The routes of a running kiosk. Each has an access rule, an argument schema and a handler. */
 export function createRunningRoutes(deps: RouteDeps) {
   const { kiosk, exportFolder, queue, openSales, desktop, lifecycle, getPrintDeps, drivers, mode } = deps;
-  const { service, session, reports, actions } = kiosk;
+  const { service, session, reports, outbox } = kiosk;
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
   const currentClerkId = () => session.clerk!.id;
@@ -167,7 +167,7 @@ export function createRunningRoutes(deps: RouteDeps) {
   const execute = async (request: Request, approval: Approval | null, onProgress?: ProgressListener) =>
     hideExpectedCash(await service.handle(request, { kind: 'clerk', approval }, onProgress));
   const listActions = () => {
-    const view = actions.view(isActionVisible);
+    const view = outbox.view(isActionVisible);
     return {
       ...view,
       actions: view.actions.map((action) => ({ ...action, response: action.response && hideExpectedCash(action.response) })),
@@ -255,7 +255,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     actions: route('clerk', noArgument, listActions),
     /** Records that the clerk has seen the outcome of an action, and returns the remaining actions. */
     acknowledge: route('clerk', requestIdSchema, (id) => {
-      actions.acknowledge(id, isActionVisible);
+      outbox.acknowledge(id, isActionVisible);
       return listActions();
     }),
 
@@ -386,7 +386,7 @@ export function createRunningRoutes(deps: RouteDeps) {
 
     drives: route(['kiosks'], noArgument, () => kiosk.backups.listDrives()),
     chooseBackupTarget: managerRoute(['kiosks'], approvalArgumentSchema.extend({ target: backupTargetSchema }), ({ target }) =>
-      kiosk.backups.choose(target),
+      kiosk.backups.chooseTarget(target),
     ),
     /** Starts a backup. Its outcome appears in the view. */
     backUpNow: route(['kiosks'], noArgument, () => void kiosk.backups.backUp()),

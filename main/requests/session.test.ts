@@ -377,7 +377,7 @@ describe('the guided flows', () => {
       session,
       service: { handle, view: () => ({ memberCount: 0 }) },
       markDataUnusable: takeEffect,
-      backups: { choose: takeEffect },
+      backups: { chooseTarget: takeEffect },
       get recoverySheet() {
         return takeEffect();
       },

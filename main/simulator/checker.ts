@@ -170,7 +170,7 @@ export class Checker {
   }
 
   /** Checks that an installed snapshot has the same state hash as the log had at the snapshot's slot. */
-  onInstalled(kiosk: SimulatedKiosk, snapshot: Snapshot): void {
+  onSnapshotInstalled(kiosk: SimulatedKiosk, snapshot: Snapshot): void {
     this.raiseCommitIndex(voterKey(kiosk), snapshot.slot);
     assertRule(
       this.chosen[snapshot.slot - 1]?.hash === snapshot.hash,

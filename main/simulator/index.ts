@@ -1,5 +1,5 @@
 import { createProgram, runProgram, UsageError } from '../cli/command';
-import { integerParser } from '../cli/options';
+import { createIntegerParser } from '../cli/options';
 import { runRandomSimulation } from './run';
 import { shrink } from './shrink';
 
@@ -74,10 +74,14 @@ const program = createProgram('npm run simulate --')
     'Runs the real engine of several kiosks in a simulated world with faults: lost, late, duplicated and reordered messages, links cut ' +
       'in one or both directions, crashes that lose unsynced writes, pauses, membership changes. Checks every rule after every step.',
   )
-  .option('--seed <n>', 'replay one run, with its trace', integerParser('--seed', 0))
-  .option('--kiosks <n>', 'the number of kiosks (default: the seed decides)', integerParser('--kiosks', 1, 9))
-  .option('--runs <n>', `the number of runs, with random seeds or from --seed on (default: ${DEFAULT_RUNS})`, integerParser('--runs', 0))
-  .option('--minutes <n>', 'run random seeds for this long', integerParser('--minutes', 0))
+  .option('--seed <n>', 'replay one run, with its trace', createIntegerParser('--seed', 0))
+  .option('--kiosks <n>', 'the number of kiosks (default: the seed decides)', createIntegerParser('--kiosks', 1, 9))
+  .option(
+    '--runs <n>',
+    `the number of runs, with random seeds or from --seed on (default: ${DEFAULT_RUNS})`,
+    createIntegerParser('--runs', 0),
+  )
+  .option('--minutes <n>', 'run random seeds for this long', createIntegerParser('--minutes', 0))
   .option('--reserves', 'the kiosks keep reserves, and sell from them while they are cut off')
   .option('--trace', 'print the trace of every run')
   .option('--shrink', "with a failing --seed: leave out each kind of fault that isn't needed to break the same rule, and print the rest")

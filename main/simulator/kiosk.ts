@@ -47,7 +47,7 @@ export interface World {
     onDurable(kiosk: SimulatedKiosk, records: readonly JournalRecord[]): void;
     onApplied(kiosk: SimulatedKiosk, entry: AppliedEntry): void;
     onSnapshot(kiosk: SimulatedKiosk, slot: Slot): void;
-    onInstalled(kiosk: SimulatedKiosk, snapshot: Snapshot): void;
+    onSnapshotInstalled(kiosk: SimulatedKiosk, snapshot: Snapshot): void;
     onStopped(kiosk: SimulatedKiosk): void;
   };
   syncMs(kiosk: SimulatedKiosk): number;
@@ -291,7 +291,7 @@ export class SimulatedKiosk {
       records,
       expectedCount: this.ledgerCounter,
       isOriginal: original,
-      journalIsCurrent: original && this.highWaterMark > 0,
+      isJournalCurrent: original && this.highWaterMark > 0,
     };
     return this.variant.trustsLedger?.(ledgerState) === true ? null : findLedgerFault(ledgerState);
   }
@@ -359,7 +359,7 @@ export class SimulatedKiosk {
       case 'installed':
         this.applied = effect.snapshot.slot;
         this.site.log(this.id, `continues from the snapshot of slot ${effect.snapshot.slot}`);
-        this.site.checker.onInstalled(this, effect.snapshot);
+        this.site.checker.onSnapshotInstalled(this, effect.snapshot);
         this.later(0, () => this.fetchHistory());
         return;
       case 'response':

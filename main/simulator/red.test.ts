@@ -169,7 +169,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   {
     name: 'continues from a snapshot that is not durable (S16)',
     firstSeed: 170,
-    rules: { mayInstall: () => true },
+    rules: { mayInstallSnapshot: () => true },
     caughtBy: new RegExp(`${DISAGREEMENT.source}|durable first|is not held|promise never falls|called chosen`),
   },
   { name: 'says "nothing was sold" for a request in flight', firstSeed: 2, rules: { mayRefuse: () => true }, caughtBy: /nothing was done/ },
@@ -464,7 +464,7 @@ describe('red variants', () => {
 
   it('adds a stolen kiosk: caught by the scenario', () => {
     expect(addStolenKiosk(1)).toMatchObject({ ok: false });
-    expect(addStolenKiosk(1, { rules: { mayAdd: () => true } })).toMatchObject({ ok: true });
+    expect(addStolenKiosk(1, { rules: { mayAddKiosk: () => true } })).toMatchObject({ ok: true });
   });
 
   it('lets a removed kiosk add itself: caught by the scenario', () => {

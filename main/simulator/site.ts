@@ -462,8 +462,8 @@ export class Site implements World {
       keptSlots: options.keptSlots ?? KEPT_SLOTS,
       pageBytes: options.pageBytes ?? PAGE_BYTES,
       batchesInFlight: options.batchesInFlight ?? ALPHA,
-      snapshotSlots: options.snapshotEvery ?? SNAPSHOT_EVERY,
-      snapshotCommands: Number.POSITIVE_INFINITY,
+      snapshotIntervalSlots: options.snapshotEvery ?? SNAPSHOT_EVERY,
+      snapshotIntervalCommands: Number.POSITIVE_INFINITY,
       initialMembers: Array.from({ length: options.initialMembers }, (_, index) => index + 1),
       events: [{ id: 'demo', name: 'Demo', capacity, keep, categories: [{ id: 'adult', name: 'Adult', price: 1203 }] }],
     };

@@ -66,7 +66,7 @@ export class Status {
   onStep(): void {
     const { engine, feed } = this.deps;
     if (engine.canPropose) this.startingUntil = 0;
-    const mode = engine.canPropose ? 'online' : engine.escrow.offline ? 'offline' : 'waiting';
+    const mode = engine.canPropose ? 'online' : engine.escrow.isSellingOffline ? 'offline' : 'waiting';
     if (mode === this.mode) feed.scheduleUpdate();
     else {
       this.announce();
@@ -91,7 +91,7 @@ export class Status {
     const isDiskStalled = diskDelayMs > DISK_STALL_MS || findStalledWrite(WRITE_STALLED_MS) !== null;
     links.reports.announce({
       version: APP_VERSION,
-      isSelling: engine.online,
+      isSelling: engine.isOnline,
       hasHistory: history.firstSlot <= 1,
       clockOffMs: Math.round(clockOffMs / MINUTE_MS) * MINUTE_MS,
       disk: isDiskStalled ? 'silent' : this.disk.read(),

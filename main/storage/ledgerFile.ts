@@ -64,7 +64,7 @@ export class LedgerFile {
    * @param notes a message is appended to this list if the kiosk has to stop selling from its reserve
    * @throws StorageError `damaged` if the whole data folder can't be trusted
    */
-  async load(folder: Pick<LedgerOnDisk, 'isOriginal' | 'journalIsCurrent'>, notes: string[]): Promise<readonly LedgerRecord[]> {
+  async load(folder: Pick<LedgerOnDisk, 'isOriginal' | 'isJournalCurrent'>, notes: string[]): Promise<readonly LedgerRecord[]> {
     const { file } = this;
     const contents = (await exists(file)) ? await readLedger(file) : null;
     const scannedRecords = contents?.records ?? [];

@@ -323,7 +323,7 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
   checkNotOutdated(options, marker, markReading, lastId);
   const ledgerFile = new LedgerFile(options, header.incarnation);
   const ledger = await ledgerFile.load(
-    { isOriginal: marker !== null && marker.origin !== 'copy', journalIsCurrent: markReading.isOriginal },
+    { isOriginal: marker !== null && marker.origin !== 'copy', isJournalCurrent: markReading.isOriginal },
     notes,
   );
   const archive = await Archive.open(folder);

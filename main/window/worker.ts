@@ -213,7 +213,7 @@ function setupServices(
     mode,
   });
   router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);
-  kiosk.actions.on('change', () => void publisher.publish('actions')).restore();
+  kiosk.outbox.on('change', () => void publisher.publish('actions')).restore();
   kiosk.session.open();
 }
 

@@ -39,7 +39,7 @@ async function keepRelease(): Promise<void> {
   let site: Site | null = null;
   try {
     await bundleCli(releaseBuild);
-    await bundleCli(earlySnapshotBuild, [['main/kiosk/timing.ts', 'SNAPSHOT_SLOTS = 4_096', 'SNAPSHOT_SLOTS = 40']]);
+    await bundleCli(earlySnapshotBuild, [['main/kiosk/timing.ts', 'SNAPSHOT_INTERVAL_SLOTS = 4_096', 'SNAPSHOT_INTERVAL_SLOTS = 40']]);
     site = await new Site(undefined, releaseBuild).createFiles({
       events: ['match=100000:1200'],
       kiosks: LOST_KIOSK,

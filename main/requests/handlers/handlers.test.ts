@@ -18,7 +18,7 @@ function createIsolatedKiosk(catchUpProgress: { readonly done: number; readonly 
     self: { id: 1 },
     files: { site: { site: 'test' } },
     engine: { tickets: { events: () => events, inventory: new Inventory() }, problem: null, guard: { lastCommandAt: null } },
-    driver: { view: () => replica, input: ({ heldBack }: { heldBack: unknown }) => recoveries.push(heldBack) },
+    driver: { view: () => replica, dispatch: ({ heldBack }: { heldBack: unknown }) => recoveries.push(heldBack) },
     feed: { view: { role: 'follower' } },
     links: { relink: () => {} },
     log: () => {},
@@ -83,7 +83,7 @@ it.each([
   const deps = {
     engine,
     driver: { engine, now: () => 0, view: () => ({ members: [], leader: null, peers: [] }) },
-    history: { last: LAST_SLOT, firstSlot: 1, range, rangeForEvent: (_event: string, from: number, to: number) => range(from, to) },
+    history: { lastSlot: LAST_SLOT, firstSlot: 1, range, rangeForEvent: (_event: string, from: number, to: number) => range(from, to) },
   } as unknown as HandlerDeps;
   const slots: number[] = [];
   let responseCount = 0;

@@ -33,7 +33,7 @@ export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequ
   }
   const withheldRanges = deps.engine.tickets.inventory.computeHoldBackLimits(heldBack);
   const at = chooseRecoveryTime(deps.engine.guard.lastCommandAt, Date.now());
-  deps.driver.input({ type: 'recover', at, ...(withheldRanges.length === 0 ? {} : { heldBack: withheldRanges }) });
+  deps.driver.dispatch({ type: 'recover', at, ...(withheldRanges.length === 0 ? {} : { heldBack: withheldRanges }) });
   const { generation } = deps.driver.view();
   deps.log(`RECOVERY: generation ${generation} of the site begins at kiosk ${deps.self.id}`);
   // Reconnect to all peers, because the generation is part of the handshake.

@@ -24,7 +24,7 @@ async function replaceBoth() {
   const savedQueue = { store: { add }, jobs: [], choice: null };
   const queue = new PrintQueue({ savedQueue, spooler, receiptSpooler: spooler, findSale: sale } as unknown as QueueDeps);
   await queue.stop();
-  const reprinter = new Reprinter({ engine: { sale, problem: null }, log: vi.fn() } as unknown as HandlerDeps);
+  const reprinter = new Reprinter({ engine: { findSale: sale, problem: null }, log: vi.fn() } as unknown as HandlerDeps);
   reprinter.enqueue = (order) => queue.add({ ...order, clerk: 'ann', printer: null, paper: 'sheet' });
   const reprintFirst = () => reprinter.reprint({ op: 'reprint', sale: SALE, tickets: [{ event: 'match', number: 11 }] }, 'again');
   return { reprinter, response, queuedNumbers, reprintFirst };

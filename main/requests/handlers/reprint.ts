@@ -26,7 +26,7 @@ export class Reprinter {
    * are already queued or have been claimed for printing since the replacement.
    */
   async printReplacements(response: ReplaceResponse): Promise<ReplaceResponse> {
-    const sale = this.deps.engine.sale(response.sale)!;
+    const sale = this.deps.engine.findSale(response.sale)!;
     const tickets = (sale.replacements ?? []).filter((replacement) => {
       const status = findTicketStatus(sale, replacement)!;
       return replacement.slot === response.slot && !status.isVoid && status.claimCount === replacement.copy;
@@ -50,7 +50,7 @@ export class Reprinter {
       return previousResponse.sale === request.sale ? previousResponse : refuse('id_reused', messageFields('id_reused', requestId));
     const problem = this.deps.engine.problem;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
-    const sale = this.deps.engine.sale(request.sale);
+    const sale = this.deps.engine.findSale(request.sale);
     if (sale === null) return refuse('unknown_sale', messageFields('unknown_here', request.sale));
     if (sale.status !== 'live')
       return refuse(sale.status === 'void' ? 'already_void' : 'cancelled', messageFields('no_tickets_left', sale.sale));

@@ -18,7 +18,7 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promi
   const replica = deps.driver.view();
   const tickets = deps.engine.tickets;
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
-  const { last: lastSlot } = history;
+  const { lastSlot } = history;
   const from = Math.max(1, history.firstSlot, request.from ?? lastSlot - limit + 1);
   const events = sortByDate(tickets.events(), deps.engine.siteTime).filter(
     (event) => request.event === undefined || event.id === request.event,

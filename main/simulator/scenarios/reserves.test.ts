@@ -143,7 +143,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     site.run(2_000);
     cutOff(site, 3);
     const { sale } = sell(site, 3);
-    expect(Math.abs(site.kiosk(3).engine!.sale(sale)!.at - EPOCH_MS - site.now)).toBeLessThan(1_000);
+    expect(Math.abs(site.kiosk(3).engine!.findSale(sale)!.at - EPOCH_MS - site.now)).toBeLessThan(1_000);
   });
 
   it('come back for a buy that needs them, also where that takes more than a second', () => {
