@@ -71,7 +71,7 @@ export class Demo extends Cluster {
     await this.openTiled(NEW_KIOSK);
     await goToScreen(page, 'Kiosks');
     await press(page, `Add kiosk ${NEW_KIOSK}`);
-    await expect(page.getByTestId(`kiosk-${NEW_KIOSK}`)).toHaveAttribute('data-standing', 'member');
+    await expect(page.getByTestId(`kiosk-${NEW_KIOSK}`)).toHaveAttribute('data-membership', 'member');
     await this.show('A fourth kiosk was started and added. Meanwhile the others could sell.', survivor);
     const newKioskTickets = await this.sell(NEW_KIOSK, 4);
     await this.print(NEW_KIOSK);

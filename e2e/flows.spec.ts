@@ -174,7 +174,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await expect(dialog).toContainText(/The thief has the backup code.*kiosk 4 stolen/);
       await finishFlow(page, 'Kiosk 4 (South) is locked out.');
       await expect(page.getByTestId('majority-bar')).toContainText('2 of 2 kiosks');
-      await expect(card(4)).toHaveAttribute('data-standing', 'none');
+      await expect(card(4)).toHaveAttribute('data-membership', 'none');
     });
 
     await test.step('an address is changed without a majority; the kiosk is retired and leaves', async () => {

@@ -257,13 +257,13 @@ test('the actions of a manager', async ({ cluster }) => {
 
   await goToScreen(page, 'Kiosks');
   cluster.launchHeadless(4);
-  await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'learner');
+  await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-membership', 'learner');
   const progress = page.locator('[data-state=working]');
   await tapDuringStall(cluster, await fillPinFor(page, 'Add kiosk 4'), text('Members now: 1 2 3 4'), progress);
   await cluster.kill(4);
   await cluster.deleteData(4);
   cluster.launchHeadless(4);
-  await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'lost');
+  await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-membership', 'lost');
   await tapDuringStall(cluster, await fillPinFor(page, 'Readmit kiosk 4'), text('Kiosk 4 can vote again'), progress);
   // Accept both outcomes. A leadership transfer is carried out only by the leader that proposed it, so it fails if the stall makes that
   // leader step down.

@@ -80,7 +80,7 @@ test('two more kiosks are added from the window: one from the site file, and an 
   const keys = new KeyboardUser(page);
   for (const id of [4, 6]) {
     await keys.activate(`Add kiosk ${id}`);
-    await expect(card(id)).toHaveAttribute('data-standing', 'member');
+    await expect(card(id)).toHaveAttribute('data-membership', 'member');
     await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'done');
   }
   await expect(page.getByTestId('majority-bar')).toContainText('5 of 5 kiosks');
@@ -91,7 +91,7 @@ test('two more kiosks are added from the window: one from the site file, and an 
   await cluster.killKiosks([2, 3]);
   expect(await sellAndDismiss(cluster.page(4), 1)).toBe('Ticket 6');
   await retireKiosk(page, 2, null, { isOff: true });
-  await expect(card(2)).not.toHaveAttribute('data-standing', 'member');
+  await expect(card(2)).not.toHaveAttribute('data-membership', 'member');
 });
 
 test('one kiosk of three refuses to sell and says why, until a second one returns', async ({ cluster }) => {

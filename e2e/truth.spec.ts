@@ -213,7 +213,7 @@ test('S14: a kiosk that lost its data says so, does not vote, and is readmitted 
   await expect(page.getByTestId('lost-3')).toContainText('it has no vote');
   await expect(cluster.page(1).getByText('Kiosk 3 lost its data')).toBeVisible();
   await goToScreen(cluster.page(1), 'Kiosks');
-  await expect(cluster.page(1).getByTestId('kiosk-3')).toHaveAttribute('data-standing', 'lost');
+  await expect(cluster.page(1).getByTestId('kiosk-3')).toHaveAttribute('data-membership', 'lost');
   await cluster.waitUntilSelling(3);
   const keys = new KeyboardUser(page);
   await keys.activate('View');
@@ -221,7 +221,7 @@ test('S14: a kiosk that lost its data says so, does not vote, and is readmitted 
   await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'done');
   await expect(page.getByTestId('change-result')).toContainText('Kiosk 3 can vote again. Members now: 1 2 3');
   await expect(page.getByText('This kiosk lost its data')).toBeHidden();
-  await expect(cluster.page(1).getByTestId('kiosk-3')).toHaveAttribute('data-standing', 'member');
+  await expect(cluster.page(1).getByTestId('kiosk-3')).toHaveAttribute('data-membership', 'member');
   // Kiosk 3 votes again, so kiosks 2 and 3 can sell without kiosk 1.
   await cluster.close(1);
   await goToScreen(page, 'Sell');
@@ -239,7 +239,7 @@ test('S31, S32: the leader is changed, and a kiosk is removed after a confirmati
   const confirmDialog = await openFlow(page, leader, 'Retire', null);
   await confirmDialog.getByRole('button', { name: 'Cancel' }).click();
   await expect(confirmDialog).toBeHidden();
-  await expect(page.getByTestId(`kiosk-${leader}`)).toHaveAttribute('data-standing', 'member');
+  await expect(page.getByTestId(`kiosk-${leader}`)).toHaveAttribute('data-membership', 'member');
   await retireKiosk(page, leader, null);
   const history = page.getByRole('region', { name: 'Membership changes' }).getByRole('listitem');
   await expect(history.first()).toContainText(`Remove kiosk ${leader}Members: Kiosk 1, Kiosk ${nextLeader}`);
@@ -374,7 +374,7 @@ test('S22: a sale is cancelled in the list after a restart; at each step nothing
   await cluster.deleteData(2);
   cluster.launchHeadless(2);
   await goToScreen(page, 'Kiosks');
-  await expect(page.getByTestId('kiosk-2')).toHaveAttribute('data-standing', 'lost');
+  await expect(page.getByTestId('kiosk-2')).toHaveAttribute('data-membership', 'lost');
   await checkLayout('lost');
   await goToScreen(page, 'Log');
   await checkLayout('log');

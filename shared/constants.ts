@@ -70,7 +70,7 @@ export type Permission = (typeof PERMISSIONS)[number];
 export const UNDO_WINDOW_MS = 60_000;
 
 /** At most this many unprinted sales are listed for each kiosk. */
-export const UNPRINTED_LISTED_MAX = 100;
+export const MAX_LISTED_UNPRINTED_SALES = 100;
 
 /** The value of `clerk` in commands that a kiosk issues automatically. */
-export const AUTO_CLERK = 'kiosk';
+export const SYSTEM_CLERK = 'kiosk';

@@ -1,4 +1,4 @@
-import type { LocalReason, Reason, Response } from '../../shared/api/responses';
+import type { LocalRefusalReason, RefusalReason, Response } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { BuyItem, BuyResponse } from '../../shared/commands/buy';
 import type { CancelResponse } from '../../shared/commands/cancel';
@@ -39,7 +39,7 @@ type Failure =
   /** The log refused the request. This is final. */
   | { readonly kind: 'refused'; readonly reason: AppliedRefusalReason; readonly remaining?: number | undefined; readonly offline?: true }
   /** This attempt never left the kiosk. */
-  | { readonly kind: 'not-sent'; readonly reason: Exclude<LocalReason, 'timeout'> }
+  | { readonly kind: 'not-sent'; readonly reason: Exclude<LocalRefusalReason, 'timeout'> }
   /** The request may have taken effect, or may still do so. */
   | { readonly kind: 'unknown' };
 
@@ -84,9 +84,15 @@ export interface FaultNote {
 
 export type HistoryLine = Attempt | Isolation | FaultNote;
 
-const LOCAL_REASONS: ReadonlySet<Reason> = new Set<LocalReason>(['bad_request', 'faulty', 'unreachable', 'no_majority', 'timeout']);
+const LOCAL_REASONS: ReadonlySet<RefusalReason> = new Set<LocalRefusalReason>([
+  'bad_request',
+  'faulty',
+  'unreachable',
+  'no_majority',
+  'timeout',
+]);
 
-function isLocal(reason: Reason): reason is LocalReason {
+function isLocal(reason: RefusalReason): reason is LocalRefusalReason {
   return LOCAL_REASONS.has(reason);
 }
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 import { HELP_TEXT, type ParsedLine, parseLine } from '../../shared/api/commandLine';
 import { isMutating, type Request } from '../../shared/api/requests';
-import { exitStatus, type ProgressResponse, type Response } from '../../shared/api/responses';
+import { getExitStatus, type ProgressResponse, type Response } from '../../shared/api/responses';
 import { changesState } from '../../shared/commands';
 import { CurrencyRequiredError } from '../../shared/commands/parsing';
 import type { ShowRequest } from '../../shared/commands/show';
@@ -70,7 +70,7 @@ export class Client {
     // Load this on demand, because it imports ical.js.
     const { formatImport, importEvents } = await import('./eventImport');
     const response = await importEvents(text, (request) => this.execute(this.withRequestId(request)));
-    if (!response.ok) this.status = Math.max(this.status, exitStatus(response));
+    if (!response.ok) this.status = Math.max(this.status, getExitStatus(response));
     await this.print(this.options.json ? formatJson(line, response) : formatImport(response));
   }
 
@@ -174,7 +174,7 @@ export class Client {
   }
 
   private printResponse(line: number, response: Response, currency = NO_CURRENCY): Promise<void> {
-    this.status = Math.max(this.status, exitStatus(response));
+    this.status = Math.max(this.status, getExitStatus(response));
     return this.print(this.options.json ? formatJson(line, response) : formatResponse(response, currency));
   }
 

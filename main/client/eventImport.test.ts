@@ -5,7 +5,7 @@ import { type Request, requestSchema } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import { type EventAction, event as eventDefinition } from '../../shared/commands/event';
 import { BOX_OFFICE_VERSION, COMMANDS_VERSION, MAX_EVENTS } from '../../shared/constants';
-import { parseDay } from '../../shared/domain/day';
+import { parseDayRange } from '../../shared/domain/day';
 import { getEventPhase, isOnDay } from '../../shared/domain/eventTimes';
 import { buildCalendar, buildGame, IMPOSSIBLE_RULE } from '../../shared/testing/calendar';
 import { tempPath } from '../../shared/testing/folder';
@@ -163,14 +163,17 @@ describe('a second import', () => {
 
 describe('a game without a time', () => {
   // The clocks go back on this day, so it has 25 hours.
-  const day = parseDay('2027-11-07', STATUS.timeZone)!;
+  const day = parseDayRange('2027-11-07', STATUS.timeZone)!;
   const withoutTime = buildGame('a', 'Us vs A', ';VALUE=DATE:20271107', HOME);
   beforeEach(async () => void (await importGames('', withoutTime)));
 
   it('is sold and admitted all that day, and not admitted the evening before', () => {
     const game = findEvent('a');
     expect([day.from, day.to - 1, day.to].map((now) => getEventPhase(game, now))).toEqual(['on_sale', 'on_sale', 'over']);
-    expect([isOnDay(game, parseDay('2027-11-06', STATUS.timeZone)!, day.from - 1), isOnDay(game, day, day.to - 1)]).toEqual([false, true]);
+    expect([isOnDay(game, parseDayRange('2027-11-06', STATUS.timeZone)!, day.from - 1), isOnDay(game, day, day.to - 1)]).toEqual([
+      false,
+      true,
+    ]);
     expect(applyOne(tickets, buy('late', `1 ${game.id}`, { at: day.to - 1 })).ok).toBe(true);
     expect(tickets.sale(`${tickets.applied}.1`)).toMatchObject({ items: [{ allDay: true }] });
   });
@@ -183,8 +186,8 @@ describe('a game without a time', () => {
 
   it('waits until all kiosks know the new fields', () => {
     for (const fields of [{ uid: 'a' }, { allDay: true as const }]) {
-      expect(eventDefinition.since(toCommand({ kind: 'change', event: 'a', ...fields }))).toBe(BOX_OFFICE_VERSION);
-      expect(eventDefinition.since(toCommand({ kind: 'create', event: { ...event('a', 1), ...fields } }))).toBe(BOX_OFFICE_VERSION);
+      expect(eventDefinition.getMinVersion(toCommand({ kind: 'change', event: 'a', ...fields }))).toBe(BOX_OFFICE_VERSION);
+      expect(eventDefinition.getMinVersion(toCommand({ kind: 'create', event: { ...event('a', 1), ...fields } }))).toBe(BOX_OFFICE_VERSION);
     }
   });
 });

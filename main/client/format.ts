@@ -59,7 +59,7 @@ export function formatLogEntry(entry: LogEntryView, currency: string): string {
 function formatCommand(command: LoggedCommand, currency: string, width: number): string {
   const origin = `kiosk ${command.kiosk}`.padEnd(width);
   const { requestId, result } = command;
-  const { view } = findLoggedDefinition(command.op);
-  const outcome = result.ok ? (view.resultText?.(result, currency) ?? 'ok') : result.reason;
-  return `${origin}  ${view.commandText(command, currency)}${command.offline ? ' (offline)' : ''} -> ${outcome} (${requestId}${result.duplicate ? ', duplicate' : ''})`;
+  const { logView } = findLoggedDefinition(command.op);
+  const outcome = result.ok ? (logView.formatResult?.(result, currency) ?? 'ok') : result.reason;
+  return `${origin}  ${logView.formatCommand(command, currency)}${command.offline ? ' (offline)' : ''} -> ${outcome} (${requestId}${result.duplicate ? ', duplicate' : ''})`;
 }

@@ -1,5 +1,5 @@
 import type { Command } from '../../shared/commands';
-import { AUTO_CLERK } from '../../shared/constants';
+import { SYSTEM_CLERK } from '../../shared/constants';
 import type { EngineDeps } from './effects';
 
 /** A command that the kiosk issues by itself has this prefix in its request id, and `AUTO_CLERK` as its clerk. */
@@ -13,12 +13,12 @@ export type CommandBody<C = Command> = C extends Command ? Omit<C, 'requestId' |
  * commands are not resumed after a restart, and are not shown to the clerk as pending.
  */
 export function isAutomatic(command: Command): boolean {
-  return (command.requestId.startsWith(AUTO_ID_PREFIX) && command.clerk === AUTO_CLERK) || 'offline' in command;
+  return (command.requestId.startsWith(AUTO_ID_PREFIX) && command.clerk === SYSTEM_CLERK) || 'offline' in command;
 }
 
 /** Returns a command that this kiosk issues by itself. `name` becomes part of its id, and must be unique within this run. */
 export function createAutomaticCommand({ config, tickets, replica }: EngineDeps, body: CommandBody, name: string): Command {
   const { kiosk } = config.self;
   const requestId = `${AUTO_ID_PREFIX}k${kiosk}-${config.firstRound.toString(36)}:${name}`;
-  return { ...body, requestId, kiosk, clerk: AUTO_CLERK, issued: tickets().applied, at: replica.clusterTime };
+  return { ...body, requestId, kiosk, clerk: SYSTEM_CLERK, issued: tickets().applied, at: replica.clusterTime };
 }

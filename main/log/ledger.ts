@@ -8,7 +8,12 @@ import { requestIdSchema, reserveIdSchema, saleIdSchema } from '../../shared/dom
 import { reserveSaleSchema, salePrintStateSchema } from '../../shared/domain/reserves';
 
 /** The commands, apart from `buy`, that a kiosk can execute offline. A `shift` command qualifies only if it opens a shift. */
-const offlineCommandSchema = z.discriminatedUnion('op', [print.command, confirm.command, admit.command, shift.command]);
+const offlineCommandSchema = z.discriminatedUnion('op', [
+  print.commandSchema,
+  confirm.commandSchema,
+  admit.commandSchema,
+  shift.commandSchema,
+]);
 export type OfflineCommand = z.infer<typeof offlineCommandSchema>;
 
 /** A record of the ledger, in which a kiosk writes what it does offline. Records are only appended and never deleted. */

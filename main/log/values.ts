@@ -63,7 +63,7 @@ export const SHOP_SCHEMAS: paxos.AppSchemas<Shop> = {
   requestId: requestIdSchema,
   member: memberSchema,
   command: commandSchema,
-  changeCommand: change.command,
+  changeCommand: change.commandSchema,
   bootstrap: bootstrapSchema,
   recovery: recoverySchema,
   partKind: z.enum(SNAPSHOT_PART_KINDS),

@@ -1,6 +1,6 @@
 import { formatPlainAmount } from '../../shared/domain/money';
 import { toEnglish } from '../../shared/i18n/messages';
-import { describeNote } from '../../shared/i18n/reserveText';
+import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import type { HistoryEnd } from './backupFile';
 import { formatEntry, HistoryVerifier, type InvalidEntry, type SiteMetadata, type Totals } from './historyVerifier';
 import type { HistorySource } from './source';
@@ -136,7 +136,7 @@ class HistoryReader {
     }
     const { added, notes } = this.verifier.addOfflineSales(end.offline);
     this.offline = added;
-    this.notes.push(...notes.map((note) => toEnglish(describeNote(note))));
+    this.notes.push(...notes.map((note) => toEnglish(describeReconciliationNote(note))));
     for (const kiosk of this.verifier.reserveHolders)
       if (kiosk !== this.source.kiosk) this.notes.push(`kiosk ${kiosk} holds a reserve, and may have offline sales that are not included`);
     const { totals } = this.verifier;

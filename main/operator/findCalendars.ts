@@ -15,13 +15,13 @@ export async function findCalendars(media = mediaFolders(), downloads = path.joi
     const stats = await Promise.all(names.map((name) => withDriveTimeout(lstat(path.join(folder, name)))));
     return names.flatMap((name, index) =>
       stats[index]?.isFile()
-        ? { path: path.join(folder, name), name, folder: formatDriveName(folder), at: Math.round(stats[index].mtimeMs) }
+        ? { path: path.join(folder, name), name, folder: formatDriveName(folder), modifiedAt: Math.round(stats[index].mtimeMs) }
         : [],
     );
   };
   const found = await Promise.all([...(await listMountPoints(media)), downloads].map(findIn));
   return found
     .flat()
-    .sort((a, b) => b.at - a.at)
+    .sort((a, b) => b.modifiedAt - a.modifiedAt)
     .slice(0, FILES_MAX);
 }

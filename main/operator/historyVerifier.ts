@@ -6,7 +6,7 @@ import type { VoidResult } from '../../shared/commands/void';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import { countHeld } from '../../shared/domain/holds';
 import { NO_CURRENCY } from '../../shared/domain/money';
-import type { Note, ReserveSale } from '../../shared/domain/reserves';
+import type { ReconciliationNote, ReserveSale } from '../../shared/domain/reserves';
 import { formatLogEntry } from '../client/format';
 import { canonicalJson } from '../hash';
 import { toLogEntryView } from '../history/logEntryView';
@@ -111,7 +111,7 @@ export class HistoryVerifier {
    * Adds offline sales to the totals by importing them in the same way as `restore`. Call it after the last entry.
    * @returns how many sales were added, and notes on conflicts with the log, such as a ticket number that was sold twice
    */
-  addOfflineSales(sales: readonly ReserveSale[]): { readonly added: number; readonly notes: readonly Note[] } {
+  addOfflineSales(sales: readonly ReserveSale[]): { readonly added: number; readonly notes: readonly ReconciliationNote[] } {
     const { tickets, sales: salesBefore } = this;
     const results = this.slots === 0 ? [] : planImports(tickets, sales).flatMap((value) => tickets.apply(tickets.applied + 1, value));
     for (const result of results) this.addToTotals(result);

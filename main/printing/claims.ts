@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { PrintJob } from '../../shared/api/printing';
-import type { Reason } from '../../shared/api/responses';
+import type { RefusalReason } from '../../shared/api/responses';
 import type { PrintRequest } from '../../shared/commands/print';
 import { mustWaitForNetwork, type QueueDeps } from './deps';
 import { isSameTicket, type Jobs, toTicketRef } from './jobs';
@@ -13,7 +13,7 @@ interface Claim {
 }
 
 /** If a claim is refused for one of these reasons, the queue drops the refunded tickets and claims the remaining ones again. */
-const REFUND_REASONS: ReadonlySet<Reason> = new Set(['already_void', 'cancelled']);
+const REFUND_REASONS: ReadonlySet<RefusalReason> = new Set(['already_void', 'cancelled']);
 
 /**
  * Claims tickets and receipts before they are printed. A claim is a `print` command in the replicated log. The log counts the claims of

@@ -1,13 +1,13 @@
 import type { Group } from '@sealsystems/ipp';
 import type { PrinterState, PrinterView } from '../../shared/api/printing';
-import { type PageSize, SHEET_FORMATS, SHEET_SIZES, type Sheet } from '../../shared/domain/paper';
+import { type PageSize, SHEET_FORMATS, SHEET_SIZES, type SheetFormat } from '../../shared/domain/paper';
 import { localized } from '../../shared/i18n/messages';
 import { isSuccessful, NoResponseError, sendRequest, toGroups } from './ipp';
 import type { SpooledState, Spooler, Submission, SubmitResult } from './spooler';
 
 /** The maximum number of jobs to search when looking for a job by name. CUPS keeps 500 jobs by default. */
 const JOBS_MAX = 500;
-const SHEET_MEDIA: Readonly<Record<Sheet, string>> = { a4: 'iso_a4_210x297mm', letter: 'na_letter_8.5x11in' };
+const SHEET_MEDIA: Readonly<Record<SheetFormat, string>> = { a4: 'iso_a4_210x297mm', letter: 'na_letter_8.5x11in' };
 
 const JOB_ATTRIBUTES = ['job-id', 'job-name', 'job-state', 'job-state-reasons', 'job-printer-state-message'];
 const PRINTER_ATTRIBUTES = [

@@ -1,5 +1,5 @@
 import { OPERATOR } from '../../shared/domain/clerks';
-import { centsPerUnit, getCurrencyFormatOptions } from '../../shared/domain/money';
+import { getCentsPerCurrencyUnit, getCurrencyFormatOptions } from '../../shared/domain/money';
 import type { VenueSettings } from '../../shared/domain/site';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Catalogue } from '../../shared/i18n/catalogue';
@@ -32,7 +32,7 @@ export function formatPrice(cents: number, currency: string, texts: PrintTexts):
 }
 
 export function formatAmount(cents: number, currency: string, { locale }: PrintTexts): string {
-  return getNumberFormat(locale, getCurrencyFormatOptions(currency)).format(cents / centsPerUnit(currency));
+  return getNumberFormat(locale, getCurrencyFormatOptions(currency)).format(cents / getCentsPerCurrencyUnit(currency));
 }
 
 export function formatDate(at: string | number, timeZone: string, { locale }: PrintTexts): string {

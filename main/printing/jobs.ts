@@ -1,4 +1,4 @@
-import { isInProgress, needsClerk, type PrintJob, type PrintState } from '../../shared/api/printing';
+import { isAwaitingDecision, isInProgress, type PrintJob, type PrintState } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
 import { findReplacements } from '../../shared/domain/sales';
 import { SerialQueue } from '../serialQueue';
@@ -48,7 +48,7 @@ export class Jobs {
   private readonly indexes = new Map<string, JobIndex>();
   readonly all = new JobIndex(() => true);
   readonly inProgress = this.getIndex('in progress', isInProgress);
-  readonly needingClerk = this.getIndex('need a clerk', needsClerk);
+  readonly needingClerk = this.getIndex('need a clerk', isAwaitingDecision);
   /** Jobs that have been added but are not durable yet. */
   private unsavedJobs: readonly PrintJob[] = [];
   private readonly writeQueue = new SerialQueue();

@@ -7,9 +7,9 @@ import {
   type PageSize,
   type Paper,
   ROLL_WIDTHS_MM,
-  type Roll,
+  type RollPaper,
   SHEET_SIZES,
-  type Sheet,
+  type SheetFormat,
 } from '../../shared/domain/paper';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
@@ -34,7 +34,7 @@ export interface PageDeps extends PrintContext {
 export interface PageFormat {
   readonly paper: Paper;
   /** The size of a sheet. It is ignored if `paper` is a roll. */
-  readonly sheet: Sheet;
+  readonly sheet: SheetFormat;
   readonly language: Language;
 }
 
@@ -54,14 +54,14 @@ export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwn
       if (sale.status === 'live' && item.states[ticketIndex] === 'void') return [];
       const code = deps.encodeTicket({ event: item.event, number, sale: sale.sale });
       const claimCount = item.printed[ticketIndex] ?? 0;
-      const lacksOriginal = hasOtherOwner && claimCount === 0;
-      const copy = lacksOriginal ? 1 : claimCount;
+      const isOriginalAtOtherKiosk = hasOtherOwner && claimCount === 0;
+      const copy = isOriginalAtOtherKiosk ? 1 : claimCount;
       return {
         event: item.event,
         number,
         code,
         copy,
-        lacksOriginal,
+        isOriginalAtOtherKiosk,
         isPrinted: item.confirmed[ticketIndex] ?? false,
         svg: drawSlip(layOutTicket({ sale, item, number, code, copyNumber: copy }, deps)),
       };
@@ -91,7 +91,7 @@ export async function renderSlips(slips: readonly Slip[], format: PageFormat, re
 }
 
 /** Makes a document with one page per slip. All pages are as long as the longest slip. */
-export async function renderOnRoll(slips: readonly Slip[], roll: Roll, render: DocumentRenderer): Promise<Printout> {
+export async function renderOnRoll(slips: readonly Slip[], roll: RollPaper, render: DocumentRenderer): Promise<Printout> {
   const length = Math.max(...slips.map(measureSlip));
   const size = { widthMm: ROLL_WIDTHS_MM[roll], heightMm: (length * ROLL_WIDTHS_MM[roll]) / SLIP_WIDTH };
   const pages = slips.map((slip) => drawSlip(slip, `width="${size.widthMm}mm" height="${size.heightMm}mm"`, length));

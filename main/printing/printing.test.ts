@@ -142,8 +142,8 @@ describe('a ticket', () => {
   it('is previewed as a copy at a kiosk that does not own the sale', () => {
     const [unclaimed, claimed] = renderTicketPreviews(SALE, DEPS, true);
     expect([unclaimed, claimed]).toMatchObject([
-      { copy: 1, lacksOriginal: true },
-      { copy: 2, lacksOriginal: false },
+      { copy: 1, isOriginalAtOtherKiosk: true },
+      { copy: 2, isOriginalAtOtherKiosk: false },
     ]);
     expect(extractText(unclaimed!.svg)).toContain('COPY 1');
   });

@@ -93,7 +93,7 @@ describe('a long print queue', () => {
       await queue['runRound'](queue['lanes'][0]!);
       const { jobs: listedJobs, ...counts } = queue.view();
       const blockedSaleCount = offline ? backlogSize + 1 : 0;
-      expect(counts).toMatchObject({ needsClerkCount: backlogSize, inProgressCount: backlogSize + 1, blockedSaleCount });
+      expect(counts).toMatchObject({ awaitingDecisionCount: backlogSize, inProgressCount: backlogSize + 1, blockedSaleCount });
       expect(listedJobs.at(-1)!.sale).toBe('1.1');
       return { reads, listed: listedJobs.length };
     };

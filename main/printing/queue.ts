@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import {
+  isAwaitingDecision,
   isInProgress,
-  JOBS_LISTED_MAX,
+  MAX_LISTED_JOBS,
   NO_SALE,
-  needsClerk,
   type PrintChoice,
   type PrintDecision,
   type PrintJob,
@@ -147,7 +147,9 @@ export class PrintQueue {
     // Printing these tickets again supersedes any earlier jobs for them that failed or whose outcome is unknown.
     const supersededJobs = this.jobs
       .forSale(sale.sale)
-      .filter((job) => job.kind === 'tickets' && needsClerk(job) && job.tickets.every((ticket) => includesTicket(uniqueTickets, ticket)));
+      .filter(
+        (job) => job.kind === 'tickets' && isAwaitingDecision(job) && job.tickets.every((ticket) => includesTicket(uniqueTickets, ticket)),
+      );
     for (const job of supersededJobs) await this.remove(job);
     this.findLane(printer).wake();
     return jobs.map(({ id }) => id);
@@ -165,7 +167,7 @@ export class PrintQueue {
     const job: PrintJob = { ...this.createJob(NO_SALE, clerk, this.choice), kind: 'report', report };
     this.reportSlips.set(job.id, slip);
     await this.jobs.add([job]);
-    for (const failedJob of this.forSale(NO_SALE).filter(isSameShift).filter(needsClerk)) await this.remove(failedJob);
+    for (const failedJob of this.forSale(NO_SALE).filter(isSameShift).filter(isAwaitingDecision)) await this.remove(failedJob);
     this.findLane(job.printer).wake();
     return job.id;
   }
@@ -223,7 +225,7 @@ export class PrintQueue {
       case 'copy':
         return this.printAgain(job);
       case 'printed':
-        if (!needsClerk(job) || job.tickets.some(({ copy }) => copy === null)) throw appError('print_never_given');
+        if (!isAwaitingDecision(job) || job.tickets.some(({ copy }) => copy === null)) throw appError('print_never_given');
         await this.finish(job, { isProven: true });
         return this.wake();
       case 'drop':
@@ -305,7 +307,7 @@ export class PrintQueue {
       // An unreported sale exists only in this kiosk's offline ledger, so its job can be printed without waiting for a majority.
       if (sale?.unreported && job.reason === 'no_majority') await this.jobs.update(job, { reason: null });
       if (sale === null || job.kind === 'receipt') continue;
-      const isUnneeded = needsClerk(job) ? isObsolete : isVoid;
+      const isUnneeded = isAwaitingDecision(job) ? isObsolete : isVoid;
       const tickets = job.tickets.filter((ticket) => !isUnneeded(sale, ticket));
       if (tickets.length === 0) await this.remove(job);
       else if (job.state === 'queued' && tickets.length < job.tickets.length) await this.jobs.update(job, { tickets });
@@ -416,7 +418,7 @@ export class PrintQueue {
 
   private async printAgain(job: PrintJob): Promise<void> {
     const sale = this.deps.findSale(job.sale);
-    if (!needsClerk(job) || sale === null) throw appError('print_not_failed');
+    if (!isAwaitingDecision(job) || sale === null) throw appError('print_not_failed');
     await this.add({ sale, clerk: job.clerk, tickets: job.tickets, receipt: job.kind === 'receipt', ...this.choice });
     if (job.kind === 'receipt') await this.remove(job);
   }
@@ -448,11 +450,11 @@ export class PrintQueue {
 
   private buildView(): Omit<PrintQueueView, 'version'> {
     const { needingClerk, inProgress } = this.jobs;
-    const listedJobs = [...needingClerk.list(JOBS_LISTED_MAX), ...inProgress.list(JOBS_LISTED_MAX), ...this.jobs.inState('done')];
+    const listedJobs = [...needingClerk.list(MAX_LISTED_JOBS), ...inProgress.list(MAX_LISTED_JOBS), ...this.jobs.inState('done')];
     const sales = new Set([...listedJobs.map(({ sale }) => sale), ...this.recentSales]);
     return {
       jobs: [...sales].flatMap((sale) => this.forSale(sale)).sort((a, b) => a.at - b.at),
-      needsClerkCount: needingClerk.size,
+      awaitingDecisionCount: needingClerk.size,
       inProgressCount: inProgress.size,
       blockedSaleCount: this.jobs.getIndex('blocked', ({ reason }) => reason === 'no_majority').sales.size,
       printers: this.printers.list(this.choice),
@@ -471,5 +473,5 @@ export class PrintQueue {
 
 /** Reports whether a job is waiting for its printer or for a clerk, which may take hours. */
 function isWaiting(job: PrintJob): boolean {
-  return job.state === 'queued' || needsClerk(job);
+  return job.state === 'queued' || isAwaitingDecision(job);
 }

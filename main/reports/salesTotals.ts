@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type { Figures, ReportQuery, SalesReport } from '../../shared/api/reports';
+import type { ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
 import type { KioskId } from '../../shared/ballot';
 import { toWallClock } from '../../shared/domain/day';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
@@ -34,7 +34,7 @@ type Scope = (typeof SCOPES)[number];
 
 type SaleLine = SaleReportFields['lines'][number];
 
-type MutableFigures = { -readonly [K in keyof Figures]: Figures[K] };
+type MutableFigures = { -readonly [K in keyof SalesFigures]: SalesFigures[K] };
 
 export interface TotalsDeps {
   readonly tickets: () => Tickets;
@@ -243,12 +243,12 @@ function getOrCreate<K, V>(map: Map<K, V>, key: K, create: () => V): V {
   return map.get(key)!;
 }
 
-function addToGroup<K>(groups: Map<K, MutableFigures>, key: K, figures: Figures): void {
+function addToGroup<K>(groups: Map<K, MutableFigures>, key: K, figures: SalesFigures): void {
   addFigures(getOrCreate(groups, key, zeroFigures), figures);
 }
 
 /** Returns the groups that have sales or refunds, sorted by key. */
-function listGroups<K extends number | string>(groups: ReadonlyMap<K, Figures>): [K, Figures][] {
+function listGroups<K extends number | string>(groups: ReadonlyMap<K, SalesFigures>): [K, SalesFigures][] {
   return [...groups].filter(([, { tickets, refundedTickets }]) => tickets > 0 || refundedTickets > 0).sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
@@ -256,7 +256,7 @@ function zeroFigures(): MutableFigures {
   return { sales: 0, tickets: 0, cents: 0, refundedSales: 0, refundedTickets: 0, refundedCents: 0 };
 }
 
-function addFigures(sum: MutableFigures, { sales, tickets, cents, refundedSales, refundedTickets, refundedCents }: Figures): void {
+function addFigures(sum: MutableFigures, { sales, tickets, cents, refundedSales, refundedTickets, refundedCents }: SalesFigures): void {
   sum.sales += sales;
   sum.tickets += tickets;
   sum.cents += cents;

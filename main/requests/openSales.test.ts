@@ -10,7 +10,7 @@ const ITEMS = [{ event: 'match', tickets: [1], confirmed: [false], states: ['goo
 function openKiosk() {
   const view = {
     kiosk: { id: 1 },
-    kiosks: [{ id: 2, linked: true }],
+    kiosks: [{ id: 2, isConnected: true }],
     pending: [] as object[],
     reserve: { unreported: [] as string[] },
   };
@@ -26,7 +26,7 @@ function openKiosk() {
   const listedAfter = (ms = 1_000) => {
     subscribe.mock.calls[0]![0]();
     vi.advanceTimersByTime(ms);
-    return [...openSales.view().unprinted, ...openSales.view().elsewhere].map((ref) => ref.sale);
+    return [...openSales.view().unprinted, ...openSales.view().remoteSales].map((ref) => ref.sale);
   };
   return { view, jobs, listedAfter };
 }
@@ -51,6 +51,6 @@ it("offers another kiosk's sale after half a minute, or at once if that kiosk is
   expect(openKiosk().listedAfter(29_000)).toEqual(['own']);
   expect(openKiosk().listedAfter(31_000)).toEqual(['own', 'other']);
   const { view, listedAfter } = openKiosk();
-  view.kiosks[0]!.linked = false;
+  view.kiosks[0]!.isConnected = false;
   expect(listedAfter()).toEqual(['own', 'other']);
 });

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { OpenSalesView, RemoteSale } from '../../shared/api/ipc';
-import { isInProgress, needsClerk } from '../../shared/api/printing';
+import { isAwaitingDecision, isInProgress } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
-import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
+import { MAX_LISTED_UNPRINTED_SALES } from '../../shared/constants';
 import type { RunningKiosk } from '../kiosk';
 import type { PrintQueue } from '../printing';
 import { hasOldCode, includesTicket } from '../printing/jobs';
@@ -13,7 +13,7 @@ const REMOTE_OFFER_DELAY_MS = 30_000;
 
 /** Tracks open sales, meaning sales with unprinted tickets. It lists this kiosk's own, and those that it may print for another kiosk. */
 export class OpenSales {
-  private currentView: OpenSalesView = { version: 0, unprinted: [], elsewhere: [] };
+  private currentView: OpenSalesView = { version: 0, unprinted: [], remoteSales: [] };
   private timer: NodeJS.Timeout | undefined;
   private offerTimer: NodeJS.Timeout | undefined;
   /** When this kiosk starts offering to print each of the other kiosks' unprinted sales, as a `performance.now` time. */
@@ -40,7 +40,9 @@ export class OpenSales {
   private refresh(): void {
     this.timer = undefined;
     const view = this.kiosk.service.view();
-    const failedSales = new Set(this.queue.view().jobs.flatMap((job) => (job.kind === 'tickets' && needsClerk(job) ? [job.sale] : [])));
+    const failedSales = new Set(
+      this.queue.view().jobs.flatMap((job) => (job.kind === 'tickets' && isAwaitingDecision(job) ? [job.sale] : [])),
+    );
     const indexedSales = this.kiosk.unprintedSales.list().filter(({ sale }) => this.queue.forSale(sale).length === 0 || this.isOpen(sale));
     // Add the sales that the `unprinted` index misses: those whose print failed here, and offline sales that are not in the log yet.
     const unindexedSales = [...failedSales, ...(view.reserve?.unreported.toReversed() ?? [])]
@@ -53,7 +55,7 @@ export class OpenSales {
     const nextView = {
       version: this.currentView.version,
       unprinted: [...localSales.values()].filter(({ requestId }) => !isBeingCancelled(view, requestId)),
-      elsewhere: this.findRemoteSales(indexedSales, view),
+      remoteSales: this.findRemoteSales(indexedSales, view),
     };
     if (isDeepStrictEqual(nextView, this.currentView)) return;
     this.currentView = { ...nextView, version: nextView.version + 1 };
@@ -65,7 +67,7 @@ export class OpenSales {
     const sale = this.kiosk.service.sale(id);
     if (sale?.status !== 'live') return false;
     const jobs = this.queue.forSale(id).filter(({ kind }) => kind === 'tickets');
-    if (jobs.some(needsClerk)) return true;
+    if (jobs.some(isAwaitingDecision)) return true;
     const queuedTickets = jobs
       .filter((job) => isInProgress(job) || job.state === 'done')
       .flatMap(({ tickets }) => tickets.filter((ticket) => !hasOldCode(sale, ticket)));
@@ -88,9 +90,9 @@ export class OpenSales {
     clearTimeout(this.offerTimer);
     if (upcomingOfferTimes.length > 0) this.offerTimer = setTimeout(() => this.refreshSoon(), Math.min(...upcomingOfferTimes) - now);
     return sales
-      .map((ref) => ({ ...ref, away: !view.kiosks.some(({ id, linked }) => id === ref.kiosk && linked) }))
-      .filter(({ sale, away }) => away || this.offerTimes.get(sale)! <= now)
-      .slice(0, UNPRINTED_LISTED_MAX);
+      .map((ref) => ({ ...ref, isKioskUnreachable: !view.kiosks.some(({ id, isConnected }) => id === ref.kiosk && isConnected) }))
+      .filter(({ sale, isKioskUnreachable }) => isKioskUnreachable || this.offerTimes.get(sale)! <= now)
+      .slice(0, MAX_LISTED_UNPRINTED_SALES);
   }
 }
 

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { DELAY_THRESHOLD_MS } from '../../shared/api/actions';
-import type { Reason, Response } from '../../shared/api/responses';
+import type { RefusalReason, Response } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
 import { tempPath } from '../../shared/testing/folder';
 import { quarantine } from '../storage/quarantine';
@@ -14,7 +14,7 @@ const BUY: Command = { ...BASE, op: 'buy', requestId: 'b', items: [{ event: 'mat
 const CANCEL: Command = { ...BASE, op: 'cancel', requestId: 'c', target: 'b' };
 const SUCCESS = { ok: true } as Response;
 const allVisible = () => true;
-const refusal = (reason: Reason): Response => ({ ok: false, op: 'shift', reason, message: '' });
+const refusal = (reason: RefusalReason): Response => ({ ok: false, op: 'shift', reason, message: '' });
 
 let file: string;
 beforeEach(() => {

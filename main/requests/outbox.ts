@@ -6,14 +6,21 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { type ActionsView, DELAY_THRESHOLD_MS } from '../../shared/api/actions';
 import { toCommandView } from '../../shared/api/log';
-import type { ProgressListener, ProgressResponse, Reason, Refusal, Response } from '../../shared/api/responses';
+import type { ProgressListener, ProgressResponse, Refusal, RefusalReason, Response } from '../../shared/api/responses';
 import { type Command, commandSchema, findLoggedDefinition } from '../../shared/commands';
 import type { ChangeCommand } from '../../shared/commands/change';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { CommandResult } from '../../shared/commands/results';
 import { OPERATOR } from '../../shared/domain/clerks';
 import type { RequestId } from '../../shared/domain/ids';
-import { describeError, type LocalizedMessage, localized, messageFields, type NotDone, toMessageFields } from '../../shared/i18n/messages';
+import {
+  describeError,
+  type LocalizedMessage,
+  localized,
+  messageFields,
+  type RefusalPhrase,
+  toMessageFields,
+} from '../../shared/i18n/messages';
 import { NO_MAJORITY_MS, type Outcome } from '../engine';
 import { writeDurably } from '../storage/files';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
@@ -26,7 +33,7 @@ const RUN_ID_BYTES = 6;
 const STARTUP_POLL_MS = 100;
 
 /** Refusals that come from this kiosk rather than from the log. They are not final, because an earlier attempt may still succeed. */
-const LOCAL_REFUSAL_REASONS: ReadonlySet<Reason> = new Set(['timeout', 'no_majority', 'faulty']);
+const LOCAL_REFUSAL_REASONS: ReadonlySet<RefusalReason> = new Set(['timeout', 'no_majority', 'faulty']);
 
 /** Makes the first attempt at an action. It must call `Outbox.save` before it sends a command. */
 type Attempt = (onProgress: ProgressListener) => Promise<Response>;
@@ -284,7 +291,11 @@ export class Submitter {
   }
 
   /** Returns a refusal if the kiosk can't submit commands. It first waits briefly in case the kiosk is still reading its log at startup. */
-  async checkReady(op: Command['op'], requestId: string, notDone: NotDone = findLoggedDefinition(op).notDone): Promise<Refusal | null> {
+  async checkReady(
+    op: Command['op'],
+    requestId: string,
+    refusalPhrase: RefusalPhrase = findLoggedDefinition(op).refusalPhrase,
+  ): Promise<Refusal | null> {
     const { deps } = this;
     const refuse = refusalFactory(op, requestId);
     const problem = deps.engine.problem;
@@ -292,7 +303,7 @@ export class Submitter {
     const deadline = performance.now() + NO_MAJORITY_MS;
     while (deps.engine.tickets.applied === 0 && performance.now() < deadline)
       await new Promise((resolve) => setTimeout(resolve, STARTUP_POLL_MS));
-    return deps.engine.tickets.applied > 0 ? null : refuse('no_majority', explainNotSent(notDone, deps));
+    return deps.engine.tickets.applied > 0 ? null : refuse('no_majority', explainNotSent(refusalPhrase, deps));
   }
 
   /** Saves and submits a command. Resolves with its result, or with a refusal that says why there is none. */
@@ -309,7 +320,7 @@ export class Submitter {
     if (saveRefusal !== null) return saveRefusal;
     const outcome = await this.deps.driver.request(command, timeoutMs);
     if (outcome.kind === 'applied') return outcome;
-    return refusalFactory(op, requestId)(...explainOutcome(outcome, requestId, findLoggedDefinition(op).notDone, this.deps));
+    return refusalFactory(op, requestId)(...explainOutcome(outcome, requestId, findLoggedDefinition(op).refusalPhrase, this.deps));
   }
 }
 

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, expectTypeOf, it, vi } from 'vitest';
 import { activeClerk } from '../../shared/api/access';
-import { DEFAULT_SETTINGS, EMPTY_TILL } from '../../shared/api/defaults';
+import { DEFAULT_SETTINGS, EMPTY_CHECKOUT } from '../../shared/api/defaults';
 import type { RouteArgument, RouteTable, WindowMode } from '../../shared/api/ipc';
 import type { SessionView } from '../../shared/api/session';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
@@ -125,13 +125,13 @@ it.each(['demo', 'plain'] as const)('unplugs a kiosk only in the demo: %s', asyn
 it.each<[string, object | null, LocalizedMessage | null, boolean]>([
   ['it is the only member, and is damaged', null, localized('snapshot_damaged', 'file'), false],
   ['it is the only member, and was superseded by a recovery elsewhere', null, localized('recovered_twice', 2, 1), true],
-  ['the other member has its data', { standing: 'member', stolen: null }, null, true],
-  ['the other member has lost its data', { standing: 'lost', stolen: null }, null, false],
-  ['the other member is stolen', { standing: 'member', stolen: 'here' }, null, false],
+  ['the other member has its data', { membership: 'member', stolen: null }, null, true],
+  ['the other member has lost its data', { membership: 'lost', stolen: null }, null, false],
+  ['the other member is stolen', { membership: 'member', stolen: 'here' }, null, false],
 ])('lets a kiosk rejoin only if another one can give the sales back: %s', async (_, other, said, isAllowed) => {
-  const members = [{ self: true, standing: 'member', stolen: null }, ...(other === null ? [] : [other])];
-  const kiosks = [...members, { standing: 'learner', stolen: null }];
-  const view = () => ({ memberCount: members.length, kiosks, why: said && { kind: 'problem', said } });
+  const members = [{ isSelf: true, membership: 'member', stolen: null }, ...(other === null ? [] : [other])];
+  const kiosks = [...members, { membership: 'learner', stolen: null }];
+  const view = () => ({ memberCount: members.length, kiosks, notSellingCause: said && { kind: 'problem', said } });
   const kiosk = { service: { view }, session: { requireManager() {} }, markDataUnusable: vi.fn() };
   const routes = createRunningRoutes({ kiosk, lifecycle: { restart() {} } } as unknown as RouteDeps);
   expect(await routerFor(signedIn(), routes)('rejoin', { approval: null })).toMatchObject({ ok: isAllowed });
@@ -202,11 +202,11 @@ it('clerks see their own actions, sellers also open sales, and managers all', as
 it('the next clerk takes over the cart, but not the last sale', async () => {
   const session = { ...signedIn('sell') };
   const router = routerFor(session);
-  const till = { ...EMPTY_TILL, cart: [{ event: 'match', category: 'adult', n: 1, price: 0 }], last: '2.1' };
-  await router('saveTill', till);
-  expect(await router('till', undefined)).toMatchObject({ value: till });
+  const checkout = { ...EMPTY_CHECKOUT, cart: [{ event: 'match', category: 'adult', n: 1, price: 0 }], lastSaleId: '2.1' };
+  await router('saveCheckout', checkout);
+  expect(await router('checkout', undefined)).toMatchObject({ value: checkout });
   session.clerk = { ...session.clerk!, id: 'bob' };
-  expect(await router('till', undefined)).toMatchObject({ value: { ...till, last: null } });
+  expect(await router('checkout', undefined)).toMatchObject({ value: { ...checkout, lastSaleId: null } });
 });
 
 it('opens only files that the kiosk has saved, and never at a locked counter', async () => {

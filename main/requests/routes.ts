@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { type Access, hasAccess, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
-import { EMPTY_TILL } from '../../shared/api/defaults';
+import { type CheckoutState, checkoutStateSchema } from '../../shared/api/checkout';
+import { EMPTY_CHECKOUT } from '../../shared/api/defaults';
 import type { IpcReply, Route, RouteTable, WindowMode } from '../../shared/api/ipc';
 import { PRINT_DECISIONS } from '../../shared/api/printing';
 import { exportSchema, reportQuerySchema, searchQuerySchema } from '../../shared/api/reports';
@@ -9,14 +10,13 @@ import type { ProgressListener, Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { type Approval, signInSchema } from '../../shared/api/session';
 import { type Settings, settingsSchema } from '../../shared/api/settings';
-import { type Till, tillSchema } from '../../shared/api/till';
 import { kioskIdSchema, slotSchema } from '../../shared/ballot';
 import { CALENDAR_TIMEOUT_MS } from '../../shared/calendar/entry';
 import { gateQuerySchema } from '../../shared/commands/admit';
 import { backupTargetSchema } from '../../shared/commands/backups';
 import { ticketsSchema } from '../../shared/commands/fields';
 import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
-import { chooseSheetSize, PAPER_TYPES, type Sheet } from '../../shared/domain/paper';
+import { chooseSheetSize, PAPER_TYPES, type SheetFormat } from '../../shared/domain/paper';
 import { toBlindReport } from '../../shared/domain/shifts';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { LANGUAGES } from '../../shared/i18n/languages';
@@ -47,7 +47,7 @@ import type { SettingsFile } from './settings';
 
 /** What the routes need from Electron. */
 export interface Desktop {
-  printWindowToPdf(sheet: Sheet): Promise<Uint8Array>;
+  printWindowToPdf(sheet: SheetFormat): Promise<Uint8Array>;
   /** Starts the hidden print page in advance, to speed up the next print. */
   preloadPrintPage(): void;
   /** Opens a file in its default application. Resolves with an error message, or '' on success. */
@@ -119,7 +119,7 @@ export function createStartupRoutes(
   settings: SettingsFile,
   mode: WindowMode,
 ) {
-  let savedTill = { till: EMPTY_TILL, clerk: '' };
+  let savedCheckout = { checkout: EMPTY_CHECKOUT, clerk: '' };
   return {
     view: route('anyone', noArgument, () => redact(service.view())),
     windowMode: route('anyone', noArgument, () => mode),
@@ -130,16 +130,17 @@ export function createStartupRoutes(
       (change) => settings.set({ ...settings.get(), ...change }),
     ),
     /**
-     * Returns the saved state of the till. If another clerk saved it, the cart is kept, but the pending sale and the last completed sale
+     * Returns the saved checkout state. If another clerk saved it, the cart is kept, but the pending sale and the last completed sale
      * are left out.
      */
-    till: route(
+    checkout: route(
       ['sell'],
       noArgument,
-      (): Till => (savedTill.clerk === session.clerk?.id ? savedTill.till : { ...savedTill.till, pending: null, last: null }),
+      (): CheckoutState =>
+        savedCheckout.clerk === session.clerk?.id ? savedCheckout.checkout : { ...savedCheckout.checkout, pending: null, lastSaleId: null },
     ),
-    saveTill: route(['sell'], tillSchema, (till) => {
-      savedTill = { till, clerk: session.clerk!.id };
+    saveCheckout: route(['sell'], checkoutStateSchema, (checkout) => {
+      savedCheckout = { checkout, clerk: session.clerk!.id };
     }),
   } satisfies RouteTable;
 }
@@ -380,8 +381,8 @@ export function createRunningRoutes(deps: RouteDeps) {
     openSales: route(PRINT_ACCESS, noArgument, () => openSales.view()),
     /** Returns the details of the sales that still have to be printed. The page requests them only while the list is visible. */
     openSaleDetails: route(PRINT_ACCESS, noArgument, () => {
-      const { unprinted, elsewhere } = openSales.view();
-      return [...unprinted, ...elsewhere].flatMap(({ sale }) => service.sale(sale) ?? []);
+      const { unprinted, remoteSales } = openSales.view();
+      return [...unprinted, ...remoteSales].flatMap(({ sale }) => service.sale(sale) ?? []);
     }),
 
     drives: route(['kiosks'], noArgument, () => kiosk.backups.listDrives()),

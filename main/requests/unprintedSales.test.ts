@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Command } from '../../shared/commands';
-import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
+import { MAX_LISTED_UNPRINTED_SALES } from '../../shared/constants';
 import { Ledger, Tickets } from '../tickets';
 import { applyOne, bootstrapSite, buy, event } from '../tickets/fixtures';
 import { UnprintedSales } from './unprintedSales';
@@ -56,7 +56,7 @@ describe('unprinted sales (S23)', () => {
   it('are limited for each kiosk, and an older one moves up when a newer one is printed', () => {
     const { sell, print, listSales } = openSite();
     const remoteSale = sell(2);
-    const localSales = Array.from({ length: UNPRINTED_LISTED_MAX + 1 }, () => sell(1)).reverse();
+    const localSales = Array.from({ length: MAX_LISTED_UNPRINTED_SALES + 1 }, () => sell(1)).reverse();
     expect(listSales()).toEqual([...localSales.slice(0, -1), remoteSale]);
     print(localSales[0]!);
     expect(listSales()).toEqual([...localSales.slice(1), remoteSale]);
@@ -64,11 +64,11 @@ describe('unprinted sales (S23)', () => {
 
   it('cost the same to list, however many there are', () => {
     const { engine, sell, listSales } = openSite();
-    for (let count = 0; count < 10 * UNPRINTED_LISTED_MAX; count += 1) sell(1);
+    for (let count = 0; count < 10 * MAX_LISTED_UNPRINTED_SALES; count += 1) sell(1);
     listSales();
     sell(1);
     const [checkSpy, decodeSpy] = [vi.spyOn(engine.tickets.sales, 'findKioskIfUnprinted'), vi.spyOn(engine.tickets.sales, 'read')];
     listSales();
-    expect([checkSpy.mock.calls.length, decodeSpy.mock.calls.length]).toEqual([1, UNPRINTED_LISTED_MAX]);
+    expect([checkSpy.mock.calls.length, decodeSpy.mock.calls.length]).toEqual([1, MAX_LISTED_UNPRINTED_SALES]);
   });
 });

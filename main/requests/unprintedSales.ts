@@ -1,6 +1,6 @@
 import type { SaleRef } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
-import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
+import { MAX_LISTED_UNPRINTED_SALES } from '../../shared/constants';
 import type { Engine } from '../engine';
 import { formatSaleId, needsPrinting, type Tickets } from '../tickets';
 
@@ -36,7 +36,7 @@ export class UnprintedSales {
    */
   private findNewest(rows: number[]) {
     const sales = [];
-    while (rows.length > 0 && sales.length < UNPRINTED_LISTED_MAX) {
+    while (rows.length > 0 && sales.length < MAX_LISTED_UNPRINTED_SALES) {
       const sale = this.engine.tickets.sales.read(rows.pop()!);
       if (needsPrinting({ ...sale, ...this.engine.escrow.ledger.findPrintState(formatSaleId(sale)) })) sales.push(sale);
     }

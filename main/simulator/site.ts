@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import type { Change } from '../../shared/commands/change';
+import type { MembershipChangeSpec } from '../../shared/commands/change';
 import type { CommandResult } from '../../shared/commands/results';
 import type { VoidCommand } from '../../shared/commands/void';
 import { COMMANDS_VERSION, KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
@@ -318,7 +318,12 @@ export class Site implements World {
     return this.submit(kiosk, { op: 'buy', items: [{ event: 'demo', category: 'adult', n }] }, requestId);
   }
 
-  changeMembership(kiosk: KioskId, kind: Exclude<Change['kind'], 'address'>, target: KioskId, requestId = this.newId('c')): ClientRequest {
+  changeMembership(
+    kiosk: KioskId,
+    kind: Exclude<MembershipChangeSpec['kind'], 'address'>,
+    target: KioskId,
+    requestId = this.newId('c'),
+  ): ClientRequest {
     return this.submit(kiosk, { op: 'change', change: { kind, kiosk: target } }, requestId);
   }
 

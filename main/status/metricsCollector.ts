@@ -34,10 +34,10 @@ export class MetricsCollector {
 
   render(view: KioskView, memoryBytes: number): string {
     const { kiosk, site, kiosks, events } = view;
-    const peers = kiosks.filter(({ self }) => !self);
+    const peers = kiosks.filter(({ isSelf }) => !isSelf);
     const info = `kiosk="${kiosk.id}",site="${escapeLabel(site.id)}",version="${escapeLabel(view.appVersion)}",runtime="${escapeLabel(view.runtime)}"`;
     const byEvent = (field: 'sold' | 'remaining') => events.map((event): Sample => [`event="${escapeLabel(event.id)}"`, event[field]]);
-    const links = peers.map(({ id, linked }): Sample => [`peer="${id}"`, Number(linked)]);
+    const links = peers.map(({ id, isConnected }): Sample => [`peer="${id}"`, Number(isConnected)]);
     const lags = peers.flatMap(({ id, lag }): Sample[] => (lag === null ? [] : [[`peer="${id}"`, lag]]));
     const responses = [...this.responseCounts].flatMap(([op, outcomes]) =>
       [...outcomes].map(([outcome, count]): Sample => [`op="${escapeLabel(op)}",outcome="${outcome}"`, count]),
@@ -49,7 +49,7 @@ export class MetricsCollector {
       gauge('selling', '1 while it can sell.', Number(view.connection === 'selling')),
       gauge('faulty', '1 if a problem keeps it from selling.', Number(view.problem !== null)),
       gauge('members', 'Members of the site.', view.memberCount),
-      gauge('members_reached', 'Members that it reaches, itself included.', view.reached),
+      gauge('members_reached', 'Members that it reaches, itself included.', view.reachableMemberCount),
       gauge('generation', 'Generation of the site.', view.generation),
       gauge('applied_slot', 'Newest applied slot.', view.applied),
       gauge('pending_requests', 'Its requests with an unknown outcome.', view.pending.length),

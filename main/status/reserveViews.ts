@@ -1,9 +1,9 @@
 import type { SaleView } from '../../shared/api/service';
 import { MAX_RESERVE_TOTAL } from '../../shared/constants';
 import { isOver } from '../../shared/domain/eventTimes';
-import type { Note, ReserveView } from '../../shared/domain/reserves';
+import type { ReconciliationNote, ReserveView } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import { describeNote } from '../../shared/i18n/reserveText';
+import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import type { Driver } from '../kiosk/driver';
 import { ALARM_DURATION_MS, listReserveNumbers, type Tickets } from '../tickets';
 
@@ -36,7 +36,7 @@ export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveVi
       .filter(({ note, at }) => isUnresolved(tickets, note, at))
       .sort((a, b) => getIncidentTime(a) - getIncidentTime(b))
       .map(({ note }) => ('scan' in note ? { ...note, event: tickets.inventory.get(note.event)?.spec.name ?? note.event } : note))
-      .map((note) => describeNote(note, tickets.venueSettings?.timeZone)),
+      .map((note) => describeReconciliationNote(note, tickets.venueSettings?.timeZone)),
     ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => localized('reserve_lost', id, kiosk)),
   ];
 }
@@ -58,7 +58,7 @@ export function listMissingReserveWarnings({ inventory, reserves, memberships, n
   ];
 }
 
-function isUnresolved(tickets: Tickets, note: Note, raisedAt: number): boolean {
+function isUnresolved(tickets: Tickets, note: ReconciliationNote, raisedAt: number): boolean {
   const { now, inventory } = tickets;
   if ('scan' in note) return true;
   const isRecent = now - raisedAt < ALARM_DURATION_MS;

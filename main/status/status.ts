@@ -136,7 +136,7 @@ export class Status {
       reserves: listReserves(driver),
       reserve: engine.escrow.view(),
       backup: this.deps.backups.state,
-      unplugged: links.isUnplugged,
+      isUnplugged: links.isUnplugged,
     };
   }
 

@@ -116,18 +116,20 @@ describe('the list of kiosks', () => {
     roster.markStolen(5);
     const keyring = new Keyring('uid', [third.enrolment, fourth.enrolment, fifth.enrolment], { enrolments: [], stolen: [2, 5], lost: [] });
     expect(view({ roster, keyring }).kiosks.slice(1)).toMatchObject([
-      { id: 2, enrolment: null, enrolled: [3, 4], joining: false, stolen: 'here' },
-      { id: 3, enrolment: { by: 2, clerk: null, at: null }, enrolled: [4], joining: false, stolen: null },
-      { id: 4, enrolment: { by: 3, clerk: 'mia', at: 7 }, enrolled: [], joining: true, stolen: null },
+      { id: 2, enrolment: null, enrolledKiosks: [3, 4], isJoining: false, stolen: 'here' },
+      { id: 3, enrolment: { by: 2, clerk: null, at: null }, enrolledKiosks: [4], isJoining: false, stolen: null },
+      { id: 4, enrolment: { by: 3, clerk: 'mia', at: 7 }, enrolledKiosks: [], isJoining: true, stolen: null },
       { id: 5, stolen: 'logged' },
     ]);
   });
 
   it('has address, standing, leader, link, lag, last contact, reached kiosks and printer', () => {
-    const rows = view().kiosks.map(({ id, name, address, standing, leader, self, linked, lag, heardMs, reaches, report }) => [
-      ...[id, name, address, standing, leader ? 'leads' : '', self ? 'self' : '', linked, lag, heardMs],
-      ...[reaches?.join(' ') ?? null, report?.printer?.state ?? null],
-    ]);
+    const rows = view().kiosks.map(
+      ({ id, name, address, membership, isLeader, isSelf, isConnected, lag, msSinceHeard, reachablePeers, report }) => [
+        ...[id, name, address, membership, isLeader ? 'leads' : '', isSelf ? 'self' : '', isConnected, lag, msSinceHeard],
+        ...[reachablePeers?.join(' ') ?? null, report?.printer?.state ?? null],
+      ],
+    );
     expect(rows).toEqual([
       [1, 'Gate 1', '10.0.0.1:7401', 'member', '', 'self', true, 2, 0, '4', null],
       [2, 'Gate 2', '10.0.0.1:7402', 'member', 'leads', '', true, 0, 3_000, null, 'out_of_paper'],
@@ -135,7 +137,7 @@ describe('the list of kiosks', () => {
       [4, 'Gate 4', '10.0.0.1:7404', 'learner', '', '', true, 30, 0, '1 2', null],
       [5, 'Gate 5', '10.0.0.1:7405', 'none', '', '', false, null, null, null, null],
     ]);
-    expect(view()).toMatchObject({ reached: 1, memberCount: 3, leader: 2 });
+    expect(view()).toMatchObject({ reachableMemberCount: 1, memberCount: 3, leader: 2 });
   });
 
   it('says that this kiosk was removed, not that the site is not open yet', () => {
@@ -146,12 +148,12 @@ describe('the list of kiosks', () => {
       reachesMajority: false,
       bootstrap: { kind: 'founding', awaited: [2] },
     };
-    expect(view({}, freshReplica).why).toMatchObject({ kind: 'founding' });
-    expect(view({ reportedRemovedFrom: 40 }, freshReplica).why).toEqual({ kind: 'removed', slot: 40 });
+    expect(view({}, freshReplica).notSellingCause).toMatchObject({ kind: 'founding' });
+    expect(view({ reportedRemovedFrom: 40 }, freshReplica).notSellingCause).toEqual({ kind: 'removed', slot: 40 });
   });
 
   it('shows who lost its data, who is joining, and who was removed', () => {
-    const standings = (replica: object) => view({}, replica).kiosks.map(({ standing }) => standing);
+    const standings = (replica: object) => view({}, replica).kiosks.map(({ membership }) => membership);
     expect(standings({ peers: [peer(2, { incarnation: 'new' })] })[1]).toBe('lost');
     expect(standings({ areMembersEffective: false })).toEqual(['joining', 'joining', 'joining', 'learner', 'none']);
     expect(standings({ role: 'removed' })[0]).toBe('removed');

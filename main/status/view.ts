@@ -1,4 +1,4 @@
-import type { Connection, KioskSummary, KioskView, NotSelling } from '../../shared/api/service';
+import type { ConnectionState, KioskSummary, KioskView, NotSelling } from '../../shared/api/service';
 import { formatBallot, type KioskId } from '../../shared/ballot';
 import type { KioskSpec } from '../../shared/domain/site';
 import { formatNotSelling, type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
@@ -38,16 +38,16 @@ export function buildClusterView(sources: ViewSources) {
   const { replica, self, problem, reportedRemovedFrom } = sources;
   const reached = listReachableMembers(replica, self.id);
   const connection = classifyConnection(sources, reached);
-  const why = connection === 'selling' ? null : explainNotSelling(sources, reached);
+  const notSellingCause = connection === 'selling' ? null : explainNotSelling(sources, reached);
   return {
     kiosk: { id: self.id, name: self.name },
     connection,
-    reason: why === null ? null : formatNotSelling(why, self.id),
-    why,
+    reason: notSellingCause === null ? null : formatNotSelling(notSellingCause, self.id),
+    notSellingCause,
     role: problem !== null ? 'faulty' : reportedRemovedFrom !== null ? 'removed' : replica.role,
     leader: problem === null ? replica.leader : null,
     ballot: formatBallot(replica.ballot),
-    reached: reached.length,
+    reachableMemberCount: reached.length,
     memberCount: replica.members.length,
     kiosks: listKiosks(sources),
     lostKiosks: sources.keyring.serialize().lost,
@@ -61,7 +61,7 @@ export function buildClusterView(sources: ViewSources) {
       at: command.at,
       target: command.op === 'cancel' ? command.target : null,
     })),
-    lostData: replica.lostData,
+    hasLostData: replica.lostData,
     generation: replica.generation,
     problem: problem === null ? null : toEnglish(problem),
   } satisfies Partial<KioskView>;
@@ -77,7 +77,7 @@ function listReachableMembers(replica: EngineView, self: number): readonly numbe
 export function classifyConnection(
   sources: Pick<ViewSources, 'replica' | 'self' | 'problem' | 'isStarting' | 'reportedRemovedFrom'>,
   reached: readonly number[],
-): Connection {
+): ConnectionState {
   const { replica, self, problem, isStarting, reportedRemovedFrom } = sources;
   if (problem !== null) return 'cut_off';
   if (replica.canPropose && replica.role !== 'removed') return 'selling';
@@ -113,18 +113,20 @@ function listKiosks({ replica, addresses, keyring, roster, reports, msSinceHeard
       id: kiosk,
       name,
       address: `${host}:${port}`,
-      standing: classifyMembership(replica, kiosk, isSelf, peer?.incarnation),
-      leader: replica.leader === kiosk,
-      self: isSelf,
-      linked: isSelf || peer !== undefined,
+      membership: classifyMembership(replica, kiosk, isSelf, peer?.incarnation),
+      isLeader: replica.leader === kiosk,
+      isSelf,
+      isConnected: isSelf || peer !== undefined,
       commitIndex: isSelf ? replica.commitIndex : (reachedPeer?.commitIndex ?? null),
       lag: kioskCommitIndex === undefined ? null : highestCommitIndex - kioskCommitIndex,
-      heardMs: isSelf ? 0 : roundElapsedMs(peer === undefined ? msSinceHeard(kiosk) : peer.heardMs),
-      reaches: isSelf ? replica.peers.filter(({ isReachable }) => isReachable).map((other) => other.kiosk) : (reachedPeer?.reaches ?? null),
+      msSinceHeard: isSelf ? 0 : roundElapsedMs(peer === undefined ? msSinceHeard(kiosk) : peer.heardMs),
+      reachablePeers: isSelf
+        ? replica.peers.filter(({ isReachable }) => isReachable).map((other) => other.kiosk)
+        : (reachedPeer?.reaches ?? null),
       report: reports.get(kiosk),
       enrolment: by === null ? null : { by, clerk, at },
-      enrolled: listEnrolledBy([kiosk], keyring, addresses, self.id),
-      joining: roster.isJoining(kiosk) && keyring.trustLevel(kiosk) === 'pinned',
+      enrolledKiosks: listEnrolledBy([kiosk], keyring, addresses, self.id),
+      isJoining: roster.isJoining(kiosk) && keyring.trustLevel(kiosk) === 'pinned',
       stolen: roster.isStolen(kiosk) ? 'logged' : keyring.trustLevel(kiosk) === 'stolen' ? 'here' : null,
     };
   });
@@ -158,7 +160,7 @@ function classifyMembership(
   kiosk: number,
   isSelf: boolean,
   incarnation: string | undefined,
-): KioskSummary['standing'] {
+): KioskSummary['membership'] {
   const member = replica.members.find((other) => other.kiosk === kiosk);
   if (isSelf) {
     if (replica.role === 'removed') return 'removed';

@@ -6,7 +6,7 @@ import type { EventAction } from '../../shared/commands/event';
 import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftAction } from '../../shared/commands/shift';
 import { BOX_OFFICE_VERSION } from '../../shared/constants';
-import type { Day } from '../../shared/domain/day';
+import type { DayRange } from '../../shared/domain/day';
 import type { GateScope } from '../../shared/domain/eventTimes';
 import type { Payment } from '../../shared/domain/payment';
 import { applyOne, batch, bootstrap, bootstrapSite, buy, event, PIN } from './fixtures';
@@ -397,7 +397,7 @@ describe('the gate', () => {
   });
 });
 
-function day(date: string): Day {
+function day(date: string): DayRange {
   const from = Date.parse(`${date}T00:00:00-08:00`);
   return { from, to: from + 86_400_000 };
 }

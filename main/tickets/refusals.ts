@@ -52,7 +52,7 @@ export function refuseUnknownHold(op: Command['op'], hold: string): Refused {
 }
 
 export function refuseExpired({ op }: Command): CommandResult {
-  return refuse(op, 'expired', 'expired', findLoggedDefinition(op).notDone);
+  return refuse(op, 'expired', 'expired', findLoggedDefinition(op).refusalPhrase);
 }
 
 export function refuseReusedId({ op, requestId }: Command): CommandResult {

@@ -84,7 +84,7 @@ describe('a replacement', () => {
   it('is not called a copy in the log when it is first printed', () => {
     const { replace, paper } = openOffice();
     const describePrint = (numbers: number[], fields = {}) =>
-      formatPrintKinds(print.view.result(paper('print', { tickets: numbers.map(ticket), ...fields }) as PrintResult));
+      formatPrintKinds(print.logView.result(paper('print', { tickets: numbers.map(ticket), ...fields }) as PrintResult));
     replace([11]);
     expect(describePrint([11, 12, 13], { incarnation: 'incarnation1' })).toBe('2 originals, 1 replacement');
     replace([12, 13]);

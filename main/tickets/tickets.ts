@@ -284,8 +284,8 @@ export class Tickets implements State {
 
   /** Reports whether a command requires a newer commands version than the log has enabled. Some kiosks may not understand it. */
   requiresNewerVersion(command: Command): boolean {
-    const { since } = findLoggedDefinition(command.op);
-    return since !== undefined && since(command as never) > this.version;
+    const { getMinVersion } = findLoggedDefinition(command.op);
+    return getMinVersion !== undefined && getMinVersion(command as never) > this.version;
   }
 
   events(): readonly EventState[] {

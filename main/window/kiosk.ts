@@ -1,7 +1,7 @@
 import type { Worker } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import type { WindowMode } from '../../shared/api/ipc';
-import type { Sheet } from '../../shared/domain/paper';
+import type { SheetFormat } from '../../shared/domain/paper';
 import { matchLanguage } from '../../shared/i18n/languages';
 import { appError } from '../../shared/i18n/messages';
 import { findJoinedKiosk, type KioskArguments, parseKioskArguments, withUsage } from '../cli/kioskArguments';
@@ -179,7 +179,7 @@ function createDesktopFunctions({ window }: KioskWindow) {
     renderBitmap: createBitmapRenderer(printPage),
     warmUpBitmapRenderer: () => warmUpBitmapRenderer(printPage),
     encodeBand,
-    printWindowToPdf: (sheet: Sheet) => printWindowToPdf(window, sheet),
+    printWindowToPdf: (sheet: SheetFormat) => printWindowToPdf(window, sheet),
     preloadPrintPage: () => printPage.warmUp(),
     printers: spooler.printers.bind(spooler),
     submit: spooler.submit.bind(spooler),

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { parentPort } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
-import type { IpcReply, Update, WindowMode } from '../../shared/api/ipc';
+import type { IpcReply, RouteUpdate, WindowMode } from '../../shared/api/ipc';
 import { toPrinterSummary } from '../../shared/api/printing';
 import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
 import { OPERATOR } from '../../shared/domain/clerks';
@@ -56,7 +56,7 @@ export interface MainThread extends Desktop, Omit<KioskLifecycle, 'isInstalled'>
   onFolderLocked(folder: string): void;
   /** Called while the kiosk is still starting, with the routes that can already be served. */
   onStartupRoutes(routes: readonly string[]): void;
-  onUpdate(route: string, update: Update): void;
+  onUpdate(route: string, update: RouteUpdate): void;
   onMenuTexts(texts: Catalogue['menu']): void;
   onStopping(): void;
   onStopped(status: number): void;

@@ -20,7 +20,7 @@ notifyManager.setScheduler(queueMicrotask);
 /** Routes that never need refetching, because the main process pushes their changes to the page. */
 const PUSHED_ROUTES: readonly RouteName[] = ['view', 'printQueue', 'openSales', 'actions'];
 /** Routes that are loaded before the first render and stay cached even while no screen uses them. */
-export const PRELOADED_ROUTES = ['view', 'settings', 'windowMode', 'till'] as const;
+export const PRELOADED_ROUTES = ['view', 'settings', 'windowMode', 'checkout'] as const;
 
 for (const route of PUSHED_ROUTES) queryClient.setQueryDefaults([route], { staleTime: 'static', structuralSharing: pickNewerResult });
 for (const route of PRELOADED_ROUTES)

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { MachineChoices, SiteTemplate } from '../../shared/api/assistant';
 import { isPrinterUsable, type PrinterView } from '../../shared/api/printing';
 import { isReceiptPrinter, type ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
-import { chooseSheetSize, type Sheet } from '../../shared/domain/paper';
+import { chooseSheetSize, type SheetFormat } from '../../shared/domain/paper';
 import { routeQuery, useCall } from '../api/queries';
 import { listPaperOptions } from '../features/paperOptions';
 import { ReceiptPrinterDialog } from '../features/ReceiptPrinterDialog';
@@ -20,7 +20,7 @@ const CHECKBOX_SETTINGS = ['printsAtOnce', 'kioskMode', 'startAtLogin'] as const
 interface MachineSetup {
   readonly choices: MachineChoices;
   readonly printers: readonly PrinterView[];
-  readonly sheet: Sheet;
+  readonly sheet: SheetFormat;
   readonly refresh: () => void;
   readonly update: (change: Partial<MachineChoices>) => void;
 }

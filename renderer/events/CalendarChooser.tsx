@@ -37,13 +37,13 @@ export function CalendarChooser({ timeZone, onRead }: { timeZone: string; onRead
       <p>{texts.intro}</p>
       {files?.length === 0 && <p className="calendar-none">{texts.noFiles}</p>}
       <ul className="stack scroll calendar-list">
-        {files?.map(({ path, name, folder, at }) => (
+        {files?.map(({ path, name, folder, modifiedAt }) => (
           <li key={path}>
             <button type="button" className="row-button flex-row" disabled={isPending} onClick={() => mutate(path)}>
               <CalendarDays aria-hidden="true" />
               <span className="row-text">
                 <strong>{name}</strong>
-                <span>{`${folder} · ${formatDate(at, timeZone)}`}</span>
+                <span>{`${folder} · ${formatDate(modifiedAt, timeZone)}`}</span>
               </span>
             </button>
           </li>

@@ -1,8 +1,8 @@
 import { CircleCheck, CircleHelp, CircleX, FileText, Hourglass, Send } from 'lucide-react';
 import { useState } from 'react';
 import {
+  isAwaitingDecision,
   isInProgress,
-  needsClerk,
   type PrintDecision,
   type PrinterView,
   type PrintJob,
@@ -164,7 +164,7 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
           </Button>
         )}
         {isInProgress(job) && (job.printer !== null || job.state === 'queued') && button('drop', messages.print.cancelJob)}
-        {needsClerk(job) && (
+        {isAwaitingDecision(job) && (
           <>
             {button('copy', isClaimed ? messages.print.printCopy : messages.print.printAgain, 'primary')}
             {isClaimed && button('printed', messages.print.alreadyPrinted)}
@@ -185,6 +185,6 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
 
 function findRowProgress(job: PrintJob, hasProblem: boolean): PrintProgress {
   if (isInProgress(job)) return hasProblem || job.state === 'queued' ? 'waiting' : 'printing';
-  if (needsClerk(job)) return mayHavePrinted(job) ? 'unknown' : 'notPrinted';
+  if (isAwaitingDecision(job)) return mayHavePrinted(job) ? 'unknown' : 'notPrinted';
   return findPrintOutcome([job]);
 }

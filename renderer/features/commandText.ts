@@ -7,7 +7,7 @@ import type { ShiftAction } from '../../shared/commands/shift';
 import type { EventState } from '../../shared/domain/events';
 import type { TicketNumbers } from '../../shared/domain/reserves';
 import type { CategorySpec } from '../../shared/domain/site';
-import { describeNote } from '../../shared/i18n/reserveText';
+import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { formatPrintKinds, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 import { formatFullDate, formatMoney } from '../ui/format';
@@ -165,7 +165,7 @@ function describeOfflineSalesReport(
   return joinParts(
     sales.length === 1 ? messages.commands.saleReported(sales[0]!.sale) : messages.commands.salesReported(sales.length),
     describeUnsoldTickets(freed, [], site),
-    ...notes.map((note) => messages.formatMessage(describeNote(note))),
+    ...notes.map((note) => messages.formatMessage(describeReconciliationNote(note))),
   );
 }
 

@@ -1,4 +1,4 @@
-import { type Day, getDayRange, parseDay, toDateInput } from '../../shared/domain/day';
+import { type DayRange, getDayRange, parseDayRange, toDateInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import { getSiteTime } from '../api/clock';
@@ -34,9 +34,9 @@ export function createPeriod(kind: PeriodKind, now: number, timeZone: string): P
 /**
  * Returns the start and end of a period in ms since 1970. Both are omitted for the period `all`. An incomplete date gives an empty range.
  */
-export function resolvePeriod({ kind, date }: Period, now: number, timeZone: string): Partial<Day> {
+export function resolvePeriod({ kind, date }: Period, now: number, timeZone: string): Partial<DayRange> {
   if (kind === 'all') return {};
-  if (kind === 'day') return parseDay(date, timeZone) ?? { from: 0, to: 0 };
+  if (kind === 'day') return parseDayRange(date, timeZone) ?? { from: 0, to: 0 };
   return getDayRange(now, timeZone, kind === 'today' ? 0 : 1);
 }
 

@@ -1,7 +1,7 @@
-import type { Note } from '../../shared/domain/reserves';
+import type { ReconciliationNote } from '../../shared/domain/reserves';
 
 /** The display priority of each kind of note about offline sales. A lower number is more important. */
-const PRIORITY: Readonly<Record<Note['kind'], number>> = {
+const PRIORITY: Readonly<Record<ReconciliationNote['kind'], number>> = {
   sold_twice: 0,
   admitted_twice: 0,
   admitted_invalid: 0,
@@ -18,7 +18,7 @@ const PRIORITY: Readonly<Record<Note['kind'], number>> = {
 };
 
 /** Whether a note reports a conflict that somebody must look into, such as a ticket that was sold twice. */
-export function isConflictNote({ kind }: Note): boolean {
+export function isConflictNote({ kind }: ReconciliationNote): boolean {
   return PRIORITY[kind] <= PRIORITY.request_cancelled;
 }
 
@@ -26,7 +26,7 @@ export function isConflictNote({ kind }: Note): boolean {
  * Returns the notes to show to a clerk, the most important first. Notes of the kind `replaced` need no action, so they are shown only if
  * there are no other notes.
  */
-export function selectNotesToShow(notes: readonly Note[]): readonly Note[] {
+export function selectNotesToShow(notes: readonly ReconciliationNote[]): readonly ReconciliationNote[] {
   const actionableNotes = notes.filter(({ kind }) => kind !== 'replaced');
   return actionableNotes.length === 0 ? notes : actionableNotes.sort((a, b) => PRIORITY[a.kind] - PRIORITY[b.kind]);
 }

@@ -1,5 +1,5 @@
+import type { CartLine } from '../../shared/api/checkout';
 import type { SaleView } from '../../shared/api/service';
-import type { CartLine } from '../../shared/api/till';
 import type { EventState } from '../../shared/domain/events';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';

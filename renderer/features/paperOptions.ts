@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import { chooseSheetSize, PAPER_TYPES, type Paper, type Sheet } from '../../shared/domain/paper';
+import { chooseSheetSize, PAPER_TYPES, type Paper, type SheetFormat } from '../../shared/domain/paper';
 import { useRoute } from '../api/queries';
 import { messages } from '../messages';
 
 /** Returns the paper types as options for a select field. `sheet` decides whether the full-page option is labelled A4 or US Letter. */
-export function listPaperOptions(sheet: Sheet): readonly { readonly value: Paper; readonly label: string }[] {
+export function listPaperOptions(sheet: SheetFormat): readonly { readonly value: Paper; readonly label: string }[] {
   return PAPER_TYPES.map((value) => ({ value, label: messages.print.papers[value === 'sheet' ? sheet : value] }));
 }
 

@@ -1,7 +1,7 @@
 import {
+  isAwaitingDecision,
   isInProgress,
   isPrinterUsable,
-  needsClerk,
   type PrinterState,
   type PrinterView,
   type PrintJob,
@@ -22,7 +22,7 @@ export type PrintStage = 'ready' | 'in_progress' | 'unconfirmed' | 'finished' | 
  */
 export function findPrintStage(jobs: readonly PrintJob[], jobCount: number): PrintStage {
   if (jobCount === 0) return 'ready';
-  const blockedJobs = jobs.filter(needsClerk);
+  const blockedJobs = jobs.filter(isAwaitingDecision);
   // An unconfirmed job does not block the other jobs, so don't ask the clerk about it until they have finished.
   if (blockedJobs.some(({ reason }) => reason !== 'not_told' && reason !== 'no_proof')) return 'needs_clerk';
   if (jobs.some(isInProgress)) return 'in_progress';
@@ -35,7 +35,7 @@ const UNCERTAIN_REASONS: readonly (PrintReason | null)[] = ['cancelled', 'aborte
 
 /** Whether the clerk has to check a job because it may or may not have been printed. */
 export function mayHavePrinted(job: PrintJob): boolean {
-  return needsClerk(job) && UNCERTAIN_REASONS.includes(job.reason);
+  return isAwaitingDecision(job) && UNCERTAIN_REASONS.includes(job.reason);
 }
 
 /**
@@ -83,7 +83,7 @@ export function findPrintProgress(
   if (isIssued || countTickets(jobs.filter(({ state }) => state === 'done')) >= ticketCount) return findPrintOutcome(jobs);
   const [blockingPrinter] = jobs.flatMap((job) => findBlockingPrinter(job, printers) ?? []);
   if (blockingPrinter !== undefined) return blockingPrinter.state;
-  if (jobs.some(needsClerk)) return jobs.filter(needsClerk).every(mayHavePrinted) ? 'unknown' : 'notPrinted';
+  if (jobs.some(isAwaitingDecision)) return jobs.filter(isAwaitingDecision).every(mayHavePrinted) ? 'unknown' : 'notPrinted';
   return isPrinting ? 'printing' : 'notPrinted';
 }
 

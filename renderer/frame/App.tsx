@@ -84,14 +84,14 @@ function Kiosk({ view }: { view: KioskView }) {
   const [{ lockMinutes }] = useSettings();
   const activity = useKioskActivity(view);
   const reportNotices = [...useGateConflictNotices(view), ...useOfflineReportNotices(view.reserve?.reported ?? null)];
-  const till = useQuery({ ...routeQuery('till'), enabled: hasAccess(view.session, ['sell']) });
+  const checkout = useQuery({ ...routeQuery('checkout'), enabled: hasAccess(view.session, ['sell']) });
   // The screen never locks automatically on a site without clerks or in the demo, because nobody would know a PIN to unlock it.
   useAutoLock(lockMinutes, view.session.state === 'signed_in' && !view.session.demo);
   useTouchInput();
   return (
     <div className="frame">
       {hasAccess(view.session, 'clerk') ? (
-        !till.isLoading && (
+        !checkout.isLoading && (
           <SignedIn
             key={sessionKey(view)}
             view={view}

@@ -28,7 +28,7 @@ export function DemoBar({ view, screen, onNavigate }: { view: KioskView; screen:
   const { demo } = messages;
   // This window can't tell a crashed kiosk from an unplugged one, so it asks the demo launcher (`npm start`) to restart every unreachable
   // kiosk. The launcher skips those that are still running.
-  const unreachableKiosks = view.kiosks.filter((kiosk) => isMember(kiosk) && !kiosk.linked);
+  const unreachableKiosks = view.kiosks.filter((kiosk) => isMember(kiosk) && !kiosk.isConnected);
   const restart = () => {
     for (const { id } of unreachableKiosks) notify('startKiosk', id);
     toast(demo.restarting);
@@ -47,9 +47,9 @@ export function DemoBar({ view, screen, onNavigate }: { view: KioskView; screen:
       ))}
       {windowMode() === 'demo' && (
         <Step
-          icon={view.unplugged ? Plug : Unplug}
-          {...(view.unplugged ? demo.plugIn : demo.unplug)}
-          onClick={ignoreDoubleTap(() => notify('setCable', view.unplugged ? 'in' : 'out'))}
+          icon={view.isUnplugged ? Plug : Unplug}
+          {...(view.isUnplugged ? demo.plugIn : demo.unplug)}
+          onClick={ignoreDoubleTap(() => notify('setCable', view.isUnplugged ? 'in' : 'out'))}
         />
       )}
       <Step icon={Zap} {...demo.crash} onClick={() => setConfirmingCrash(true)} />
@@ -57,7 +57,7 @@ export function DemoBar({ view, screen, onNavigate }: { view: KioskView; screen:
       {confirmingCrash && (
         <Dialog title={demo.crashTitle(view.kiosk.id)} onClose={() => setConfirmingCrash(false)}>
           <p>{demo.crashText}</p>
-          {view.unplugged && <p className="dialog-warning">{demo.crashUnplugged}</p>}
+          {view.isUnplugged && <p className="dialog-warning">{demo.crashUnplugged}</p>}
           <DialogActions confirm={demo.crash.name} danger onConfirm={() => notify('execute', { op: 'exit' })} />
         </Dialog>
       )}

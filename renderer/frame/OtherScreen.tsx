@@ -54,7 +54,7 @@ export function OtherScreen(props: OtherScreenProps) {
           view={view}
           queue={queue}
           unprinted={unfinishedItems.unprinted}
-          remoteSales={unfinishedItems.elsewhere}
+          remoteSales={unfinishedItems.remoteSales}
           onPrint={onPrint}
         />
       );

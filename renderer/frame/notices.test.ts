@@ -26,7 +26,7 @@ it('counts the sales whose printing needs the network, but only while the kiosk 
 });
 
 it('does not take the length of a full list for the number of unprinted sales', () => {
-  const titleFor = (length: number) => listUnfinishedItemNotices({ actions: [], unprinted: new Array(length), elsewhere: [] })[0]!.title;
+  const titleFor = (length: number) => listUnfinishedItemNotices({ actions: [], unprinted: new Array(length), remoteSales: [] })[0]!.title;
   expect([titleFor(99), titleFor(100)]).toEqual(['99 sales are not printed', 'At least 100 sales are not printed']);
 });
 

@@ -4,8 +4,8 @@ import { BACKUP_STALE_MS } from '../../shared/api/backups';
 import { isInProgress, isPrinterUsable, type PrintQueueView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
-import type { LocalReserveView, Note } from '../../shared/domain/reserves';
-import { describeNote } from '../../shared/i18n/reserveText';
+import type { LocalReserveView, ReconciliationNote } from '../../shared/domain/reserves';
+import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { findNewestBackup } from '../../shared/readiness/checks';
 import { groupBy } from '../features/groupBy';
 import { selectNotesToShow } from '../features/notes';
@@ -51,10 +51,10 @@ export function listStateNotices(
   const offer = (flow: Flow | null) =>
     flow === null || onFlowChange === null ? {} : { action: { label: getFlowButtonLabel(flow), run: () => onFlowChange(flow) } };
   const remedy = offer(findRemedyFlow(view));
-  const reason = view.why === null ? null : messages.notSelling(view.why, view.kiosk.id);
+  const reason = view.notSellingCause === null ? null : messages.notSelling(view.notSellingCause, view.kiosk.id);
   const isStarting = view.connection === 'starting';
   if (view.problem !== null) {
-    const codeField = view.why?.kind === 'problem' ? { code: view.why.said.code } : {};
+    const codeField = view.notSellingCause?.kind === 'problem' ? { code: view.notSellingCause.said.code } : {};
     return [{ id: 'problem', kind: 'problem', title: messages.state.problem, text: reason, ...codeField, ...remedy }];
   }
   if (view.role === 'founding' && !isStarting)
@@ -66,19 +66,19 @@ export function listStateNotices(
     notices.push({
       id: 'why',
       kind: 'waiting',
-      title: view.role === 'learner' && !view.lostData ? messages.state.learner : messages.majority[view.connection],
+      title: view.role === 'learner' && !view.hasLostData ? messages.state.learner : messages.majority[view.connection],
       text: freshness?.confirmed === false ? `${reason}. ${messages.state.lastKnown(freshness.ageSeconds)}` : reason,
       ...remedy,
     });
-  else if (view.role === 'learner' && !view.lostData && !isStarting)
+  else if (view.role === 'learner' && !view.hasLostData && !isStarting)
     notices.push({ id: 'learner', kind: 'note', title: messages.state.learner });
-  for (const { id, self, standing } of view.kiosks)
-    if (standing === 'lost')
+  for (const { id, isSelf, membership } of view.kiosks)
+    if (membership === 'lost')
       notices.push({
         id: `lost-${id}`,
         kind: 'waiting',
-        title: self ? messages.state.dataLost : messages.state.lost(id),
-        text: self ? messages.state.dataLostText : messages.state.lostText,
+        title: isSelf ? messages.state.dataLost : messages.state.lost(id),
+        text: isSelf ? messages.state.dataLostText : messages.state.lostText,
         action: { label: messages.kiosks.readmitLabel(id), run: () => onReadmit?.(id), disabled: onReadmit === null },
       });
   for (const warning of view.warnings.filter((other) => !isGateConflict(other))) {
@@ -154,7 +154,7 @@ function createOfflineNotice(view: KioskView): Notice {
     id: 'offline',
     kind: 'waiting',
     title,
-    text: view.why !== null && 'said' in view.why ? messages.formatMessage(view.why.said) : text,
+    text: view.notSellingCause !== null && 'said' in view.notSellingCause ? messages.formatMessage(view.notSellingCause.said) : text,
   };
 }
 
@@ -185,25 +185,25 @@ export function listPrinterNotices(queue: PrintQueueView | null, showPrinters: (
 }
 
 /** Turns the log's notes about offline sales into sentences. Notes with the same cause, such as a price change, share a sentence. */
-export function formatNotes(notes: readonly Note[]): string {
+export function formatNotes(notes: readonly ReconciliationNote[]): string {
   const groups = groupBy(selectNotesToShow(notes), (note) =>
     JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null }),
   );
   const sentences = groups.map(([first, ...rest]) => {
-    const text = capitalize(messages.formatMessage(describeNote(first!)));
+    const text = capitalize(messages.formatMessage(describeReconciliationNote(first!)));
     return rest.length === 0 ? `${text}.` : `${text}. ${messages.reserve.moreSales(rest.length)}`;
   });
   return sentences.join(' ');
 }
 
 /** Returns a single notice that counts the delayed actions and unprinted sales, or an empty list if there is nothing to count. */
-export function listUnfinishedItemNotices({ actions, unprinted, elsewhere }: UnfinishedItems): readonly Notice[] {
+export function listUnfinishedItemNotices({ actions, unprinted, remoteSales }: UnfinishedItems): readonly Notice[] {
   const pendingCount = actions.filter(({ response }) => response === null).length;
   const counts = [
     [pendingCount, messages.openSales.checking],
     [actions.length - pendingCount, messages.openSales.finished],
     [unprinted.length, messages.openSales.unprinted],
-    [elsewhere.filter((sale) => sale.away).length, messages.openSales.elsewhere],
+    [remoteSales.filter((sale) => sale.isKioskUnreachable).length, messages.openSales.elsewhere],
   ] as const;
   const title = counts.flatMap(([n, format]) => (n === 0 ? [] : [format(n)])).join(' · ');
   return title === '' ? [] : [{ id: 'open-sales', kind: pendingCount > 0 ? 'waiting' : 'note', title }];

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
-import { centsPerUnit } from '../../shared/domain/money';
+import { getCentsPerCurrencyUnit } from '../../shared/domain/money';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { decimalSeparator, formatExampleAmount, formatMoney, formatMoneyParts, formatTypedAmount } from '../ui/format';
@@ -86,13 +86,13 @@ export function TypedAmount({ typed, currency }: { readonly typed: string; reado
 /** Returns the digits that were typed after the decimal separator, or null if there is no such separator. */
 function findTypedDecimals(typed: string, cents: number, currency: string): string | null {
   const [, digits = null] = /[.,](\d*)\D*$/.exec(typed) ?? [];
-  const isWhole = Number(typed.replace(/\D/g, '')) * centsPerUnit(currency) === cents;
+  const isWhole = Number(typed.replace(/\D/g, '')) * getCentsPerCurrencyUnit(currency) === cents;
   return digits !== '' && isWhole && cents > 0 ? null : digits;
 }
 
 /** Returns the keypad's extra key for amounts: the decimal separator, or "00" if the currency has no decimal places. */
 export function createAmountKey(currency: string, onKey: (key: string) => void) {
-  const key = centsPerUnit(currency) === 1 ? '00' : decimalSeparator();
+  const key = getCentsPerCurrencyUnit(currency) === 1 ? '00' : decimalSeparator();
   return { label: key, isCharacter: true, onPress: () => onKey(key) };
 }
 
@@ -124,7 +124,7 @@ export function AmountPad({ label, currency, maxPlausibleCents, onAmountChange }
     if (typed !== '') event.currentTarget.closest('form')?.requestSubmit();
   };
   // On many cash registers, typing 2800 means 28.00. Warn the clerk if a large amount looks as if it was entered that way.
-  const unit = centsPerUnit(currency);
+  const unit = getCentsPerCurrencyUnit(currency);
   const lacksSeparator = cents !== null && cents > maxPlausibleCents && unit > 1 && /^\d+$/.test(typed);
   return (
     <div className="amount flex-column">

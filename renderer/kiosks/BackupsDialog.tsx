@@ -134,7 +134,7 @@ function SheetDialog({ view, approval, onCopyConfirmed, onClose }: SheetDialogPr
   // the dialog closes.
   const sheet = useQuery({ ...routeQuery('recoverySheet', { approval }), enabled: maySee, staleTime: 'static', gcTime: 0 });
   const print = useCall('printRecoverySheet');
-  const lacksPrinter = view.kiosks.find(({ self }) => self)?.report?.printer?.label === null;
+  const lacksPrinter = view.kiosks.find(({ isSelf }) => isSelf)?.report?.printer?.label === null;
   return (
     <Dialog title={texts.title} onClose={onClose}>
       {sheet.data !== undefined && <RecoverySheetCard sheet={sheet.data} />}

@@ -27,7 +27,11 @@ export function KioskCard(props: KioskCardProps) {
   const { kiosk } = props;
   const isNonMember = !isMember(kiosk);
   return (
-    <li className={`card kiosk-card ${isNonMember ? 'card-quiet' : ''}`} data-testid={`kiosk-${kiosk.id}`} data-standing={kiosk.standing}>
+    <li
+      className={`card kiosk-card ${isNonMember ? 'card-quiet' : ''}`}
+      data-testid={`kiosk-${kiosk.id}`}
+      data-membership={kiosk.membership}
+    >
       <strong className="kiosk-card-id" aria-hidden="true" data-online={!isNonMember && isOnline(kiosk)}>
         {kiosk.id}
       </strong>
@@ -38,14 +42,14 @@ export function KioskCard(props: KioskCardProps) {
         </h3>
         {kiosk.stolen !== null ? (
           <span className="chip chip-lost">{messages.kiosks.stolen}</span>
-        ) : kiosk.leader ? (
+        ) : kiosk.isLeader ? (
           <span className="chip chip-leader">
             <Crown aria-hidden="true" />
             {messages.kiosks.leader}
           </span>
         ) : (
-          <span className={kiosk.standing === 'member' && !isOnline(kiosk) ? 'chip' : `chip chip-${kiosk.standing}`}>
-            {props.isRetired ? messages.kiosks.retired : messages.kiosks.standing[kiosk.standing]}
+          <span className={kiosk.membership === 'member' && !isOnline(kiosk) ? 'chip' : `chip chip-${kiosk.membership}`}>
+            {props.isRetired ? messages.kiosks.retired : messages.kiosks.standing[kiosk.membership]}
           </span>
         )}
       </div>
@@ -60,9 +64,9 @@ export function KioskCard(props: KioskCardProps) {
   );
 }
 
-function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired, isBlocked, onChange }: KioskCardProps) {
+function MainAction({ kiosk: { id, membership, isLeader, isConnected, stolen }, isRetired, isBlocked, onChange }: KioskCardProps) {
   const onAdd = () => {
-    if (!linked) notify('startKiosk', id);
+    if (!isConnected) notify('startKiosk', id);
     onChange({ op: 'add_kiosk', kiosk: id });
   };
   // Ask the demo launcher (`npm start`) to start the kiosk. The kiosk may in fact be running already, because this window can't tell an
@@ -86,16 +90,16 @@ function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired
         {messages.kiosks.addAgain}
       </Button>
     );
-  switch (standing) {
+  switch (membership) {
     case 'member':
     case 'joining':
-      if (windowMode() === 'demo' && !linked)
+      if (windowMode() === 'demo' && !isConnected)
         return (
           <Button kind="primary" aria-label={messages.kiosks.startLabel(id)} onClick={onStart}>
             {messages.kiosks.start}
           </Button>
         );
-      return leader || !linked ? null : (
+      return isLeader || !isConnected ? null : (
         <Button {...changeProps(messages.kiosks.makeLeaderLabel(id), onLead)}>{messages.kiosks.makeLeader}</Button>
       );
     case 'lost':
@@ -118,13 +122,13 @@ function MainAction({ kiosk: { id, standing, leader, linked, stolen }, isRetired
 function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'successor'>) {
   const online = isOnline(kiosk);
   const LinkIcon = online ? Link2 : Link2Off;
-  const lastSeenText = kiosk.heardMs === null ? '' : `, ${messages.kiosks.lastSeen(Math.round(kiosk.heardMs / MS_PER_SECOND))}`;
+  const lastSeenText = kiosk.msSinceHeard === null ? '' : `, ${messages.kiosks.lastSeen(Math.round(kiosk.msSinceHeard / MS_PER_SECOND))}`;
   return (
     <ul className="kiosk-card-facts cluster note">
-      {kiosk.self ? (
+      {kiosk.isSelf ? (
         <li>{messages.kiosks.self}</li>
       ) : (
-        <li className={online || kiosk.standing === 'none' ? '' : 'kiosk-card-warning'}>
+        <li className={online || kiosk.membership === 'none' ? '' : 'kiosk-card-warning'}>
           <LinkIcon aria-hidden="true" />
           {online ? messages.kiosks.linked : `${messages.kiosks.notLinked}${lastSeenText}`}
         </li>
@@ -142,8 +146,8 @@ function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'succ
   );
 }
 
-function PrinterStatus({ kiosk: { report, linked } }: { kiosk: KioskSummary }) {
-  if (!linked) return null;
+function PrinterStatus({ kiosk: { report, isConnected } }: { kiosk: KioskSummary }) {
+  if (!isConnected) return null;
   const printer = report?.printer ?? null;
   const isHealthy = printer === null || isPrinterUsable(printer.state);
   return (

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { KioskSummary } from '../../shared/api/service';
 import { layOutKiosks, listLinks } from './MeshDiagram';
 
-const kiosk = (id: number, reaches: readonly number[] | null) => ({ id, reaches }) as KioskSummary;
+const kiosk = (id: number, reachablePeers: readonly number[] | null) => ({ id, reachablePeers }) as KioskSummary;
 
 describe('the diagram of the mesh', () => {
   it('distinguishes links in both directions, in one, and none', () => {

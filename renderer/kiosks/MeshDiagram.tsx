@@ -10,7 +10,7 @@ const NODE_RADIUS = 26;
 
 /** A diagram of the connections between kiosks, with a text alternative for screen readers. */
 export function MeshDiagram({ kiosks }: { kiosks: readonly KioskSummary[] }) {
-  const nodes = kiosks.filter(({ standing, linked }) => linked || standing !== 'none');
+  const nodes = kiosks.filter(({ membership, isConnected }) => isConnected || membership !== 'none');
   const positions = layOutKiosks(nodes.length);
   const links = listLinks(nodes);
   const findPosition = (id: number) => positions[nodes.findIndex((kiosk) => kiosk.id === id)]!;
@@ -43,8 +43,13 @@ export function MeshDiagram({ kiosks }: { kiosks: readonly KioskSummary[] }) {
         {nodes.map((kiosk, index) => {
           const { x, y } = positions[index]!;
           return (
-            <g key={kiosk.id} className={`mesh-node mesh-node-${kiosk.standing}`} data-leader={kiosk.leader} data-online={isOnline(kiosk)}>
-              {kiosk.leader && <circle className="mesh-leader" cx={x} cy={y} r={NODE_RADIUS + 6} />}
+            <g
+              key={kiosk.id}
+              className={`mesh-node mesh-node-${kiosk.membership}`}
+              data-leader={kiosk.isLeader}
+              data-online={isOnline(kiosk)}
+            >
+              {kiosk.isLeader && <circle className="mesh-leader" cx={x} cy={y} r={NODE_RADIUS + 6} />}
               <circle className="mesh-disc" cx={x} cy={y} r={NODE_RADIUS} />
               <text className="mesh-number" x={x} y={y} dominantBaseline="central" textAnchor="middle">
                 {kiosk.id}
@@ -87,9 +92,9 @@ interface MeshLink {
 export function listLinks(kiosks: readonly KioskSummary[]): readonly MeshLink[] {
   return kiosks.flatMap((first, index) =>
     kiosks.slice(index + 1).flatMap((second): MeshLink | [] => {
-      if (first.reaches === null && second.reaches === null) return [];
-      const forward = first.reaches?.includes(second.id);
-      const backward = second.reaches?.includes(first.id);
+      if (first.reachablePeers === null && second.reachablePeers === null) return [];
+      const forward = first.reachablePeers?.includes(second.id);
+      const backward = second.reachablePeers?.includes(first.id);
       if (backward && !forward) return { a: second.id, b: first.id, kind: 'one' };
       return { a: first.id, b: second.id, kind: backward ? 'both' : forward ? 'one' : 'none' };
     }),

@@ -4,20 +4,20 @@ import { getReplicationState } from '../features/AgreementDots';
 import { diffKiosks } from './useKioskActivity';
 
 const kiosk = (id: number, overrides: Partial<KioskSummary> = {}) =>
-  ({ id, standing: 'member', linked: true, commitIndex: 7, ...overrides }) as KioskSummary;
+  ({ id, membership: 'member', isConnected: true, commitIndex: 7, ...overrides }) as KioskSummary;
 const listChanges = (before: KioskSummary[], after: KioskSummary[]) =>
   diffKiosks(before, after, 0).map((item) => `${item.kiosk} ${item.kind}`);
 
 it('tells of a dead leader, and then of the next one', () => {
-  expect(listChanges([kiosk(1), kiosk(2, { leader: true })], [kiosk(1, { leader: true }), kiosk(2, { commitIndex: null })])).toEqual([
+  expect(listChanges([kiosk(1), kiosk(2, { isLeader: true })], [kiosk(1, { isLeader: true }), kiosk(2, { commitIndex: null })])).toEqual([
     '2 offline',
     '1 leader',
   ]);
 });
 
 it('tells once of a kiosk that joins or leaves, and not of the other members', () => {
-  const withLearner = [kiosk(1), kiosk(4, { standing: 'learner' })];
-  const withJoiner = [1, 4].map((id) => kiosk(id, { standing: 'joining' }));
+  const withLearner = [kiosk(1), kiosk(4, { membership: 'learner' })];
+  const withJoiner = [1, 4].map((id) => kiosk(id, { membership: 'joining' }));
   expect(listChanges([kiosk(1)], withLearner)).toEqual(['4 online']);
   expect(listChanges(withLearner, withJoiner)).toEqual(['4 joined']);
   expect(listChanges(withJoiner, [kiosk(1), kiosk(4)])).toEqual([]);

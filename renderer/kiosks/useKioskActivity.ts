@@ -26,9 +26,9 @@ export function diffKiosks(before: readonly KioskSummary[], after: readonly Kios
     ...transitions('offline', isOnline, after, before),
     ...transitions('online', isOnline, before, after),
     // When a new kiosk first learns who the members are, do not report them all as having just joined.
-    ...(before.some((kiosk) => isMember(kiosk) && (!kiosk.self || kiosk.leader)) ? transitions('joined', isMember, before, after) : []),
+    ...(before.some((kiosk) => isMember(kiosk) && (!kiosk.isSelf || kiosk.isLeader)) ? transitions('joined', isMember, before, after) : []),
     ...transitions('removed', isMember, after, before),
-    ...transitions('leader', ({ leader }) => leader, before, after),
+    ...transitions('leader', ({ isLeader }) => isLeader, before, after),
   ];
 }
 

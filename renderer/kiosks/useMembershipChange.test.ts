@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ProgressResponse, Reason, Response } from '../../shared/api/responses';
+import type { ProgressResponse, RefusalReason, Response } from '../../shared/api/responses';
 import { type ChangeRequest, getChangeKind, listSteps, stateAfterResponse } from './useMembershipChange';
 
 const ADD_REQUEST: ChangeRequest = { op: 'add_kiosk', kiosk: 4, id: 'w1-a' };
@@ -9,7 +9,7 @@ function progress(step: ProgressResponse['progress'], percent = 0, requestId = '
   return { ok: true, op: 'add_kiosk', kiosk: 4, requestId, progress: step, percent };
 }
 
-function refusal(reason: Reason): Response {
+function refusal(reason: RefusalReason): Response {
   return { ok: false, op: 'add_kiosk', requestId: 'w1-a', reason, message: reason };
 }
 

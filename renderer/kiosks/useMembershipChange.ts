@@ -4,7 +4,7 @@ import type { ProgressResponse, Refusal, Response } from '../../shared/api/respo
 import type { KioskSummary, KioskView } from '../../shared/api/service';
 import type { Approval } from '../../shared/api/session';
 import type { KioskId } from '../../shared/ballot';
-import type { Change } from '../../shared/commands/change';
+import type { MembershipChangeSpec } from '../../shared/commands/change';
 import { useRoute } from '../api/queries';
 import { toast } from '../features/Toast';
 import { newRequestId, useAction } from '../features/useAction';
@@ -31,7 +31,7 @@ type ChangeState =
 const NO_CHANGE: ChangeState = { kind: 'none' };
 
 /** Returns the kind of membership change that a request asks for. The `add_kiosk` command counts as `change add`. */
-export function getChangeKind(request: ChangeRequest): Change['kind'] {
+export function getChangeKind(request: ChangeRequest): MembershipChangeSpec['kind'] {
   return request.op === 'add_kiosk' ? 'add' : request.change;
 }
 
@@ -107,10 +107,10 @@ export function findBlockedReason(view: KioskView, change: ChangeController): st
 /** Returns a function that reports whether a kiosk was removed from the members and is not connected. */
 export function useIsRetired(): (kiosk: KioskSummary) => boolean {
   const changes = useRoute('membershipChanges').data ?? [];
-  return ({ id, standing }) => {
+  return ({ id, membership }) => {
     // Find the latest change that lists the kiosk as a member. The list is newest first, so the preceding element is the change that
     // removed the kiosk. A kiosk dropped by a recovery does not count as retired, because it is expected to come back.
     const lastAsMember = changes.findIndex(({ members }) => members.includes(id));
-    return standing === 'none' && changes[lastAsMember - 1]?.kind === 'configuration';
+    return membership === 'none' && changes[lastAsMember - 1]?.kind === 'configuration';
   };
 }

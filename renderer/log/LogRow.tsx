@@ -1,7 +1,7 @@
 import { List, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
-import { AUTO_CLERK } from '../../shared/constants';
+import { SYSTEM_CLERK } from '../../shared/constants';
 import { describeCommand, describePrintRun, describeResult, eventName, type SiteContext } from '../features/commandText';
 import { isConflictNote } from '../features/notes';
 import { findName } from '../features/orderText';
@@ -60,7 +60,7 @@ function CommandOrigin({ command: { requestId, at, kiosk, clerk }, site }: { com
       <span className="log-who truncate">
         {messages.common.kiosk(kiosk)}
         <span>
-          {clerk !== AUTO_CLERK && ` · ${findName(site.clerks, clerk)}`}
+          {clerk !== SYSTEM_CLERK && ` · ${findName(site.clerks, clerk)}`}
           {!GENERATED_ID.test(requestId) && ` · ${requestId}`}
         </span>
       </span>

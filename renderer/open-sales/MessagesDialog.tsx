@@ -18,7 +18,7 @@ import { formatMoney, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import type { UnfinishedItems } from './useUnfinishedItems';
 
-const NO_UNFINISHED_ITEMS: UnfinishedItems = { actions: [], unprinted: [], elsewhere: [] };
+const NO_UNFINISHED_ITEMS: UnfinishedItems = { actions: [], unprinted: [], remoteSales: [] };
 
 interface MessagesDialogProps {
   /** Null if nobody is signed in. */
@@ -31,8 +31,8 @@ interface MessagesDialogProps {
 
 /** The Messages dialog. It lists all notices, delayed actions and unprinted sales, with buttons to resolve them. */
 export function MessagesDialog({ unfinishedItems, view, onPrint, onClose, children }: MessagesDialogProps) {
-  const { actions, unprinted, elsewhere } = unfinishedItems ?? NO_UNFINISHED_ITEMS;
-  const unreachableSales = elsewhere.filter((other) => other.away);
+  const { actions, unprinted, remoteSales } = unfinishedItems ?? NO_UNFINISHED_ITEMS;
+  const unreachableSales = remoteSales.filter((other) => other.isKioskUnreachable);
   return (
     <Dialog title={messages.openSales.title} onClose={onClose}>
       <ScrollRegion className="open-list stack scroll" aria-label={messages.openSales.title}>

@@ -10,19 +10,19 @@ export interface UnfinishedItems {
   readonly actions: readonly ActionView[];
   readonly unprinted: readonly SaleRef[];
   /** Unprinted sales that other kiosks made. */
-  readonly elsewhere: readonly RemoteSale[];
+  readonly remoteSales: readonly RemoteSale[];
 }
 
 /** Returns the delayed actions that are not shown on any screen, and all unprinted sales except `printingSale`. */
 export function useUnfinishedItems(mayPrint: boolean, printingSale: string | null): UnfinishedItems {
   const actions = useUnwatchedActions();
-  const { unprinted = [], elsewhere = [] } = useQuery({ ...routeQuery('openSales'), enabled: mayPrint }).data ?? {};
+  const { unprinted = [], remoteSales = [] } = useQuery({ ...routeQuery('openSales'), enabled: mayPrint }).data ?? {};
   return {
     actions,
     unprinted: unprinted.filter(
       ({ sale, requestId }) => sale !== printingSale && !actions.some(({ command }) => command.requestId === requestId),
     ),
-    elsewhere: elsewhere.filter(({ sale }) => sale !== printingSale),
+    remoteSales: remoteSales.filter(({ sale }) => sale !== printingSale),
   };
 }
 

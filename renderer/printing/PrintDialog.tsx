@@ -3,9 +3,9 @@ import { Check, CircleAlert, CircleCheckBig, Eye, Hourglass, Pointer, Printer as
 import { type CSSProperties, type ReactNode, useContext, useMemo, useRef, useState } from 'react';
 import type { TicketPreview } from '../../shared/api/ipc';
 import {
+  isAwaitingDecision,
   isInProgress,
   isPrinterUsable,
-  needsClerk,
   type PrintChoice,
   type PrintDecision,
   type PrinterView,
@@ -218,7 +218,7 @@ function selectTickets(
   overrides: ReadonlyMap<string, boolean>,
 ): readonly TicketPreview[] {
   // Check the print jobs as well as `isPrinted`, because the log records a printed ticket slightly later than the queue does.
-  const keys = new Set(jobs.flatMap((job) => (needsClerk(job) ? [] : job.tickets.map(ticketKey))));
+  const keys = new Set(jobs.flatMap((job) => (isAwaitingDecision(job) ? [] : job.tickets.map(ticketKey))));
   const isUnprinted = (ticket: TicketPreview) => !ticket.isPrinted && !keys.has(ticketKey(ticket));
   const hasUnprintedTickets = tickets.some(isUnprinted);
   return tickets.filter((ticket) => overrides.get(ticketKey(ticket)) ?? (!hasUnprintedTickets || isUnprinted(ticket)));
@@ -229,7 +229,7 @@ function CopyWarning({ tickets, sale, isHidden }: { tickets: readonly TicketPrev
   const seller = sale?.kiosk;
   const copies = tickets.filter((ticket) => ticket.copy > 0 && !isReplacementPrint(sale ?? {}, ticket));
   if (isHidden || copies.length === 0) return null;
-  if (seller !== undefined && copies.some(({ lacksOriginal }) => lacksOriginal))
+  if (seller !== undefined && copies.some(({ isOriginalAtOtherKiosk }) => isOriginalAtOtherKiosk))
     return <p className="dialog-warning">{seller === kiosk ? messages.print.originalsLost : messages.print.copiesOnly(seller)}</p>;
   const copyNumber = copies[0]!.copy;
   const hasSameCopyNumber = copies.length === tickets.length && copies.every(({ copy }) => copy === copyNumber);
@@ -313,13 +313,15 @@ interface JobLineProps {
 }
 
 function JobStatusLine({ jobs, stage, queue, selectedPrinter, error, onError, children }: JobLineProps) {
-  const blockedJob = stage === 'unconfirmed' || stage === 'in_progress' ? undefined : jobs.find(needsClerk);
+  const blockedJob = stage === 'unconfirmed' || stage === 'in_progress' ? undefined : jobs.find(isAwaitingDecision);
   const problem = error ?? (blockedJob === undefined ? null : findJobError(blockedJob, queue.printers));
   if (problem !== null) {
     return (
       <StatusLine tone="bad" icon={CircleAlert} data-testid="print-job" data-stage={stage}>
         <span>
-          {error === null && blockedJob !== undefined && jobs.length > 1 && <strong>{describeJobs(jobs.filter(needsClerk))}: </strong>}
+          {error === null && blockedJob !== undefined && jobs.length > 1 && (
+            <strong>{describeJobs(jobs.filter(isAwaitingDecision))}: </strong>
+          )}
           <ErrorText error={problem} />
         </span>
       </StatusLine>
@@ -336,7 +338,7 @@ function JobStatusLine({ jobs, stage, queue, selectedPrinter, error, onError, ch
   }
   const printer = findPrinterName(first.printer, queue.printers);
   if (stage === 'unconfirmed') {
-    const unconfirmedJobs = jobs.filter(needsClerk);
+    const unconfirmedJobs = jobs.filter(isAwaitingDecision);
     return (
       <StatusLine tone="waits" icon={Eye} data-testid="print-job" data-stage={stage}>
         <span>

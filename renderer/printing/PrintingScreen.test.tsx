@@ -14,7 +14,7 @@ vi.mock('./Printers', () => ({ Printers: () => null }));
 
 it('draws 50 rows of each list, and counts the other jobs of the whole queue', () => {
   const jobs = Array.from({ length: 120 }, (_, id) => ({ id, state: id % 2 === 0 ? 'queued' : 'failed' }));
-  const queue = { jobs, inProgressCount: 700, needsClerkCount: 60, printers: [], choice: {} } as unknown as PrintQueueView;
+  const queue = { jobs, inProgressCount: 700, awaitingDecisionCount: 60, printers: [], choice: {} } as unknown as PrintQueueView;
   const html = renderToStaticMarkup(
     <QueryClientProvider client={queryClient}>
       <PrintingScreen view={{} as never} queue={queue} unprinted={[]} remoteSales={[]} onPrint={() => {}} />

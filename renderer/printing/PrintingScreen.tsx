@@ -1,7 +1,7 @@
 import { CircleCheck } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { RemoteSale } from '../../shared/api/ipc';
-import { isInProgress, JOBS_LISTED_MAX, needsClerk, type PrintQueueView } from '../../shared/api/printing';
+import { isAwaitingDecision, isInProgress, MAX_LISTED_JOBS, type PrintQueueView } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
 import { groupJobs, PrintJobRow } from '../features/PrintJobRow';
 import { UnprintedRow } from '../features/UnprintedRow';
@@ -18,23 +18,25 @@ interface PrintingScreenProps {
 
 /** Shows this kiosk's printers and print jobs, and lists the sales with unprinted tickets, including sales from other kiosks. */
 export function PrintingScreen({ view, queue, unprinted, remoteSales, onPrint }: PrintingScreenProps) {
-  const blockedJobs = queue.jobs.filter(needsClerk);
+  const blockedJobs = queue.jobs.filter(isAwaitingDecision);
   /** The unprinted sales, except those already listed in `blockedJobs`. */
   const otherUnprintedSales = unprinted.filter(({ sale }) => !blockedJobs.some((job) => job.sale === sale));
   const activeJobs = queue.jobs.filter(isInProgress);
   const finishedJobs = queue.jobs.filter(({ state }) => state === 'done').reverse();
   const renderRows = (jobs: typeof queue.jobs, total: number) => (
     <>
-      {groupJobs(jobs.slice(0, JOBS_LISTED_MAX)).map((group) => (
+      {groupJobs(jobs.slice(0, MAX_LISTED_JOBS)).map((group) => (
         <PrintJobRow key={group.at(-1)!.id} jobs={group} view={view} queue={queue} onReprint={onPrint} />
       ))}
-      {total > JOBS_LISTED_MAX && <li className="quiet">{messages.log.more(total - JOBS_LISTED_MAX)}</li>}
+      {total > MAX_LISTED_JOBS && <li className="quiet">{messages.log.more(total - MAX_LISTED_JOBS)}</li>}
     </>
   );
   return (
     <div className="page printing-screen">
       <h2>{messages.nav.printing}</h2>
-      {blockedJobs.length > 0 && <Section title={messages.print.needsAttention}>{renderRows(blockedJobs, queue.needsClerkCount)}</Section>}
+      {blockedJobs.length > 0 && (
+        <Section title={messages.print.needsAttention}>{renderRows(blockedJobs, queue.awaitingDecisionCount)}</Section>
+      )}
       <Printers queue={queue} session={view.session} />
       <div className="print-lists flex-column">
         {blockedJobs.length + activeJobs.length + otherUnprintedSales.length + remoteSales.length === 0 && (
@@ -55,8 +57,8 @@ export function PrintingScreen({ view, queue, unprinted, remoteSales, onPrint }:
         )}
         {remoteSales.length > 0 && (
           <Section title={messages.print.elsewhere}>
-            {remoteSales.map(({ sale, away }) => (
-              <UnprintedRow key={sale} id={sale} view={view} isKioskUnreachable={away} onPrint={onPrint} />
+            {remoteSales.map(({ sale, isKioskUnreachable }) => (
+              <UnprintedRow key={sale} id={sale} view={view} isKioskUnreachable={isKioskUnreachable} onPrint={onPrint} />
             ))}
           </Section>
         )}

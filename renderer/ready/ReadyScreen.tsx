@@ -61,10 +61,10 @@ function KioskChecks({ kiosk, state, checks, switchOff, onPrinters }: KioskReadi
           <span className="visually-hidden">{messages.common.kiosk(kiosk.id)}, </span>
           {kiosk.name}
         </h3>
-        {kiosk.self && <span className="note">{messages.kiosks.self}</span>}
+        {kiosk.isSelf && <span className="note">{messages.kiosks.self}</span>}
       </div>
       <CheckList checks={checks.filter(({ isLastKnown }) => !isLastKnown)} />
-      {kiosk.self && onPrinters !== null && checks.some((check) => check.name === 'printer' && check.state !== 'good') && (
+      {kiosk.isSelf && onPrinters !== null && checks.some((check) => check.name === 'printer' && check.state !== 'good') && (
         <Button icon={Printer} onClick={onPrinters}>
           {texts.printer.setUp}
         </Button>

@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { EventFigures, Figures, ReportQuery } from '../../shared/api/reports';
+import type { EventFigures, ReportQuery, SalesFigures } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { toDateInput } from '../../shared/domain/day';
 import { getSiteTime, useNow } from '../api/clock';
@@ -116,13 +116,13 @@ function StatTile({ label, value }: { label: string; value: string }) {
   );
 }
 
-interface BreakdownRow extends Pick<Figures, 'tickets' | 'cents' | 'refundedTickets' | 'refundedCents'> {
+interface BreakdownRow extends Pick<SalesFigures, 'tickets' | 'cents' | 'refundedTickets' | 'refundedCents'> {
   readonly name: string;
   /** The number of tickets remaining. Set only in an event's row. */
   readonly remaining?: number;
 }
 
-function hasTickets({ tickets, refundedTickets }: Figures): boolean {
+function hasTickets({ tickets, refundedTickets }: SalesFigures): boolean {
   return tickets > 0 || refundedTickets > 0;
 }
 
@@ -130,7 +130,7 @@ function hasTickets({ tickets, refundedTickets }: Figures): boolean {
 function sumCategories(events: readonly EventFigures[]): BreakdownRow[] {
   const categories = events.flatMap((event) => event.categories).filter(hasTickets);
   return [...new Set(categories.map(({ name }) => name))].map((name) => {
-    const sum = (field: keyof Figures) => categories.reduce((total, row) => total + (row.name === name ? row[field] : 0), 0);
+    const sum = (field: keyof SalesFigures) => categories.reduce((total, row) => total + (row.name === name ? row[field] : 0), 0);
     return {
       name,
       tickets: sum('tickets'),

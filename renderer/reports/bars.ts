@@ -1,4 +1,4 @@
-import type { Figures } from '../../shared/api/reports';
+import type { SalesFigures } from '../../shared/api/reports';
 import { getDayRange } from '../../shared/domain/day';
 import { getDateFormat } from '../../shared/i18n/formatters';
 
@@ -21,7 +21,7 @@ interface Bar {
   cents: number;
 }
 
-type HourFigures = Figures & { readonly from: number };
+type HourFigures = SalesFigures & { readonly from: number };
 
 /** Converts hourly figures to chart data. Refunds are subtracted, and hours or days without sales are filled in with empty bars. */
 export function toBars(hours: readonly HourFigures[], timeZone: string): Bars {

@@ -1,7 +1,7 @@
 import { CircleCheckBig, CircleX, Hourglass, Undo2 } from 'lucide-react';
+import type { PendingSale } from '../../shared/api/checkout';
 import type { PrinterState } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
-import type { PendingSale } from '../../shared/api/till';
 import type { SoldItem } from '../../shared/domain/sales';
 import { computeRefund, computeTakings } from '../../shared/domain/takings';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';

@@ -1,4 +1,4 @@
-import type { CartLine } from '../../shared/api/till';
+import type { CartLine } from '../../shared/api/checkout';
 import type { EventState } from '../../shared/domain/events';
 
 /** The cart: one line per category, in the order they were added. */

@@ -10,7 +10,7 @@ import type { SaleState } from './useSale';
 
 const event: EventState = { id: 'demo', name: 'Demo', capacity: 100, categories: [], sold: 0, remaining: 100, open: true };
 const SET_UP_SESSION: SellContext['session'] = { state: 'set_up', clerk: null, shift: null };
-const SELLING_VIEW: SellContext['view'] = { role: 'follower', connection: 'selling', why: null, reserve: null };
+const SELLING_VIEW: SellContext['view'] = { role: 'follower', connection: 'selling', notSellingCause: null, reserve: null };
 const idle: SaleState = { kind: 'idle' };
 const pending = {
   id: 'w1-x',
@@ -67,7 +67,9 @@ describe('Sell', () => {
     expect(reasonFor({ view: { ...SELLING_VIEW, role: 'faulty', connection: 'cut_off' } })).toBe('faulty');
     expect(reasonFor({ view: { ...SELLING_VIEW, role: 'learner' } })).toBeNull();
     // Selling stays enabled during a leader election, because the sale just waits for the new leader.
-    expect(reasonFor({ view: { ...SELLING_VIEW, connection: 'waiting', why: { kind: 'electing', reached: 2, members: 3 } } })).toBeNull();
+    expect(
+      reasonFor({ view: { ...SELLING_VIEW, connection: 'waiting', notSellingCause: { kind: 'electing', reached: 2, members: 3 } } }),
+    ).toBeNull();
     const soldOutEvent = { ...cup, remaining: 0 };
     expect(reasonFor({ event: soldOutEvent, cart: [] })).toBe('sold_out');
     // The selected event is available, but the cart also contains an event that is sold out.

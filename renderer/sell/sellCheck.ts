@@ -1,4 +1,4 @@
-import type { Connection, KioskView } from '../../shared/api/service';
+import type { ConnectionState, KioskView } from '../../shared/api/service';
 import type { SessionView } from '../../shared/api/session';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import type { EventState, Hold } from '../../shared/domain/events';
@@ -10,7 +10,7 @@ import { type Cart, countTickets, findCategory, findUnderstockedEvent, hasNewPri
 import { isUnderpaid, type Tender } from './tender';
 import type { SaleState } from './useSale';
 
-export type SellingStatus = Connection | 'offline' | 'removed' | 'faulty';
+export type SellingStatus = ConnectionState | 'offline' | 'removed' | 'faulty';
 
 export function sellingStatus(view: Pick<KioskView, 'role' | 'connection' | 'reserve'>): SellingStatus {
   if (view.role === 'removed' || view.role === 'faulty') return view.role;
@@ -48,7 +48,7 @@ export type DisabledReason =
   | 'short_cash';
 
 export interface SellContext {
-  readonly view: Pick<KioskView, 'role' | 'connection' | 'why' | 'reserve'>;
+  readonly view: Pick<KioskView, 'role' | 'connection' | 'notSellingCause' | 'reserve'>;
   readonly events: readonly EventState[];
   /** The selected event; null if there is nothing to sell. */
   readonly event: EventState | null;
@@ -72,7 +72,7 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
   if (sale.kind === 'cancelling') return 'checking';
   const status = sellingStatus(view);
   // Selling stays enabled during a leader election, because the sale just waits for the new leader.
-  if (status !== 'selling' && status !== 'offline' && view.why?.kind !== 'electing') return status;
+  if (status !== 'selling' && status !== 'offline' && view.notSellingCause?.kind !== 'electing') return status;
   // Until the first clerk is set up, anybody may sell, and no shift is needed.
   if (session.state !== 'set_up') {
     if (session.clerk?.permissions.includes('sell') !== true) return 'not_permitted';

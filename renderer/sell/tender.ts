@@ -1,10 +1,10 @@
-import type { Till } from '../../shared/api/till';
-import { centsPerUnit } from '../../shared/domain/money';
+import type { CheckoutState } from '../../shared/api/checkout';
+import { getCentsPerCurrencyUnit } from '../../shared/domain/money';
 import type { Payment } from '../../shared/domain/payment';
 import { findDenominations } from '../features/denominations';
 
 /** The selected payment. For cash, `given: null` means the exact amount. For a card, `cash` is the part that is paid in cash. */
-export type Tender = Till['tender'];
+export type Tender = CheckoutState['tender'];
 
 export const EXACT_CASH: Tender = { kind: 'cash', given: null };
 
@@ -56,7 +56,7 @@ export function suggestCashAmounts(total: number, currency: string, limit: numbe
   const magnitude = 10 ** Math.max(2, Math.floor(Math.log10(total)));
   const notes = findDenominations(currency)?.notes ?? [10, 5, 1, 0.5].map((factor) => factor * magnitude);
   const amounts = notes
-    .filter((note) => note >= Math.min(notes[0]! * SMALL_NOTE_RATIO, SMALL_NOTE_UNITS * centsPerUnit(currency)))
+    .filter((note) => note >= Math.min(notes[0]! * SMALL_NOTE_RATIO, SMALL_NOTE_UNITS * getCentsPerCurrencyUnit(currency)))
     .map((note) => Math.ceil(total / note) * note)
     .filter((sum) => sum > total);
   return [...new Set(amounts)].sort((a, b) => a - b).slice(0, limit);

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { EMPTY_TILL } from '../../shared/api/defaults';
-import type { Till } from '../../shared/api/till';
+import type { CheckoutState } from '../../shared/api/checkout';
+import { EMPTY_CHECKOUT } from '../../shared/api/defaults';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { notify } from '../api/call';
 import { useNow } from '../api/clock';
@@ -21,13 +21,13 @@ export type OrderEditor = ReturnType<typeof useOrder>;
 export function useOrder(allEvents: readonly EventState[]) {
   const now = useNow(MS_PER_MINUTE);
   const events = listEventsOnSale(allEvents, now);
-  const [cart, setCart] = useState<Cart>(() => savedTill().cart);
-  const [holdId, setHoldId] = useState(() => savedTill().hold);
+  const [cart, setCart] = useState<Cart>(() => getSavedCheckout().cart);
+  const [holdId, setHoldId] = useState(() => getSavedCheckout().hold);
   const [selection, setSelection] = useState<{ event: string; category?: string | undefined } | null>(cart.at(-1) ?? null);
   const [isTyping, setIsTyping] = useState(false);
-  const [tender, setTender] = useState(() => savedTill().tender);
+  const [tender, setTender] = useState(() => getSavedCheckout().tender);
   useEffect(() => {
-    saveTill({ cart: [...cart], hold: holdId, tender });
+    saveCheckout({ cart: [...cart], hold: holdId, tender });
   }, [cart, holdId, tender]);
 
   const defaultEvent = events.find(canBeSold) ?? events[0];
@@ -98,12 +98,12 @@ export function useOrder(allEvents: readonly EventState[]) {
 }
 
 /** Returns the saved cart and current sale. The main process keeps them while the page reloads or the screen is locked. */
-export function savedTill(): Till {
-  return getCached('till') ?? EMPTY_TILL;
+export function getSavedCheckout(): CheckoutState {
+  return getCached('checkout') ?? EMPTY_CHECKOUT;
 }
 
-/** Saves changes to the till in the main process. Calls are handled in order, so a pending sale is stored before its buy request runs. */
-export function saveTill(patch: Partial<Till>): void {
-  const till = queryClient.setQueryData<Till>(['till'], (old) => old && { ...old, ...patch });
-  if (till !== undefined) notify('saveTill', till);
+/** Saves checkout changes in the main process. Calls are handled in order, so a pending sale is stored before its buy request runs. */
+export function saveCheckout(patch: Partial<CheckoutState>): void {
+  const checkout = queryClient.setQueryData<CheckoutState>(['checkout'], (old) => old && { ...old, ...patch });
+  if (checkout !== undefined) notify('saveCheckout', checkout);
 }

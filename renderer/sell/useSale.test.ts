@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { EMPTY_TILL } from '../../shared/api/defaults';
-import type { Reason, Response } from '../../shared/api/responses';
+import { checkoutStateSchema, type PendingSale } from '../../shared/api/checkout';
+import { EMPTY_CHECKOUT } from '../../shared/api/defaults';
+import type { RefusalReason, Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
-import { type PendingSale, tillSchema } from '../../shared/api/till';
 import {
   canBeginSale,
   reduceCartToAvailable,
@@ -32,7 +32,7 @@ const soldResponse: Response = {
   slot: 2,
 };
 
-function refusal(reason: Reason, remaining?: number): Response {
+function refusal(reason: RefusalReason, remaining?: number): Response {
   return { ok: false, op: 'buy', requestId: 'w1-x', reason, message: '', ...(remaining === undefined ? {} : { remaining }) };
 }
 
@@ -54,7 +54,7 @@ describe('a sale', () => {
   });
 
   it('offers the rest only if too few tickets are left', () => {
-    const offerFor = (reason: Reason, remaining: number) =>
+    const offerFor = (reason: RefusalReason, remaining: number) =>
       reduceCartToAvailable(stateAfterResponse(pending, refusal(reason, remaining)), []);
     expect(offerFor('not_enough', 3)).toEqual([{ ...items[0], n: 3 }]);
     expect(offerFor('not_enough', 0)).toBeNull();
@@ -84,7 +84,7 @@ describe('a sale', () => {
 
 describe('after a reload', () => {
   const roundTrip = (state: SaleState) =>
-    tillSchema.parse(JSON.parse(JSON.stringify({ ...EMPTY_TILL, pending: toPendingSale(state) }))).pending;
+    checkoutStateSchema.parse(JSON.parse(JSON.stringify({ ...EMPTY_CHECKOUT, pending: toPendingSale(state) }))).pending;
 
   it('a sale in progress continues with the same request id', () => {
     expect(roundTrip(sellingState)).toEqual(pending);

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
+import type { Order, PendingSale } from '../../shared/api/checkout';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskSummary, KioskView, SaleView } from '../../shared/api/service';
-import type { Order, PendingSale } from '../../shared/api/till';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { BuyResponse } from '../../shared/commands/buy';
 import type { EventState } from '../../shared/domain/events';
@@ -18,7 +18,7 @@ import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { refusalError } from '../ui/errors';
 import { type Cart, countTicketsByEvent, limitCart } from './cart';
-import { savedTill, saveTill } from './useOrder';
+import { getSavedCheckout, saveCheckout } from './useOrder';
 
 /** A completed sale as the screen shows it. It is recorded in the log or, if it was made offline, in the kiosk's own ledger. */
 export type CompletedSale = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 'payment' | 'unreported'>;
@@ -109,7 +109,7 @@ export type SaleController = ReturnType<typeof useSale>;
 /** Runs the window's sales, one at a time, and resumes a pending one after a reload. `isOrdering` is true while the cart has items. */
 export function useSale(view: KioskView, isOrdering: boolean) {
   const [buy, cancel, refund] = [useAction(), useAction(), useAction()];
-  const [{ pending: resumedSale, last: lastSaleId }] = useState(savedTill);
+  const [{ pending: resumedSale, lastSaleId }] = useState(getSavedCheckout);
   /**
    * The state of the current sale. After a reload or a screen lock, the pending sale is restored if there is one. Otherwise the state is
    * null until the last completed sale has been loaded.
@@ -127,7 +127,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
       : (storedState ?? { kind: 'idle' });
 
   const transition = (next: SaleState) => {
-    saveTill({ pending: toPendingSale(next), last: next.kind === 'sold' ? next.sold.sale : null });
+    saveCheckout({ pending: toPendingSale(next), lastSaleId: next.kind === 'sold' ? next.sold.sale : null });
     setState(next);
   };
   const sell = async (pending: PendingSale) => {
@@ -179,7 +179,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
     dialog: refund.dialog,
     begin(order: Order) {
       // Ignore the call if a sale is already pending, so that a double tap does not sell twice.
-      if (savedTill().pending === null) void sell({ id: newRequestId(), order });
+      if (getSavedCheckout().pending === null) void sell({ id: newRequestId(), order });
     },
     /** Asks to cancel the sale in progress. The sale still goes through if it reaches the log before the cancellation does. */
     async cancelSale() {

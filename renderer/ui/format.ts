@@ -1,5 +1,5 @@
 import type { EventTimes } from '../../shared/domain/eventTimes';
-import { centsPerUnit, formatPlainAmount, getCurrencyFormatOptions } from '../../shared/domain/money';
+import { formatPlainAmount, getCentsPerCurrencyUnit, getCurrencyFormatOptions } from '../../shared/domain/money';
 import { getDateFormat, getNumberFormat } from '../../shared/i18n/formatters';
 import { messages } from '../messages';
 
@@ -8,7 +8,7 @@ const dateFormat = (options: Intl.DateTimeFormatOptions) => getDateFormat(messag
 
 /** Formats an amount in cents. `short` leaves out ".00", for buttons and chart axes. */
 export function formatMoney(cents: number, currency: string, short = false): string {
-  const centsInUnit = centsPerUnit(currency);
+  const centsInUnit = getCentsPerCurrencyUnit(currency);
   const noDecimals = short && cents % centsInUnit === 0 ? { minimumFractionDigits: 0, maximumFractionDigits: 0 } : {};
   return numberFormat({ ...getCurrencyFormatOptions(currency), ...noDecimals }).format(cents / centsInUnit);
 }
@@ -20,7 +20,7 @@ export function formatWrappableMoney(cents: number, currency: string, short = fa
 
 /** Like `formatMoney`, but returns the currency symbol, the digits and the separators as separate parts. */
 export function formatMoneyParts(cents: number, currency: string): Intl.NumberFormatPart[] {
-  return numberFormat(getCurrencyFormatOptions(currency)).formatToParts(cents / centsPerUnit(currency));
+  return numberFormat(getCurrencyFormatOptions(currency)).formatToParts(cents / getCentsPerCurrencyUnit(currency));
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { Definition } from '../commands/definition';
+import type { CommandDefinition } from '../commands/definition';
 import { COMMANDS, changesState } from '../commands/index';
 import { ParseError, REQUEST_OPTIONS } from '../commands/parsing';
 import { findClosestName, quote } from '../commands/typedText';
@@ -14,7 +14,7 @@ export type ParsedLine =
       readonly id?: string;
     };
 
-const PARSEABLE_COMMANDS: readonly Definition[] = COMMANDS.filter((definition) => 'parse' in definition);
+const PARSEABLE_COMMANDS: readonly CommandDefinition[] = COMMANDS.filter((definition) => 'parse' in definition);
 const DESCRIPTION_COLUMN = 33;
 
 export const HELP_TEXT = PARSEABLE_COMMANDS.flatMap(({ help = [] }) => help)

@@ -1,8 +1,14 @@
 // This file imports only types, so that the renderer can use these defaults without loading the Zod schemas.
 
+import type { CheckoutState } from './checkout';
 import type { Settings } from './settings';
-import type { Till } from './till';
 
 export const DEFAULT_SETTINGS: Settings = { language: null, theme: 'system', lockMinutes: 5, printsAtOnce: false, sound: true, gate: null };
 
-export const EMPTY_TILL: Till = { cart: [], hold: null, tender: { kind: 'cash', given: null }, pending: null, last: null };
+export const EMPTY_CHECKOUT: CheckoutState = {
+  cart: [],
+  hold: null,
+  tender: { kind: 'cash', given: null },
+  pending: null,
+  lastSaleId: null,
+};

@@ -24,13 +24,13 @@ export type RouteResult<R extends Route> = Awaited<ReturnType<R['handle']>>;
 export type IpcReply = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly error: LocalizedMessage };
 
 /** An update pushed to the page: either a route's whole result, or a JSON Patch (RFC 6902) to apply to the previous result. */
-export type Update = { readonly result: object } | { readonly patch: readonly object[] };
+export type RouteUpdate = { readonly result: object } | { readonly patch: readonly object[] };
 
 /** The page's only interface to the main process. It is exposed as `window.kiosk`. */
 export interface Bridge {
   call(route: string, argument?: unknown): Promise<IpcReply>;
   /** Registers a listener for the updates that the main process pushes when a route's result changes. */
-  onUpdate(listener: (route: string, update: Update) => void): void;
+  onUpdate(listener: (route: string, update: RouteUpdate) => void): void;
 }
 
 /**
@@ -51,7 +51,7 @@ export interface TicketPreview {
   /** The copy number that the next print would have: 0 is the original, and n is marked "COPY n". */
   readonly copy: number;
   /** True if the original has not been claimed yet, but only another kiosk may print it. This kiosk then prints a copy. */
-  readonly lacksOriginal: boolean;
+  readonly isOriginalAtOtherKiosk: boolean;
   /** True if the ticket is known to have been printed. */
   readonly isPrinted: boolean;
 }
@@ -62,7 +62,7 @@ export interface OpenSalesView {
   /** This kiosk's committed sales that still have unprinted tickets. */
   readonly unprinted: readonly SaleRef[];
   /** Unprinted sales of other kiosks, newest first. */
-  readonly elsewhere: readonly RemoteSale[];
+  readonly remoteSales: readonly RemoteSale[];
 }
 
 export interface ConsoleOutput {
@@ -83,5 +83,5 @@ export interface ExportedFile {
 
 export interface RemoteSale extends SaleRef {
   /** True if the kiosk that made the sale is unreachable. */
-  readonly away: boolean;
+  readonly isKioskUnreachable: boolean;
 }

@@ -7,7 +7,7 @@ import type { Admission } from '../domain/sales';
 type Op = Command['op'];
 
 type PublicFields<O extends Op, Part extends 'command' | 'result'> = Readonly<
-  ReturnType<Extract<AnyLoggedCommandDefinition, { op: O }>['view'][Part]>
+  ReturnType<Extract<AnyLoggedCommandDefinition, { op: O }>['logView'][Part]>
 >;
 
 /**
@@ -54,7 +54,7 @@ export interface LogEntryView {
 
 export function toCommandView(command: Command): CommandView {
   const { op, requestId, kiosk, clerk, approver, at } = command;
-  const fields = findLoggedDefinition(op).view.command(command as never);
+  const fields = findLoggedDefinition(op).logView.command(command as never);
   return {
     requestId,
     kiosk,
@@ -70,7 +70,7 @@ export function toCommandView(command: Command): CommandView {
 export function toLoggedCommand(command: Command, result: CommandResult): LoggedCommand {
   const { ok, duplicate } = result;
   const fields = ok
-    ? findLoggedDefinition(result.op).view.result(result as never)
+    ? findLoggedDefinition(result.op).logView.result(result as never)
     : { reason: result.reason, ...(result.first && { first: result.first }) };
   return { ...toCommandView(command), result: { ok, ...fields, ...(duplicate && { duplicate }) } } as LoggedCommand;
 }

@@ -132,18 +132,18 @@ export interface PrintChoice {
 }
 
 /** The maximum number of jobs in a list on the screen. Lists are capped because thousands of jobs can pile up while a printer is off. */
-export const JOBS_LISTED_MAX = 50;
+export const MAX_LISTED_JOBS = 50;
 
 /** The print queue and the printers. The version increases with each change. */
 export interface PrintQueueView {
   readonly version: number;
   /**
-   * The jobs to display, oldest first, including finished ones. A long queue is truncated (see `JOBS_LISTED_MAX`), but the jobs of the most
+   * The jobs to display, oldest first, including finished ones. A long queue is truncated (see `MAX_LISTED_JOBS`), but the jobs of the most
    * recently queued sales are always included. A sale's jobs are either all included or all omitted.
    */
   readonly jobs: readonly PrintJob[];
   /** The number of jobs that need a clerk's decision, including any that are omitted from `jobs`. */
-  readonly needsClerkCount: number;
+  readonly awaitingDecisionCount: number;
   /** The number of jobs in progress, including any that are omitted from `jobs`. */
   readonly inProgressCount: number;
   /** The number of sales with a job that is blocked until a majority of the kiosks is reachable. */
@@ -179,6 +179,6 @@ export function isClaimed(job: PrintJob): boolean {
 }
 
 /** Reports whether a job is waiting for a clerk's decision. */
-export function needsClerk({ state }: Pick<PrintJob, 'state'>): boolean {
+export function isAwaitingDecision({ state }: Pick<PrintJob, 'state'>): boolean {
   return state === 'failed' || state === 'unknown';
 }

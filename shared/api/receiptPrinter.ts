@@ -1,6 +1,6 @@
 // This file defines no Zod schemas, so that the renderer can import it without loading Zod.
 
-import type { Roll } from '../domain/paper';
+import type { RollPaper } from '../domain/paper';
 
 const DEFAULT_PORT = 9100;
 const USB_DEVICE = /^\/dev\/usb\/lp\d{1,3}$/;
@@ -25,7 +25,7 @@ export interface ReceiptPrinterForm {
   readonly label: string;
   /** A USB device or a network address, as accepted by `parsePrinterAddress`. */
   readonly address: string;
-  readonly paper: Roll;
+  readonly paper: RollPaper;
   readonly hasDrawer: boolean;
 }
 

@@ -50,7 +50,7 @@ export const reportQuerySchema = z.strictObject({
 export type ReportQuery = z.infer<typeof reportQuerySchema>;
 
 /** The totals for a period. The `refunded` fields count the refunds made in the period, regardless of when the tickets were sold. */
-export interface Figures {
+export interface SalesFigures {
   readonly sales: number;
   readonly tickets: number;
   readonly cents: number;
@@ -60,24 +60,24 @@ export interface Figures {
   readonly refundedCents: number;
 }
 
-export interface EventFigures extends Figures {
+export interface EventFigures extends SalesFigures {
   readonly event: string;
   readonly name: string;
   readonly capacity: number;
   readonly remaining: number;
-  readonly categories: readonly (Figures & { readonly category: string; readonly name: string })[];
+  readonly categories: readonly (SalesFigures & { readonly category: string; readonly name: string })[];
 }
 
 /** A sales report, computed from the part of the log that this kiosk has applied. */
 export interface SalesReport {
   readonly applied: Slot;
-  readonly totals: Figures;
+  readonly totals: SalesFigures;
   readonly events: readonly EventFigures[];
   /** Totals for each hour with sales or refunds, in the site's time zone, oldest first. `from` is the hour's start in ms since 1970. */
-  readonly hours: readonly (Figures & { readonly from: number })[];
-  readonly kiosks: readonly (Figures & { readonly kiosk: KioskId; readonly name: string })[];
-  readonly clerks: readonly (Figures & { readonly clerk: string; readonly name: string })[];
-  readonly payments: readonly (Figures & { readonly payment: PaymentKind })[];
+  readonly hours: readonly (SalesFigures & { readonly from: number })[];
+  readonly kiosks: readonly (SalesFigures & { readonly kiosk: KioskId; readonly name: string })[];
+  readonly clerks: readonly (SalesFigures & { readonly clerk: string; readonly name: string })[];
+  readonly payments: readonly (SalesFigures & { readonly payment: PaymentKind })[];
 }
 
 /** A log entry that changed the membership. */

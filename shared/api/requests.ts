@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { COMMANDS, changesState } from '../commands';
 
-const [firstSchema, ...otherSchemas] = COMMANDS.map(({ request }) => request);
+const [firstSchema, ...otherSchemas] = COMMANDS.map((definition) => definition.requestSchema);
 export const requestSchema = z.discriminatedUnion('op', [firstSchema!, ...otherSchemas]);
 /** A request from a clerk or the operator, made in the window, in its console or with the command-line client. */
 export type Request = z.infer<typeof requestSchema>;

@@ -12,7 +12,7 @@ import type { LogEntryView } from './log';
  * The reasons for refusals that come from the kiosk or the client itself, rather than from applying the log. After a `timeout`, the request
  * may still take effect.
  */
-export type LocalReason =
+export type LocalRefusalReason =
   | 'bad_request'
   | 'faulty'
   | 'unreachable'
@@ -23,7 +23,7 @@ export type LocalReason =
   /** The clerk lacks a permission. A manager can approve the request with a PIN. */
   | 'not_permitted'
   | 'wrong_pin';
-export type Reason = AppliedRefusalReason | LocalReason;
+export type RefusalReason = AppliedRefusalReason | LocalRefusalReason;
 
 export interface ProgressResponse {
   readonly ok: true;
@@ -43,7 +43,7 @@ export interface Refusal {
   readonly op: string;
   /** Set for every command that changes the state. */
   readonly requestId?: RequestId;
-  readonly reason: Reason;
+  readonly reason: RefusalReason;
   readonly message: string;
   /** The translatable form of `message`: a code and its parameters. Omitted if the refusal is specific to the command-line client. */
   readonly said?: LocalizedMessage;
@@ -68,7 +68,7 @@ export interface Refusal {
 export type Response = Exclude<OkResponse, ShowSummary> | ShowResponse | Refusal;
 
 /** Returns the client's exit status for a response. An interactive session exits with the highest status of its responses. */
-export function exitStatus(response: Response): 0 | 1 | 2 | 3 | 4 {
+export function getExitStatus(response: Response): 0 | 1 | 2 | 3 | 4 {
   if (response.ok) return 0;
   if (response.reason === 'bad_request') return 2;
   if (response.reason === 'unreachable') return 3;

@@ -15,7 +15,7 @@ import type { ProgressListener, Response } from './responses';
 import type { Approval, SessionView } from './session';
 
 /** Whether a kiosk can sell. While it is `starting`, it does not know yet which peers it can reach. */
-export type Connection = 'starting' | 'selling' | 'waiting' | 'cut_off';
+export type ConnectionState = 'starting' | 'selling' | 'waiting' | 'cut_off';
 
 export type { BootstrapWait, NotSelling };
 
@@ -32,19 +32,19 @@ export interface KioskSummary {
    * - lost: it is a member, but has lost its data.
    * - none: it is neither connected nor a member.
    */
-  readonly standing: 'member' | 'joining' | 'learner' | 'removed' | 'lost' | 'none';
-  readonly leader: boolean;
-  readonly self: boolean;
+  readonly membership: 'member' | 'joining' | 'learner' | 'removed' | 'lost' | 'none';
+  readonly isLeader: boolean;
+  readonly isSelf: boolean;
   /** True if the kiosk is connected to the local kiosk. */
-  readonly linked: boolean;
+  readonly isConnected: boolean;
   /** The commit index that the kiosk last reported, or null if it is not responding. */
   readonly commitIndex: Slot | null;
   /** How many slots the kiosk lags behind the most up-to-date kiosk, or null if it is not connected. */
   readonly lag: number | null;
   /** The approximate time since the last message from the kiosk, in ms. It is null if none has arrived since the local kiosk started. */
-  readonly heardMs: number | null;
+  readonly msSinceHeard: number | null;
   /** The peers that the kiosk reports being connected to, or null if the kiosk is not responding. */
-  readonly reaches: readonly KioskId[] | null;
+  readonly reachablePeers: readonly KioskId[] | null;
   /** The kiosk's latest status report, which is kept after it disconnects. It is null if none has arrived since the local kiosk started. */
   readonly report: KioskReport | null;
   /** How the kiosk was enrolled, or null if it is the kiosk that created or restored the site. */
@@ -57,9 +57,9 @@ export interface KioskSummary {
     readonly at: number | null;
   } | null;
   /** The kiosks that were enrolled by this kiosk, directly or indirectly. Omits the local kiosk and any that are already locked out. */
-  readonly enrolled: readonly KioskId[];
+  readonly enrolledKiosks: readonly KioskId[];
   /** True if the kiosk has been enrolled and will request membership as soon as it connects. */
-  readonly joining: boolean;
+  readonly isJoining: boolean;
   /**
    * Whether the kiosk is marked as stolen. It is `logged` if the mark is in the replicated log, `here` if only the local kiosk has it so
    * far, and null if there is no mark.
@@ -82,16 +82,16 @@ export interface KioskView {
   readonly version: number;
   readonly kiosk: { readonly id: KioskId; readonly name: string };
   readonly site: { readonly id: string; readonly place: string; readonly currency: string; readonly timeZone: string };
-  readonly connection: Connection;
+  readonly connection: ConnectionState;
   /** A sentence that explains why the kiosk can't sell, or null if it can. */
   readonly reason: string | null;
   /** `reason` in structured form, so that a screen can translate it. */
-  readonly why: NotSelling | null;
+  readonly notSellingCause: NotSelling | null;
   readonly role: Role;
   readonly leader: KioskId | null;
   readonly ballot: string;
   /** The number of members that this kiosk can reach, including itself. */
-  readonly reached: number;
+  readonly reachableMemberCount: number;
   readonly memberCount: number;
   readonly events: readonly EventState[];
   readonly kiosks: readonly KioskSummary[];
@@ -111,7 +111,7 @@ export interface KioskView {
   /** The requests sent by this kiosk that are still awaiting a response. */
   readonly pending: readonly PendingRequestView[];
   /** True if this kiosk has lost its data. It may still sell, but has no vote until it is readmitted. */
-  readonly lostData: boolean;
+  readonly hasLostData: boolean;
   readonly generation: number;
   /** A description of the fault that has stopped this kiosk, or null if there is none. */
   readonly problem: string | null;
@@ -122,7 +122,7 @@ export interface KioskView {
   /** This kiosk's automatic backups. */
   readonly backup: BackupState;
   /** True while the demo simulates an unplugged network cable. */
-  readonly unplugged: boolean;
+  readonly isUnplugged: boolean;
   /** The state of this kiosk's own reserve, or null if it has never asked for a reserve or worked offline. */
   readonly reserve: LocalReserveView | null;
 }

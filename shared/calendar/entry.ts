@@ -36,7 +36,7 @@ export interface CalendarFile {
   /** The name of the drive or folder. */
   readonly folder: string;
   /** When the file was last changed, in ms since 1970. */
-  readonly at: number;
+  readonly modifiedAt: number;
 }
 
 /** Returns the prefix of the UID that is generated for an entry without a usable one. The date and a counter complete the UID. */

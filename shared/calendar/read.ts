@@ -8,7 +8,7 @@ import { findTimeZone } from './timeZones';
 const DAY_MS = 86_400_000;
 const ENTRIES_MAX = 5_000;
 /** How far into the future a recurring event without an end is expanded. */
-const HORIZON_MS = 366 * DAY_MS;
+const RECURRENCE_HORIZON_MS = 366 * DAY_MS;
 
 /** Matches the win/loss marker, such as [W], that sports feeds put before the name of a finished game. */
 const RESULT_PREFIX = /^\[[WLTDN]\]\s*/;
@@ -18,7 +18,7 @@ const CANCELLED_WORDS = '(?:cancell?ed|postponed|abgesagt)';
 const CANCELLED_IN_NAME = new RegExp(`^[[(*]*${CANCELLED_WORDS}\\b[\\])*:\\s–-]*|[\\s,–-]+[[(*]*${CANCELLED_WORDS}[\\])*]*$`, 'i');
 /** Matches a word such as "Cancelled" that stands alone on a line, or ends a line after a comma. "Cancelled if it rains" does not match. */
 const CANCELLED_IN_DESCRIPTION = new RegExp(`(?:^|,) *${CANCELLED_WORDS} *$`, 'im');
-const ENTITIES = new Map(
+const HTML_ENTITIES = new Map(
   Object.entries({
     amp: '&',
     lt: '<',
@@ -37,14 +37,14 @@ const ENTITIES = new Map(
   }),
 );
 /** Maps the accent name in an HTML entity, such as `acute` in `&eacute;`, to its Unicode combining character. */
-const ACCENTS = new Map(
+const COMBINING_ACCENTS = new Map(
   Object.entries({ grave: '\u0300', acute: '\u0301', circ: '\u0302', tilde: '\u0303', uml: '\u0308', cedil: '\u0327' }),
 );
 
 /** A date or time as the calendar gives it. */
 interface CalendarTime {
   /** The wall-clock time, expressed as ms since 1970 as if it were UTC. See `toWallClock`. */
-  readonly wall: number;
+  readonly wallClockMs: number;
   readonly isDate: boolean;
   /** Converts a wall-clock time to ms since 1970, using the time zone that the calendar gives for this value. */
   readonly toEpoch: (wall: number) => number;
@@ -179,40 +179,45 @@ class EntryReader {
   private *expandSeries(event: ICAL.Component, start: CalendarTime): Generator<CalendarTime> {
     const replaced = (this.exceptions.get(readText(event, 'uid')) ?? []).flatMap((other) => this.readTimes(other, 'recurrence-id'));
     const excluded = new Set([...this.readTimes(event, 'exdate'), ...replaced].map((time) => this.toSiteDay(time)));
-    const isWanted = (date: CalendarTime) => date.wall > this.now - 2 * DAY_MS && !excluded.has(this.toSiteDay(date));
+    const isWanted = (date: CalendarTime) => date.wallClockMs > this.now - 2 * DAY_MS && !excluded.has(this.toSiteDay(date));
     const rule = event.getFirstPropertyValue('rrule');
     if (rule !== null && !(rule instanceof ICAL.Recur)) throw new Error('invalid rule');
     yield* [start, ...this.readTimes(event, 'rdate')].filter(isWanted);
     if (rule === null) return;
     // Check the rule's end date (UNTIL) here. It may be in UTC, and ical.js can't compare that with the wall-clock times we pass to it.
     const until = rule.until && this.parseTime(rule.until.toString(), start.toEpoch);
-    const last = until ? until.toEpoch(until.wall + (until.isDate ? DAY_MS - 1 : 0)) : rule.count ? Infinity : this.now + HORIZON_MS;
+    const last = until
+      ? until.toEpoch(until.wallClockMs + (until.isDate ? DAY_MS - 1 : 0))
+      : rule.count
+        ? Infinity
+        : this.now + RECURRENCE_HORIZON_MS;
     rule.until = null;
-    const iterator = rule.iterator(toIcalTime(start.wall));
+    const iterator = rule.iterator(toIcalTime(start.wallClockMs));
     for (let next = iterator.next(); next; next = iterator.next()) {
-      const date = { ...start, wall: next.toUnixTime() * 1_000 };
-      if (date.wall > last - DAY_MS && date.toEpoch(date.wall) > last) return;
-      if (date.wall > start.wall && isWanted(date)) yield date;
+      const date = { ...start, wallClockMs: next.toUnixTime() * 1_000 };
+      if (date.wallClockMs > last - DAY_MS && date.toEpoch(date.wallClockMs) > last) return;
+      if (date.wallClockMs > start.wallClockMs && isWanted(date)) yield date;
     }
   }
 
   /** Returns how long an event lasts, in ms, or 0 if it has neither an end nor a duration. */
   private readDurationMs(event: ICAL.Component, start: CalendarTime): number {
     const [end] = this.readTimes(event, 'dtend');
-    if (end !== undefined) return start.isDate ? end.wall - start.wall : end.toEpoch(end.wall) - start.toEpoch(start.wall);
+    if (end !== undefined)
+      return start.isDate ? end.wallClockMs - start.wallClockMs : end.toEpoch(end.wallClockMs) - start.toEpoch(start.wallClockMs);
     const duration = readText(event, 'duration');
     return /^\+?P.*\d/.test(duration) ? ICAL.Duration.fromString(duration).toSeconds() * 1_000 : 0;
   }
 
   private toTimes(start: CalendarTime, durationMs: number, isTimeTba: boolean): Pick<CalendarEntry, 'starts' | 'ends' | 'allDay'> {
     const format = (at: number) => toLocalIso(at, this.siteZone);
-    const hasEnd = durationMs >= 60_000 && durationMs <= HORIZON_MS;
+    const hasEnd = durationMs >= 60_000 && durationMs <= RECURRENCE_HORIZON_MS;
     const days = Math.round(durationMs / DAY_MS);
     // Some calendars represent an all-day event as starting at midnight, either in their own time zone or in the site's.
     const isWholeDays = days >= 1 && durationMs === days * DAY_MS;
-    let midnight = start.wall;
+    let midnight = start.wallClockMs;
     if (!start.isDate && !(midnight % DAY_MS === 0 && isWholeDays)) {
-      const at = start.toEpoch(start.wall);
+      const at = start.toEpoch(start.wallClockMs);
       midnight = toWallClock(at, this.siteZone);
       const isAllDay = midnight % DAY_MS === 0 && (isTimeTba || !hasEnd || days >= 1);
       if (!isAllDay) return { starts: format(at), ...(hasEnd ? { ends: format(at + durationMs) } : {}) };
@@ -221,8 +226,8 @@ class EntryReader {
     return { starts: formatDay(0), allDay: true, ...(hasEnd && days > 1 ? { ends: formatDay(days) } : {}) };
   }
 
-  private toSiteDay({ wall, isDate, toEpoch }: CalendarTime): string {
-    return new Date(isDate ? wall : toWallClock(toEpoch(wall), this.siteZone)).toISOString().slice(0, 10);
+  private toSiteDay({ wallClockMs, isDate, toEpoch }: CalendarTime): string {
+    return new Date(isDate ? wallClockMs : toWallClock(toEpoch(wallClockMs), this.siteZone)).toISOString().slice(0, 10);
   }
 
   private readTimes(event: ICAL.Component, name: string): CalendarTime[] {
@@ -238,9 +243,9 @@ class EntryReader {
    */
   private parseTime(text: string, toEpoch: CalendarTime['toEpoch']): CalendarTime {
     const [, date, time, utc] = /^(2\d{3}-\d\d-\d\d|19\d\d-\d\d-\d\d)(?:T(\d\d:\d\d):\d{0,2}(Z)?)?/.exec(text) ?? [];
-    const wall = Date.parse(`${date}T${time ?? '00:00'}:00Z`);
-    if (new Date(wall).toISOString().slice(0, 10) !== date) throw new Error('no such date');
-    return { wall, isDate: time === undefined, toEpoch: utc === undefined ? toEpoch : (utcTime) => utcTime };
+    const wallClockMs = Date.parse(`${date}T${time ?? '00:00'}:00Z`);
+    if (new Date(wallClockMs).toISOString().slice(0, 10) !== date) throw new Error('no such date');
+    return { wallClockMs, isDate: time === undefined, toEpoch: utc === undefined ? toEpoch : (utcTime) => utcTime };
   }
 
   /**
@@ -297,8 +302,8 @@ function cleanText(text: string): string {
   const decode = (entity: string, name: string) => {
     const code = name.startsWith('#') ? Number(name.replace('#', '0')) : 0;
     if (code > 0 && code <= 0x10ffff) return String.fromCodePoint(code);
-    const accent = ACCENTS.get(name.slice(1));
-    return accent === undefined ? (ENTITIES.get(name) ?? entity) : name.charAt(0) + accent;
+    const accent = COMBINING_ACCENTS.get(name.slice(1));
+    return accent === undefined ? (HTML_ENTITIES.get(name) ?? entity) : name.charAt(0) + accent;
   };
   return text
     .replace(/&(?:amp;)?(#?\w{1,8});/g, decode)

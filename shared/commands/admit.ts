@@ -92,9 +92,9 @@ export interface AdmitResult extends AppliedResult<'admit'> {
   readonly manual?: true;
 }
 
-const REPLACEMENT_MAX = 999;
+const REPLACEMENT_NUMBER_MAX = 999;
 export const GATE_OPTIONS = ['event', 'ticket', 'sale', 'replacement'];
-const FLAGS = ['--out', '--undo', '--manager'];
+const GATE_FLAGS = ['--out', '--undo', '--manager'];
 const ACTION_TEXTS: Readonly<Record<GateAction, string>> = { in: 'let in', out: 'let out', undo: 'undone' };
 
 /**
@@ -104,10 +104,10 @@ const ACTION_TEXTS: Readonly<Record<GateAction, string>> = { in: 'let in', out: 
 export const admit = {
   op: 'admit',
   permission: (admission: AdmitRequest) => (admission.manager === true ? 'clerks' : 'admit'),
-  notDone: 'let_in',
-  request: requestSchema,
-  command: commandSchema,
-  since: ({ manual }: AdmitCommand) => (manual ? BOX_OFFICE_VERSION : 1),
+  refusalPhrase: 'let_in',
+  requestSchema,
+  commandSchema,
+  getMinVersion: ({ manual }: AdmitCommand) => (manual ? BOX_OFFICE_VERSION : 1),
   help: [
     {
       usage: 'admit <code> [--event ID] [--id ID] [--timeout MS]',
@@ -121,9 +121,9 @@ export const admit = {
     { usage: 'admit <code> --undo [--manager]', description: 'undo a scan; --manager: also after a minute' },
   ],
   parse(words): AdmitRequest {
-    const [isCheckOut, isUndo, isManagerApproved] = FLAGS.map((flag) => words.includes(flag));
+    const [isCheckOut, isUndo, isManagerApproved] = GATE_FLAGS.map((flag) => words.includes(flag));
     if (isCheckOut && isUndo) throw new ParseError('--out lets somebody out, and --undo undoes a scan; give one of them');
-    const rest = words.filter((word) => !FLAGS.includes(word));
+    const rest = words.filter((word) => !GATE_FLAGS.includes(word));
     const { positional, options } = splitOptions(rest, [...REQUEST_OPTIONS, ...GATE_OPTIONS]);
     const action = isCheckOut ? 'out' : isUndo ? 'undo' : undefined;
     const manager = isManagerApproved || undefined;
@@ -131,7 +131,7 @@ export const admit = {
   },
   formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported, offline, manual }: ResponseTo<AdmitResult>) =>
     `${ACTION_TEXTS[action]}${manual ? ' (manual)' : ''}${action === 'in' ? formatIdCheck(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`} (${requestId})`,
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ sale, event, number, action, manual }: AdmitCommand) => ({
       sale,
       event,
@@ -140,7 +140,7 @@ export const admit = {
       ...(manual && { manual }),
     }),
     result: ({ sale, number }: AdmitResult) => ({ sale, tickets: [number] }),
-    commandText: ({ change, number, event, sale, manual }) =>
+    formatCommand: ({ change, number, event, sale, manual }) =>
       `admit ${number} of ${event}, sale ${sale}${change === 'in' ? '' : ` --${change}`}${manual ? ' (manual)' : ''}`,
   }),
 } as const satisfies LoggedDefinition;
@@ -171,7 +171,7 @@ function parseManualTicketRef(options: Options): ManualTicketRef {
   return {
     ...parseOptional(options.get('ticket'), parseTicket),
     sale: parseOptional(options.get('sale'), parseSaleId),
-    replacement: parseIntegerOption(options, 'replacement', 0, REPLACEMENT_MAX),
+    replacement: parseIntegerOption(options, 'replacement', 0, REPLACEMENT_NUMBER_MAX),
   };
 }
 

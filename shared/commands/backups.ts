@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type LocalizedMessage, toEnglish } from '../i18n/messages';
-import type { Definition } from './definition';
+import type { CommandDefinition } from './definition';
 
 /** The status of a kiosk's automatic backups. */
 export interface BackupState {
@@ -21,7 +21,7 @@ const requestSchema = z.strictObject({ op: z.literal('backups'), target: backupT
 export const backups = {
   op: 'backups',
   permission: 'kiosks',
-  request: requestSchema,
+  requestSchema,
   help: [{ usage: 'backups [folder]', description: "this kiosk's automatic backups; a folder's full path makes it their target" }],
   parse: (words): z.infer<typeof requestSchema> => ({ op: 'backups', target: words.join(' ') || undefined }),
   formatResponse({ target, lastGoodAt, error, isRunning }: { readonly ok: true; readonly op: 'backups' } & BackupState): string {
@@ -30,4 +30,4 @@ export const backups = {
     const failure = error === null ? '' : `\nthe last attempt failed: ${toEnglish(error)}`;
     return `backups go to ${target}; last good one: ${lastGood}${isRunning ? '; one is being made' : ''}${failure}`;
   },
-} as const satisfies Definition;
+} as const satisfies CommandDefinition;

@@ -97,9 +97,9 @@ export interface BuyResponse extends ResponseTo<BuyResult> {
 export const buy = {
   op: 'buy',
   permission: 'sell',
-  notDone: 'sold',
-  request: requestSchema,
-  command: commandSchema,
+  refusalPhrase: 'sold',
+  requestSchema,
+  commandSchema,
   help: [
     {
       usage:
@@ -126,11 +126,11 @@ export const buy = {
     const itemsText = items.map((item) => `${formatTickets(item.tickets)} ${item.event}/${item.category}`).join(' + ');
     return `sold ${itemsText} -> sale ${sale}, total ${formatPlainAmount(total, currency)}${formatPayment(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
   },
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ items, own }: BuyCommand) => ({ n: countTickets(items), event: items[0]!.event, items, ...(own && { own }) }),
     result: ({ sale, items, total, payment, shift }: BuyResult) => ({ sale, ...withTicketNumbers(items), total, payment, shift }),
-    commandText: ({ items }) => `buy ${items.map((item) => `${item.n} ${item.event}`).join(' + ')}`,
-    resultText({ sale, tickets, items }) {
+    formatCommand: ({ items }) => `buy ${items.map((item) => `${item.n} ${item.event}`).join(' + ')}`,
+    formatResult({ sale, tickets, items }) {
       if (new Set(items.map(({ event }) => event)).size <= 1) return `sale ${sale}, ${formatTickets(tickets)}`;
       // Ticket numbers are unique only within an event, so name each item's event.
       return `sale ${sale}, ${items.map((item) => `${item.event} ${formatTickets(item.tickets)}`).join(', ')}`;

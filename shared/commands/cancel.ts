@@ -35,9 +35,9 @@ export const cancel = {
     if (pending.op === 'change') return 'kiosks';
     return pending.clerk === context.id ? 'clerk' : 'clerks';
   },
-  notDone: 'cancelled',
-  request: requestSchema,
-  command: commandSchema,
+  refusalPhrase: 'cancelled',
+  requestSchema,
+  commandSchema,
   help: [
     {
       usage: 'cancel <requestId> [--id ID] [--timeout MS]',
@@ -59,11 +59,11 @@ export const cancel = {
     sale === null
       ? `${target} is cancelled: nothing was sold, and nothing will be (${requestId})`
       : `${target} is cancelled: sale ${sale} is undone, ${formatTickets(tickets)} back in the pool (${requestId})`,
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ target }: CancelCommand) => ({ target }),
     result: ({ sale, items }: CancelResult) => ({ ...(sale !== null && { sale }), ...withTicketNumbers(items) }),
-    commandText: ({ target }) => `cancel ${target}`,
-    resultText: ({ sale, tickets }) =>
+    formatCommand: ({ target }) => `cancel ${target}`,
+    formatResult: ({ sale, tickets }) =>
       `${sale === undefined ? 'never sold' : `sale ${sale} undone`}${tickets.length === 0 ? '' : `, ${formatTickets(tickets)} back`}`,
   }),
 } as const satisfies LoggedDefinition;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
 import type { RequestId } from '../domain/ids';
 import { hostSchema, portSchema } from '../domain/site';
-import { type AppliedResult, type Definition, defineLogView, type LoggedDefinition } from './definition';
+import { type AppliedResult, type CommandDefinition, defineLogView, type LoggedDefinition } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import {
   formatUnexpectedWord,
@@ -14,7 +14,7 @@ import {
   splitOptions,
 } from './parsing';
 
-const CHANGES = ['add', 'remove', 'readmit', 'leader', 'address'] as const;
+const CHANGE_KINDS = ['add', 'remove', 'readmit', 'leader', 'address'] as const;
 
 const changeSchema = z.discriminatedUnion('kind', [
   z.strictObject({
@@ -32,7 +32,7 @@ const changeSchema = z.discriminatedUnion('kind', [
 ]);
 
 const kioskFields = { kiosk: kioskIdSchema, host: hostSchema.optional(), port: portSchema.optional() };
-const requestSchema = z.strictObject({ op: z.literal('change'), change: z.enum(CHANGES), ...kioskFields, ...requestFields });
+const requestSchema = z.strictObject({ op: z.literal('change'), change: z.enum(CHANGE_KINDS), ...kioskFields, ...requestFields });
 const commandSchema = z.strictObject({
   op: z.literal('change'),
   ...commandFields,
@@ -45,7 +45,7 @@ const commandSchema = z.strictObject({
   outcome: z.enum(['already', 'done', 'change_pending', 'unknown_kiosk', 'not_allowed', 'withdrawn', 'lent']).optional(),
 });
 
-export type Change = z.infer<typeof changeSchema>;
+export type MembershipChangeSpec = z.infer<typeof changeSchema>;
 export type ChangeRequest = z.infer<typeof requestSchema>;
 export type ChangeCommand = z.infer<typeof commandSchema>;
 export interface ChangeResponse {
@@ -61,9 +61,9 @@ export interface ChangeResponse {
 export const change = {
   op: 'change',
   permission: 'kiosks',
-  notDone: 'changed',
-  request: requestSchema,
-  command: commandSchema,
+  refusalPhrase: 'changed',
+  requestSchema,
+  commandSchema,
   help: [
     {
       usage: 'change add|remove|readmit|leader <kiosk_id> [--id ID] [--timeout MS]',
@@ -72,8 +72,9 @@ export const change = {
     { usage: 'change address <kiosk_id> <host:port>', description: 'where the kiosk is found from now on' },
   ],
   parse([word, ...words]): ChangeRequest {
-    const kind = CHANGES.find((candidate) => candidate === word);
-    if (kind === undefined) throw new ParseError(`say which change: change ${CHANGES.join('|')} <kiosk_id>${formatUnexpectedWord(word)}`);
+    const kind = CHANGE_KINDS.find((candidate) => candidate === word);
+    if (kind === undefined)
+      throw new ParseError(`say which change: change ${CHANGE_KINDS.join('|')} <kiosk_id>${formatUnexpectedWord(word)}`);
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
     if (kind !== 'add' && kind !== 'address') rejectExtraWords(positional.slice(1), `change ${kind} takes a kiosk id alone`);
     if (kind === 'address' && positional.length === 1) throw new ParseError('say where: change address <kiosk_id> <host:port>');
@@ -81,12 +82,12 @@ export const change = {
   },
   formatResponse: ({ kiosk, members, inForce, requestId }: ChangeResponse) =>
     `kiosk ${kiosk}: done, members ${members.join(' ')}${inForce === undefined ? '' : `, in force from slot ${inForce}`} (${requestId})`,
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ change }: ChangeCommand) => ({
       change: `${change.kind} ${change.kiosk}${change.kind === 'address' ? ` ${change.host}:${change.port}` : ''}`,
     }),
     result: (_: AppliedResult<'change'>) => ({}),
-    commandText: ({ change }) => `change ${change}`,
+    formatCommand: ({ change }) => `change ${change}`,
   }),
 } as const satisfies LoggedDefinition;
 
@@ -98,7 +99,7 @@ export type AddKioskRequest = z.infer<typeof addRequestSchema>;
 export const addKiosk = {
   op: 'add_kiosk',
   permission: 'kiosks',
-  request: addRequestSchema,
+  requestSchema: addRequestSchema,
   help: [
     {
       usage: 'add_kiosk <kiosk_id> [host:port] [--id ID] [--timeout MS]',
@@ -110,4 +111,4 @@ export const addKiosk = {
     return { op: 'add_kiosk', ...parseKioskAndAddress('add_kiosk', positional), ...parseRequestOptions(options) };
   },
   formatResponse: change.formatResponse,
-} as const satisfies Definition;
+} as const satisfies CommandDefinition;

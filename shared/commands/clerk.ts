@@ -61,9 +61,9 @@ export const clerk = {
       kind === 'change' && target === context.id && name === undefined && permissions === undefined && action.active === undefined;
     return changesOwnPin ? 'clerk' : 'clerks';
   },
-  notDone: 'changed',
-  request: requestSchema,
-  command: commandSchema,
+  refusalPhrase: 'changed',
+  requestSchema,
+  commandSchema,
   help: [
     {
       usage: `clerk add <id> --pin PIN [--may all|PERMISSION,...] [--name TEXT]`,
@@ -105,10 +105,10 @@ export const clerk = {
     }
   },
   formatResponse: ({ clerk: id, requestId }: ResponseTo<ClerkResult>) => `clerk ${id}: done (${requestId})`,
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ op, action }: ClerkCommand) => ({ change: formatClerkAction(action), action: { op, action: withoutPin(action) } }),
     result: (_: ClerkResult) => ({}),
-    commandText: ({ change }) => `clerk ${change}`,
+    formatCommand: ({ change }) => `clerk ${change}`,
   }),
 } as const satisfies LoggedDefinition;
 

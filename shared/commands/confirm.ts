@@ -33,11 +33,11 @@ export const confirm = {
   op: 'confirm',
   // Clerks may not issue this directly: by making and releasing print claims, they could print a second original.
   permission: 'operator',
-  notDone: 'noted',
-  request: requestSchema,
-  command: commandSchema,
+  refusalPhrase: 'noted',
+  requestSchema,
+  commandSchema,
   formatResponse: ({ sale, requestId }: ResponseTo<ConfirmResult>) => `sale ${sale}: noted (${requestId})`,
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ sale, tickets, receipt, missing }: ConfirmCommand) => ({
       sale,
       n: tickets.length,
@@ -45,6 +45,6 @@ export const confirm = {
       ...(missing && { missing: true }),
     }),
     result: ({ sale }: ConfirmResult) => ({ sale }),
-    commandText: ({ sale, n, receipt, missing }) => `${missing ? 'not printed' : 'issued'} ${receipt ? 'receipt' : n} of ${sale}`,
+    formatCommand: ({ sale, n, receipt, missing }) => `${missing ? 'not printed' : 'issued'} ${receipt ? 'receipt' : n} of ${sale}`,
   }),
 } as const satisfies LoggedDefinition;

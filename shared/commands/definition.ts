@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import type { Slot } from '../ballot';
 import type { Permission } from '../constants';
 import type { RequestId } from '../domain/ids';
-import type { NotDone } from '../i18n/messages';
+import type { RefusalPhrase } from '../i18n/messages';
 
 /**
  * Who may run a command:
@@ -24,10 +24,10 @@ export interface ClerkContext {
  * Defines a command that a clerk or the operator can issue. `index.ts` lists all definitions. The overall request schema, help text, parser
  * and permission check are built from that list.
  */
-export interface Definition {
+export interface CommandDefinition {
   readonly op: string;
   readonly permission: RequiredPermission | ((request: never, context: ClerkContext) => RequiredPermission);
-  readonly request: z.ZodObject;
+  readonly requestSchema: z.ZodObject;
   /** The command's lines in the help text. Only commands that a user can type have `help` and `parse`. */
   readonly help?: readonly { readonly usage: string; readonly description: string }[];
   /**
@@ -40,21 +40,21 @@ export interface Definition {
 }
 
 /** A command that is written to the log. `main/tickets/commands` applies it. */
-export interface LoggedDefinition extends Definition, EntryDefinition {}
+export interface LoggedDefinition extends CommandDefinition, EntryDefinition {}
 
 /** Defines how a command is stored in the log and displayed. Commands that only kiosks issue, such as `lend`, need nothing else. */
 export interface EntryDefinition {
   readonly op: string;
   /** The schema of the command as it is stored in the log. */
-  readonly command: z.ZodObject;
+  readonly commandSchema: z.ZodObject;
   /**
    * Returns the minimum command version that this command requires; the default is 1. Until the log has been upgraded to that version, the
    * command is refused, because a kiosk that runs an older release would not understand it.
    */
-  readonly since?: (command: never) => number;
+  readonly getMinVersion?: (command: never) => number;
   /** Selects the phrase, such as "nothing was sold", that is shown to the user when the command is refused. */
-  readonly notDone: NotDone;
-  readonly view: LogView<never, never, object, object>;
+  readonly refusalPhrase: RefusalPhrase;
+  readonly logView: LogView<never, never, object, object>;
 }
 
 /**
@@ -65,9 +65,9 @@ interface LogView<Command, Result, PublicCommand, PublicResult> {
   command(command: Command): PublicCommand;
   result(result: Result): PublicResult;
   /** Formats the command for a line of `show`. */
-  commandText(command: PublicCommand, currency: string): string;
+  formatCommand(command: PublicCommand, currency: string): string;
   /** Formats the result for a line of `show`. The default is "ok". */
-  resultText?(result: PublicResult, currency: string): string;
+  formatResult?(result: PublicResult, currency: string): string;
 }
 
 /** Returns its argument unchanged. It exists so that the compiler infers the public types from `command` and `result`. */

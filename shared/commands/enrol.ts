@@ -18,12 +18,12 @@ export type EnrolCommand = z.infer<typeof commandSchema>;
  */
 export const enrol = {
   op: 'enrol',
-  notDone: 'changed',
-  command: commandSchema,
-  since: () => ENROLMENT_VERSION,
-  view: defineLogView({
+  refusalPhrase: 'changed',
+  commandSchema,
+  getMinVersion: () => ENROLMENT_VERSION,
+  logView: defineLogView({
     command: ({ enrolment, name, host, port }: EnrolCommand) => ({ enrolled: enrolment.kiosk, name, address: `${host}:${port}` }),
     result: (_: AppliedResult<'enrol'>) => ({}),
-    commandText: ({ enrolled, name, address }) => `enrol ${enrolled} ${JSON.stringify(name)} ${address}`,
+    formatCommand: ({ enrolled, name, address }) => `enrol ${enrolled} ${JSON.stringify(name)} ${address}`,
   }),
 } as const satisfies EntryDefinition;

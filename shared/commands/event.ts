@@ -82,10 +82,10 @@ export interface EventResult extends AppliedResult<'event'> {
 export const event = {
   op: 'event',
   permission: 'events',
-  notDone: 'changed',
-  request: requestSchema,
-  command: commandSchema,
-  since: ({ action }: EventCommand) => {
+  refusalPhrase: 'changed',
+  requestSchema,
+  commandSchema,
+  getMinVersion: ({ action }: EventCommand) => {
     const details = action.kind === 'create' ? action.event : action;
     if ('uid' in details || 'allDay' in details) return BOX_OFFICE_VERSION;
     if ('idChecks' in details || ('categories' in details && details.categories?.some((category) => 'checkId' in category)))
@@ -124,13 +124,13 @@ export const event = {
     return { op: 'event', action, ...parseRequestOptions(options) };
   },
   formatResponse: ({ event: id, requestId }: ResponseTo<EventResult>) => `event ${id}: done (${requestId})`,
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ op, action }: EventCommand) => ({
       event: action.kind === 'create' ? action.event.id : action.event,
       action: { op, action },
     }),
     result: (_: EventResult) => ({}),
-    commandText: ({ event, action: { action } }, currency) => `event ${action.kind} ${event}${formatEventDetails(action, currency)}`,
+    formatCommand: ({ event, action: { action } }, currency) => `event ${action.kind} ${event}${formatEventDetails(action, currency)}`,
   }),
 } as const satisfies LoggedDefinition;
 

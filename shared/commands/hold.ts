@@ -71,9 +71,9 @@ export interface HoldResult extends AppliedResult<'hold'> {
 export const hold = {
   op: 'hold',
   permission: 'sell',
-  notDone: 'changed',
-  request: requestSchema,
-  command: commandSchema,
+  refusalPhrase: 'changed',
+  requestSchema,
+  commandSchema,
   help: [
     {
       usage: 'hold <n> [event] --until TIME --for NAME',
@@ -101,13 +101,13 @@ export const hold = {
   },
   formatResponse: ({ hold: id, event, n: quantity, until: time, remaining, requestId }: ResponseTo<HoldResult>) =>
     `hold ${id}: ${quantity} of ${event} until ${time}, ${remaining} left for others (${requestId})`,
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ op, action }: HoldCommand) => ({ action: { op, action } }),
     result: ({ hold }: HoldResult) => ({ hold }),
-    commandText: ({ action: { action } }) =>
+    formatCommand: ({ action: { action } }) =>
       action.kind === 'release'
         ? `hold release ${action.hold}`
         : `hold ${action.n} ${action.event} until ${action.until} for ${action.for}`,
-    resultText: ({ hold }) => `hold ${hold}`,
+    formatResult: ({ hold }) => `hold ${hold}`,
   }),
 } as const satisfies LoggedDefinition;

@@ -23,10 +23,10 @@ export interface ImportResult extends AppliedResult<'import'>, OfflineSalesRepor
 export const importLedger = {
   op: 'import',
   permission: 'kiosks',
-  notDone: 'changed',
-  request: requestSchema,
-  command: commandSchema,
-  since: () => RESERVES_VERSION,
+  refusalPhrase: 'changed',
+  requestSchema,
+  commandSchema,
+  getMinVersion: () => RESERVES_VERSION,
   help: [{ usage: 'import <full path of ledger.db>', description: 'enter the sales that a lost kiosk made from its reserve' }],
   parse(words): ImportRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
@@ -34,10 +34,10 @@ export const importLedger = {
     return { op: 'import', file: positional.join(' '), ...parseRequestOptions(options) };
   },
   formatResponse: (response: ResponseTo<ImportResult>) => `imported: ${formatSalesReport(response)} (${response.requestId})`,
-  view: defineLogView({
+  logView: defineLogView({
     command: (_: ImportCommand) => ({}),
     result: ({ sales, notes }: ImportResult) => ({ sales, notes }),
-    commandText: () => 'import',
-    resultText: formatSalesReport,
+    formatCommand: () => 'import',
+    formatResult: formatSalesReport,
   }),
 } as const satisfies LoggedDefinition;

@@ -7,7 +7,7 @@ import { addKiosk, change } from './change';
 import { clerk } from './clerk';
 import { confirm } from './confirm';
 import { exit, help, stop } from './control';
-import type { Definition, EntryDefinition } from './definition';
+import type { CommandDefinition, EntryDefinition } from './definition';
 import { enrol } from './enrol';
 import { event } from './event';
 import { hold } from './hold';
@@ -61,9 +61,9 @@ export const COMMANDS = [
   exit,
   help,
 ] as const;
-export const LOGGED_COMMANDS = [...COMMANDS.filter((definition) => 'command' in definition), enrol, lend, settle];
+export const LOGGED_COMMANDS = [...COMMANDS.filter((definition) => 'commandSchema' in definition), enrol, lend, settle];
 
-const [firstSchema, ...otherSchemas] = LOGGED_COMMANDS.map(({ command }) => command);
+const [firstSchema, ...otherSchemas] = LOGGED_COMMANDS.map((definition) => definition.commandSchema);
 export const commandSchema = z.discriminatedUnion('op', [firstSchema!, ...otherSchemas]);
 /** A command: the form in which a request is stored in the log. */
 export type Command = z.infer<typeof commandSchema>;
@@ -74,13 +74,13 @@ export type AnyLoggedCommandDefinition = (typeof LOGGED_COMMANDS)[number];
 /** The union of all responses except refusals. */
 export type OkResponse = Parameters<KnownDefinition['formatResponse']>[0];
 
-const definitionsByOp: ReadonlyMap<string, Definition> = new Map(COMMANDS.map((definition) => [definition.op, definition]));
+const definitionsByOp: ReadonlyMap<string, CommandDefinition> = new Map(COMMANDS.map((definition) => [definition.op, definition]));
 const loggedDefinitionsByOp: ReadonlyMap<string, EntryDefinition> = new Map(
   LOGGED_COMMANDS.map((definition) => [definition.op, definition]),
 );
 
 /** Returns the definition for `op`. Call its functions only with requests and responses of that `op`; the compiler can't check this. */
-export function findDefinition(op: KnownDefinition['op']): Definition {
+export function findDefinition(op: KnownDefinition['op']): CommandDefinition {
   return definitionsByOp.get(op)!;
 }
 
@@ -90,5 +90,5 @@ export function findLoggedDefinition(op: AnyLoggedCommandDefinition['op']): Entr
 
 /** Reports whether a command changes the state of the site. Only requests for such commands have an `id` field. */
 export function changesState(op: string): boolean {
-  return 'id' in (definitionsByOp.get(op)?.request.shape ?? {});
+  return 'id' in (definitionsByOp.get(op)?.requestSchema.shape ?? {});
 }

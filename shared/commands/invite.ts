@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { KioskId } from '../ballot';
 import { KIOSK_NAME_LENGTH_MAX } from '../constants';
-import type { Definition } from './definition';
+import type { CommandDefinition } from './definition';
 import { requestFields } from './fields';
 import { rejectExtraWords, splitFreeText } from './parsing';
 
@@ -45,7 +45,7 @@ export type InviteResponse = { readonly ok: true; readonly op: 'invite' } & (Ope
 export const invite = {
   op: 'invite',
   permission: 'kiosks',
-  request: requestSchema,
+  requestSchema,
   help: [
     { usage: 'invite [--name NAME]', description: 'show a code with which one new machine can join the site within ten minutes' },
     { usage: 'invite cancel', description: 'make that code invalid' },
@@ -60,4 +60,4 @@ export const invite = {
     'cancelled' in response
       ? 'no code of this kiosk is valid now'
       : `code ${response.code}, address ${response.addresses.join(' or ')}; it works once, within ten minutes`,
-} as const satisfies Definition;
+} as const satisfies CommandDefinition;

@@ -39,13 +39,13 @@ export interface LendResult extends AppliedResult<'lend'> {
 /** Requests a reserve: ticket numbers that the kiosk can sell while it is offline. */
 export const lend = {
   op: 'lend',
-  notDone: 'changed',
-  command: commandSchema,
-  since: ({ wanted }: LendCommand) => (wanted === undefined ? RESERVES_VERSION : OFFLINE_VERSION),
-  view: defineLogView({
+  refusalPhrase: 'changed',
+  commandSchema,
+  getMinVersion: ({ wanted }: LendCommand) => (wanted === undefined ? RESERVES_VERSION : OFFLINE_VERSION),
+  logView: defineLogView({
     command: (_: LendCommand) => ({}),
     result: ({ reserve, lent }: LendResult) => ({ ...(reserve !== null && { reserve }), lent }),
-    commandText: () => 'lend',
-    resultText: ({ reserve, lent }) => (reserve === undefined ? 'nothing' : `reserve ${reserve}, ${formatTicketNumbers(lent)}`),
+    formatCommand: () => 'lend',
+    formatResult: ({ reserve, lent }) => (reserve === undefined ? 'nothing' : `reserve ${reserve}, ${formatTicketNumbers(lent)}`),
   }),
 } as const satisfies EntryDefinition;

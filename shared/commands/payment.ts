@@ -23,9 +23,9 @@ export interface PaymentResult extends AppliedResult<'payment'> {
 export const payment = {
   op: 'payment',
   permission: 'void',
-  notDone: 'changed',
-  request: requestSchema,
-  command: commandSchema,
+  refusalPhrase: 'changed',
+  requestSchema,
+  commandSchema,
   help: [{ usage: 'payment <sale> cash|card|cash=MONEY,card', description: 'correct how a sale was paid, until its shift is closed' }],
   parse(words, currency): PaymentRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
@@ -36,10 +36,10 @@ export const payment = {
   },
   formatResponse: ({ sale, total, payment: paid, requestId }: ResponseTo<PaymentResult>, currency) =>
     `sale ${sale}: ${formatPlainAmount(total, currency)}${formatPayment(paid, total, currency) || ' in cash'} (${requestId})`,
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ sale }: PaymentCommand) => ({ sale }),
     result: ({ sale, total, payment }: PaymentResult) => ({ sale, total, payment }),
-    commandText: ({ sale }) => `payment of ${sale}`,
-    resultText: ({ payment }) => `ok, ${payment.kind}`,
+    formatCommand: ({ sale }) => `payment of ${sale}`,
+    formatResult: ({ payment }) => `ok, ${payment.kind}`,
   }),
 } as const satisfies LoggedDefinition;

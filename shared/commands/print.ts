@@ -32,14 +32,14 @@ export const print = {
   op: 'print',
   // Clerks may not issue this directly: by making and releasing print claims, they could print a second original.
   permission: 'operator',
-  notDone: 'printed',
-  request: requestSchema,
-  command: commandSchema,
+  refusalPhrase: 'printed',
+  requestSchema,
+  commandSchema,
   formatResponse: ({ sale, copies, requestId }: PrintResponse) => `sale ${sale}: ${copies.length} claimed for the printer (${requestId})`,
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ sale, tickets, receipt }: PrintCommand) => ({ sale, n: tickets.length, ...(receipt && { receipt }) }),
     result: ({ sale, copies, replacements }: PrintResult) => ({ sale, copies, ...(replacements && { replacements }) }),
-    commandText: ({ sale, n, receipt }) => `print ${receipt ? 'receipt' : n} of ${sale}`,
-    resultText: (result) => formatPrintKinds(result),
+    formatCommand: ({ sale, n, receipt }) => `print ${receipt ? 'receipt' : n} of ${sale}`,
+    formatResult: (result) => formatPrintKinds(result),
   }),
 } as const satisfies LoggedDefinition;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { KioskId } from '../ballot';
 import { MAX_CAPACITY } from '../constants';
 import { nameIdSchema } from '../domain/site';
-import type { Definition } from './definition';
+import type { CommandDefinition } from './definition';
 import { ParseError, parseLastSoldNumber, parseNameId } from './parsing';
 
 const requestSchema = z.strictObject({
@@ -41,7 +41,7 @@ export interface RecoverResponse {
 export const recover = {
   op: 'recover',
   permission: 'kiosks',
-  request: requestSchema,
+  requestSchema,
   help: [
     {
       usage: 'recover <site> event=N ... | nothing-since',
@@ -57,4 +57,4 @@ export const recover = {
   },
   formatResponse: ({ generation, away }: RecoverResponse) =>
     `generation ${generation} of the site has begun at this kiosk${away.length === 0 ? '' : `; end kiosk ${away.join(' and ')} if one still runs, then start each with --rejoin and add it again`}`,
-} as const satisfies Definition;
+} as const satisfies CommandDefinition;

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { formatPlainAmount, type PaymentKind } from '../domain/money';
 import { nameIdSchema } from '../domain/site';
-import type { Definition } from './definition';
+import type { CommandDefinition } from './definition';
 import { parseEventId, parseOptional, rejectExtraWords, splitOptions } from './parsing';
 
 const requestSchema = z.strictObject({ op: z.literal('refunds'), event: nameIdSchema.optional() });
@@ -35,7 +35,7 @@ export interface RefundsResponse {
 export const refunds = {
   op: 'refunds',
   permission: 'sell',
-  request: requestSchema,
+  requestSchema,
   help: [{ usage: 'refunds [event]', description: 'what is left to refund of cancelled events; void refunds it' }],
   parse(words): RefundsRequest {
     const [event, ...extra] = splitOptions(words, []).positional;
@@ -55,4 +55,4 @@ export const refunds = {
       `left to refund: ${sales} sales, ${tickets} tickets, ${formatPlainAmount(total, currency)}; ${formatPlainAmount(cash, currency)} of it in cash`,
     ].join('\n');
   },
-} as const satisfies Definition;
+} as const satisfies CommandDefinition;

@@ -35,10 +35,10 @@ export const replace = {
   op: 'replace',
   // The `reprint` permission is enough, because replacing a ticket is less risky than reprinting it: a reprint leaves two valid copies.
   permission: 'reprint',
-  notDone: 'changed',
-  request: requestSchema,
-  command: commandSchema,
-  since: () => BOX_OFFICE_VERSION,
+  refusalPhrase: 'changed',
+  requestSchema,
+  commandSchema,
+  getMinVersion: () => BOX_OFFICE_VERSION,
   help: [
     {
       usage: 'replace <sale> [--ticket [EVENT/]N,...] [--id ID] [--timeout MS]',
@@ -52,10 +52,10 @@ export const replace = {
   },
   formatResponse: ({ sale, tickets, notQueued, requestId }: ReplaceResponse) =>
     `sale ${sale}: replaced ${formatTickets(tickets)}; ${notQueued ? 'not printed here, so use Print in a window' : 'passed to the print queue'} (${requestId})`,
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ sale, tickets }: ReplaceCommand) => ({ sale, ...(tickets && { n: tickets.length }) }),
     result: ({ sale, items }: ReplaceResult) => ({ sale, ...withTicketNumbers(items) }),
-    commandText: ({ n, sale }) => `replace ${n === undefined ? '' : `${n} of `}${sale}`,
-    resultText: ({ tickets }) => `ok, ${formatTickets(tickets)} replaced`,
+    formatCommand: ({ n, sale }) => `replace ${n === undefined ? '' : `${n} of `}${sale}`,
+    formatResult: ({ tickets }) => `ok, ${formatTickets(tickets)} replaced`,
   }),
 } as const satisfies LoggedDefinition;

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type RequestId, saleIdSchema } from '../domain/ids';
 import { formatPrintKinds } from '../i18n/ticketText';
-import type { Definition } from './definition';
+import type { CommandDefinition } from './definition';
 import { requestFields, ticketsSchema } from './fields';
 import { parseRequestOptions, parseSaleId, REQUEST_OPTIONS, requireOneArgument, splitOptions } from './parsing';
 
@@ -30,7 +30,7 @@ export interface ReprintResponse {
 export const reprint = {
   op: 'reprint',
   permission: 'reprint',
-  request: requestSchema,
+  requestSchema,
   help: [{ usage: 'reprint <sale> [--id ID] [--timeout MS]', description: 'print its tickets again, marked COPY n' }],
   parse(words): ReprintRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
@@ -39,4 +39,4 @@ export const reprint = {
   },
   formatResponse: ({ sale, requestId, ...prints }: ReprintResponse) =>
     `sale ${sale}: ${prints.copies.length} on the way to the printer, ${formatPrintKinds(prints)} (${requestId})`,
-} as const satisfies Definition;
+} as const satisfies CommandDefinition;

@@ -42,7 +42,7 @@ export type AppliedRefusalReason =
 
 /** The result of applying a command. It depends only on the log, so it is the same at every kiosk. */
 export type CommandResult =
-  | Parameters<AnyLoggedCommandDefinition['view']['result']>[0]
+  | Parameters<AnyLoggedCommandDefinition['logView']['result']>[0]
   | {
       readonly ok: false;
       readonly op: Command['op'];

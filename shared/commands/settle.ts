@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { incarnationSchema } from '../ballot';
 import { RESERVES_VERSION } from '../constants';
 import { type RequestId, reserveIdSchema } from '../domain/ids';
-import { MAX_SALES_PER_SETTLE, type Note, reserveSaleSchema, type TicketNumbers } from '../domain/reserves';
+import { MAX_SALES_PER_SETTLE, type ReconciliationNote, reserveSaleSchema, type TicketNumbers } from '../domain/reserves';
 import type { SoldItem } from '../domain/sales';
 import { toEnglish } from '../i18n/messages';
-import { describeNote, formatTicketNumbers } from '../i18n/reserveText';
+import { describeReconciliationNote, formatTicketNumbers } from '../i18n/reserveText';
 import { formatTicketRanges } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type EntryDefinition } from './definition';
 import { commandFields } from './fields';
@@ -37,7 +37,7 @@ export interface OfflineSalesReport {
   /** The sales that this report added to the log. */
   readonly sales: readonly ReportedSale[];
   /** Any conflicts that were found, and any changes since the sales were made, such as a new price. */
-  readonly notes: readonly Note[];
+  readonly notes: readonly ReconciliationNote[];
 }
 
 export interface SettleResult extends AppliedResult<'settle'>, OfflineSalesReport {
@@ -51,14 +51,14 @@ export interface SettleResult extends AppliedResult<'settle'>, OfflineSalesRepor
  */
 export const settle = {
   op: 'settle',
-  notDone: 'changed',
-  command: commandSchema,
-  since: () => RESERVES_VERSION,
-  view: defineLogView({
+  refusalPhrase: 'changed',
+  commandSchema,
+  getMinVersion: () => RESERVES_VERSION,
+  logView: defineLogView({
     command: ({ reserve }: SettleCommand) => ({ reserve }),
     result: ({ sales, notes, freed }: SettleResult) => ({ sales, notes, freed }),
-    commandText: ({ reserve }) => `settle ${reserve}`,
-    resultText: (result) => `${formatTicketNumbers(result.freed)} back, ${formatSalesReport(result)}`,
+    formatCommand: ({ reserve }) => `settle ${reserve}`,
+    formatResult: (result) => `${formatTicketNumbers(result.freed)} back, ${formatSalesReport(result)}`,
   }),
 } as const satisfies EntryDefinition;
 
@@ -66,5 +66,5 @@ export function formatSalesReport({ sales, notes }: OfflineSalesReport): string 
   const saleTexts = sales.map(
     ({ sale, items }) => `sale ${sale} ${items.map(({ event, tickets }) => `${event} ${formatTicketRanges(tickets)}`).join(' + ')}`,
   );
-  return [saleTexts.join(', ') || 'no new sales', ...notes.map((note) => `[${toEnglish(describeNote(note))}]`)].join(' ');
+  return [saleTexts.join(', ') || 'no new sales', ...notes.map((note) => `[${toEnglish(describeReconciliationNote(note))}]`)].join(' ');
 }

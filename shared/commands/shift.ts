@@ -56,9 +56,9 @@ export const shift = {
   op: 'shift',
   permission: ({ action }: ShiftRequest, context) =>
     action.kind !== 'open' && action.shift !== undefined && action.shift !== context.shift ? 'clerks' : 'sell',
-  notDone: 'changed',
-  request: requestSchema,
-  command: commandSchema,
+  refusalPhrase: 'changed',
+  requestSchema,
+  commandSchema,
   help: [
     { usage: 'shift open <money> [--clerk NAME]', description: 'a drawer with so much cash in it' },
     { usage: 'shift close <money> [--shift N] [--clerk NAME]', description: 'the cash was counted: the Z report' },
@@ -93,15 +93,15 @@ export const shift = {
     const openText = expected === undefined ? 'done' : `${formatPlainAmount(expected, currency)} in the drawer`;
     return `shift ${number || 'opened offline'}: ${closed === undefined ? openText : formatDrawerCount(closed, currency)} (${requestId})`;
   },
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ op, action }: ShiftCommand) => ({ action: { op, action } }),
     result: ({ shift, closed }: ShiftResult) => ({ shift, ...(closed && { closed }) }),
-    commandText({ action: { action } }, currency) {
+    formatCommand({ action: { action } }, currency) {
       if (action.kind === 'open') return `shift open with ${formatPlainAmount(action.float, currency)}`;
       if (action.kind === 'close') return `shift close ${action.shift}`;
       return `shift ${action.kind} ${formatPlainAmount(action.cents, currency)} (${action.reason})`;
     },
-    resultText: ({ shift, closed }, currency) => (closed === undefined ? `shift ${shift}` : formatDrawerCount(closed, currency)),
+    formatResult: ({ shift, closed }, currency) => (closed === undefined ? `shift ${shift}` : formatDrawerCount(closed, currency)),
   }),
 } as const satisfies LoggedDefinition;
 

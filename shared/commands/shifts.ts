@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { SHIFT_NUMBER_MAX, shiftNumberSchema } from '../domain/ids';
 import { formatPlainAmount } from '../domain/money';
 import type { ShiftReport } from '../domain/shifts';
-import type { Definition } from './definition';
+import type { CommandDefinition } from './definition';
 import { parseInteger, parseOptional, rejectExtraWords, splitOptions } from './parsing';
 
 /** How many recent shifts are listed if the request does not ask for a specific one. */
@@ -22,7 +22,7 @@ export interface ShiftsResponse {
 export const shifts = {
   op: 'shifts',
   permission: 'reports',
-  request: requestSchema,
+  requestSchema,
   help: [{ usage: 'shifts [N]', description: `the X or Z report of shift N, or of the latest ${DEFAULT_SHIFT_LIMIT}` }],
   parse(words): ShiftsRequest {
     const [shift, ...extra] = splitOptions(words, []).positional;
@@ -31,7 +31,7 @@ export const shifts = {
   },
   formatResponse: (response: ShiftsResponse, currency: string) =>
     response.shifts.flatMap((report) => formatReport(report, currency)).join('\n') || 'no shifts yet',
-} as const satisfies Definition;
+} as const satisfies CommandDefinition;
 
 function formatReport(report: ShiftReport, currency: string): string[] {
   const { shift, kiosk, clerk, float, totals, expected, closed, movements, hasAllMovements } = report;

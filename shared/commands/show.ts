@@ -3,7 +3,7 @@ import { type KioskId, type Slot, slotSchema } from '../ballot';
 import type { EventState } from '../domain/events';
 import type { ReserveView } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
-import type { Definition } from './definition';
+import type { CommandDefinition } from './definition';
 import { parseEventId, parseIntegerOption, parseOptional, rejectExtraWords, splitOptions } from './parsing';
 
 export const SHOW_ENTRIES_MAX = 10_000;
@@ -47,7 +47,7 @@ export interface ShowSummary {
 export const show = {
   op: 'show',
   permission: 'kiosks',
-  request: requestSchema,
+  requestSchema,
   help: [{ usage: 'show [event] [--from SLOT] [--last N]', description: 'the state, then the committed log' }],
   parse(words): ShowRequest {
     const { positional, options } = splitOptions(words, ['from', 'last']);
@@ -71,4 +71,4 @@ export const show = {
     const freshness = confirmed ? 'confirmed' : `last known, not confirmed, ${ageSeconds} seconds old`;
     return `${eventsText || 'no events yet'} | members ${members.join(' ') || 'none'}, leader ${leader ?? 'none'}, applied ${applied}, ${freshness}`;
   },
-} as const satisfies Definition;
+} as const satisfies CommandDefinition;

@@ -3,7 +3,7 @@ import type { Incarnation, KioskId, Slot } from '../ballot';
 import type { Check } from '../domain/findings';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
 import { formatReserve } from '../i18n/reserveText';
-import type { Definition } from './definition';
+import type { CommandDefinition } from './definition';
 import { rejectExtraWords } from './parsing';
 
 const requestSchema = z.strictObject({
@@ -28,7 +28,9 @@ export interface StatusResponse {
   readonly role: Role;
   readonly leader: KioskId | null;
   readonly ballot: string;
+  /** The last slot that this kiosk has applied. */
   readonly applied: Slot;
+  /** This kiosk's commit index. */
   readonly committed: Slot;
   readonly members: readonly KioskId[];
   readonly connected: readonly KioskId[];
@@ -57,7 +59,7 @@ export interface StatusResponse {
 export const status = {
   op: 'status',
   permission: 'kiosks',
-  request: requestSchema,
+  requestSchema,
   help: [
     { usage: 'status [--watch]', description: 'this kiosk: role, leader, members, connections; --watch: again whenever that changes' },
   ],
@@ -84,7 +86,7 @@ export const status = {
     for (const warning of response.warnings) lines.push(`warning: ${warning}`);
     return lines.join('\n');
   },
-} as const satisfies Definition;
+} as const satisfies CommandDefinition;
 
 /** A kiosk's role in the protocol. `founding` means that it is still bootstrapping the site. */
 export type Role = 'leader' | 'follower' | 'candidate' | 'learner' | 'founding' | 'removed' | 'faulty';

@@ -30,10 +30,10 @@ export interface StolenResponse extends ResponseTo<StolenResult> {
 export const stolen = {
   op: 'stolen',
   permission: 'kiosks',
-  notDone: 'changed',
-  request: requestSchema,
-  command: commandSchema,
-  since: () => ENROLMENT_VERSION,
+  refusalPhrase: 'changed',
+  requestSchema,
+  commandSchema,
+  getMinVersion: () => ENROLMENT_VERSION,
   help: [{ usage: 'stolen <kiosk_id> ...', description: 'lock a kiosk out for good, remove it and write off its reserve' }],
   parse(words): StolenRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
@@ -44,11 +44,11 @@ export const stolen = {
   formatResponse: ({ kiosks, reserves, enrolled, requestId }: StolenResponse) =>
     `kiosk ${kiosks.join(', ')}: ${formatOutcome({ reserves })} (${requestId})` +
     (enrolled.length === 0 ? '' : `\nit enrolled kiosk ${enrolled.join(', ')}; mark any that is not yours as stolen too`),
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ kiosks }: StolenCommand) => ({ kiosks }),
     result: ({ reserves }: StolenResult) => ({ reserves }),
-    commandText: ({ kiosks }) => `stolen ${kiosks.join(' ')}`,
-    resultText: formatOutcome,
+    formatCommand: ({ kiosks }) => `stolen ${kiosks.join(' ')}`,
+    formatResult: formatOutcome,
   }),
 } as const satisfies LoggedDefinition;
 

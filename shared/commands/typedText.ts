@@ -1,6 +1,7 @@
 const QUOTE_LENGTH_MAX = 60;
 /** A word longer than this is not treated as a misspelled command. */
 const TYPO_LENGTH_MAX = 20;
+/** A word of at least this length may contain two typos. A shorter one may contain only one. */
 const LONG_WORD_LENGTH = 6;
 
 /** Quotes user input for a message. It truncates long text and replaces control characters. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { nameIdSchema } from '../domain/site';
 import { formatIdCheck, GATE_OPTIONS, hasCodeOrTicket, parseGateArguments, ticketFields } from './admit';
-import type { Definition } from './definition';
+import type { CommandDefinition } from './definition';
 import { splitOptions } from './parsing';
 
 const requestSchema = z
@@ -30,7 +30,7 @@ export interface VerifyResponse {
 export const verify = {
   op: 'verify',
   permission: 'clerk',
-  request: requestSchema,
+  requestSchema,
   help: [
     { usage: 'verify <code> [--event ID]', description: 'would it be let in? needs no network' },
     { usage: 'verify [--ticket [EVENT/]N] [--sale SALE] [--replacement N]', description: 'the same without the code' },
@@ -41,4 +41,4 @@ export const verify = {
   },
   formatResponse: ({ number, event, sale, check, checked, unreported }: VerifyResponse) =>
     `good${formatIdCheck(check)}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; this kiosk has no record of this code yet'}`,
-} as const satisfies Definition;
+} as const satisfies CommandDefinition;

@@ -64,9 +64,9 @@ export interface VoidResponse extends ResponseTo<VoidResult> {
 export const voidSale = {
   op: 'void',
   permission: ({ manager, undo }: VoidRequest) => (manager === true ? 'clerks' : undo === true ? 'sell' : 'void'),
-  notDone: 'undone',
-  request: requestSchema,
-  command: commandSchema,
+  refusalPhrase: 'undone',
+  requestSchema,
+  commandSchema,
   help: [
     {
       usage: 'void <sale> [--ticket [EVENT/]N,...] [--manager] [--id ID] [--timeout MS] [--reason TEXT]',
@@ -85,15 +85,15 @@ export const voidSale = {
   },
   formatResponse: ({ sale, tickets, used, refund, requestId }: VoidResponse, currency) =>
     `sale ${sale}: refunded ${formatRefund(refund, currency)} for ${formatTickets(tickets)}${formatUsedTickets(used)} (${requestId})`,
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ sale, tickets, reason }: VoidCommand) => ({
       sale,
       ...(tickets && { n: tickets.length }),
       ...(reason !== undefined && { reason }),
     }),
     result: ({ sale, items, total }: VoidResult) => ({ sale, ...withTicketNumbers(items), total }),
-    commandText: ({ n, sale, reason }) => `void ${n === undefined ? '' : `${n} of `}${sale}${reason === undefined ? '' : ` (${reason})`}`,
-    resultText: ({ tickets }) => `ok, ${formatTickets(tickets)} refunded`,
+    formatCommand: ({ n, sale, reason }) => `void ${n === undefined ? '' : `${n} of `}${sale}${reason === undefined ? '' : ` (${reason})`}`,
+    formatResult: ({ tickets }) => `ok, ${formatTickets(tickets)} refunded`,
   }),
 } as const satisfies LoggedDefinition;
 

@@ -38,10 +38,10 @@ export interface WriteOffResult extends AppliedResult<'write-off'> {
 export const writeOff = {
   op: 'write-off',
   permission: 'kiosks',
-  notDone: 'changed',
-  request: requestSchema,
-  command: commandSchema,
-  since: () => RESERVES_VERSION,
+  refusalPhrase: 'changed',
+  requestSchema,
+  commandSchema,
+  getMinVersion: () => RESERVES_VERSION,
   help: [
     {
       usage: 'write-off <reserve> event=N ...',
@@ -59,14 +59,14 @@ export const writeOff = {
   },
   formatResponse: (response: ResponseTo<WriteOffResult>) =>
     `reserve ${response.reserve} is written off: ${formatOutcome(response)} (${response.requestId})`,
-  view: defineLogView({
+  logView: defineLogView({
     command: ({ reserve, soldUpTo }: WriteOffCommand) => ({
       reserve,
       change: soldUpTo === 'stolen' ? soldUpTo : soldUpTo.map(({ event, upTo }) => `${event}=${upTo}`).join(' '),
     }),
     result: ({ freed, heldBack }: WriteOffResult) => ({ freed, heldBack }),
-    commandText: ({ reserve, change }) => `write-off ${reserve} ${change}`,
-    resultText: formatOutcome,
+    formatCommand: ({ reserve, change }) => `write-off ${reserve} ${change}`,
+    formatResult: formatOutcome,
   }),
 } as const satisfies LoggedDefinition;
 

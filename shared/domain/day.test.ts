@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findNextTimeOfDay, fromDateTimeInput, getDayRange, parseDay, toDateInput, toDateTimeInput } from './day';
+import { findNextTimeOfDay, fromDateTimeInput, getDayRange, parseDayRange, toDateInput, toDateTimeInput } from './day';
 
 const ZONE = 'America/Los_Angeles';
 const epochMs = (iso: string) => Date.parse(iso);
@@ -20,10 +20,13 @@ describe('a day of the site', () => {
 
 describe('a date field', () => {
   it('is a day at the site, or nothing while it is incomplete', () => {
-    expect(parseDay('2026-11-01', ZONE)).toEqual({ from: epochMs('2026-11-01T00:00:00-07:00'), to: epochMs('2026-11-02T00:00:00-08:00') });
-    for (const incomplete of ['', '2026-11', '2026-13-01', 'today']) expect(parseDay(incomplete, ZONE)).toBeNull();
+    expect(parseDayRange('2026-11-01', ZONE)).toEqual({
+      from: epochMs('2026-11-01T00:00:00-07:00'),
+      to: epochMs('2026-11-02T00:00:00-08:00'),
+    });
+    for (const incomplete of ['', '2026-11', '2026-13-01', 'today']) expect(parseDayRange(incomplete, ZONE)).toBeNull();
     expect(toDateInput(epochMs('2026-11-29T03:30:00Z'), ZONE)).toBe('2026-11-28');
-    expect(parseDay(toDateInput(epochMs('2026-11-29T03:30:00Z'), ZONE), ZONE)).toEqual(
+    expect(parseDayRange(toDateInput(epochMs('2026-11-29T03:30:00Z'), ZONE), ZONE)).toEqual(
       getDayRange(epochMs('2026-11-29T03:30:00Z'), ZONE, 0),
     );
   });

@@ -47,25 +47,25 @@ export function fromWallClock(wallTime: number, timeZone: string): number {
 }
 
 /** A calendar day, from midnight (inclusive) to the next midnight (exclusive), in ms since 1970. */
-export interface Day {
+export interface DayRange {
   readonly from: number;
   readonly to: number;
 }
 
 /** Returns the day that begins at `midnight`, which is a wall-clock time as returned by `toWallClock`. */
-function toDay(midnight: number, timeZone: string): Day {
+function toDayRange(midnight: number, timeZone: string): DayRange {
   return { from: fromWallClock(midnight, timeZone), to: fromWallClock(midnight + MS_PER_DAY, timeZone) };
 }
 
 /** Returns the calendar day, in the given time zone, that lies `daysAgo` days before `now`. */
-export function getDayRange(now: number, timeZone: string, daysAgo: number): Day {
-  return toDay(Math.floor(toWallClock(now, timeZone) / MS_PER_DAY) * MS_PER_DAY - daysAgo * MS_PER_DAY, timeZone);
+export function getDayRange(now: number, timeZone: string, daysAgo: number): DayRange {
+  return toDayRange(Math.floor(toWallClock(now, timeZone) / MS_PER_DAY) * MS_PER_DAY - daysAgo * MS_PER_DAY, timeZone);
 }
 
 /** Parses the value of a date input, such as `2026-11-28`. Returns null if the date is incomplete. */
-export function parseDay(date: string, timeZone: string): Day | null {
+export function parseDayRange(date: string, timeZone: string): DayRange | null {
   const midnight = /^\d{4}-\d{2}-\d{2}$/.test(date) ? Date.parse(`${date}T00:00:00Z`) : Number.NaN;
-  return Number.isNaN(midnight) ? null : toDay(midnight, timeZone);
+  return Number.isNaN(midnight) ? null : toDayRange(midnight, timeZone);
 }
 
 /** Formats a time, in ms since 1970, as the value of a date input. */

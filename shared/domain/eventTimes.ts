@@ -1,4 +1,4 @@
-import type { Day } from './day';
+import type { DayRange } from './day';
 
 // The page loads this file at start-up, so it must not import schemas.
 
@@ -65,7 +65,7 @@ export function sortByDate<E extends EventTimes>(events: readonly E[], now: numb
 }
 
 /** Which tickets a gate accepts: those for one event (given by its id), or those for any event on a given day. */
-export type GateScope = string | Day;
+export type GateScope = string | DayRange;
 
 /** Reports whether a gate accepts tickets for an event. `now` is in ms since 1970. */
 export function gateAcceptsEvent(gate: GateScope, event: EventTimes & { readonly id: string }, now: number): boolean {
@@ -78,7 +78,7 @@ export function gateAcceptsEvent(gate: GateScope, event: EventTimes & { readonly
  * - an event that began on an earlier day and is still running
  * - an event without a start time, until it ends
  */
-export function isOnDay(event: EventTimes, { from, to }: Day, now: number): boolean {
+export function isOnDay(event: EventTimes, { from, to }: DayRange, now: number): boolean {
   const doorsOpenAt = getDoorsOpenTime(event);
   if (doorsOpenAt === null) return !isOver(event, now);
   return doorsOpenAt < to && (Date.parse(event.starts!) >= from || !isOver(event, now));

@@ -24,12 +24,12 @@ function getDecimalPlaces(currency: string): number {
  * Returns how many cents make one unit of the currency, for example 1 for yen and 1000 for dinars. In this code, a "cent" is the smallest
  * unit of any currency, and all amounts are whole numbers of cents.
  */
-export function centsPerUnit(currency: string): number {
+export function getCentsPerCurrencyUnit(currency: string): number {
   return 10 ** getDecimalPlaces(currency);
 }
 
 /** The value of each currency's smallest coin, in cents. Currencies that are not listed default to 1. */
-const SMALLEST_COINS: Readonly<Record<string, number>> = {
+const SMALLEST_COIN_CENTS: Readonly<Record<string, number>> = {
   AUD: 5,
   CAD: 5,
   CHF: 5,
@@ -49,7 +49,7 @@ const SMALLEST_COINS: Readonly<Record<string, number>> = {
 
 /** Rounds an amount to the currency's smallest coin. For example, 12.53 francs become 12.55. */
 export function roundToCoins(cents: number, currency: string): number {
-  const coin = SMALLEST_COINS[currency] ?? 1;
+  const coin = SMALLEST_COIN_CENTS[currency] ?? 1;
   return Math.round(cents / coin) * coin;
 }
 
@@ -61,7 +61,7 @@ export function getCurrencyFormatOptions(currency: string): Intl.NumberFormatOpt
 
 /** Formats an amount without a currency symbol. For example, 1250 becomes "12.50" in dollars and "1250" in yen. */
 export function formatPlainAmount(cents: number, currency: string): string {
-  return (cents / centsPerUnit(currency)).toFixed(getDecimalPlaces(currency));
+  return (cents / getCentsPerCurrencyUnit(currency)).toFixed(getDecimalPlaces(currency));
 }
 
 /** Matches a number with thousands separators, which must all be the same. Groups of two digits are allowed, as in India. */

@@ -4,12 +4,12 @@
  */
 export const PAPER_TYPES = ['roll80', 'roll58', 'sheet'] as const;
 export type Paper = (typeof PAPER_TYPES)[number];
-export type Roll = Exclude<Paper, 'sheet'>;
+export type RollPaper = Exclude<Paper, 'sheet'>;
 
 /** The resolution of receipt printers, which is usually given as 203 dpi. */
 export const DOTS_PER_MM = 8;
 /** The printable width of each roll. A page on a roll is exactly this wide, so it fits whether a driver centres it or aligns it left. */
-export const ROLL_WIDTHS_MM: Readonly<Record<Roll, number>> = { roll80: 72, roll58: 48 };
+export const ROLL_WIDTHS_MM: Readonly<Record<RollPaper, number>> = { roll80: 72, roll58: 48 };
 
 export interface PageSize {
   readonly widthMm: number;
@@ -17,8 +17,8 @@ export interface PageSize {
 }
 
 export const SHEET_FORMATS = ['a4', 'letter'] as const;
-export type Sheet = (typeof SHEET_FORMATS)[number];
-export const SHEET_SIZES: Readonly<Record<Sheet, PageSize>> = {
+export type SheetFormat = (typeof SHEET_FORMATS)[number];
+export const SHEET_SIZES: Readonly<Record<SheetFormat, PageSize>> = {
   a4: { widthMm: 210, heightMm: 297 },
   letter: { widthMm: 215.9, heightMm: 279.4 },
 };
@@ -30,7 +30,13 @@ const LETTER_COUNTRIES = ['BZ', 'CA', 'CL', 'CO', 'CR', 'GT', 'MX', 'NI', 'PA', 
  * Returns the usual sheet size in the site's country. The country is inferred from the time zone, or from the currency if the zone belongs
  * to no country (UTC, for example).
  */
-export function chooseSheetSize({ timeZone, currency = '' }: { readonly timeZone: string; readonly currency?: string | undefined }): Sheet {
+export function chooseSheetSize({
+  timeZone,
+  currency = '',
+}: {
+  readonly timeZone: string;
+  readonly currency?: string | undefined;
+}): SheetFormat {
   // Resolve an alias such as US/Pacific to its canonical name, which is what `listCountryZones` returns.
   const zone = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
   const isGeographicZone = zone.includes('/') && !zone.startsWith('Etc/');

@@ -96,8 +96,8 @@ const sale = saleIdSchema;
 const scanSchema = z.strictObject({ kiosk: kioskIdSchema, at: z.int().min(0) });
 const scannedFields = { sale, event: nameIdSchema, number: z.int().min(1), scan: scanSchema };
 
-/** A conflict or change found while recording an offline sale or scan in the log. `describeNote` turns it into a message. */
-const noteSchema = z.discriminatedUnion('kind', [
+/** A conflict or change found while recording an offline sale or scan in the log. `describeReconciliationNote` turns it into a message. */
+const reconciliationNoteSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('sold_twice'), sale, other: sale, event: nameIdSchema, number: ticketNumberSchema }),
   /**
    * One request resulted in two sales, `sale` and `other`. With `repeated`, both stay valid. With `replaced`, `other` was an attempt that
@@ -112,7 +112,7 @@ const noteSchema = z.discriminatedUnion('kind', [
   /** An offline gate admitted a ticket that was refunded, or that is invalid for another reason. */
   z.strictObject({ kind: z.literal('admitted_invalid'), ...scannedFields }),
 ]);
-export type Note = z.infer<typeof noteSchema>;
+export type ReconciliationNote = z.infer<typeof reconciliationNoteSchema>;
 
 /** The state of the reserves, as stored in a snapshot's header. */
 export const reservesSchema = z.strictObject({
@@ -124,7 +124,7 @@ export const reservesSchema = z.strictObject({
    */
   borrowers: z.array(z.strictObject({ kiosk: kioskIdSchema, newest: reserveIdSchema, leavingUntil: z.int().min(0) })),
   /** The notes that need a manager's attention. `at` is the log time at which the alarm was raised. */
-  alarms: z.array(z.strictObject({ note: noteSchema, at: z.int().min(0) })),
+  alarms: z.array(z.strictObject({ note: reconciliationNoteSchema, at: z.int().min(0) })),
 });
 export type ReservesState = z.infer<typeof reservesSchema>;
 
@@ -158,5 +158,5 @@ export interface LocalReserveView {
   /** For each event, the unreported check-ins minus the unreported check-outs. */
   readonly inside: readonly { readonly event: string; readonly n: number }[];
   /** The kiosk's latest report of offline sales to the log, or null if it has made none since it started. */
-  readonly reported: { readonly reserve: string; readonly sales: number; readonly notes: readonly Note[] } | null;
+  readonly reported: { readonly reserve: string; readonly sales: number; readonly notes: readonly ReconciliationNote[] } | null;
 }

@@ -95,7 +95,10 @@ export function toBlindReport(report: ShiftReport): BlindShiftReport {
 export interface DrawerCount {
   /** The number of the Z report. These numbers are consecutive across the whole site. */
   readonly z: number;
+  /** Cash that should be in the drawer. */
   readonly expected: number;
+  /** Cash that the clerk counted. */
   readonly counted: number;
+  /** The counted cash minus the expected cash. */
   readonly difference: number;
 }

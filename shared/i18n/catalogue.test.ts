@@ -132,7 +132,7 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
         (kind) => [localized('change_not_allowed', kind, 5), ['5']] as const,
       ),
       ...PERMISSIONS.map((permission) => [localized('not_permitted', permission), []] as const),
-      ...LOGGED_COMMANDS.map(({ notDone }) => [localized('expired', notDone), []] as const),
+      ...LOGGED_COMMANDS.map(({ refusalPhrase }) => [localized('expired', refusalPhrase), []] as const),
     ] as const) {
       const text = formatMessage(message);
       expect(text).not.toBe(toEnglish(message));

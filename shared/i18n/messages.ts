@@ -1,6 +1,6 @@
 import { errors, type LocalizedMessage, type MessageCode, formatMessage as toEnglish } from './en/errors';
 
-export { type BootstrapWait, type FileOperation, type NotDone, type NotSelling, notSelling as formatNotSelling } from './en/errors';
+export { type BootstrapWait, type FileOperation, type NotSelling, notSelling as formatNotSelling, type RefusalPhrase } from './en/errors';
 export { type LocalizedMessage, type MessageCode, toEnglish };
 
 export const MESSAGE_CODES = Object.keys(errors) as readonly MessageCode[];

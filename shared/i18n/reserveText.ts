@@ -1,11 +1,11 @@
 // This file imports no schemas, because the page loads it at start-up.
 
-import type { Note, ReserveView, TicketNumbers } from '../domain/reserves';
+import type { ReconciliationNote, ReserveView, TicketNumbers } from '../domain/reserves';
 import { type LocalizedMessage, localized } from './messages';
 import { formatTicketRanges } from './ticketText';
 
 /** Converts a note about an offline sale or scan to a message. Scan times are shown in `timeZone`. */
-export function describeNote(note: Note, timeZone = 'UTC'): LocalizedMessage {
+export function describeReconciliationNote(note: ReconciliationNote, timeZone = 'UTC'): LocalizedMessage {
   const zoned = ({ at }: { at: number }) => ({ at, timeZone });
   switch (note.kind) {
     case 'sold_twice':

@@ -13,7 +13,7 @@ import { isCaughtUp, isMember, isOnline } from './members';
 export type ReadinessTexts = Pick<Catalogue, 'ready' | 'print' | 'locale' | 'notSelling'>;
 
 /** The parts of a kiosk's view that the checks need. */
-export type SiteFacts = Pick<KioskView, 'kiosk' | 'kiosks' | 'why' | 'reserves' | 'pending'>;
+export type SiteFacts = Pick<KioskView, 'kiosk' | 'kiosks' | 'notSellingCause' | 'reserves' | 'pending'>;
 
 export interface KioskFacts {
   readonly site: SiteFacts;
@@ -36,7 +36,7 @@ export const KIOSK_CHECKS = {
   links: checkLinks,
   version: withReport(checkVersion),
   clock: withReport(({ clockOffMs }, { site }, texts) =>
-    site.kiosks.filter(isOnline).length > 1 || clockOffMs !== 0 ? checkClock(clockOffMs, texts) : good(texts.ready.clock.onlyKiosk),
+    site.kiosks.filter(isOnline).length > 1 || clockOffMs !== 0 ? checkClock(clockOffMs, texts) : goodFinding(texts.ready.clock.onlyKiosk),
   ),
   disk: withReport(({ disk }, _facts, texts) => (disk === null ? null : checkDisk(disk, texts))),
   printer: withReport(({ printer }, _facts, texts) => checkPrinter(printer, texts)),
@@ -48,33 +48,33 @@ export type CheckName = keyof typeof KIOSK_CHECKS;
 
 /** Checks a kiosk's clock. `offsetMs` is how far it is ahead of the other kiosks' clocks, and is negative if it is behind. */
 export function checkClock(offsetMs: number, { ready: { clock } }: ReadinessTexts): Finding {
-  if (Math.abs(offsetMs) <= SKEW_WARNING_MS) return good(clock.good);
-  const what = (offsetMs > 0 ? clock.ahead : clock.behind)(formatMs(offsetMs));
-  return (Math.abs(offsetMs) > SKEW_CRITICAL_MS ? bad : warning)(what, clock.remedy);
+  if (Math.abs(offsetMs) <= SKEW_WARNING_MS) return goodFinding(clock.good);
+  const what = (offsetMs > 0 ? clock.ahead : clock.behind)(formatDuration(offsetMs));
+  return (Math.abs(offsetMs) > SKEW_CRITICAL_MS ? badFinding : warningFinding)(what, clock.remedy);
 }
 
 /** Checks a kiosk's free disk space, in MB. `silent` means that the disk does not respond. */
 export function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }: ReadinessTexts): Finding {
-  if (freeMb === 'silent') return bad(disk.unresponsive, disk.unresponsiveRemedy);
+  if (freeMb === 'silent') return badFinding(disk.unresponsive, disk.unresponsiveRemedy);
   const what = disk.free(freeMb < MB_PER_GB ? `${freeMb} MB` : `${(freeMb / MB_PER_GB).toLocaleString(locale)} GB`);
-  if (freeMb >= FREE_SPACE_WARNING_MB) return good(what);
-  return (freeMb < FREE_SPACE_CRITICAL_MB ? bad : warning)(what, disk.fullRemedy);
+  if (freeMb >= FREE_SPACE_WARNING_MB) return goodFinding(what);
+  return (freeMb < FREE_SPACE_CRITICAL_MB ? badFinding : warningFinding)(what, disk.fullRemedy);
 }
 
 /** Checks a kiosk's printer. `printer` is null if the kiosk has no window. */
 export function checkPrinter(printer: PrinterSummary | null, { ready, print }: ReadinessTexts): Finding {
-  if (printer === null) return notApplicable(ready.printer.noWindow);
+  if (printer === null) return notApplicableFinding(ready.printer.noWindow);
   const { label, state } = printer;
-  if (label === null) return warning(ready.printer.folder, ready.printer.folderRemedy);
+  if (label === null) return warningFinding(ready.printer.folder, ready.printer.folderRemedy);
   const what = `${label}: ${print.printerStates[state]}`;
-  return isPrinterUsable(state) ? good(what) : bad(what, print.remedies[state]);
+  return isPrinterUsable(state) ? goodFinding(what) : badFinding(what, print.remedies[state]);
 }
 
 /** Checks that this kiosk can sell as part of a majority. */
-export function checkCanSell({ kiosk, kiosks, why }: SiteFacts, { ready: { sales }, notSelling }: ReadinessTexts): Finding {
+export function checkCanSell({ kiosk, kiosks, notSellingCause }: SiteFacts, { ready: { sales }, notSelling }: ReadinessTexts): Finding {
   const members = kiosks.filter(isMember);
-  if (why === null) return good(sales.good(members.filter(isOnline).length, members.length));
-  return bad(sales.stopped, 'said' in why ? notSelling(why, kiosk.id) : sales.remedy);
+  if (notSellingCause === null) return goodFinding(sales.good(members.filter(isOnline).length, members.length));
+  return badFinding(sales.stopped, 'said' in notSellingCause ? notSelling(notSellingCause, kiosk.id) : sales.remedy);
 }
 
 /**
@@ -85,13 +85,13 @@ export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { b
   const newest = findNewestBackup(kiosks, now);
   // Status reports from other kiosks are not persisted. After a restart, we know nothing about a kiosk's backups until it reports again.
   const unheard = kiosks.filter((kiosk) => isMember(kiosk) && kiosk.stolen === null && !isOnline(kiosk) && kiosk.report === null);
-  if (newest === null && unheard.length > 0) return warning(backup.unknown(formatIds(unheard)), backup.unknownRemedy);
-  if (newest === null) return warning(backup.noneInSite, backup.siteRemedy);
-  const what = backup.newest(formatMs(newest.ageMs), newest.kiosk);
-  if (newest.ageMs >= BACKUP_STALE_MS) return warning(what, backup.remedy);
+  if (newest === null && unheard.length > 0) return warningFinding(backup.unknown(formatIds(unheard)), backup.unknownRemedy);
+  if (newest === null) return warningFinding(backup.noneInSite, backup.siteRemedy);
+  const what = backup.newest(formatDuration(newest.ageMs), newest.kiosk);
+  if (newest.ageMs >= BACKUP_STALE_MS) return warningFinding(what, backup.remedy);
   const withOtherDisk = kiosks.filter(({ report }) => !report?.backup?.isOnOwnDisk);
   const isSafe = (findNewestBackup(withOtherDisk, now)?.ageMs ?? BACKUP_STALE_MS) < BACKUP_STALE_MS;
-  return isSafe ? good(what) : warning(what, backup.ownDiskRemedy);
+  return isSafe ? goodFinding(what) : warningFinding(what, backup.ownDiskRemedy);
 }
 
 /** Returns the member with the newest good backup, and that backup's age, or null if none has reported one. */
@@ -113,27 +113,30 @@ function getBackupAgeMs({ backup, clockOffMs }: KioskReport, now: number): numbe
 }
 
 function checkLinks({ site, kiosk }: KioskFacts, { ready: { links } }: ReadinessTexts): Finding {
-  if (kiosk.stolen !== null && isMember(kiosk)) return bad(links.stolen, links.stolenRemedy);
+  if (kiosk.stolen !== null && isMember(kiosk)) return badFinding(links.stolen, links.stolenRemedy);
   if (!isOnline(kiosk))
-    return bad(kiosk.heardMs === null ? links.neverSeen : links.unreachable(formatMs(kiosk.heardMs)), links.unreachableRemedy);
-  if (kiosk.standing === 'lost') return bad(links.lost, links.lostRemedy);
-  if (!isMember(kiosk)) return warning(links.notMember, links.notMemberRemedy);
+    return badFinding(
+      kiosk.msSinceHeard === null ? links.neverSeen : links.unreachable(formatDuration(kiosk.msSinceHeard)),
+      links.unreachableRemedy,
+    );
+  if (kiosk.membership === 'lost') return badFinding(links.lost, links.lostRemedy);
+  if (!isMember(kiosk)) return warningFinding(links.notMember, links.notMemberRemedy);
   const others = site.kiosks.filter((other) => other !== kiosk && isMember(other));
-  if (others.length === 0) return good(links.onlyKiosk);
+  if (others.length === 0) return goodFinding(links.onlyKiosk);
   // Check only the links to running kiosks. A kiosk that is switched off is reported once, not as a missing link at every other kiosk.
-  const running = others.filter(({ id }) => site.kiosks.some((other) => other.reaches?.includes(id)));
-  const missing = running.filter(({ id }) => kiosk.reaches?.includes(id) === false);
-  if (missing.length > 0) return warning(links.missing(formatIds(missing)), links.missingRemedy);
-  if (running.length === 0) return bad(links.none, links.missingRemedy);
-  if (!isCaughtUp(kiosk)) return warning(links.behind, links.behindRemedy);
-  if (kiosk.report?.isSelling === false && site.why === null) return bad(links.notSelling, links.notSellingRemedy);
-  return good(links.good(formatIds(running)));
+  const running = others.filter(({ id }) => site.kiosks.some((other) => other.reachablePeers?.includes(id)));
+  const missing = running.filter(({ id }) => kiosk.reachablePeers?.includes(id) === false);
+  if (missing.length > 0) return warningFinding(links.missing(formatIds(missing)), links.missingRemedy);
+  if (running.length === 0) return badFinding(links.none, links.missingRemedy);
+  if (!isCaughtUp(kiosk)) return warningFinding(links.behind, links.behindRemedy);
+  if (kiosk.report?.isSelling === false && site.notSellingCause === null) return badFinding(links.notSelling, links.notSellingRemedy);
+  return goodFinding(links.good(formatIds(running)));
 }
 
 function checkVersion({ version }: KioskReport, { site }: KioskFacts, { ready }: ReadinessTexts): Finding {
   const versions = site.kiosks.filter(isMember).flatMap(({ report }) => report?.version ?? []);
   const newest = [version, ...versions].sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0]!;
-  return version === newest ? good(version) : warning(ready.version.older(version, newest), ready.version.remedy);
+  return version === newest ? goodFinding(version) : warningFinding(ready.version.older(version, newest), ready.version.remedy);
 }
 
 function checkReserve(
@@ -142,20 +145,20 @@ function checkReserve(
   { ready: { reserve } }: ReadinessTexts,
 ): Finding {
   const reserves = site.reserves.filter((held) => held.kiosk === kiosk.id);
-  if (reserves.some(({ state }) => state === 'lost')) return warning(reserve.lost, reserve.lostRemedy);
-  if (unreported > 0) return warning(reserve.unreported(unreported), reserve.unreportedRemedy);
+  if (reserves.some(({ state }) => state === 'lost')) return warningFinding(reserve.lost, reserve.lostRemedy);
+  if (unreported > 0) return warningFinding(reserve.unreported(unreported), reserve.unreportedRemedy);
   const count = reserves.flatMap(({ state, items }) => (state === 'open' ? items : [])).flatMap(({ tickets }) => tickets).length;
-  if (count > 0) return good(reserve.holds(count));
-  return expectsReserve ? warning(reserve.missing, reserve.missingRemedy) : notApplicable(reserve.none);
+  if (count > 0) return goodFinding(reserve.holds(count));
+  return expectsReserve ? warningFinding(reserve.missing, reserve.missingRemedy) : notApplicableFinding(reserve.none);
 }
 
 function checkBackup(report: KioskReport, { now }: KioskFacts, { ready: { backup } }: ReadinessTexts): Finding {
-  if (report.backup === null) return notApplicable(backup.notHere);
+  if (report.backup === null) return notApplicableFinding(backup.notHere);
   const ageMs = getBackupAgeMs(report, now);
-  const what = ageMs === null ? backup.never : backup.age(formatMs(ageMs));
-  if (report.backup.hasFailed) return warning(backup.failed(what), backup.remedy);
-  if (ageMs === null || ageMs >= BACKUP_STALE_MS) return warning(what, backup.remedy);
-  return report.backup.isOnOwnDisk ? warning(what, backup.ownDiskRemedy) : good(what);
+  const what = ageMs === null ? backup.never : backup.age(formatDuration(ageMs));
+  if (report.backup.hasFailed) return warningFinding(backup.failed(what), backup.remedy);
+  if (ageMs === null || ageMs >= BACKUP_STALE_MS) return warningFinding(what, backup.remedy);
+  return report.backup.isOnOwnDisk ? warningFinding(what, backup.ownDiskRemedy) : goodFinding(what);
 }
 
 function withReport(check: (report: KioskReport, facts: KioskFacts, texts: ReadinessTexts) => Finding | null) {
@@ -166,22 +169,22 @@ function formatIds(kiosks: readonly KioskSummary[]): string {
   return kiosks.map(({ id }) => id).join(', ');
 }
 
-function formatMs(ms: number): string {
+function formatDuration(ms: number): string {
   return formatAge(Math.round(Math.abs(ms) / MS_PER_SECOND));
 }
 
-function good(what: string): Finding {
+function goodFinding(what: string): Finding {
   return { state: 'good', what, remedy: null };
 }
 
-function notApplicable(what: string): Finding {
-  return { ...good(what), isNotApplicable: true };
+function notApplicableFinding(what: string): Finding {
+  return { ...goodFinding(what), isNotApplicable: true };
 }
 
-function warning(what: string, remedy: string): Finding {
+function warningFinding(what: string, remedy: string): Finding {
   return { state: 'warning', what, remedy };
 }
 
-function bad(what: string, remedy: string): Finding {
+function badFinding(what: string, remedy: string): Finding {
   return { state: 'bad', what, remedy };
 }

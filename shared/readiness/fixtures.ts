@@ -6,7 +6,7 @@ import type { SiteFacts } from './checks';
 /** How a kiosk differs from a member without faults. */
 export type Differences = Partial<Omit<KioskSummary, 'report'>> & { readonly report?: Partial<KioskReport> | null };
 
-export const AWAY = { linked: false, commitIndex: null, lag: null, reaches: null, heardMs: 180_000 } as const;
+export const AWAY = { isConnected: false, commitIndex: null, lag: null, reachablePeers: null, msSinceHeard: 180_000 } as const;
 
 /** Returns what kiosk 1 knows of a site in which all running kiosks are linked with each other. The kiosks are numbered from 1. */
 export function createSite(kiosks: readonly Differences[], site: Partial<SiteFacts> = {}): SiteFacts {
@@ -17,21 +17,21 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
       id,
       name: `Gate ${id}`,
       address: '',
-      standing: 'member',
-      leader: id === 1,
-      self: id === 1,
-      linked: true,
+      membership: 'member',
+      isLeader: id === 1,
+      isSelf: id === 1,
+      isConnected: true,
       commitIndex: 1_000,
       lag: 0,
-      heardMs: 0,
-      reaches: running.filter((other) => other !== id),
+      msSinceHeard: 0,
+      reachablePeers: running.filter((other) => other !== id),
       report: report === null ? null : { ...GOOD_REPORT, ...report },
       enrolment: null,
-      enrolled: [],
-      joining: false,
+      enrolledKiosks: [],
+      isJoining: false,
       stolen: null,
       ...differences,
     };
   });
-  return { kiosk: { id: 1, name: 'Gate 1' }, kiosks: summaries, why: null, reserves: [], pending: [], ...site };
+  return { kiosk: { id: 1, name: 'Gate 1' }, kiosks: summaries, notSellingCause: null, reserves: [], pending: [], ...site };
 }

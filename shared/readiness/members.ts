@@ -7,8 +7,8 @@ import type { KioskSummary, KioskView } from '../api/service';
 const LAG_MAX_SLOTS = 100;
 
 /** Reports whether a kiosk is a member according to the latest configuration. */
-export function isMember({ standing }: KioskSummary): boolean {
-  return standing === 'member' || standing === 'joining' || standing === 'lost';
+export function isMember({ membership }: KioskSummary): boolean {
+  return membership === 'member' || membership === 'joining' || membership === 'lost';
 }
 
 /**
@@ -27,8 +27,8 @@ export function isCaughtUp({ lag }: KioskSummary): boolean {
 const SUPERSEDED_CODES: readonly string[] = ['recovery_was_needless', 'recovered_twice', 'older_generation'];
 
 /** Reports whether this kiosk has stopped selling because the site has continued elsewhere, without it. */
-export function isSuperseded({ why }: KioskView): boolean {
-  return why !== null && 'said' in why && SUPERSEDED_CODES.includes(why.said.code);
+export function isSuperseded({ notSellingCause }: KioskView): boolean {
+  return notSellingCause !== null && 'said' in notSellingCause && SUPERSEDED_CODES.includes(notSellingCause.said.code);
 }
 
 /**
@@ -37,8 +37,8 @@ export function isSuperseded({ why }: KioskView): boolean {
  */
 export function isOnlyMember(view: KioskView): boolean {
   if (view.memberCount === 0) return false;
-  const withData = view.kiosks.filter((kiosk) => isMember(kiosk) && kiosk.standing !== 'lost');
-  return withData.some(({ self }) => self) && !withData.some(({ self, stolen }) => !self && stolen === null) && !isSuperseded(view);
+  const withData = view.kiosks.filter((kiosk) => isMember(kiosk) && kiosk.membership !== 'lost');
+  return withData.some(({ isSelf }) => isSelf) && !withData.some(({ isSelf, stolen }) => !isSelf && stolen === null) && !isSuperseded(view);
 }
 
 /** Reports whether kiosk `id` might be selling offline, because it is unreachable and has an open reserve. */

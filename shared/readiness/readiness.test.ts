@@ -39,13 +39,13 @@ it('finds no fault in a good site, even one of a single kiosk', () => {
 
 it.each<[string, Differences]>([
   ['links, bad: Can’t be reached; last heard 3 min ago', AWAY],
-  ['links, bad: Can’t be reached; not heard since this kiosk started', { ...AWAY, heardMs: null, report: null }],
+  ['links, bad: Can’t be reached; not heard since this kiosk started', { ...AWAY, msSinceHeard: null, report: null }],
   ['links, bad: Marked as stolen, but still a member', { ...AWAY, stolen: 'here' }],
-  ['links, bad: It has lost its data, and has no vote', { standing: 'lost' }],
+  ['links, bad: It has lost its data, and has no vote', { membership: 'lost' }],
   ['links, bad: Linked, but not selling', { report: { isSelling: false } }],
-  ['links, warning: No link with kiosk 3', { reaches: [1] }],
+  ['links, warning: No link with kiosk 3', { reachablePeers: [1] }],
   ['links, warning: Catching up with the others', { lag: 500 }],
-  ['links, warning: Not a member of the site', { standing: 'learner' }],
+  ['links, warning: Not a member of the site', { membership: 'learner' }],
   ['version, warning: 1.8.10, but another kiosk has 1.9.0', { report: { version: '1.8.10' } }],
   ['clock, warning: 2 min behind the others', { report: { clockOffMs: -120_000 } }],
   ['clock, bad: 60 min ahead of the others', { report: { clockOffMs: HOUR_MS } }],
@@ -82,19 +82,19 @@ it('takes the reserves from the log', () => {
 });
 
 it('shows what was last known of an unreachable member first, and leaves out a retired kiosk', () => {
-  const { kiosks, faultCount } = assess([BACKED_UP, {}, { ...AWAY, report: { disk: 100 } }, { ...AWAY, standing: 'none' }]);
+  const { kiosks, faultCount } = assess([BACKED_UP, {}, { ...AWAY, report: { disk: 100 } }, { ...AWAY, membership: 'none' }]);
   expect([kiosks.length, faultCount]).toEqual([3, 1]);
   expect(kiosks[0]!.checks).toContainEqual(expect.objectContaining({ name: 'disk', what: '100 MB free', isLastKnown: true }));
 });
 
 it('does not claim after a restart that the site has no backups while a member has not been heard from', () => {
-  const { site, kiosks } = assess([{}, {}, { ...AWAY, heardMs: null, report: null }]);
+  const { site, kiosks } = assess([{}, {}, { ...AWAY, msSinceHeard: null, report: null }]);
   expect(kiosks[0]!.checks.map(({ name }) => name)).toEqual(['links']);
   expect(site[1]).toMatchObject({ state: 'warning', what: 'No backup is known here, but kiosk 3 has not been heard from' });
 });
 
 it('says that a kiosk without a majority does not sell', () => {
-  const faults = listFaults([BACKED_UP, AWAY, AWAY], { why: { kind: 'no_majority', reached: 1, members: 3 } });
+  const faults = listFaults([BACKED_UP, AWAY, AWAY], { notSellingCause: { kind: 'no_majority', reached: 1, members: 3 } });
   expect(faults.map((fault) => fault.split(':')[0])).toEqual(['sales, bad', '2 links, bad', '3 links, bad', '1 links, bad']);
 });
 
@@ -106,7 +106,7 @@ it.each<[string, readonly Differences[], string]>([
   ['one at a kiosk whose clock is days behind', [{}, { report: { ...backupOf(100), clockOffMs: -99 * HOUR_MS } }], 'good'],
   ['one on a kiosk’s own disk, and an old one on a stick', [ON_OWN_DISK, { report: backupOf(40) }], 'warning'],
   ['one from the future', [{}, { report: backupOf(-100) }], 'warning'],
-  ['one at a retired kiosk', [{}, { ...BACKED_UP, standing: 'none' }], 'warning'],
+  ['one at a retired kiosk', [{}, { ...BACKED_UP, membership: 'none' }], 'warning'],
   ['one at a stolen kiosk', [{}, { ...BACKED_UP, stolen: 'here' }], 'warning'],
 ])('judges the backups of the site: %s', (_name, kiosks, state) => {
   expect(assess(kiosks).site).toContainEqual(expect.objectContaining({ name: 'backups', state }));

@@ -47,7 +47,7 @@ export function assessReadiness(site: SiteFacts, now: number, texts: ReadinessTe
 /** Returns the check results for this kiosk and for the site as a whole in one list, for the `doctor` command. */
 export function listLocalChecks(facts: SiteFacts, now: number, texts: ReadinessTexts): readonly Check[] {
   const { site, kiosks } = assessReadiness(facts, now, texts);
-  const { checks, switchOff } = kiosks.find(({ kiosk }) => kiosk.self)!;
+  const { checks, switchOff } = kiosks.find(({ kiosk }) => kiosk.isSelf)!;
   const advice = switchOff.kind === 'yes' ? texts.ready.canSwitchOff : texts.ready.keepOn;
   return [
     ...checks.map(({ name, state, what, remedy }) => ({ name, state, what, remedy })),

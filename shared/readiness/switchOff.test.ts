@@ -13,8 +13,8 @@ const STATES: readonly { name: string; kiosk: Differences; seat: boolean; vote: 
   { name: 'unreported', kiosk: { report: { unreported: 2 } }, seat: true, vote: true, history: true },
   { name: 'away', kiosk: AWAY, seat: true, vote: false, history: false },
   { name: 'behind', kiosk: { lag: 900 }, seat: true, vote: false, history: false },
-  { name: 'lost', kiosk: { standing: 'lost' }, seat: true, vote: false, history: true },
-  { name: 'learner', kiosk: { standing: 'learner' }, seat: false, vote: false, history: false },
+  { name: 'lost', kiosk: { membership: 'lost' }, seat: true, vote: false, history: true },
+  { name: 'learner', kiosk: { membership: 'learner' }, seat: false, vote: false, history: false },
 ];
 
 const YEAR_MS = 365 * 86_400_000;
@@ -55,7 +55,7 @@ it.each([3, 4, 5])('says yes exactly if one of the others can still lead, for al
   for (const isUp of combinations([true, false], pairs.length)) {
     const links = pairs.filter((_, index) => isUp[index]);
     const site = createSite(
-      ids.map((id) => ({ reaches: links.filter((link) => link.includes(id)).map(([a, b]) => (a === id ? b! : a!)) })),
+      ids.map((id) => ({ reachablePeers: links.filter((link) => link.includes(id)).map(([a, b]) => (a === id ? b! : a!)) })),
     );
     const ends = links.filter((link) => !link.includes(1)).flat();
     const hasLeader = ids.some((id) => 2 * (1 + ends.filter((end) => end === id).length) > n);
@@ -65,9 +65,13 @@ it.each([3, 4, 5])('says yes exactly if one of the others can still lead, for al
 
 it.each<[string, readonly Differences[], object]>([
   ['a site of one', [{}], { kind: 'onlyKiosk' }],
-  ['a site of two, with a third that is no member yet', [{}, {}, { standing: 'learner' }], { kind: 'twoKiosks' }],
+  ['a site of two, with a third that is no member yet', [{}, {}, { membership: 'learner' }], { kind: 'twoKiosks' }],
   ['four members, one of them off', [{}, {}, {}, AWAY], { kind: 'majority', blockingKiosks: [4] }],
-  ['three members and two that were retired', [{}, {}, {}, { ...AWAY, standing: 'none' }, { ...AWAY, standing: 'none' }], { kind: 'yes' }],
+  [
+    'three members and two that were retired',
+    [{}, {}, {}, { ...AWAY, membership: 'none' }, { ...AWAY, membership: 'none' }],
+    { kind: 'yes' },
+  ],
   ['a kiosk that hangs with its link open', [{}, { commitIndex: null }, {}], { kind: 'majority', blockingKiosks: [2] }],
   ['a hanging disk', [{}, {}, { report: { disk: 'silent' } }], { kind: 'majority', blockingKiosks: [3] }],
   ['a full disk', [{}, {}, { report: { disk: 0 } }], { kind: 'majority', blockingKiosks: [3] }],
@@ -79,10 +83,10 @@ it.each<[string, readonly Differences[], object]>([
   ['a kiosk that does not sell', [{}, {}, { report: { isSelling: false } }], { kind: 'majority', blockingKiosks: [3] }],
   ['a kiosk that has not reported yet', [{}, {}, { report: null }], { kind: 'majority', blockingKiosks: [3] }],
   ['a busy site', [{}, { lag: 12 }, { lag: 30 }], { kind: 'yes' }],
-  ['a link in one direction', [{}, { reaches: [1] }, {}], { kind: 'weakLinks' }],
-  ['a change that is not in force', [{}, {}, { standing: 'joining' }], { kind: 'changing' }],
-  ['a newcomer that is about to add itself', [{}, {}, {}, { standing: 'learner', joining: true }], { kind: 'changing' }],
-  ['a newcomer that never came', [{}, {}, {}, { ...AWAY, standing: 'none', joining: true }], { kind: 'yes' }],
+  ['a link in one direction', [{}, { reachablePeers: [1] }, {}], { kind: 'weakLinks' }],
+  ['a change that is not in force', [{}, {}, { membership: 'joining' }], { kind: 'changing' }],
+  ['a newcomer that is about to add itself', [{}, {}, {}, { membership: 'learner', isJoining: true }], { kind: 'changing' }],
+  ['a newcomer that never came', [{}, {}, {}, { ...AWAY, membership: 'none', isJoining: true }], { kind: 'yes' }],
   ['a stolen member', [{}, {}, {}, {}, { ...AWAY, stolen: 'logged' }], { kind: 'changing' }],
   ['the only history', [{}, { report: { hasHistory: false } }, { report: { hasHistory: false } }], { kind: 'onlyHistory' }],
   ['offline sales', [{ report: { unreported: 1 } }, {}, {}], { kind: 'unreported' }],

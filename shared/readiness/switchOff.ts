@@ -27,7 +27,7 @@ export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 
   const members = kiosks.filter(isMember);
   const others = members.filter(({ id }) => id !== kiosk.id);
   // Skip these checks for a kiosk without a vote, because it can't affect the majority.
-  if (isMember(kiosk) && kiosk.standing !== 'lost') {
+  if (isMember(kiosk) && kiosk.membership !== 'lost') {
     if (members.length <= 2) return { kind: members.length === 1 ? 'onlyKiosk' : 'twoKiosks' };
     const majority = Math.floor(members.length / 2) + 1;
     const voters = others.filter(canVote);
@@ -38,7 +38,7 @@ export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 
     if (!voters.some(canLead)) return { kind: 'weakLinks' };
     // The site's time is the median of the running members' clocks (the earlier of the middle two, for an even count). Switching a kiosk
     // off can therefore make a wrong clock the median. If that clock is years behind because of a dead battery, all kiosks stop selling.
-    const running = others.filter((other) => isOnline(other) && other.standing !== 'lost');
+    const running = others.filter((other) => isOnline(other) && other.membership !== 'lost');
     const byClock = running.toSorted((a, b) => getClockOffsetMs(a) - getClockOffsetMs(b));
     if (hasWrongClock(byClock[(byClock.length - 1) >> 1]!))
       return { kind: 'wrongClock', blockingKiosks: running.filter(hasWrongClock).map(({ id }) => id) };
@@ -51,8 +51,8 @@ export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 
 
 /** Reports whether a member can be relied on to vote. An idle kiosk with a full disk still looks healthy, but fails at the next sale. */
 function canVote(kiosk: KioskSummary): boolean {
-  const { standing, report } = kiosk;
-  if (standing === 'lost' || !isOnline(kiosk) || !isCaughtUp(kiosk) || !report?.isSelling) return false;
+  const { membership, report } = kiosk;
+  if (membership === 'lost' || !isOnline(kiosk) || !isCaughtUp(kiosk) || !report?.isSelling) return false;
   return report.disk === null || (report.disk !== 'silent' && report.disk >= DISK_NEARLY_FULL_MB);
 }
 
@@ -73,7 +73,7 @@ function hasWrongClock(kiosk: KioskSummary): boolean {
 }
 
 function areLinked(a: KioskSummary, b: KioskSummary): boolean {
-  return a.reaches?.includes(b.id) === true && b.reaches?.includes(a.id) === true;
+  return a.reachablePeers?.includes(b.id) === true && b.reachablePeers?.includes(a.id) === true;
 }
 
 /**
@@ -81,5 +81,5 @@ function areLinked(a: KioskSummary, b: KioskSummary): boolean {
  * kiosk adds itself once it is connected, and a stolen member is removed by the others.
  */
 function hasPendingMembershipChange(kiosk: KioskSummary): boolean {
-  return kiosk.standing === 'joining' || (kiosk.joining && kiosk.linked) || (kiosk.stolen !== null && isMember(kiosk));
+  return kiosk.membership === 'joining' || (kiosk.isJoining && kiosk.isConnected) || (kiosk.stolen !== null && isMember(kiosk));
 }

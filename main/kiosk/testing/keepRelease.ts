@@ -138,7 +138,7 @@ async function checkCommands(dataFolder: string): Promise<void> {
   const usedFields = new Set<string>();
   for await (const { value } of readArchive(dataFolder) as AsyncGenerator<AppliedEntry>)
     for (const command of commandsIn(value)) for (const field of valueFieldPaths(command, command.op)) usedFields.add(field);
-  const fields = new Set(LOGGED_COMMANDS.flatMap(({ op, command }) => schemaFieldPaths(command, op)));
+  const fields = new Set(LOGGED_COMMANDS.flatMap(({ op, commandSchema }) => schemaFieldPaths(commandSchema, op)));
   const unusedFields = [...fields].filter((field) => !usedFields.has(field));
   process.stdout.write(`not in the kept release: ${unusedFields.join(', ')}\n`);
   const unusedCommands = unusedFields.filter((field) => field.includes('.op='));

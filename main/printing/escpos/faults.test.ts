@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { needsClerk, type PrinterState } from '../../../shared/api/printing';
+import { isAwaitingDecision, type PrinterState } from '../../../shared/api/printing';
 import { advanceBy, advanceUntil, installFakeClock, PrintStation, ROWS, readPaper } from '../testing/station';
 
 // Injects each fault into each kind of printer while it prints five tickets. The socket is real, and the clock is simulated.
@@ -61,7 +61,7 @@ describe.each(['GS ( H', 'GS r', 'nothing'] as const)(
 
         // The clerk reprints every ticket that the kiosk asks about, without checking the paper.
         const isConfirmed = () => !station.log.item.confirmed.includes(false);
-        const findQuestion = () => station.jobs.find(needsClerk);
+        const findQuestion = () => station.jobs.find(isAwaitingDecision);
         while (!isConfirmed()) {
           await advanceUntil(() => isConfirmed() || findQuestion() !== undefined);
           if (!isConfirmed()) await station.queue.executeDecision(findQuestion()!.id, 'copy');

@@ -10,7 +10,7 @@ import {
   type ReceiptPrinterForm,
   type ReceiptPrinterSettings,
 } from '../../../shared/api/receiptPrinter';
-import { DOTS_PER_MM, type Roll } from '../../../shared/domain/paper';
+import { DOTS_PER_MM, type RollPaper } from '../../../shared/domain/paper';
 import { appError, localized } from '../../../shared/i18n/messages';
 import { SerialQueue } from '../../serialQueue';
 import type { Printout, SpooledState, Spooler, Submission, SubmitResult } from '../spooler';
@@ -147,7 +147,7 @@ export class ReceiptSpooler implements Spooler {
    * Prints a test page, detects how the printer acknowledges pages, and saves the result in the printer's settings.
    * @throws AppError if the printer is not ready, or stops before the page is fully printed
    */
-  async printTestPage(name: string, render: (paper: Roll) => Promise<Printout>): Promise<AckKind> {
+  async printTestPage(name: string, render: (paper: RollPaper) => Promise<Printout>): Promise<AckKind> {
     const printer = this.requirePrinter(name);
     const printout = await render(printer.settings.paper);
     const signal = AbortSignal.timeout(FIRST_RESPONSE_TIMEOUT_MS);

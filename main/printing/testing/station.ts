@@ -2,7 +2,7 @@ import type { Duplex } from 'node:stream';
 import { expect, onTestFinished, vi } from 'vitest';
 import type { PrinterState, PrintJob } from '../../../shared/api/printing';
 import type { ReceiptPrinterSettings } from '../../../shared/api/receiptPrinter';
-import { type Paper, ROLL_WIDTHS_MM, type Roll } from '../../../shared/domain/paper';
+import { type Paper, ROLL_WIDTHS_MM, type RollPaper } from '../../../shared/domain/paper';
 import { tempPath } from '../../../shared/testing/folder';
 import { encodeBand } from '../escpos/band';
 import { openLink } from '../escpos/link';
@@ -42,7 +42,7 @@ export function advanceBy(ms: number): Promise<void> {
 
 /** Draws a ticket. Each row has its number and copy number, and the bytes that would open the drawer if they were sent unchanged. */
 export function drawTicket(number: number, copy: number, paper: Paper) {
-  const widthMm = ROLL_WIDTHS_MM[paper as Roll];
+  const widthMm = ROLL_WIDTHS_MM[paper as RollPaper];
   // A millimetre has 8 dots, so it takes one byte.
   const row = Buffer.alloc(widthMm, 0xff);
   row.set([128 + number, 128 + copy, 0x10, 0x14, 1, 0, 1]);

@@ -113,5 +113,5 @@ it('lets no request choose the flag, and does not let the flag replace the secre
     expect(requestSchema.safeParse({ op: 'admit', ...fields }).success).toBe(false);
   const command = { op: 'admit', action: 'in', sale: '4.1', event: 'match', number: 11, gate: 'match', manual: true };
   expect(openGate('online').office.execute(command)).toMatchObject({ reason: 'bad_code' });
-  expect(admit.since(command as AdmitCommand)).toBe(BOX_OFFICE_VERSION);
+  expect(admit.getMinVersion(command as AdmitCommand)).toBe(BOX_OFFICE_VERSION);
 });

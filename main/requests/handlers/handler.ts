@@ -2,7 +2,7 @@
 import type { Refusal } from '../../../shared/api/responses';
 import type { Command } from '../../../shared/commands';
 import type { KioskSpec } from '../../../shared/domain/site';
-import { localized, type MessageFields, messageFields, type NotDone, toMessageFields } from '../../../shared/i18n/messages';
+import { localized, type MessageFields, messageFields, type RefusalPhrase, toMessageFields } from '../../../shared/i18n/messages';
 import type { Engine, Outcome } from '../../engine';
 import type { History } from '../../history/history';
 import type { Driver } from '../../kiosk/driver';
@@ -33,16 +33,16 @@ export function refusalFactory(op: string, requestId?: string) {
   return (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op, ...id, reason, ...explanation });
 }
 
-/** Explains why a request ended without a result. `notDone` selects the verb in the message, as in "nothing was sold". */
+/** Explains why a request ended without a result. `refusalPhrase` selects the verb in the message, as in "nothing was sold". */
 export function explainOutcome(
   outcome: Exclude<Outcome, { kind: 'applied' }>,
   requestId: string,
-  notDone: NotDone,
+  refusalPhrase: RefusalPhrase,
   deps: HandlerDeps,
 ): [Refusal['reason'], MessageFields] {
   switch (outcome.kind) {
     case 'no_majority':
-      return ['no_majority', explainNotSent(notDone, deps)];
+      return ['no_majority', explainNotSent(refusalPhrase, deps)];
     case 'timeout':
       return ['timeout', messageFields('unknown_yet', requestId)];
     case 'faulty':
@@ -51,8 +51,8 @@ export function explainOutcome(
 }
 
 /** Returns the message for a request that was never sent, with the same reason that the kiosk's screen shows. */
-export function explainNotSent(notDone: NotDone, { self, feed }: HandlerDeps): MessageFields {
-  const { reserve, why } = feed.view;
-  if (reserve?.alone) return messageFields('only_selling', notDone);
-  return messageFields('unable', notDone, why, self.id);
+export function explainNotSent(refusalPhrase: RefusalPhrase, { self, feed }: HandlerDeps): MessageFields {
+  const { reserve, notSellingCause } = feed.view;
+  if (reserve?.alone) return messageFields('only_selling', refusalPhrase);
+  return messageFields('unable', refusalPhrase, notSellingCause, self.id);
 }

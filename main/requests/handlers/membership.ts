@@ -1,6 +1,6 @@
 import type { ProgressListener, ProgressResponse, Response } from '../../../shared/api/responses';
 import type { Slot } from '../../../shared/ballot';
-import type { AddKioskRequest, Change, ChangeCommand, ChangeRequest, ChangeResponse } from '../../../shared/commands/change';
+import type { AddKioskRequest, ChangeCommand, ChangeRequest, ChangeResponse, MembershipChangeSpec } from '../../../shared/commands/change';
 import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import type { EngineView } from '../../engine';
@@ -26,7 +26,7 @@ export class MembershipHandler {
     const kind = op === 'add_kiosk' ? 'add' : request.change;
     if (kind !== 'remove' && files.keyring.trustLevel(kiosk) === 'stolen')
       return refuse('not_allowed', messageFields('kiosk_stolen', kiosk));
-    let change: Change;
+    let change: MembershipChangeSpec;
     if (kind === 'add') {
       if (host === undefined) await files.refreshSite();
       const address = host === undefined ? links.addresses.get(kiosk) : { host, port };

@@ -45,7 +45,7 @@ function openKiosk() {
     },
     driver: { request: async (command: Command) => network.respond(command) },
     links: { addresses: new AddressBook(site as never, 1) },
-    feed: { view: { reserve: null, why: null } },
+    feed: { view: { reserve: null, notSellingCause: null } },
   } as unknown as HandlerDeps;
   const submitter = new Submitter(deps, { save: async () => null });
   const steal = (...kiosks: number[]) =>

@@ -29,7 +29,7 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     version: view.appVersion,
     problem,
     notSelling: reason,
-    lost: kiosks.filter(({ standing }) => standing === 'lost').map(({ id }) => id),
+    lost: kiosks.filter(({ membership }) => membership === 'lost').map(({ id }) => id),
     warnings: warnings.map(toEnglish),
     ...(reserves.length === 0 ? {} : { reserves }),
     ...(reserve === null ? {} : { reserve }),

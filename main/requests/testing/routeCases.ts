@@ -1,4 +1,4 @@
-import { EMPTY_TILL } from '../../../shared/api/defaults';
+import { EMPTY_CHECKOUT } from '../../../shared/api/defaults';
 import type { RouteArgument } from '../../../shared/api/ipc';
 import type { AssistantRoutes } from '../../window/setup/assistantRoutes';
 import type { KioskRoutes } from '../routes';
@@ -29,8 +29,8 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   windowMode: { roles: 'anyone', validArgument: undefined },
   settings: { roles: 'anyone', validArgument: undefined },
   setSetting: { roles: 'clerks', validArgument: { lockMinutes: 0 } },
-  till: { roles: 'sell', validArgument: undefined },
-  saveTill: { roles: 'sell', validArgument: EMPTY_TILL },
+  checkout: { roles: 'sell', validArgument: undefined },
+  saveCheckout: { roles: 'sell', validArgument: EMPTY_CHECKOUT },
   signIn: { roles: 'anyone', validArgument: approval },
   signOut: { roles: 'clerk', validArgument: undefined },
   lock: { roles: 'anyone', validArgument: undefined },

@@ -3,7 +3,7 @@ import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
 import { BOX_OFFICE_VERSION, MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { TicketCode } from '../../../shared/domain/codes';
 import { gateAcceptsEvent } from '../../../shared/domain/eventTimes';
-import type { Note } from '../../../shared/domain/reserves';
+import type { ReconciliationNote } from '../../../shared/domain/reserves';
 import type { AdmissionState, LastAdmission, TicketKey } from '../admissions';
 import type { Pool } from '../pool';
 import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../refusals';
@@ -152,7 +152,7 @@ function checkScan<L extends AdmissionState>(state: State, ticket: FoundTicket<L
 /** Raises an alarm for the manager when the log refuses a scan that an offline gate had already accepted. */
 function raiseAlarm({ reserves, now }: State, { sale, event, number, kiosk, at }: AdmitCommand, { first }: Refused): void {
   const fields = { sale, event, number, scan: { kiosk, at } };
-  const note: Note =
+  const note: ReconciliationNote =
     first === undefined
       ? { kind: 'admitted_invalid', ...fields }
       : { kind: 'admitted_twice', ...fields, otherScan: { kiosk: first.kiosk, at: first.at } };

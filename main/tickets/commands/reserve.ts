@@ -5,7 +5,7 @@ import type { OfflineSalesReport, SettleCommand } from '../../../shared/commands
 import type { WriteOffCommand } from '../../../shared/commands/writeOff';
 import { OFFLINE_VERSION } from '../../../shared/constants';
 import { getSalesEndTime } from '../../../shared/domain/eventTimes';
-import { type Note, type ReserveSale, toBuyItems } from '../../../shared/domain/reserves';
+import { type ReconciliationNote, type ReserveSale, toBuyItems } from '../../../shared/domain/reserves';
 import type { Pool } from '../pool';
 import { refuse } from '../refusals';
 import { deriveReserveId, listReserveNumbers, markAsPrinted } from '../reserves';
@@ -63,7 +63,7 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
 };
 
 /** The kinds of notes that raise an alarm for the manager. */
-const ALARM_KINDS: ReadonlySet<Note['kind']> = new Set(['sold_twice', 'repeated', 'request_cancelled']);
+const ALARM_KINDS: ReadonlySet<ReconciliationNote['kind']> = new Set(['sold_twice', 'repeated', 'request_cancelled']);
 
 /** Records the offline sales of a reserve. No sale is refused, because customers already hold the tickets. The command is idempotent. */
 export const settle: CommandHandler<SettleCommand> = {
@@ -98,7 +98,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
   if (sales.findReported(offlineSale) !== null) return { sales: [], notes: [] };
   const unknownItem = offlineSale.items.find(({ event }) => inventory.get(event) === undefined);
   if (unknownItem !== undefined) {
-    const note: Note = { kind: 'event_lost', sale: offlineSale.sale, event: unknownItem.event };
+    const note: ReconciliationNote = { kind: 'event_lost', sale: offlineSale.sale, event: unknownItem.event };
     if (!reserves.alarms.some((alarm) => alarm.note.sale === offlineSale.sale)) reserves.alarms.push({ note, at: state.now });
     return { sales: [], notes: [note] };
   }
@@ -148,7 +148,7 @@ function chooseRequestId(
   sale: string,
   slot: Slot,
   index: number,
-): { requestId: string; notes: Note[] } {
+): { requestId: string; notes: ReconciliationNote[] } {
   const { requestId, kiosk, clerk } = offlineSale;
   const fallbackId = `reserve:${sale}:${offlineSale.secret}`;
   const earlierSale = state.sales.findByRequest(requestId);
@@ -200,11 +200,11 @@ function markNumberSold(state: State, pool: Pool, number: number): Sale | null {
  * Returns a note for each relevant change that was made while the selling kiosk was offline, such as a cancelled event, a new price, a
  * closed shift or a disabled clerk.
  */
-function describeChanges({ shifts, clerks, commandsVersion }: State, record: Sale): Note[] {
+function describeChanges({ shifts, clerks, commandsVersion }: State, record: Sale): ReconciliationNote[] {
   const { items, shift } = record;
   const sale = formatSaleId(record);
   const cancelledEvents = new Set(items.filter(({ pool }) => pool.isCancelled).map(({ pool }) => pool.spec.id));
-  const notes = [...cancelledEvents].map((event): Note => ({ kind: 'event_cancelled', sale, event }));
+  const notes = [...cancelledEvents].map((event): ReconciliationNote => ({ kind: 'event_cancelled', sale, event }));
   if (items.some(({ pool, categoryIndex, price }) => pool.spec.categories[categoryIndex]!.price !== price))
     notes.push({ kind: 'price_changed', sale });
   if (shift !== null && !shifts.isOpen(shift)) notes.push({ kind: 'shift_closed', sale });

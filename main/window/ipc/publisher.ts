@@ -1,5 +1,5 @@
 import { compare } from 'fast-json-patch';
-import type { Update } from '../../../shared/api/ipc';
+import type { RouteUpdate } from '../../../shared/api/ipc';
 import type { Router } from '../../requests/routes';
 
 /** Pushes updates to the page as JSON patches. It works for routes that take no argument, such as `view`. */
@@ -8,7 +8,7 @@ export class Publisher {
 
   constructor(
     private readonly router: Router,
-    private readonly send: (route: string, update: Update) => void,
+    private readonly send: (route: string, update: RouteUpdate) => void,
   ) {}
 
   /** Sends the route's current result to the page, in full or as a patch. Nothing is sent if the page has no access to the route. */

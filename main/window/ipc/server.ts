@@ -1,5 +1,5 @@
 import type { BrowserWindow, WebFrameMain } from 'electron';
-import { CALL_CHANNEL, type IpcReply, UPDATE_CHANNEL, type Update } from '../../../shared/api/ipc';
+import { CALL_CHANNEL, type IpcReply, type RouteUpdate, UPDATE_CHANNEL } from '../../../shared/api/ipc';
 import type { Router } from '../../requests/routes';
 import { ipcMain } from '../electron';
 import { isAppUrl } from '../pages';
@@ -31,7 +31,7 @@ export class IpcServer {
     for (const resume of this.waiters.splice(0)) resume();
   }
 
-  send(route: string, update: Update): void {
+  send(route: string, update: RouteUpdate): void {
     if (!this.window.isDestroyed()) this.window.webContents.send(UPDATE_CHANNEL, route, update);
   }
 

@@ -1,5 +1,5 @@
 import type { BrowserWindow, WebContents } from 'electron';
-import type { Sheet } from '../../../shared/domain/paper';
+import type { SheetFormat } from '../../../shared/domain/paper';
 import { appError } from '../../../shared/i18n/messages';
 import { log } from '../../kiosk/failStop';
 import type { DocumentRenderer } from '../../printing';
@@ -32,7 +32,7 @@ export function createPdfRenderer(page: HiddenPage): DocumentRenderer {
  * Makes a PDF of what a window shows. The page's print style decides what is printed.
  * @throws AppError if that fails or times out
  */
-export async function printWindowToPdf(window: BrowserWindow, sheet: Sheet): Promise<Uint8Array> {
+export async function printWindowToPdf(window: BrowserWindow, sheet: SheetFormat): Promise<Uint8Array> {
   // Make the background white for the print, because the window's own colour would fill the PDF's margins.
   const colour = window.getBackgroundColor();
   window.setBackgroundColor('#ffffff');

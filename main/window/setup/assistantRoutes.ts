@@ -3,7 +3,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { type AssistantState, type MachineChoices, machineChoicesSchema, newSiteSchema } from '../../../shared/api/assistant';
 import { MAX_CAPACITY } from '../../../shared/constants';
-import { chooseSheetSize, SHEET_FORMATS, type Sheet } from '../../../shared/domain/paper';
+import { chooseSheetSize, SHEET_FORMATS, type SheetFormat } from '../../../shared/domain/paper';
 import { listPinnedEnrolments, nameIdSchema } from '../../../shared/domain/site';
 import { AppError, appError } from '../../../shared/i18n/messages';
 import { findBackups, findBackupsIn } from '../../operator/findBackups';
@@ -43,8 +43,9 @@ const noArgumentSchema = z.void();
 export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, onFinish, log }: AssistantDeps) {
   let inspected: InspectedBackup | null = null;
   let isSettingUp = false;
-  let finished: (NonNullable<AssistantState['finished']> & { readonly installation: Installation; readonly sheetSize: Sheet }) | null =
-    null;
+  let finished:
+    | (NonNullable<AssistantState['finished']> & { readonly installation: Installation; readonly sheetSize: SheetFormat })
+    | null = null;
 
   const requireFinished = () => {
     if (finished === null) throw appError('setup_out_of_order');

@@ -34,7 +34,7 @@ export function ReplaceFlow({ kiosk }: { kiosk: KioskSummary }) {
   // Remember that the successor has joined, because it may briefly show as joining again while the old kiosk is being retired.
   const [hasJoined, setHasJoined] = useState(false);
   const [isInviting, setIsInviting] = useState(successor === undefined);
-  if (!hasJoined && successor?.standing === 'member') setHasJoined(true);
+  if (!hasJoined && successor?.membership === 'member') setHasJoined(true);
   if (hasJoined)
     return <RetireFlow kiosk={kiosk} intro={successor && isMember(kiosk) ? messages.flows.replace.joined(successor.id) : null} />;
   if (isInviting || successor === undefined) return <AddFlow old={kiosk} />;

@@ -75,14 +75,14 @@ function CurrentFlow({ flow }: { flow: PinProtectedFlow }) {
 function FlowMenu({ kiosk }: { kiosk: KioskSummary }) {
   const { view, onFlowChange } = useFlow();
   const isInstalled = useRoute('machine').data?.isInstalled === true;
-  const { id, self, stolen } = kiosk;
+  const { id, isSelf, stolen } = kiosk;
   const choices = [
     ['replace', isMember(kiosk) && !stolen],
     ['retire', isMember(kiosk) && !stolen],
-    ['stolen', !self],
-    ['address', !self && isMember(kiosk) && !stolen],
-    ['rejoin', self && view.applied > 0],
-    ['leave', self && isInstalled],
+    ['stolen', !isSelf],
+    ['address', !isSelf && isMember(kiosk) && !stolen],
+    ['rejoin', isSelf && view.applied > 0],
+    ['leave', isSelf && isInstalled],
   ] as const;
   return (
     <FlowDialog isDone>

@@ -46,7 +46,7 @@ export function LeaveFlow() {
     view.memberCount > 0 &&
     findRemedyFlow(view)?.kind !== 'leave' &&
     view.role !== 'removed' &&
-    view.kiosks.some((kiosk) => kiosk.self && isMember(kiosk));
+    view.kiosks.some((kiosk) => kiosk.isSelf && isMember(kiosk));
   const membershipWarning = view.memberCount === 1 ? texts.onlyKiosk : texts.member;
   const warnings = [isStillMember ? membershipWarning : null, describeUnreportedSales(view)].filter((text) => text !== null);
   const run = () => mutate({ erase: data === 'erase', approval });

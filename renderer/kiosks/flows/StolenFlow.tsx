@@ -28,7 +28,9 @@ export function StolenFlow({ id }: { id: number }) {
   const kiosk = view.kiosks.find((other) => other.id === id);
   const stolen = kiosk?.stolen ?? (wasLogged ? 'logged' : null);
   const name = kiosk === undefined ? messages.common.kiosk(id) : describeKiosk(kiosk);
-  const enrolled = view.kiosks.filter((other) => kiosk?.enrolled.includes(other.id) && (stolen === null || !reviewed.includes(other.id)));
+  const enrolled = view.kiosks.filter(
+    (other) => kiosk?.enrolledKiosks.includes(other.id) && (stolen === null || !reviewed.includes(other.id)),
+  );
   const kiosks = [...(stolen === null ? [id] : []), ...enrolled.map((other) => other.id).filter((other) => checkedIds.includes(other))];
   const run = async () => {
     if (stolen === null) setReviewed(enrolled.map((other) => other.id));

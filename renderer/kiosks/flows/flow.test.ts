@@ -16,31 +16,45 @@ function kiosk(id: number, fields: Partial<KioskSummary> = {}): KioskSummary {
   return {
     id,
     name: `Kiosk ${id}`,
-    standing: 'member',
-    self: id === 1,
+    membership: 'member',
+    isSelf: id === 1,
     commitIndex: 10,
-    joining: false,
+    isJoining: false,
     stolen: null,
     ...fields,
   } as KioskSummary;
 }
 
 function view(fields: Partial<KioskView>): KioskView {
-  const defaults = { connection: 'selling', why: null, problem: null, role: 'follower', reached: 3, memberCount: 3, applied: 10 };
+  const defaults = {
+    connection: 'selling',
+    notSellingCause: null,
+    problem: null,
+    role: 'follower',
+    reachableMemberCount: 3,
+    memberCount: 3,
+    applied: 10,
+  };
   return { ...defaults, warnings: [], ...fields } as KioskView;
 }
 
 it('offers a recovery only to a healthy member without a majority', () => {
-  const cutOff = { connection: 'cut_off', reached: 1 } as const;
+  const cutOff = { connection: 'cut_off', reachableMemberCount: 1 } as const;
   for (const memberCount of [2, 3]) expect(findRemedyFlow(view({ ...cutOff, memberCount }))).toEqual({ kind: 'recover' });
-  for (const fields of [{ reached: 2 }, { role: 'removed' }, { problem: 'disk' }, { memberCount: 0 }, { connection: 'starting' }] as const)
+  for (const fields of [
+    { reachableMemberCount: 2 },
+    { role: 'removed' },
+    { problem: 'disk' },
+    { memberCount: 0 },
+    { connection: 'starting' },
+  ] as const)
     expect(findRemedyFlow(view({ ...cutOff, ...fields })), JSON.stringify(fields)).toBeNull();
-  const why = { kind: 'problem', said: localized('older_generation', 2, 2, 1) } as const;
-  expect(findRemedyFlow(view({ ...cutOff, why }))).toEqual({ kind: 'rejoin' });
+  const notSellingCause = { kind: 'problem', said: localized('older_generation', 2, 2, 1) } as const;
+  expect(findRemedyFlow(view({ ...cutOff, notSellingCause }))).toEqual({ kind: 'rejoin' });
 });
 
 it('sends a recovery to the member with the longest log', () => {
-  const others = [kiosk(2, { commitIndex: 11 }), kiosk(3, { commitIndex: 12 }), kiosk(4, { commitIndex: 13, standing: 'learner' })];
+  const others = [kiosk(2, { commitIndex: 11 }), kiosk(3, { commitIndex: 12 }), kiosk(4, { commitIndex: 13, membership: 'learner' })];
   expect(findMemberWithLongerLog(view({ kiosks: [kiosk(1), ...others] }))?.id).toBe(3);
   expect(findMemberWithLongerLog(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { commitIndex: null })] }))).toBeUndefined();
 });
@@ -53,19 +67,19 @@ it('keeps a kiosk from rejoining while the majority depends on it', () => {
 });
 
 it('knows when locking kiosks out would take the majority away', () => {
-  const three = view({ kiosks: [kiosk(1), kiosk(2), kiosk(3), kiosk(4, { standing: 'learner' })] });
+  const three = view({ kiosks: [kiosk(1), kiosk(2), kiosk(3), kiosk(4, { membership: 'learner' })] });
   expect([[2], [4], [2, 3]].map((ids) => isMajorityDependentOn(three, ids))).toEqual([false, false, true]);
   const oneOff = view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { commitIndex: null })] });
   expect([[2], [3]].map((ids) => isMajorityDependentOn(oneOff, ids))).toEqual([true, false]);
-  expect(isMajorityDependentOn(view({ kiosks: [kiosk(1), kiosk(2, { standing: 'joining' })], memberCount: 2 }), [2])).toBe(true);
+  expect(isMajorityDependentOn(view({ kiosks: [kiosk(1), kiosk(2, { membership: 'joining' })], memberCount: 2 }), [2])).toBe(true);
 });
 
 it('finds the machine that replaces a kiosk by its name, so that a replacement can be resumed', () => {
   const old = kiosk(2, { name: 'North' });
   const successor = (fields: Partial<KioskSummary>) =>
     findSuccessor(view({ kiosks: [kiosk(1, { name: 'North' }), old, kiosk(3), kiosk(4, { name: 'North', ...fields })] }), old)?.id;
-  expect([successor({}), successor({ standing: 'none', joining: true })]).toEqual([4, 4]);
-  expect([successor({ standing: 'none' }), successor({ stolen: 'here' })]).toEqual([undefined, undefined]);
+  expect([successor({}), successor({ membership: 'none', isJoining: true })]).toEqual([4, 4]);
+  expect([successor({ membership: 'none' }), successor({ stolen: 'here' })]).toEqual([undefined, undefined]);
 });
 
 it('passes a chosen name on to a replacement, but not a default name', () => {
@@ -80,7 +94,7 @@ it('recognises a kiosk that has just joined with a code of this kiosk', () => {
 });
 
 it('follows a new kiosk until it votes', () => {
-  const stages = [kiosk(1), kiosk(4, { standing: 'learner', commitIndex: 5 }), kiosk(4, { standing: 'joining' }), kiosk(4)];
+  const stages = [kiosk(1), kiosk(4, { membership: 'learner', commitIndex: 5 }), kiosk(4, { membership: 'joining' }), kiosk(4)];
   expect(stages.map((stage) => findJoinProgress(view({ kiosks: [stage] }), 4))).toEqual([
     { progress: 'contacting', percent: 0 },
     { progress: 'catching_up', percent: 50 },

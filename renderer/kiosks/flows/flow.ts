@@ -43,8 +43,8 @@ export function findFlowForMessage({ code, values }: LocalizedMessage): Flow | n
 
 /** Returns a flow that could get this kiosk selling again, or null if there is none. */
 export function findRemedyFlow(view: KioskView): Flow | null {
-  if (view.why?.kind === 'no_sales') return { kind: 'leave' };
-  const flow = view.why !== null && 'said' in view.why ? findFlowForMessage(view.why.said) : null;
+  if (view.notSellingCause?.kind === 'no_sales') return { kind: 'leave' };
+  const flow = view.notSellingCause !== null && 'said' in view.notSellingCause ? findFlowForMessage(view.notSellingCause.said) : null;
   return flow ?? (lacksMajority(view) ? { kind: 'recover' } : null);
 }
 
@@ -56,27 +56,27 @@ export function getFlowButtonLabel({ kind }: Flow): string {
 }
 
 /** Reports whether this kiosk is a healthy member that can't reach a majority. Only such a kiosk can recover the site. */
-export function lacksMajority({ connection, problem, role, reached, memberCount }: KioskView): boolean {
+export function lacksMajority({ connection, problem, role, reachableMemberCount, memberCount }: KioskView): boolean {
   if (connection === 'selling' || connection === 'starting' || problem !== null || role === 'removed') return false;
-  return memberCount > 0 && !isMajority(reached, memberCount);
+  return memberCount > 0 && !isMajority(reachableMemberCount, memberCount);
 }
 
 /** Reports whether the site is selling now, but would lose its majority without the kiosks in `ids`. */
 export function isMajorityDependentOn({ connection, kiosks, memberCount }: KioskView, ids: readonly KioskId[]): boolean {
-  const otherVoters = kiosks.filter((kiosk) => !ids.includes(kiosk.id) && kiosk.standing === 'member' && isOnline(kiosk));
+  const otherVoters = kiosks.filter((kiosk) => !ids.includes(kiosk.id) && kiosk.membership === 'member' && isOnline(kiosk));
   return connection === 'selling' && !isMajority(otherVoters.length, memberCount);
 }
 
 /** Returns the connected member with the longest log, if its log is longer than this kiosk's. A recovery must be run on that member. */
 export function findMemberWithLongerLog({ kiosks }: KioskView): KioskSummary | undefined {
-  const ownSlot = kiosks.find(({ self }) => self)?.commitIndex ?? 0;
-  const ahead = kiosks.filter(({ standing, commitIndex }) => standing === 'member' && (commitIndex ?? 0) > ownSlot);
+  const ownSlot = kiosks.find(({ isSelf }) => isSelf)?.commitIndex ?? 0;
+  const ahead = kiosks.filter(({ membership, commitIndex }) => membership === 'member' && (commitIndex ?? 0) > ownSlot);
   return ahead.toSorted((a, b) => b.commitIndex! - a.commitIndex!)[0];
 }
 
 /** Returns the replacement for `old`: the newest kiosk that has joined later under the same name. */
 export function findSuccessor({ kiosks }: KioskView, old: KioskSummary): KioskSummary | undefined {
-  return kiosks.findLast((kiosk) => kiosk.id > old.id && kiosk.name === old.name && !kiosk.stolen && (isMember(kiosk) || kiosk.joining));
+  return kiosks.findLast((kiosk) => kiosk.id > old.id && kiosk.name === old.name && !kiosk.stolen && (isMember(kiosk) || kiosk.isJoining));
 }
 
 /** Returns the kiosk most recently invited by the local kiosk, ignoring those in `earlier`. */
@@ -95,8 +95,8 @@ export function findInheritedName({ name }: KioskSummary): string | undefined {
 /** Returns an invited kiosk's progress towards becoming a voting member, or null once it is one. */
 export function findJoinProgress({ applied, kiosks }: KioskView, id: KioskId): JoinProgress | null {
   const kiosk = kiosks.find((other) => other.id === id);
-  if (kiosk?.standing === 'member') return null;
-  if (kiosk?.standing === 'joining') return { progress: 'voting', percent: 0 };
+  if (kiosk?.membership === 'member') return null;
+  if (kiosk?.membership === 'joining') return { progress: 'voting', percent: 0 };
   if (kiosk === undefined || kiosk.commitIndex === null) return { progress: 'contacting', percent: 0 };
   return { progress: 'catching_up', percent: Math.min(100, Math.floor((100 * kiosk.commitIndex) / applied)) };
 }

@@ -3,7 +3,7 @@
 import { formatPlainAmount } from '../../domain/money';
 import type { Catalogue } from '../catalogue';
 import type { ZonedTime } from '../en/errors';
-import type { FileOperation, LocalizedMessage, NotDone, NotSelling } from '../messages';
+import type { FileOperation, LocalizedMessage, NotSelling, RefusalPhrase } from '../messages';
 
 const formatTime = ({ at, timeZone }: ZonedTime) => new Date(at).toLocaleTimeString('de-DE', { timeZone });
 
@@ -13,7 +13,7 @@ function describeHolders(kiosks: readonly number[], n: number): string {
     : `die Kioske ${kiosks.join(', ')} haben noch ${n} und sind getrennt`;
 }
 
-const NOT_DONE: Readonly<Record<NotDone, string>> = {
+const REFUSAL_PHRASES: Readonly<Record<RefusalPhrase, string>> = {
   sold: 'nichts wurde verkauft',
   cancelled: 'nichts wurde abgebrochen',
   known_cancelled: 'es ist unklar, ob etwas abgebrochen wurde',
@@ -106,8 +106,8 @@ export const errors: Catalogue['errors'] = {
     'dieser Kiosk ist getrennt, und Reservierungen und Kategorien mit Kontingent brauchen das Netzwerk; verkaufen Sie andere Tickets oder warten Sie',
   sale_unreported: (sale, kiosk) =>
     `Kiosk ${kiosk} hat Verkauf ${sale} noch nicht gemeldet; versuchen Sie es erneut, wenn er verbunden ist`,
-  only_selling: (notDone) =>
-    `${NOT_DONE[notDone]}: dieser Kiosk ist getrennt, und dafür wird das Netzwerk gebraucht; versuchen Sie es erneut, wenn das Netzwerk wieder da ist`,
+  only_selling: (refusalPhrase) =>
+    `${REFUSAL_PHRASES[refusalPhrase]}: dieser Kiosk ist getrennt, und dafür wird das Netzwerk gebraucht; versuchen Sie es erneut, wenn das Netzwerk wieder da ist`,
   not_reported_by: (holder, signer) =>
     `Kiosk ${signer} hat dieses Ticket signiert, es stammt aber aus dem Vorrat von Kiosk ${holder}, dessen Verkauf hier nicht bekannt ist; scannen Sie es an einem verbundenen Kiosk und rufen Sie die Leitung, falls auch dieser es ablehnt`,
   old_ticket_unknown: (sale) =>
@@ -170,7 +170,7 @@ export const errors: Catalogue['errors'] = {
   sales_ended: (name) => `der Verkauf für ${name} ist beendet; eine andere Veranstaltung wählen oder die Leitung bitten, sie zu öffnen`,
   event_cancelled: (name) => `${name} ist abgesagt: kein Verkauf und kein Einlass; nachsehen, was noch zu erstatten ist`,
   not_yet: () => 'das geht erst, wenn jeder Kiosk das neueste Programm hat: zuerst die anderen aktualisieren',
-  expired: (notDone) => `die Anfrage ist abgelaufen; ${NOT_DONE[notDone]}, bitte neu beginnen`,
+  expired: (refusalPhrase) => `die Anfrage ist abgelaufen; ${REFUSAL_PHRASES[refusalPhrase]}, bitte neu beginnen`,
   unknown_hold: (hold) => `Reservierung ${hold} gilt nicht mehr oder ist schon verkauft; ohne sie verkaufen`,
   hold_past: () => 'dieser Zeitpunkt liegt in der Vergangenheit; einen späteren wählen',
   hold_after_sales: (name) => `der Verkauf für ${name} endet schon vorher; einen früheren Zeitpunkt wählen`,
@@ -272,7 +272,8 @@ export const errors: Catalogue['errors'] = {
     `${minimum} Tickets für ${event} sind verkauft oder reserviert; die Gesamtzahl muss mindestens ${minimum} betragen`,
   categories_full: (event, max) => `für ${event} ist die Höchstzahl von ${max} Kategorien erreicht; eine vorhandene verwenden`,
 
-  unable: (notDone, why, kiosk) => `${NOT_DONE[notDone]}: ${why === null ? 'kein Hauptkiosk ist erreichbar' : notSelling(why, kiosk)}`,
+  unable: (refusalPhrase, why, kiosk) =>
+    `${REFUSAL_PHRASES[refusalPhrase]}: ${why === null ? 'kein Hauptkiosk ist erreichbar' : notSelling(why, kiosk)}`,
   majority_away: (kiosks) =>
     `nichts wurde geändert: ohne einige der Kioske ${kiosks.join(', ')} gibt es keine Mehrheit; sie starten oder, wenn sie für immer verloren sind, unter „Kioske“ den Standort wiederherstellen`,
   unknown_yet: (id) =>

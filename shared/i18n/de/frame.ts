@@ -1,6 +1,6 @@
 // Texts that every screen shares: navigation, settings, notices, keyboards and the menu.
 
-import { UNPRINTED_LISTED_MAX } from '../../constants';
+import { MAX_LISTED_UNPRINTED_SALES } from '../../constants';
 import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
 import { formatTicketCount } from './plurals';
@@ -212,5 +212,5 @@ export const menu: Catalogue['menu'] = {
 
 /** The list of unprinted sales is capped, so a full list is reported as "at least". */
 function formatUnprintedCount(n: number): string {
-  return n < UNPRINTED_LISTED_MAX ? `${n}` : `Mindestens ${n}`;
+  return n < MAX_LISTED_UNPRINTED_SALES ? `${n}` : `Mindestens ${n}`;
 }

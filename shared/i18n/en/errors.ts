@@ -48,9 +48,9 @@ function describeHolders(kiosks: readonly number[], n: number): string {
 }
 
 /** Identifies what did not happen because a request was refused. Each value selects a phrase such as "nothing was sold". */
-export type NotDone = 'sold' | 'cancelled' | 'known_cancelled' | 'undone' | 'printed' | 'noted' | 'let_in' | 'changed';
+export type RefusalPhrase = 'sold' | 'cancelled' | 'known_cancelled' | 'undone' | 'printed' | 'noted' | 'let_in' | 'changed';
 
-export const NOT_DONE: Readonly<Record<NotDone, string>> = {
+export const REFUSAL_PHRASES: Readonly<Record<RefusalPhrase, string>> = {
   sold: 'nothing was sold',
   cancelled: 'nothing was cancelled',
   known_cancelled: 'it is unknown whether anything was cancelled',
@@ -125,8 +125,8 @@ export const errors = {
   few_left_here: (name: string, remaining: number) => `this kiosk is cut off and has only ${remaining} of ${name} left; choose fewer`,
   needs_network: () => 'this kiosk is cut off, and held tickets and categories with a quota need the network; sell other tickets, or wait',
   sale_unreported: (sale: string, kiosk: number) => `kiosk ${kiosk} has not reported sale ${sale} yet; try again when it is connected`,
-  only_selling: (notDone: NotDone) =>
-    `${NOT_DONE[notDone]}: this kiosk is cut off, and this needs the network; try again when the network is back`,
+  only_selling: (refusalPhrase: RefusalPhrase) =>
+    `${REFUSAL_PHRASES[refusalPhrase]}: this kiosk is cut off, and this needs the network; try again when the network is back`,
   not_reported_by: (holder: number, signer: number) =>
     `kiosk ${signer} signed this ticket, but it is from the reserve of kiosk ${holder}, whose sale is not known here; scan it at a connected kiosk, and call a manager if that refuses it too`,
   old_ticket_unknown: (sale: string) =>
@@ -198,7 +198,7 @@ export const errors = {
   sales_ended: (name: string) => `sales for ${name} have ended; choose another event, or ask a manager to open it`,
   event_cancelled: (name: string) => `${name} is cancelled: no tickets are sold, and nobody is admitted; see what is left to refund`,
   not_yet: () => 'this needs the newest program at every kiosk: update the others first',
-  expired: (notDone: NotDone) => `this request is too old; ${NOT_DONE[notDone]}, please start again`,
+  expired: (refusalPhrase: RefusalPhrase) => `this request is too old; ${REFUSAL_PHRASES[refusalPhrase]}, please start again`,
   unknown_hold: (hold: string) => `hold ${hold} has ended, or its tickets were sold; sell them without it`,
   hold_past: () => 'this time has passed; choose a later time for the hold',
   hold_after_sales: (name: string) => `sales for ${name} end before that; hold the tickets until an earlier time`,
@@ -282,8 +282,8 @@ export const errors = {
   categories_full: (event: string, max: number) => `event ${event} already has the maximum of ${max} categories; reuse one of them`,
 
   // Refusals that a kiosk makes locally, without going through the log.
-  unable: (notDone: NotDone, why: NotSelling | null, kiosk: number) =>
-    `${NOT_DONE[notDone]}: ${why === null ? 'there is no leader' : notSelling(why, kiosk)}`,
+  unable: (refusalPhrase: RefusalPhrase, why: NotSelling | null, kiosk: number) =>
+    `${REFUSAL_PHRASES[refusalPhrase]}: ${why === null ? 'there is no leader' : notSelling(why, kiosk)}`,
   majority_away: (kiosks: readonly number[], site: string) =>
     `nothing was changed: a majority needs some of the kiosks ${kiosks.join(', ')}; start them or, if they are lost for good, use: recover ${site}`,
   unknown_yet: (id: string) => `outcome unknown: the request may still complete; repeat it, here or at another kiosk, with the id ${id}`,

@@ -7,8 +7,8 @@ import {
   notSelling as clientNotSelling,
   type LocalizedMessage,
   type MessageCode,
-  NOT_DONE,
   type NotSelling,
+  REFUSAL_PHRASES,
 } from './errors';
 
 type MessageFormatters = { readonly [C in MessageCode]: (...values: Parameters<(typeof clientErrors)[C]>) => string };
@@ -44,7 +44,8 @@ export const errors: MessageFormatters = {
     return clientErrors.change_not_allowed(kind, kiosk);
   },
   unknown_clerk: (clerk) => `there is no clerk ${clerk}; add that clerk under Clerks`,
-  unable: (notDone, why, kiosk) => `${NOT_DONE[notDone]}: ${why === null ? 'there is no leader' : notSelling(why, kiosk)}`,
+  unable: (refusalPhrase, why, kiosk) =>
+    `${REFUSAL_PHRASES[refusalPhrase]}: ${why === null ? 'there is no leader' : notSelling(why, kiosk)}`,
   majority_away: (kiosks) =>
     `nothing was changed: a majority needs some of the kiosks ${kiosks.join(', ')}; start them or, if they are lost for good, recover the site under Kiosks`,
   no_own_shift: (clerk) => `${clerk} has no open shift at this kiosk; open one under Shift`,

@@ -38,7 +38,7 @@ const tenderSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('card'), cash: z.int().min(0) }),
 ]);
 
-export const tillSchema = z.strictObject({
+export const checkoutStateSchema = z.strictObject({
   cart: z.array(cartLineSchema).max(MAX_ITEMS_PER_BUY),
   /** The id of the hold (a reservation for a customer) that the cart was filled from, or null. */
   hold: saleIdSchema.nullable(),
@@ -46,7 +46,7 @@ export const tillSchema = z.strictObject({
   tender: tenderSchema,
   pending: pendingSaleSchema.nullable(),
   /** The id of the last sale, which stays on the screen until the next sale begins. */
-  last: saleIdSchema.nullable(),
+  lastSaleId: saleIdSchema.nullable(),
 });
 /** A window's cart and sale in progress. The main process stores them, so that they survive a page reload or a screen lock. */
-export type Till = Readonly<z.infer<typeof tillSchema>>;
+export type CheckoutState = Readonly<z.infer<typeof checkoutStateSchema>>;
