@@ -3,10 +3,11 @@ import { expect, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
 import { call, execute } from './helpers/api';
 import { countAndClose, createManager, goToScreen, openShift, openSoloKiosk, refund, selectSale, signIn, signOut } from './helpers/clerk';
+import { middayArgs } from './helpers/timeZone';
 
 /** Checks that open screens and dialogs update when other clerks change the log. */
 
-test.use({ site: ['--event', 'match=1000:1200'] });
+test.use({ site: ['--event', 'match=1000:1200', ...middayArgs()] });
 
 test('lists, dialogs and reports follow what others do', async ({ soloSite }) => {
   await writeSeason(soloSite, 1, 200);

@@ -23,6 +23,8 @@ import {
   printDialog,
   refund,
   resultPanel,
+  type ScanEnding,
+  scanBarcode,
   scanWithGermanLayout,
   selectSale,
   sell,
@@ -33,8 +35,9 @@ import {
 } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 import { readColours, readText, whyNoPdfTools } from './helpers/paper';
+import { middayArgs } from './helpers/timeZone';
 
-test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
+test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500', ...middayArgs()] });
 
 /**
  * Advances the page's fake clock by this many seconds. The clock also ticks on its own, so the function loops until the target time is
@@ -87,8 +90,6 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await expect(page.getByText('where Maria left off')).toBeVisible();
   await enterPin(page, 'Maria', '4711');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
-  // Reset the simulated clock. It is minutes ahead, so in a run just before midnight the reports would show the next day.
-  await page.clock.setSystemTime(Date.now());
 
   await page.getByRole('button', { name: '$30.00 received' }).click();
   await page.locator('.sell-button').click();
@@ -152,6 +153,8 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
   const { page } = await openKioskWithShift(soloSite);
   await execute(page, { op: 'buy', items: [{ n: 2 }] });
   await goToScreen(page, 'Reports');
+  const chart = page.getByTestId('report').locator('canvas');
+  await expect(chart).toBeVisible();
   const pdf = await exportReport(page, 'PDF', /Saved as (.+\.pdf)$/);
   const text = await readText(pdf);
   for (const part of ['Sales report', 'match', 'Adult', '$24.00', 'Maria', 'Cash', 'Kiosk 1']) expect(text).toContain(part);
@@ -162,7 +165,7 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
     await saveSettings(page, { theme });
     await page.reload();
     await goToScreen(page, 'Reports');
-    await expect(page.getByTestId('report').locator('canvas')).toBeVisible();
+    await expect(chart).toBeVisible();
     expect(await readColours(await exportReport(page, 'PDF', /Saved as (.+\.pdf)$/)), theme).toEqual(lightColours);
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
   }
@@ -360,11 +363,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(page.locator('.checkout')).toContainText('2 tickets');
   await goToScreen(page, 'Gate');
   const verdict = page.getByTestId('verdict');
-  const scan = async (text: string, ending = ['Enter']) => {
-    // A scanner types like a keyboard. The field has the focus by default.
-    await page.keyboard.type(text);
-    for (const key of ending) await page.keyboard.press(key);
-  };
+  const scan = (text: string, ending?: readonly ScanEnding[]) => scanBarcode(page, text, ending);
   await page.getByText('Verify only').click();
   await scan(code);
   await expect(verdict).toContainText('Valid ticket');

@@ -213,18 +213,31 @@ export async function openKioskWithShift(cluster: Cluster) {
   return kiosk;
 }
 
-/** Simulates a US-layout barcode scanner on a machine with a German keyboard layout, where Y and Z are swapped. */
-export async function scanWithGermanLayout(page: Page, code: string): Promise<void> {
+/** The keys with which scanners end a code. */
+const SCAN_ENDINGS = {
+  Enter: { code: 'Enter', key: 'Enter', text: '\r', windowsVirtualKeyCode: 13 },
+  Tab: { code: 'Tab', key: 'Tab', windowsVirtualKeyCode: 9 },
+  'Control+j': { code: 'KeyJ', key: 'j', modifiers: 2, windowsVirtualKeyCode: 74 },
+} as const;
+
+export type ScanEnding = keyof typeof SCAN_ENDINGS;
+
+/**
+ * Simulates a US-layout barcode scanner. All keys are sent at once, because the page takes a short pause for the end of the code.
+ * @param layout the characters that the machine's keyboard layout makes of the scanner's keys, where they differ
+ */
+export async function scanBarcode(
+  page: Page,
+  code: string,
+  ending: readonly ScanEnding[] = ['Enter'],
+  layout: Readonly<Record<string, string>> = {},
+): Promise<void> {
   const keyboard = await page.context().newCDPSession(page);
-  const swappedKeys: Readonly<Record<string, string>> = { Y: 'Z', Z: 'Y' };
   const keystrokes = [...code].map((letter) => ({
     code: `${/\d/.test(letter) ? 'Digit' : 'Key'}${letter}`,
-    key: swappedKeys[letter] ?? letter,
+    key: layout[letter] ?? letter,
   }));
-  const keys = [
-    ...keystrokes.map((key) => ({ ...key, text: key.key })),
-    { code: 'Enter', key: 'Enter', text: '\r', windowsVirtualKeyCode: 13 },
-  ];
+  const keys = [...keystrokes.map((key) => ({ ...key, text: key.key })), ...ending.map((name) => SCAN_ENDINGS[name])];
   await Promise.all(
     keys.flatMap((key) => [
       keyboard.send('Input.dispatchKeyEvent', { type: 'keyDown', ...key }),
@@ -232,4 +245,9 @@ export async function scanWithGermanLayout(page: Page, code: string): Promise<vo
     ]),
   );
   await keyboard.detach();
+}
+
+/** Simulates a US-layout barcode scanner on a machine with a German keyboard layout, where Y and Z are swapped. */
+export function scanWithGermanLayout(page: Page, code: string): Promise<void> {
+  return scanBarcode(page, code, ['Enter'], { Y: 'Z', Z: 'Y' });
 }

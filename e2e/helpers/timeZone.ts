@@ -1,0 +1,9 @@
+/**
+ * Returns arguments for `site create` that select a time zone in which it is now about noon. A test that reads today's report needs them,
+ * because midnight could otherwise fall between its sales and the report.
+ */
+export function middayArgs(): readonly string[] {
+  // In the names of these zones, the sign is the opposite of the usual one.
+  const hoursBehindUtc = new Date().getUTCHours() - 12;
+  return ['--time-zone', `Etc/GMT${hoursBehindUtc < 0 ? '' : '+'}${hoursBehindUtc}`];
+}
