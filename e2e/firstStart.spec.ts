@@ -246,6 +246,8 @@ test('the test page and the sheet are printed completely, and the kiosk then use
       // If the chosen printer has been removed in the meantime, the setup assistant shows an error.
       await tapButtons(page, 'The back printer');
       await cups.removePrinter('back');
+      // Wait until it has left the list, because that moves the buttons below it.
+      await expect(page.getByRole('button', { name: 'The back printer' })).toBeHidden();
       await tapButtons(page, 'Print a test page');
       await expect(page.getByRole('alert')).toContainText('The printer back refused the page');
       await tapButtons(page, 'The front printer', 'Print a test page');
@@ -380,7 +382,8 @@ test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refu
   await expect.poll(readFocusedClass).toBe('pin-input');
   await page.keyboard.type('1111');
   const exit = once(app.process(), 'exit');
-  await page.keyboard.press('Enter');
+  // Don't release the key, because the page may have closed by then.
+  await page.keyboard.down('Enter');
   expect(await exit).toEqual([0, null]);
 });
 
@@ -390,15 +393,21 @@ test(
   async ({ machine }) => {
     await machine.install();
     const siteFolder = path.join(machine.quorumHome, 'e2e');
-    const readLog = (folder: string) => readFile(path.join(machine.quorumHome, folder, 'logs/kiosk.log'), 'utf8');
+    const readLog = (folder: string) => readFile(path.join(machine.quorumHome, folder, 'logs/kiosk.log'), 'utf8').catch(() => '');
+    const expectFailure = async ({ app, page }: Instance, text: string) => {
+      await expect(page.getByRole('status')).toContainText(text, { timeout: START_TIMEOUT_MS });
+      // The first failure reloads the page, and the old page may show the message until then.
+      await expect.poll(() => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents.isLoading())).toBe(false);
+      await expect(page.getByRole('status')).toContainText(text);
+    };
 
     const keyFile = path.join(siteFolder, 'keys/kiosk-1/keys.json');
     await rename(keyFile, `${keyFile}.away`);
-    const { page } = await machine.start();
-    await expect(page.getByRole('status')).toContainText('keys.json', { timeout: START_TIMEOUT_MS });
+    const { app, page } = await machine.start();
+    await expectFailure({ app, page }, 'keys.json');
     await expect(page.getByRole('button', { name: 'Set up again' })).toBeVisible();
     await auditScreen(page, 'failure');
-    expect(await readLog('e2e/kiosk-1')).toContain(`the kiosk can't start; trying again`);
+    await expect.poll(() => readLog('e2e/kiosk-1')).toContain(`the kiosk can't start; trying again`);
     await rename(`${keyFile}.away`, keyFile);
     await expectSelling(page);
     await sellAndDismiss(page, 2);
@@ -409,8 +418,8 @@ test(
       await writeFile(file, '{');
       // Under systemd, the program exits with a failure status in order to be restarted.
       const instance = await machine.start({ QUORUM_KIOSK_SUPERVISED: '1' });
-      await expect(instance.page.getByRole('status')).toContainText(`${file} is missing or damaged`, { timeout: START_TIMEOUT_MS });
-      expect(await readLog(folder)).toContain(logged);
+      await expectFailure(instance, `${file} is missing or damaged`);
+      await expect.poll(() => readLog(folder)).toContain(logged);
       return { ...instance, ended: once(instance.app.process(), 'exit') };
     };
     const terminatedRun = await startWithDamaged(keyFile, 'are damaged', 'e2e/kiosk-1');
