@@ -124,7 +124,19 @@ export class Cluster extends Site {
           await rename(from, to);
           if (!String(to).endsWith('actions.json') || (await readFile(to, 'utf8')) === '[]') return;
           promises.rename = rename;
-          for (const pid of pids) process.kill(pid, 'SIGSTOP');
+          // The action is sent only once its folder is synced, which may take longer than an election timeout.
+          const { open } = promises;
+          promises.open = async (file, ...rest) => {
+            const handle = await open(file, ...rest);
+            if (file !== process.getBuiltinModule('node:path').dirname(String(to))) return handle;
+            promises.open = open;
+            const close = handle.close.bind(handle);
+            handle.close = async () => {
+              await close();
+              for (const pid of pids) process.kill(pid, 'SIGSTOP');
+            };
+            return handle;
+          };
         };
       },
       others.map((other) => this.windows.get(other)?.child.pid ?? this.process(other).pid),
