@@ -1,6 +1,6 @@
 import { expect, test } from './harness/cluster';
 import { call, executeOk } from './helpers/api';
-import { eventTile, goToScreen, openKioskWithShift, press, refund, resize, selectSale, sell } from './helpers/clerk';
+import { eventTile, goToScreen, openKioskWithShift, press, refund, resize, scanBarcode, selectSale, sell } from './helpers/clerk';
 import { auditScreen, checkThemes, expectCleanLayout } from './helpers/looks';
 import { readText, scanCodes } from './helpers/paper';
 
@@ -53,7 +53,7 @@ test('a lost ticket is replaced, and only scans of current codes select tickets 
   const details = await selectSale(page);
   const sale = (await details.getAttribute('data-sale'))!;
   const [lost = '', second = '', third = ''] = (await call(page, 'tickets', sale)).map(({ code }) => code);
-  const scan = (code: string) => page.keyboard.type(`${code}\n`);
+  const scan = (code: string) => scanBarcode(page, code);
   const dialog = page.getByRole('dialog');
   await press(details, 'Replace');
   await press(dialog, /^1 · /, 'Replace and print 1 ticket');

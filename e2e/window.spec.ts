@@ -2,15 +2,24 @@ import { existsSync, rmSync } from 'node:fs';
 import { expect, onlyInElectron, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { call } from './helpers/api';
-import { eventTile, goToScreen, HUMAN_PACE, openSoloKiosk, print, resultPanel, runInConsole, sellAndDismiss } from './helpers/clerk';
+import {
+  eventTile,
+  goToScreen,
+  HUMAN_PACE,
+  openSoloKiosk,
+  print,
+  resultPanel,
+  runInConsole,
+  scanBarcode,
+  sellAndDismiss,
+} from './helpers/clerk';
 
 test.use({ site: ['--event', 'match=100:1200'] });
 
 test('the keyboard is enough to sell and print, but a scanner sells nothing; the console answers like the client', async ({ soloSite }) => {
   const { page } = await openSoloKiosk(soloSite);
   for (const code of ['QK21A4', '0012345678905', '4A5']) {
-    await page.keyboard.type(code);
-    await page.keyboard.press('Enter');
+    await scanBarcode(page, code);
     await expect(page.getByTestId('quantity')).toHaveAttribute('data-none', 'true');
     await expect(resultPanel(page)).toHaveAttribute('data-state', 'idle');
   }
