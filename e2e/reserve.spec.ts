@@ -167,6 +167,8 @@ test('the screens say what an outage hides, and list the conflicts of an offline
   await expect(page.getByText(/Kiosk \d holds 12 tickets/)).toHaveCount(3);
   await goToScreen(page, 'Sell');
   await eventTile(page, 'Cup').click();
+  // Kiosk 1 must have learned of the sale at kiosk 3 before it is cut off.
+  await expect(eventTile(page, 'Cup')).toContainText('47 of 50 left');
   cable.cut();
 
   await test.step('a shift opens, an event without a reserve does not look sold out, and a report names what it lacks', async () => {

@@ -1,6 +1,8 @@
 import { cp, readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
+import type { ElectronApplication } from '@playwright/test';
 import { findFreePorts } from '../scripts/ports.mjs';
+import { CALL_CHANNEL } from '../shared/api/ipc';
 import { expect, onlyInElectron, runInPage, test } from './harness/cluster';
 import { runProgram } from './harness/process';
 import { execute, executeOk } from './helpers/api';
@@ -123,6 +125,24 @@ test('one kiosk of three refuses to sell and says why, until a second one return
   expect(await sellAndDismiss(page, 1)).toBe('Ticket 2');
 });
 
+/** Keeps the page's requests from reaching its kiosk until `release` is called on the returned handle. */
+function holdRequests(app: ElectronApplication) {
+  return app.evaluateHandle(({ ipcMain }, channel) => {
+    type Handler = (event: unknown, route: string, argument: unknown) => unknown;
+    const handlers = (ipcMain as unknown as { _invokeHandlers: Map<string, Handler> })._invokeHandlers;
+    const handle = handlers.get(channel)!;
+    const gate = { release: () => {} };
+    const released = new Promise<void>((resolve) => {
+      gate.release = resolve;
+    });
+    handlers.set(channel, async (event, route, argument) => {
+      if (route === 'execute') await released;
+      return handle(event, route, argument);
+    });
+    return gate;
+  }, CALL_CHANNEL);
+}
+
 test('two kiosks ask for the last ticket: one sells it, and the other says sold out', async ({ cluster }) => {
   await cluster.openSite(1, 2);
   const firstPage = cluster.page(1);
@@ -135,24 +155,10 @@ test('two kiosks ask for the last ticket: one sells it, and the other says sold 
     await page.getByRole('button', { name: '1', exact: true }).click();
     await expect(page.locator('.sell-button')).toBeEnabled();
   }
-  // Click in both windows at the same moment, so that neither screen can know of the other's sale.
-  const clickAt = Date.now() + 1_000;
-  await Promise.all(
-    pages.map((page) =>
-      page.locator('.sell-button').evaluate(
-        (button, moment) =>
-          new Promise<void>((resolve) => {
-            const touch = () => {
-              while (Date.now() < moment);
-              (button as HTMLButtonElement).click();
-              resolve();
-            };
-            setTimeout(touch, moment - Date.now() - 50);
-          }),
-        clickAt,
-      ),
-    ),
-  );
+  // Hold both requests back until both buttons are pressed, so that neither screen can know of the other's sale.
+  const gates = await Promise.all([1, 2].map((id) => holdRequests(cluster.kiosk(id).app)));
+  for (const page of pages) await page.locator('.sell-button').click();
+  await Promise.all(gates.map((gate) => gate.evaluate(({ release }) => release())));
   await expect(async () => {
     const states = await Promise.all(pages.map((page) => resultPanel(page).getAttribute('data-state')));
     expect(states.sort()).toEqual(['refused', 'sold']);

@@ -2,6 +2,7 @@ import { rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { ALPHA } from '../main/paxos';
+import type { ShowResponse } from '../shared/api/responses';
 import type { BuyResponse } from '../shared/commands/buy';
 import { type Cluster, expect, test } from './harness/cluster';
 import { execute } from './helpers/api';
@@ -194,6 +195,9 @@ test('S23: a failed print is offered again, also after a power cut, and is no co
 test('S23: tickets that a dead kiosk began to print are offered at another one', async ({ cluster }) => {
   await cluster.openSite(1, 2);
   await sellAndFailToPrint(cluster);
+  // Kiosk 1 shows the failure before it tells the log that no paper came out. If it died in between, kiosk 2 would print copies.
+  const readCommands = async () => (await cluster.askUntilOk<ShowResponse>(2, { op: 'show' })).log.flatMap(({ commands }) => commands);
+  await expect.poll(readCommands).toContainEqual(expect.objectContaining({ op: 'confirm', missing: true }));
   await cluster.close(1);
   await expect(statusStrip(cluster.page(2))).toContainText('1 sale from an unreachable kiosk is not printed');
   await cluster.waitUntilSelling(2);

@@ -9,7 +9,7 @@ import { expect, onlyInElectron, SEASON_ARGS, START_TIMEOUT_MS } from './harness
 import { ROOT } from './harness/process';
 import { Site } from './harness/site';
 import { Animation } from './helpers/animation';
-import { execute } from './helpers/api';
+import { call, execute } from './helpers/api';
 import { resultPanel, sell } from './helpers/clerk';
 import { checkThemes, expectCleanLayout } from './helpers/looks';
 
@@ -115,6 +115,9 @@ test(
     await demoButton(logPage, 'Crash').click();
     await animation.addFrame('Now the leader, kiosk 2, crashes.', 2, [logPage, buyPage, kiosksPage]);
     await checkThemes(logPage, 'crash');
+    // A stall since the hand-over may have caused an election, and the crash of a follower would not cause another one.
+    if ((await call(logPage, 'view')).leader !== 2) await execute(logPage, { op: 'change', change: 'leader', kiosk: 2 });
+    await expect(kiosksPage.getByTestId('majority-bar')).toContainText('2 leads');
     // The click may throw, because the page dies before it can acknowledge it.
     await logPage
       .getByRole('button', { name: 'Crash', exact: true })
