@@ -186,14 +186,15 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
   const events = sortByDate(view.events, getSiteTime()).filter((other) => canBeSold(other) || other.id === eventId);
   if (eventId === '' && events[0] !== undefined) setEventId(events[0].id);
   // The hold's expiry is derived from the selected event until the clerk edits it.
-  const defaultUntil = toDateTimeInput(getDefaultHoldExpiry(events.find(({ id }) => id === eventId) ?? {}, getSiteTime()), timeZone);
-  const [until = defaultUntil, setUntil] = useState<string>();
+  const defaultExpiry = getDefaultHoldExpiry(events.find(({ id }) => id === eventId) ?? {}, getSiteTime());
+  const [until = toDateTimeInput(defaultExpiry, timeZone), setUntil] = useState<string>();
   const { run, busy, error, dialog } = useAction(onClose);
   const count = /^\d+$/.test(quantity) ? Number(quantity) : 0;
   const canSubmit = !busy && eventId !== '' && name.trim() !== '' && until !== '' && count >= 1 && count <= MAX_TICKETS_PER_BUY;
   const submit = async () => {
     if (!canSubmit) return;
-    const action = { kind: 'make', event: eventId, n: count, for: name.trim(), until: fromDateTimeInput(until, timeZone) } as const;
+    const expiry = fromDateTimeInput(until, timeZone, defaultExpiry);
+    const action = { kind: 'make', event: eventId, n: count, for: name.trim(), until: expiry } as const;
     if ((await run({ op: 'hold', action }))?.ok) onClose();
   };
   return (

@@ -53,6 +53,13 @@ describe('a date and time field', () => {
     expect(epochMs(fromDateTimeInput('2026-03-08T02:30', ZONE))).toBe(epochMs('2026-03-08T03:30:00-07:00'));
     expect(fromDateTimeInput('2026-07-01T19:00', 'UTC')).toBe('2026-07-01T19:00:00+00:00');
   });
+
+  it('keeps the time that an input was filled with, in the hour that occurs twice', () => {
+    for (const time of ['2026-11-01T01:30:00-07:00', '2026-11-01T01:30:00-08:00']) {
+      expect(fromDateTimeInput('2026-11-01T01:30', ZONE, time)).toBe(time);
+      expect(fromDateTimeInput('2026-11-01T03:00', ZONE, time)).toBe('2026-11-01T03:00:00-08:00');
+    }
+  });
 });
 
 describe('a time of day', () => {

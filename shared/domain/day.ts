@@ -87,8 +87,13 @@ export function findNextTimeOfDay(time: string, now: number, timeZone: string): 
   return Date.parse(today!) > now ? today! : tomorrow!;
 }
 
-/** Converts the value of a `datetime-local` input to ISO 8601, with the time zone's UTC offset on that date. */
-export function fromDateTimeInput(localTime: string, timeZone: string): string {
+/**
+ * Converts the value of a `datetime-local` input to ISO 8601, with the time zone's UTC offset on that date.
+ * @param initial the ISO 8601 time that the input was filled with. If the input still shows it, that time is returned. This matters when
+ * the clocks go back, because the same local time then occurs twice.
+ */
+export function fromDateTimeInput(localTime: string, timeZone: string, initial?: string): string {
+  if (initial !== undefined && localTime === toDateTimeInput(initial, timeZone)) return toLocalIso(Date.parse(initial), timeZone);
   return toLocalIso(fromWallClock(Date.parse(`${localTime}:00Z`), timeZone), timeZone);
 }
 
