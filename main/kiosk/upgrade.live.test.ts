@@ -47,7 +47,7 @@ async function buildNextRelease(folder: string): Promise<string> {
     [
       'shared/commands/payment.ts',
       "  op: 'payment',",
-      `  op: 'payment', since: ({ note }) => note === undefined ? 1 : ${NEXT_VERSIONS.commands},`,
+      `  op: 'payment', getMinVersion: ({ note }) => note === undefined ? 1 : ${NEXT_VERSIONS.commands},`,
     ],
   ]);
   return folder;

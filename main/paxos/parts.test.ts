@@ -88,7 +88,7 @@ describe('a state hash that differs from that of a peer', () => {
   it('blocks a kiosk after a few rounds, unless that peer has gone by then', () => {
     const [self, peer] = [member(1), member(2)] as const;
     const core = { voters: [self, peer], rules: { isQuorum: isMajority }, config: { self }, now: 1_000 };
-    const election = { hash: { slot: 64, hash: 'mine' } };
+    const election = { stateHash: { slot: 64, hash: 'mine' } };
     for (const disconnects of [true, false]) {
       core.now = 1_000;
       const check = new DivergenceCheck(core as unknown as Core, election as unknown as Election);

@@ -339,7 +339,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
       corrupt: ({ reserves, inventory }) => {
         const { end } = reserves;
         reserves.end = (...args) => {
-          for (const pool of inventory.pools) Object.assign(pool, { recalled: null });
+          for (const pool of inventory.pools) Object.assign(pool, { activeRecall: null });
           return end.apply(reserves, args);
         };
       },
