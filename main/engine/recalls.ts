@@ -63,7 +63,10 @@ export class Recalls {
     if (entry !== undefined) entry.inFlight = true;
   }
 
-  /** Stops tracking a withdrawn command. A command that is in flight is kept, because its client was told that it may still take effect. */
+  /**
+   * Handles a withdrawn command. If a recall is under way for it, the command waits to be retried. Otherwise it is forgotten, unless it is
+   * in flight, because its client was then told that it may still take effect.
+   */
   onWithdrawn(id: RequestId): void {
     const recall = this.recalls.get(id);
     if (recall !== undefined) recall.awaited ??= { reserves: [], since: this.deps.now() };

@@ -87,7 +87,7 @@ export class History {
     return (await this.readEntries(Math.max(from, this.firstSlot, 1), to)).map(toLogEntryView);
   }
 
-  /** Like `range`, but keeps only the commands that concern the given event. Entries without such a command are omitted. */
+  /** Like `range`, but keeps only the sales and reserve operations of the given event. Entries with neither are omitted. */
   async rangeForEvent(event: string, from: Slot, to: Slot): Promise<readonly LogEntryView[]> {
     return (await this.range(from, to)).flatMap((view) => {
       const commands = view.commands.filter((command) => listItems(command).some((item) => item.event === event));

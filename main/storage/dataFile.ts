@@ -121,7 +121,7 @@ export class DataFile {
   }
 
   /**
-   * Encodes a document or a NeDB tombstone as a line. The lines of one `insert` share an append group (see `line.ts`). Every other line is
+   * Encodes a document or a NeDB tombstone as a line. The lines of one `insert` share an append group (see `line.ts`). Any other line forms
    * a group of its own.
    */
   private encode(serialized: string): string {

@@ -38,8 +38,8 @@ export interface KioskLaunchOptions {
 }
 
 /**
- * Determines which kiosk to run: the one named on the command line, or else the one installed on this machine. If there is neither, it ends
- * the process and returns null.
+ * Returns the kiosk named on the command line. If none is named, an installed app uses its own kiosk, running the setup if necessary, and a
+ * checkout uses the kiosk that it has joined as. On failure, the function ends the process and returns null.
  */
 export async function resolveKiosk(argv: readonly string[]): Promise<KioskLaunchOptions | null> {
   const parsed = parseKioskArguments(argv);

@@ -72,7 +72,7 @@ export function guessMatchups(entries: readonly CalendarEntry[], sitePlace: stri
 }
 
 /**
- * Returns the school name that most long event names start with, or '' if no two names share one. For example, the prefix of "UC Santa
+ * Returns the most common school prefix among the long event names, or '' if none occurs twice. For example, the prefix of "UC Santa
  * Barbara Men's Soccer vs Cal Poly" is "UC Santa Barbara ".
  *
  * The school is the text before the sport. The sport is assumed to start at "Men's" or "Women's". If neither word appears, the sport is

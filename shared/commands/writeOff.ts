@@ -34,7 +34,7 @@ export interface WriteOffResult extends AppliedResult<'write-off'> {
   readonly heldBack: readonly TicketNumbers[];
 }
 
-/** Writes off a lost kiosk's reserve. By issuing it, the operator confirms that the kiosk will never sell from that reserve again. */
+/** Writes off a lost kiosk's reserve. With this command, the operator confirms that the kiosk will never sell from it again. */
 export const writeOff = {
   op: 'write-off',
   permission: 'kiosks',

@@ -63,8 +63,8 @@ export class SystemSpooler implements Spooler {
       });
     }, PRINT_TIMEOUT_MS);
     return result.catch((error: Error): SubmitResult => {
-      // After a timeout or a crash, the page may still be printed. If this reported `refused`, the next print would not be marked as a
-      // copy, and the ticket could have two originals.
+      // After a timeout or a crash, the page might still come out, so report `unknown`. After `refused`, a reprint would not be marked as
+      // a copy, and the ticket could have two originals.
       if (wasSent) return { kind: 'unknown' };
       return {
         kind: 'refused',
