@@ -104,7 +104,7 @@ async function create(folder: string, options: CreateOptions): Promise<void> {
     throw new UsageError(`--base-port ${basePort} is too high for ${kiosks} kiosks: the last port is ${PORT_MAX}`);
   const events = options.event ?? template?.events ?? [parseEvent(DEFAULT_EVENT)];
   const newSite = await unwrapFileResult(
-    createSite({ folder, site, kiosks, members, host, basePort, currency, timeZone, events, from: template }),
+    createSite({ folder, site, kiosks, members, host, basePort, currency, timeZone, events, templateSite: template }),
   );
   const eventIds = newSite.events.map(({ id }) => id).join(' ');
   print(

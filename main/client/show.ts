@@ -8,7 +8,7 @@ const SHOW_PAGE_SIZE = 250;
 type Execute = (request: ShowRequest) => Promise<Response>;
 
 /** The response to a `show` request. The log is fetched one page at a time, so that it does not have to fit in memory. */
-interface PagedShow {
+interface PagedShowResponse {
   readonly ok: true;
   /** The response to the first request, which contains the kiosk's state. */
   readonly firstResponse: ShowResponse;
@@ -23,7 +23,7 @@ interface PagedShow {
  * later than the last slot that the state includes, even if more entries are committed meanwhile. Only the first request has to be
  * confirmed by a majority, because applied entries never change.
  */
-export async function startShow(execute: Execute, request: ShowRequest): Promise<PagedShow | Refusal> {
+export async function startShow(execute: Execute, request: ShowRequest): Promise<PagedShowResponse | Refusal> {
   const { from: requestedFrom, last, ...query } = request;
   // With `--last N` alone, the range ends at the last applied slot, which is only known once the first response arrives.
   const isFromEnd = last !== undefined && requestedFrom === undefined;

@@ -73,7 +73,7 @@ export class Borrower {
     if (!replica.canPropose || tickets().commandsVersion < RESERVES_VERSION) return;
     if (!rules.maySettle(this.ledger.length, this.writer.durableCount)) return;
     for (const command of this.supportsOfflineVersion ? this.ledger.listReportableCommands(MAX_SALES_PER_SETTLE) : [])
-      if (!replica.isSending(command.requestId)) enqueueInput({ type: 'propose', command });
+      if (!replica.isPending(command.requestId)) enqueueInput({ type: 'propose', command });
     if (this.inFlight !== null) return;
     const shares = this.fairShares;
     const body = this.nextSiteFileCommand() ?? this.nextCommand(shares);

@@ -11,9 +11,9 @@ import { Borrower } from './borrower';
 import type { EngineDeps, Event } from './effects';
 import type { Fences } from './fences';
 import { LedgerWriter } from './ledgerWriter';
+import { OfflineHandler } from './offlineHandler';
 import type { PendingRequests } from './pendingRequests';
 import { Recalls } from './recalls';
-import { Seller } from './seller';
 import type { SplitBrainGuard } from './splitBrainGuard';
 
 /**
@@ -36,7 +36,7 @@ const OPS_NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set([
 export class Escrow {
   readonly ledger: Ledger;
   private readonly writer: LedgerWriter;
-  private readonly seller: Seller;
+  private readonly offlineHandler: OfflineHandler;
   private readonly borrower: Borrower;
   private readonly recalls: Recalls;
   /** Whether `borrower` and `recalls` must run in the next `tick`. A successful sale does not set this flag, which keeps sales fast. */
@@ -56,12 +56,12 @@ export class Escrow {
     this.ledger = new Ledger(deps.tickets, records);
     this.writer = new LedgerWriter(deps, this.ledger, requests);
     this.recalls = new Recalls(deps, this.ledger, requests);
-    this.seller = new Seller(deps, this.writer, this.recalls, requests, guard, fences);
+    this.offlineHandler = new OfflineHandler(deps, this.writer, this.recalls, requests, guard, fences);
     this.borrower = new Borrower(deps, this.writer);
   }
 
   get isSellingOffline(): boolean {
-    return this.seller.isSellingOffline;
+    return this.offlineHandler.isSellingOffline;
   }
 
   /**
@@ -88,7 +88,7 @@ export class Escrow {
     for (const { event, action } of scans) inside.set(event, (inside.get(event) ?? 0) + (action === 'in' ? 1 : -1));
     return {
       alone: isSellingOffline,
-      left: this.seller.remainingByEvent,
+      left: this.offlineHandler.remainingByEvent,
       unreported,
       scans: scans.length,
       inside: [...inside].map(([event, n]) => ({ event, n })),
@@ -97,7 +97,7 @@ export class Escrow {
   }
 
   findRefusal(command: BuyCommand): Refused | null {
-    return this.seller.findRefusal(command);
+    return this.offlineHandler.findRefusal(command);
   }
 
   /**
@@ -105,11 +105,11 @@ export class Escrow {
    * to print the sale offline.
    */
   withLedgerFields(command: Command): Command {
-    return this.seller.withLedgerFields(command);
+    return this.offlineHandler.withLedgerFields(command);
   }
 
   ownsSale(sale: string): boolean {
-    return this.seller.ownsSale(sale);
+    return this.offlineHandler.ownsSale(sale);
   }
 
   get hasReturnedReserves(): boolean {
@@ -131,9 +131,9 @@ export class Escrow {
    * retried. Buys that do go to the replica are tracked here too, so that they can be served offline if no leader responds.
    */
   intercept(event: Event): boolean {
-    if (event.type === 'propose') return this.seller.intercept(event.command) || this.recalls.intercept(event.command);
+    if (event.type === 'propose') return this.offlineHandler.intercept(event.command) || this.recalls.intercept(event.command);
     if (event.type === 'withdraw') {
-      this.seller.onWithdrawn(event.requestId);
+      this.offlineHandler.onWithdrawn(event.requestId);
       this.recalls.onWithdrawn(event.requestId);
     }
     if (event.type === 'tick') this.saveCommitIndexAfterSale();
@@ -148,7 +148,7 @@ export class Escrow {
   }
 
   onApplied(command: Command, result: CommandResult): void {
-    if (result.ok || result.reason !== 'lent') this.seller.onResult(command.requestId);
+    if (result.ok || result.reason !== 'lent') this.offlineHandler.onResult(command.requestId);
     this.recalls.onApplied(command, result);
     this.borrower.onApplied(command, result);
     const slot = this.deps.tickets().applied;
@@ -158,14 +158,14 @@ export class Escrow {
   }
 
   onSnapshotInstalled(): void {
-    this.seller.onSnapshotInstalled();
+    this.offlineHandler.onSnapshotInstalled();
     this.recalls.onSnapshotInstalled();
     this.borrower.onSnapshotInstalled();
   }
 
   /** Runs after every step of the replica. */
   tick(): void {
-    this.seller.tick();
+    this.offlineHandler.tick();
     if (this.isUpkeepDue) {
       this.isUpkeepDue = false;
       this.recalls.tick();

@@ -85,7 +85,7 @@ export class Recalls {
       if (tickets.findKnownResult(command) !== null) this.forget(id);
       // Before version OFFLINE_VERSION, an `event` command does not recall reserves. Do not retry it: older kiosks would reject the retry.
       else if (command.op === 'event' && tickets.commandsVersion < OFFLINE_VERSION) continue;
-      else if (inFlight && tickets.reserves.state() !== null && this.deps.replica.isSending(id)) this.waitFor(id, []);
+      else if (inFlight && tickets.reserves.state() !== null && this.deps.replica.isPending(id)) this.waitFor(id, []);
     }
   }
 

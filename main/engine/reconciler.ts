@@ -73,7 +73,7 @@ export class Reconciler {
     const fresh = createAutomaticCommand(this.deps, body, `r${this.commandCount}`);
     // If the previous attempt is still being sent, it may be queued at the leader. Reuse its request id, so that the leader does not queue
     // a second copy.
-    const command = previous !== null && replica.isSending(previous.requestId) ? { ...fresh, requestId: previous.requestId } : fresh;
+    const command = previous !== null && replica.isPending(previous.requestId) ? { ...fresh, requestId: previous.requestId } : fresh;
     this.withdraw(previous);
     enqueueInput({ type: 'propose', command });
     return { command, dueAt: now() + retryMs, retryMs: Math.min(RETRY_MS.max, 2 * retryMs) };

@@ -35,7 +35,7 @@ export class Listener {
   /** Performs the TLS handshakes, and hands the connections of the site's kiosks to `http`. */
   private readonly tlsServer: tls.Server;
   private readonly http: http.Server;
-  private readonly server: Server;
+  private readonly socketIoServer: Server;
   private readonly sockets = new Set<TcpSocket>();
   private boundPort = 0;
   private retryTimer: NodeJS.Timeout | undefined;
@@ -62,7 +62,7 @@ export class Listener {
       // Nothing is served over HTTP, but `doctor` on another kiosk reads the Date header to compare clocks.
       (_request, response) => response.writeHead(404, { connection: 'close' }).end(),
     );
-    this.server = new Server(this.http, {
+    this.socketIoServer = new Server(this.http, {
       transports: ['websocket'],
       allowUpgrades: false,
       serveClient: false,
@@ -73,8 +73,8 @@ export class Listener {
       perMessageDeflate: false,
     });
     this.tlsServer.on('tlsClientError', (error: NodeJS.ErrnoException, socket: TLSSocket) => this.onHandshakeError(error, socket));
-    this.server.use((socket, next) => this.authorize(socket, next));
-    this.server.on('connection', (socket) => this.onSocket(socket));
+    this.socketIoServer.use((socket, next) => this.authorize(socket, next));
+    this.socketIoServer.on('connection', (socket) => this.onSocket(socket));
   }
 
   /** The bound port, or 0 before `listen`. It keeps its value after `close`. */
@@ -120,7 +120,7 @@ export class Listener {
     }, CLOSE_GRACE_MS);
     // Wait for the TCP server only if it is listening, because otherwise there is nothing to close.
     const tcpClosed = this.tcpServer.listening ? new Promise((resolve) => this.tcpServer.close(resolve)) : Promise.resolve();
-    await this.server.close();
+    await this.socketIoServer.close();
     await tcpClosed;
     clearTimeout(forceCloseTimer);
   }

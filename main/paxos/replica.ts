@@ -122,8 +122,8 @@ export class Replica<A extends App = App> {
   }
 
   /** Reports whether this command is still being resent to the leader. */
-  isSending(id: RequestId): boolean {
-    return this.routing.isSending(id);
+  isPending(id: RequestId): boolean {
+    return this.routing.isPending(id);
   }
 
   /** The interval at which the replica needs `tick` inputs. It is longer while the cluster is idle. */

@@ -104,7 +104,7 @@ export class Routing {
     this.unsent.push(queued);
   }
 
-  isSending(id: RequestId): boolean {
+  isPending(id: RequestId): boolean {
     return this.commands.has(id);
   }
 

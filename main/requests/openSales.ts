@@ -14,7 +14,7 @@ const REMOTE_OFFER_DELAY_MS = 30_000;
 /** Tracks open sales, meaning sales with unprinted tickets. It lists this kiosk's own, and those that it may print for another kiosk. */
 export class OpenSales {
   private currentView: OpenSalesView = { version: 0, unprinted: [], remoteSales: [] };
-  private timer: NodeJS.Timeout | undefined;
+  private refreshTimer: NodeJS.Timeout | undefined;
   private offerTimer: NodeJS.Timeout | undefined;
   /** When this kiosk starts offering to print each of the other kiosks' unprinted sales, as a `performance.now` time. */
   private offerTimes = new Map<string, number>();
@@ -34,11 +34,11 @@ export class OpenSales {
   }
 
   private refreshSoon(): void {
-    this.timer ??= setTimeout(() => this.refresh(), REFRESH_MS);
+    this.refreshTimer ??= setTimeout(() => this.refresh(), REFRESH_MS);
   }
 
   private refresh(): void {
-    this.timer = undefined;
+    this.refreshTimer = undefined;
     const view = this.kiosk.service.view();
     const failedSales = new Set(
       this.queue.view().jobs.flatMap((job) => (job.kind === 'tickets' && isAwaitingDecision(job) ? [job.sale] : [])),

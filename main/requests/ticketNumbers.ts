@@ -7,7 +7,7 @@ import { searchSales } from '../reports/search';
 import type { Ledger, Tickets } from '../tickets';
 
 /** The state that a gate uses to look up a ticket. */
-export interface GateState {
+export interface TicketLookupDeps {
   /** This kiosk's copy of the replicated state. */
   readonly tickets: Tickets;
   /** This kiosk's offline sales. */
@@ -30,7 +30,7 @@ const LISTED_TICKETS_MAX = 10;
  */
 export async function findByNumber(
   { sale, event, number }: ManualTicketRef,
-  { tickets, ledger, gate, at }: GateState,
+  { tickets, ledger, gate, at }: TicketLookupDeps,
 ): Promise<FoundTicket[]> {
   const { sales } = await searchSales(
     { text: sale ?? String(number), limit: Number.POSITIVE_INFINITY },
@@ -59,7 +59,7 @@ export async function findByNumber(
  * Looks up a ticket by its printed numbers, and returns the fields of its QR code, so that the gate can treat a typed number like a scan.
  * It returns a refusal unless exactly one ticket matches.
  */
-export async function resolveTicketNumber(numbers: ManualTicketRef, state: GateState): Promise<CodeCheckResult> {
+export async function resolveTicketNumber(numbers: ManualTicketRef, state: TicketLookupDeps): Promise<CodeCheckResult> {
   const found = (await findByNumber(numbers, state)).filter(({ replacement = 0 }) => replacement === (numbers.replacement ?? 0));
   const [ticket] = found;
   if (ticket === undefined) return { ok: false, why: localized('number_unknown') };

@@ -34,7 +34,7 @@ export interface CreateOptions {
    * An existing site file to use as a template, or null. It supplies the place, the kiosks' names and priorities, and the defaults for
    * `currency` and `timeZone`.
    */
-  readonly from: SiteFile | null;
+  readonly templateSite: SiteFile | null;
 }
 
 /** Creates a site's folder, with site.json and the keys of each kiosk. It never overwrites a site. @throws the system's error */
@@ -145,10 +145,10 @@ export function generateUid(): string {
 }
 
 function buildDraftSite(options: CreateOptions): SiteFile {
-  const { from, currency, timeZone } = options;
+  const { templateSite, currency, timeZone } = options;
   const kiosks = Array.from({ length: options.kiosks }, (_, index): KioskSpec => {
     const id = index + 1;
-    const template = from?.kiosks.find((kiosk) => kiosk.id === id);
+    const template = templateSite?.kiosks.find((kiosk) => kiosk.id === id);
     return {
       id,
       name: template?.name ?? `Kiosk ${id}`,
@@ -160,9 +160,9 @@ function buildDraftSite(options: CreateOptions): SiteFile {
   return {
     site: options.site,
     uid: generateUid(),
-    currency: currency ?? from?.currency ?? 'USD',
-    timeZone: timeZone ?? from?.timeZone ?? 'America/Los_Angeles',
-    place: from?.place ?? '',
+    currency: currency ?? templateSite?.currency ?? 'USD',
+    timeZone: timeZone ?? templateSite?.timeZone ?? 'America/Los_Angeles',
+    place: templateSite?.place ?? '',
     kiosks,
     members: kiosks.slice(0, options.members).map(({ id }) => id),
     events: [...options.events],

@@ -28,7 +28,7 @@ export class EscrowRig {
     canPropose: false,
     isElecting: false,
     clusterTime: 0,
-    isSending: (id: string) => this.proposed.some(({ requestId }) => requestId === id),
+    isPending: (id: string) => this.proposed.some(({ requestId }) => requestId === id),
     view: () => ({ pending: this.pending, peers: [] }),
   };
   readonly config = {

@@ -12,7 +12,7 @@ import { getVenueSettings } from '../../status/status';
 import { deriveReserveId, hasUnknownSecret, parseSaleSlot } from '../../tickets';
 import { readCodeAtGate } from '../codes';
 import type { Submitter } from '../outbox';
-import { findByNumber, type GateState, resolveTicketNumber } from '../ticketNumbers';
+import { findByNumber, resolveTicketNumber, type TicketLookupDeps } from '../ticketNumbers';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 
 /**
@@ -58,7 +58,7 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
 }
 
 export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Promise<GateTicket[]> {
-  const state = readGateState(query, deps);
+  const state = readTicketLookupDeps(query, deps);
   const { ledger, gate, at } = state;
   return (await findByNumber(query.ticket, state)).map((ticket) => {
     const verdict = ledger.checkScan({ ...ticket, action: query.action, clerk: OPERATOR, at, gate });
@@ -76,7 +76,7 @@ async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDe
   const { code = '', ticket } = request;
   return ticket === undefined
     ? readCodeAtGate(code, deps.files, deps.engine.tickets)
-    : resolveTicketNumber(ticket, readGateState(request, deps));
+    : resolveTicketNumber(ticket, readTicketLookupDeps(request, deps));
 }
 
 /** Returns the refusal reason to use when `readTicket` fails. */
@@ -84,7 +84,7 @@ function reasonIfNotFound({ ticket }: AdmitRequest | VerifyRequest): Refusal['re
   return ticket === undefined ? 'bad_code' : 'unknown_sale';
 }
 
-function readGateState(request: Pick<GateQuery, 'gate'>, deps: HandlerDeps): GateState {
+function readTicketLookupDeps(request: Pick<GateQuery, 'gate'>, deps: HandlerDeps): TicketLookupDeps {
   const { tickets, escrow, siteTime } = deps.engine;
   return { tickets, ledger: escrow.ledger, gate: resolveGate(request, deps), at: siteTime };
 }

@@ -31,7 +31,7 @@ interface TimedCommand<C = Command> {
  * Serves clients from the ledger while no leader is reachable: it sells from the reserve, prints this kiosk's sales, admits at the gate,
  * and opens shifts. Even if the kiosk wrongly believes that it is offline, no ticket is sold twice or printed twice as an original.
  */
-export class Seller {
+export class OfflineHandler {
   /** Commands that were proposed to the replica and have no result yet. They are served offline if no leader responds in time. */
   private readonly proposed = new Map<RequestId, TimedCommand<BuyCommand | OfflineCommand>>();
   /** The commands that are withheld from the replica, because they depend on offline work in the ledger or on an earlier scan. */
