@@ -249,6 +249,11 @@ export class Site implements World {
     this.cutOneWay(b, a, loud);
   }
 
+  /** Reports whether the link between two kiosks is cut in either direction. */
+  isCut(a: KioskId, b: KioskId): boolean {
+    return this.cuts.has(linkKey(a, b)) || this.cuts.has(linkKey(b, a));
+  }
+
   /** Holds back all messages from and to a kiosk, then delivers them together, like TCP after a short interruption. */
   stall(id: KioskId, ms: number): void {
     this.log(id, `is unreachable for ${ms} ms`);
@@ -560,8 +565,7 @@ export class Site implements World {
   private relink(a: KioskId, b: KioskId): void {
     for (const [self, other] of bothDirections(a, b)) {
       this.schedule.after(this.random.int(LINK_DETECTION_MS.min, LINK_DETECTION_MS.max), () => {
-        const isIntact = !this.cuts.has(linkKey(a, b)) && !this.cuts.has(linkKey(b, a));
-        if (!isIntact || !this.kiosk(a).isAlive || !this.kiosk(b).isAlive || this.links.has(linkKey(self, other))) return;
+        if (this.isCut(a, b) || !this.kiosk(a).isAlive || !this.kiosk(b).isAlive || this.links.has(linkKey(self, other))) return;
         const [ownStatus, status] = [this.logStatus(self), this.logStatus(other)];
         const linked = !haveLogsDiverged(ownStatus, status);
         this.kiosk(self).input({ type: 'handshake', from: this.kiosk(other).identity, status, linked });
