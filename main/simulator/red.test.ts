@@ -419,6 +419,20 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
 ];
 
+function runSeed(seed: number, options: Pick<RunOptions, 'rules' | 'variant' | 'faults' | 'reserves'>): void {
+  runRandomSimulation({ seed, kiosks: SITE_SIZES[seed % SITE_SIZES.length]!, ...options });
+}
+
+/** The control runs that have passed. Many variants are caught by the same seed, and share its control run. */
+const passedControls = new Set<string>();
+
+/** Runs a seed without an injected bug, and throws if it fails. A violation proves nothing unless this control run passes. */
+function runControl(seed: number, { faults = {}, reserves = false }: Pick<RunOptions, 'faults' | 'reserves'>): void {
+  const key = JSON.stringify([seed, faults, reserves]);
+  if (!passedControls.has(key)) runSeed(seed, { faults, reserves });
+  passedControls.add(key);
+}
+
 function findViolation(
   { firstSeed = 1, ...red }: Omit<RedVariant, 'name' | 'caughtBy'>,
   caughtBy: RegExp,
@@ -426,7 +440,7 @@ function findViolation(
   for (let attempt = 0; attempt < MAX_SEEDS; attempt += 1) {
     const seed = 1 + ((firstSeed - 1 + attempt) % MAX_SEEDS);
     try {
-      runRandomSimulation({ seed, kiosks: SITE_SIZES[seed % SITE_SIZES.length]!, ...red });
+      runSeed(seed, red);
     } catch (error) {
       const { message } = error as Error;
       // Count only a violation that matches `caughtBy`. The injected bug may also break other rules, or keep the site from converging.
@@ -444,6 +458,7 @@ describe('red variants', () => {
       const violation = findViolation(red, caughtBy);
       expect(violation, `not caught in ${MAX_SEEDS} seeds`).not.toBeNull();
       console.log(`caught with seed ${violation!.seed}: ${violation!.message.slice(0, 140)}`);
+      runControl(violation!.seed, red);
     },
   );
 
