@@ -318,7 +318,7 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
       day.recordSale(kiosk, order, await sellAndPrint(page(kiosk), order));
     }
     cluster.signal(leader, 'SIGCONT');
-    // Its window may still say that it sells, as it did before the sleep, so ask the kiosks themselves first.
+    // The window may still show "Selling" from before the sleep, so ask the kiosks themselves first.
     await cluster.waitForConvergence(KIOSKS);
     await cluster.waitUntilSelling(leader);
   });

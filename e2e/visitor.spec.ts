@@ -115,7 +115,7 @@ test(
     await demoButton(logPage, 'Crash').click();
     await animation.addFrame('Now the leader, kiosk 2, crashes.', 2, [logPage, buyPage, kiosksPage]);
     await checkThemes(logPage, 'crash');
-    // A stall since the hand-over may have caused an election, and the crash of a follower would not cause another one.
+    // A stall may have changed the leader since the hand-over. Crashing a follower would not cause an election.
     if ((await call(logPage, 'view')).leader !== 2) await execute(logPage, { op: 'change', change: 'leader', kiosk: 2 });
     await expect(kiosksPage.getByTestId('majority-bar')).toContainText('2 leads');
     // The click may throw, because the page dies before it can acknowledge it.

@@ -213,7 +213,7 @@ export async function openKioskWithShift(cluster: Cluster) {
   return kiosk;
 }
 
-/** The keys with which scanners end a code. */
+/** The keys that scanners send after a code. */
 const SCAN_ENDINGS = {
   Enter: { code: 'Enter', key: 'Enter', text: '\r', windowsVirtualKeyCode: 13 },
   Tab: { code: 'Tab', key: 'Tab', windowsVirtualKeyCode: 9 },
@@ -223,8 +223,8 @@ const SCAN_ENDINGS = {
 export type ScanEnding = keyof typeof SCAN_ENDINGS;
 
 /**
- * Simulates a US-layout barcode scanner. All keys are sent at once, because the page takes a short pause for the end of the code.
- * @param layout the characters that the machine's keyboard layout makes of the scanner's keys, where they differ
+ * Simulates a US-layout barcode scanner. All keys are sent at once, because the page treats a short pause as the end of the code.
+ * @param layout maps a scanner's key to the character that it types on this machine, if the two differ
  */
 export async function scanBarcode(
   page: Page,

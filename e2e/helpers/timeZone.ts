@@ -3,7 +3,7 @@
  * because midnight could otherwise fall between its sales and the report.
  */
 export function middayArgs(): readonly string[] {
-  // In the names of these zones, the sign is the opposite of the usual one.
+  // The sign of an `Etc/GMT` zone is inverted: `Etc/GMT+5` is five hours behind UTC.
   const hoursBehindUtc = new Date().getUTCHours() - 12;
   return ['--time-zone', `Etc/GMT${hoursBehindUtc < 0 ? '' : '+'}${hoursBehindUtc}`];
 }

@@ -86,7 +86,7 @@ describe('links', () => {
     await closedNode.mesh.close();
     const wrongAddresses = [staleAddress, { ...staleAddress, host: 'no-such-kiosk.invalid' }];
     const one = await network.startMesh(1, keys[0], { peers: wrongAddresses });
-    // A link ends the dialling, so the right address is added only after the name service has answered.
+    // Dialling stops once there is a link, so add the right address only after the DNS lookup has failed.
     await one.waitForRefusal(/is not known/);
     one.mesh.setPeers([...wrongAddresses, { ...at(2, two), host: 'localhost' }]);
     await one.waitForLinks('+2');

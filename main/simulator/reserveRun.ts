@@ -160,7 +160,7 @@ export function checkReserves(site: Site, random: Random, runningIds: readonly n
 
   const listLostReserves = () => site.kiosk(kioskId).tickets.reserves.open.filter(({ incarnation }) => !liveIncarnations.has(incarnation));
   const countUnreachable = () => listLostReserves().flatMap((reserve) => listEventNumbers(reserve, 'demo')).length;
-  // Peers report whom they reach by id alone. A buyer that has no direct link to a lost kiosk's replacement therefore mistakes it for the
+  // Peers report only the ids that they reach. A buyer that has no direct link to a lost kiosk's replacement therefore mistakes it for the
   // holder of the reserve, and waits for it.
   const getLostHolderWaitMs = (buyers: readonly number[]) =>
     listLostReserves().some(({ kiosk }) => ids.includes(kiosk) && buyers.some((buyer) => site.isCut(buyer, kiosk)))
