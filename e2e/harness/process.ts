@@ -27,6 +27,14 @@ export function programEnvironment(overrides: NodeJS.ProcessEnv = {}): NodeJS.Pr
   return { ...env, ...overrides };
 }
 
+/** Joins the environments of fakes that each preload a library, such as a clock and a disk. Missing fakes are skipped. */
+export function preloadAll(
+  ...fakes: readonly ({ readonly environment: Readonly<Record<string, string>> } | undefined)[]
+): Record<string, string> {
+  const environments = fakes.flatMap((fake) => (fake === undefined ? [] : [fake.environment]));
+  return Object.assign({}, ...environments, { LD_PRELOAD: environments.map(({ LD_PRELOAD }) => LD_PRELOAD).join(':') });
+}
+
 /**
  * Runs a command to its end, and returns its standard output.
  * @throws Error with the properties `stdout` and `stderr` if the exit status is not 0

@@ -22,13 +22,15 @@ const XVFB_PACKAGES = [
   { name: 'xauth', file: '/usr/bin/xauth' },
 ];
 
-/** The packages for tests with real faults: network cuts, full and failing disks, interrupted system calls, and clock jumps. */
+/** The packages for tests with real faults: network cuts, full, failing and slow disks, interrupted system calls, and clock jumps. */
 const FAULT_TOOLS = [
   { name: 'iproute2', file: '/usr/sbin/tc' },
   { name: 'iptables', file: '/usr/sbin/iptables' },
   { name: 'util-linux', file: '/usr/bin/unshare' },
   { name: 'e2fsprogs', file: '/usr/sbin/mkfs.ext4' },
   { name: 'strace', file: '/usr/bin/strace' },
+  { name: 'gcc', file: '/usr/bin/gcc' },
+  { name: 'libc6-dev', file: '/usr/include/stdio.h' },
   { name: 'libfaketime', file: `/usr/lib/${process.arch === 'arm64' ? 'aarch64' : 'x86_64'}-linux-gnu/faketime/libfaketimeMT.so.1` },
 ];
 
