@@ -15,10 +15,11 @@ export class Demo extends Cluster {
   picturesTaken = 0;
   private step = 0;
 
-  /** Pictures are saved in `pictureFolder`. With `isFast`, the pauses are skipped. */
+  /** Pictures are saved in `pictureFolder`. With `isFast`, the pauses are skipped. `onStep` is called after each step. */
   constructor(
     private readonly pictureFolder: string,
     private readonly isFast: boolean,
+    private readonly onStep: () => void,
   ) {
     super();
   }
@@ -64,7 +65,7 @@ export class Demo extends Cluster {
       survivor,
     );
 
-    await Promise.all([this.openTiled(leader), this.openTiled(third), page.getByText('1 sale reported').waitFor({ timeout: 0 })]);
+    await Promise.all([this.openTiled(leader), this.openTiled(third), page.getByText('1 sale reported').waitFor()]);
     const rejoinCaption = `Kiosks ${leader} and ${third} are back and have caught up. Kiosk ${survivor} has reported the sale that it made alone.`;
     await this.show(rejoinCaption, survivor, leader);
 
@@ -83,8 +84,11 @@ export class Demo extends Cluster {
   }
 
   private async openTiled(id: number): Promise<void> {
-    await this.open(id, [`--window-tile=${id}`]);
-    await this.waitUntilSelling(id);
+    const { page } = await this.open(id, [`--window-tile=${id}`]);
+    // The script limits each step as a whole.
+    page.setDefaultTimeout(0);
+    await page.locator('[data-testid=majority-bar][data-connection=selling]').waitFor();
+    await page.getByRole('button', { name: /^Demo clerk/ }).waitFor();
   }
 
   private pause(ms: number): Promise<void> {
@@ -94,6 +98,7 @@ export class Demo extends Cluster {
   /** Prints the caption, takes a picture of the window of each kiosk in `ids`, and pauses. */
   private async show(caption: string, ...ids: number[]): Promise<void> {
     this.step += 1;
+    this.onStep();
     log(`\n${this.step}. ${caption}`);
     for (const id of ids) {
       this.picturesTaken += 1;

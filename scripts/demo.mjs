@@ -16,7 +16,8 @@ sells on alone, all return, and a fourth kiosk is added. Each step is explained,
   --fast           no pauses for reading
 `;
 
-const DEMO_MAX_MS = 240_000;
+/** The limit is for each step, so that a slow machine only slows the demo down. */
+const STEP_MAX_MS = 240_000;
 
 async function main() {
   const { values } = parseOptions('npm run demo', HELP, { options: { pictures: { type: 'string' }, fast: { type: 'boolean' } } });
@@ -33,7 +34,7 @@ async function main() {
   const { module } = await runnerImport(path.join(ROOT, 'e2e', 'demo.ts'), { configFile: false });
   const display = isHeadless ? await startDisplay() : null;
   process.env = windowEnvironment(display);
-  const demo = new module.Demo(pictureFolder, values.fast === true);
+  const demo = new module.Demo(pictureFolder, values.fast === true, () => timer.refresh());
   if (isHeadless) log('There is no display, so the windows are on a virtual one. See the pictures.');
   /** @type {Promise<void> | null} */
   let shutdown = null;
@@ -43,9 +44,9 @@ async function main() {
   };
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void stopAll().then(() => process.exit(1)));
   const timer = setTimeout(() => {
-    log(`The demo took longer than ${DEMO_MAX_MS / 60_000} minutes, so it was stopped.`);
+    log(`A step took longer than ${STEP_MAX_MS / 60_000} minutes, so the demo was stopped.`);
     void stopAll().then(() => process.exit(1));
-  }, DEMO_MAX_MS);
+  }, STEP_MAX_MS);
   const startedAt = performance.now();
   try {
     await demo.play();

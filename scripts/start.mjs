@@ -3,6 +3,7 @@ import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface as readLines } from 'node:readline';
 import { createInterface } from 'node:readline/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { hasDisplay } from './setup/libraries.mjs';
 import { parseOptions } from './setup/options.mjs';
 import { isRunning, wasKilled } from './setup/processes.mjs';
@@ -34,9 +35,13 @@ npm run bench                 measure the product
 npm run dist                  make installers
 `;
 
-const READY_TIMEOUT_MS = 60_000;
-const STOP_TIMEOUT_MS = 6_000;
-const PICTURE_TIMEOUT_MS = 20_000;
+/** A slow start is no failure. After this time, the script only says what it is waiting for. */
+const SLOW_START_MS = 60_000;
+/** A kiosk ends within 10 s of being told to stop, even if its disk hangs. */
+const STOP_TIMEOUT_MS = 10_000;
+/** How long the welcome waits for the season and the pictures. Both still come if they take longer. */
+const WELCOME_DELAY_MAX_MS = 20_000;
+const POLL_MS = 100;
 
 /**
  * @typedef {ReturnType<typeof launch>} Kiosk
@@ -96,10 +101,7 @@ function launch(id, site, display) {
 function waitForReady(id, child) {
   return new Promise((resolve, reject) => {
     let stdout = '';
-    const timer = setTimeout(
-      () => reject(new SetupError(`kiosk ${id} was not ready within ${READY_TIMEOUT_MS / 1000} s`)),
-      READY_TIMEOUT_MS,
-    );
+    const timer = setTimeout(() => log(`Kiosk ${id} is still starting. Ctrl-C gives up.`), SLOW_START_MS);
     child.stdout.on('data', (data) => {
       stdout += data;
       const line = /^ready (\{.*\})$/m.exec(stdout)?.[1];
@@ -190,10 +192,9 @@ Ctrl-C stops them all. Their data is kept. See also npm start -- --help`);
     );
 }
 
-/** Waits until all screenshots exist, or gives up silently. @param {string[]} pictures */
+/** @param {string[]} pictures */
 async function waitForPictures(pictures) {
-  const deadline = Date.now() + PICTURE_TIMEOUT_MS;
-  while (Date.now() < deadline && pictures.some((file) => !existsSync(file))) await new Promise((resolve) => setTimeout(resolve, 100));
+  while (pictures.some((file) => !existsSync(file))) await sleep(POLL_MS);
 }
 
 /** @param {string} site */
@@ -272,9 +273,11 @@ async function main() {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void stopAll());
   try {
     const readyMessages = await Promise.all(kiosks.map((kiosk) => kiosk.ready));
-    if (await renewSeason(site)) log('The last season is over. Its sales are kept, and a new season is on sale.');
-    await waitForPictures(pictures);
-    printWelcome(readyMessages, pictures, await fetchMembers(site));
+    const renewal = renewSeason(site).then((isRenewed) => {
+      if (isRenewed) log('The last season is over. Its sales are kept, and a new season is on sale.');
+    });
+    await Promise.race([Promise.all([renewal, waitForPictures(pictures)]), sleep(WELCOME_DELAY_MAX_MS)]);
+    if (shutdown === null) printWelcome(readyMessages, pictures, await fetchMembers(site));
   } catch (error) {
     if (shutdown === null) {
       await stopKiosks(kiosks);

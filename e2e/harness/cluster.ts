@@ -45,7 +45,7 @@ export class Cluster extends Site {
     // A killed Chromium leaves temporary files. They are deleted with the test's folder.
     const app = await launchApp(this.kioskArgs(id), { switches: layout, env: { TMPDIR: this.folder } });
     const child = app.process();
-    const electronPage = await app.firstWindow();
+    const electronPage = await app.firstWindow({ timeout: START_TIMEOUT_MS });
     // Register the window before waiting for its page, so that `remove` kills it even if the wait fails.
     this.windows.set(id, { id, app, page: electronPage, child });
     const page = await resolveTestPage(app, electronPage);

@@ -361,6 +361,7 @@ function hasQuarantinedActions(file: string): boolean {
   }
 }
 
-function isFinal(response: Response): boolean {
+/** Reports whether a response is the log's, so that a retry would get the same one. */
+export function isFinal(response: Response): boolean {
   return response.ok || !LOCAL_REFUSAL_REASONS.has(response.reason);
 }

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { hasAccess } from '../../shared/api/access';
 import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
@@ -463,6 +463,35 @@ describe('a demo', () => {
     expect(session.view().state).toBe('signed_in');
     session.lock();
     expect(await session.signIn('demo', '1234')).toEqual({ ok: true });
+  });
+
+  it('asks for nothing that is in a part of the log that it has not applied yet', async () => {
+    const { fake, session, apply } = createKiosk({ demo: true });
+    const pin = await hashPin('1234');
+    fake.catchUp = () => {
+      apply({ op: 'clerk', action: { kind: 'add', target: 'demo', name: 'Demo', permissions: ['sell', 'clerks'], pin } });
+      apply({ op: 'shift', action: { kind: 'open', float: 0 }, clerk: 'demo' });
+    };
+    expect(await session.trySignInDemoClerk()).toBe(true);
+    expect(fake.executed).toEqual([]);
+  });
+
+  it('repeats a request without an outcome under the same id, and gives up when the log refuses it', async () => {
+    const { tickets, session } = createKiosk({ demo: true });
+    await session.trySignInDemoClerk();
+    const ids: unknown[] = [];
+    let reason: 'timeout' | 'not_allowed' = 'timeout';
+    const handle = async (request: Request) => {
+      ids.push('id' in request && request.id);
+      return refusalFactory(request.op, 'id')(reason, messageFields('stopped'));
+    };
+    const driver = { confirm: async () => true, now: () => 0 };
+    const other = createSession(tickets, { kiosk: 2, isDemo: true, driver, requests: { handle, findPendingCommand: () => null } });
+    vi.spyOn(other, 'findShift').mockReturnValue(null);
+    expect(await other.trySignInDemoClerk()).toBe(false);
+    reason = 'not_allowed';
+    expect(await other.trySignInDemoClerk()).toBe(true);
+    expect(ids).toEqual([expect.any(String), ids[0]]);
   });
 });
 

@@ -15,6 +15,7 @@ import type { Engine } from '../engine';
 import type { Driver } from '../kiosk/driver';
 import type { ViewFeed } from '../status/viewFeed';
 import { refusalFactory } from './handlers/handler';
+import { isFinal } from './outbox';
 import { PinThrottle, verifyPin } from './pins';
 
 const DEMO_RETRY_MS = 250;
@@ -207,22 +208,31 @@ export class ClerkSession {
   }
 
   /**
-   * Creates the demo clerk and opens a shift, unless they already exist, and signs that clerk in.
+   * Creates the demo clerk and opens a shift, unless they already exist, and signs that clerk in. Neither is requested twice, because the
+   * second request would be a refusal in the log.
    * @returns false if the site is not ready yet, in which case the caller should try again
    */
   async trySignInDemoClerk(): Promise<boolean> {
     const { id, name, pin, float } = DEMO_CLERK;
-    const runAsOperator = (request: Request) => this.deps.requests.handle(request, { kind: 'operator' });
-    if (this.deps.engine.tickets.clerks.get(id) === undefined) {
+    const { engine, driver, requests, kiosk } = this.deps;
+    const runAsOperator = (request: Request) => requests.handle(request, { kind: 'operator' });
+    // What is missing here may be in the part of the log that this kiosk has not applied yet.
+    if (this.findShift(id) === null && !(await driver.confirm())) return false;
+    if (engine.tickets.clerks.get(id) === undefined) {
       // All demo kiosks use the same request id, so the clerk is created only once.
       const response = await runAsOperator({
         op: 'clerk',
         action: { kind: 'add', target: id, name, permissions: [...PERMISSIONS], pin },
         id: 'demo-clerk',
       });
-      if (!response.ok) return false;
+      if (!response.ok) return isFinal(response);
     }
-    if (this.findShift(id) === null && !(await runAsOperator({ op: 'shift', action: { kind: 'open', float }, clerk: id })).ok) return false;
+    if (this.findShift(id) === null) {
+      // The id is the same for an attempt that has timed out and its retry, even after a restart.
+      const requestId = `demo-shift-${kiosk}-${engine.tickets.shifts.closedCount}`;
+      const response = await runAsOperator({ op: 'shift', action: { kind: 'open', float }, clerk: id, id: requestId });
+      if (!response.ok) return isFinal(response);
+    }
     this.signInState ??= { clerk: id, pinHash: this.getPinHash(id), isLocked: false };
     this.deps.feed.scheduleUrgentUpdate();
     return true;

@@ -3,15 +3,23 @@ import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, renameSync,
 import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isAlive } from '../setup/lock.mjs';
 import { builtProgramPath, readJson, resolveFromInitCwd } from '../setup/paths.mjs';
 import { errorCode, log, SetupError } from '../setup/report.mjs';
 import { createSeason, writeSeasonFile } from './season.mjs';
 
+/** @typedef {import('../../shared/api/responses').Response} Response */
+
 /** ALL_KIOSKS lists every kiosk of the demo site, and DEMO_KIOSKS those that `npm start` opens. */
 export const ALL_KIOSKS = [1, 2, 3, 4, 5];
 export const DEMO_KIOSKS = [1, 2, 3];
 const LOCK_FILE = 'start.pid';
+/** The reasons of refusals that come from one kiosk or its client, and not from the log. */
+const UNDECIDED = ['unreachable', 'no_majority', 'timeout', 'faulty'];
+const RETRY_MS = 250;
+/** How long an event without an end lasts at most: a whole day on which the clocks go back. */
+const LONGEST_EVENT_MS = 25 * 60 * 60 * 1_000;
 const OLD_DEMO_FOLDER = '0.1.0';
 
 /** Returns the folder with the data of this user's sites, as in main/site/folders.ts. */
@@ -64,39 +72,65 @@ export function archiveOldDemo(folder) {
 }
 
 /**
- * Sends a command to the first kiosk of the demo site.
+ * Sends a command to a kiosk of the demo site.
  * @param {string} siteFile
+ * @param {number} kiosk
  * @param {string[]} command
- * @returns {Promise<unknown>} the response, or null if it is a refusal
+ * @returns {Promise<Response | null>} null if the client printed no response
  */
-function sendCommand(siteFile, ...command) {
-  const args = [builtProgramPath('cli'), 'client', String(DEMO_KIOSKS[0]), '--site', siteFile, '--json', ...command];
+function sendCommand(siteFile, kiosk, command) {
+  const args = [builtProgramPath('cli'), 'client', String(kiosk), '--site', siteFile, '--json', ...command];
   return new Promise((resolve) => {
-    execFile(process.execPath, args, (error, stdout) => resolve(error === null ? JSON.parse(stdout) : null));
+    execFile(process.execPath, args, (_, stdout) => resolve(/^\{.*\}\s*$/s.test(stdout) ? JSON.parse(stdout) : null));
   });
 }
 
-/** Returns the members of the demo site, as its first kiosk knows them; none before the bootstrap. @param {string} siteFile */
+/**
+ * Sends a command to the demo's kiosks in turn, for as long as it takes, until a majority stands behind the response.
+ * @param {string} siteFile
+ * @param {string[]} command if it changes the state, it must have an id, so that it takes effect only once
+ */
+async function askMajority(siteFile, ...command) {
+  for (;;) {
+    for (const kiosk of DEMO_KIOSKS) {
+      const response = await sendCommand(siteFile, kiosk, command);
+      if (response?.ok ? response.op !== 'show' || response.confirmed : response && !UNDECIDED.includes(response.reason)) return response;
+      await sleep(RETRY_MS);
+    }
+  }
+}
+
+/** Returns the members of the demo site, as its first kiosk last knew them, or else the first members. @param {string} siteFile */
 export async function fetchMembers(siteFile) {
-  const status = /** @type {import('../../shared/commands/status').StatusResponse | null} */ (await sendCommand(siteFile, 'status'));
-  return status?.members ?? [];
+  const response = await sendCommand(siteFile, 1, ['status']);
+  return response?.ok && response.op === 'status' && response.members.length > 0 ? response.members : DEMO_KIOSKS;
 }
 
 /**
- * Adds a new season if the sales of all events have ended.
+ * Waits until the site has a majority, and adds a new season if the sales of all events have ended.
  * @param {string} siteFile
  * @returns whether it did
  */
 export async function renewSeason(siteFile) {
-  const response = /** @type {import('../../shared/api/responses').ShowResponse | null} */ (await sendCommand(siteFile, 'show'));
-  if (response === null || response.state.events.some(({ ended }) => !ended)) return false;
-  for (const { id, name, starts, capacity, categories } of createSeason(Date.now())) {
+  const response = await askMajority(siteFile, 'show');
+  if (!response?.ok || response.op !== 'show' || !response.state.events.every(haveSalesEnded)) return false;
+  const knownIds = response.state.events.map(({ id }) => id);
+  let isRenewed = false;
+  for (const { id, name, starts, capacity, categories } of createSeason(Date.now()).filter((event) => !knownIds.includes(event.id))) {
     const prices = categories.map((category) => `${category.id}=${(category.price / 100).toFixed(2)}`).join(',');
     const idChecks = categories.flatMap((category) => (category.checkId ? category.id : [])).join(',') || 'none';
     const options = ['--capacity', String(capacity), '--price', prices, '--check-id', idChecks, '--starts', starts, '--name', name];
-    await sendCommand(siteFile, 'event', 'create', id, ...options);
+    if ((await askMajority(siteFile, 'event', 'create', id, ...options, '--id', `season-${id}`))?.ok) isRenewed = true;
   }
-  return true;
+  return isRenewed;
+}
+
+/**
+ * Just after a start, the log's time is still that of the last run, so `ended` may be missing. The event's dates tell as well.
+ * @param {import('../../shared/api/responses').ShowResponse['state']['events'][number]} event
+ */
+function haveSalesEnded({ ended, reopened, starts, ends, salesEnd }) {
+  return ended || (!reopened && Date.parse(salesEnd ?? ends ?? starts ?? '') + LONGEST_EVENT_MS < Date.now());
 }
 
 /**

@@ -5,7 +5,8 @@ import { SetupError } from '../setup/report.mjs';
 
 /** @typedef {Awaited<ReturnType<typeof startDisplay>>} Display */
 
-const START_TIMEOUT_MS = 15_000;
+/** Only a server that hangs takes this long. */
+const START_TIMEOUT_MS = 120_000;
 
 /**
  * Returns the environment variables for opening windows. It prefers X, because on Wayland programs can't position their windows.
