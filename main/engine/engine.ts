@@ -110,6 +110,7 @@ export class Engine {
         isAutomatic,
         hasResult: (command) => this.application.findKnownResult(command) !== null,
         logVersion: () => this.application.commandsVersion,
+        logTime: () => this.application.now,
         nextDeadline: () => this.application.deadline,
       },
       persisted,

@@ -5,7 +5,7 @@ import { OFFLINE_VERSION } from '../../shared/constants';
 import type { RequestId } from '../../shared/domain/ids';
 import type { LocalReserveView, Reserve } from '../../shared/domain/reserves';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
-import { CLOCK_SKEW_MAX_MS, type Millis } from '../paxos';
+import type { Millis } from '../paxos';
 import { deriveSubject, formatSaleId, type Ledger, type Refused, refuse } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
@@ -38,11 +38,6 @@ export class OfflineHandler {
   private deferred: TimedCommand[] = [];
   /** When a leader was last reachable. Null until the first tick initializes it. */
   private leaderSeenAt: Millis | null = null;
-  /**
-   * The offset to add to the monotonic clock to get the site's time, measured when a leader was last reachable. It is null if the local
-   * wall clock was accurate, in which case no correction is needed.
-   */
-  private clockOffsetMs: number | null = null;
   private readonly ledger: Ledger;
   /** Requests that were already pending at startup. They may have been answered before the restart, so they are never sold offline. */
   private readonly requestsPendingAtStartup: ReadonlySet<RequestId>;
@@ -152,12 +147,11 @@ export class OfflineHandler {
 
   /** Retries the deferred commands, and serves commands offline if they have waited too long for a leader. It runs after every step. */
   tick(): void {
-    const { replica, config, now } = this.deps;
+    const { replica, now } = this.deps;
     const { canPropose } = replica;
     this.leaderSeenAt ??= now();
     if (canPropose) {
       this.leaderSeenAt = now();
-      this.clockOffsetMs = Math.abs(replica.clusterTime - config.clock()) > CLOCK_SKEW_MAX_MS ? replica.clusterTime - now() : null;
     } else if (this.fences.isFenced && this.reserve !== null) {
       // As a second safeguard, a fenced kiosk (one that is barred from selling) also closes its reserve in the ledger. A lost fence file
       // would go unnoticed, but a lost ledger record is detected.
@@ -181,8 +175,8 @@ export class OfflineHandler {
 
   /** This kiosk's best estimate of the site's time, in ms since 1970. */
   private get siteTime(): number {
-    const { replica, tickets, now } = this.deps;
-    return Math.max(tickets().now, this.clockOffsetMs === null ? replica.clusterTime : Math.round(this.clockOffsetMs + now()));
+    const { replica, tickets } = this.deps;
+    return Math.max(tickets().now, replica.clusterTime);
   }
 
   private dependsOnLedger(command: Command): boolean {

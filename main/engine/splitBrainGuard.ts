@@ -1,4 +1,5 @@
 import type { Incarnation } from '../../shared/ballot';
+import { formatClockTime } from '../../shared/domain/day';
 import type { FenceKind } from '../../shared/domain/fences';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { JournalRecord } from '../log/journal';
@@ -18,6 +19,7 @@ const REEVALUATE_INTERVAL_MS = 100;
  * Decides whether this kiosk may sell. It must not sell while any of these holds:
  * - The site is selling from a different log (see `OtherLogs`).
  * - The members disagree on the application's state.
+ * - No clock shows a possible time.
  * - The disk is not responding.
  * - A `blocker` event has given a reason not to sell.
  *
@@ -137,7 +139,7 @@ export class SplitBrainGuard {
     const now = this.deps.now();
     const previousProblem = this.problem;
     const localLog = this.buildLocalLog(now);
-    const { disputedBy, canPropose, diskDelayMs, members } = replica.view(now);
+    const { disputedBy, canPropose, diskDelayMs, lacksTime, members } = replica.view(now);
     this.evaluatedAt = now;
     if (canPropose) this.leaderReachedAt = now;
     const otherLogReason = this.findSavedSuspensionReason(members.length) ?? this.otherLogs.findReasonToStop(localLog, now);
@@ -146,6 +148,7 @@ export class SplitBrainGuard {
       this.raiseFence('other_log', otherLogReason) ??
       this.raiseFence('states_differ', rules.isDisputed(disputedBy) ? localized('states_differ', kiosk, disputedBy) : null) ??
       this.blocker ??
+      (lacksTime ? localized('not_valid_now', kiosk, formatClockTime(config.clock(), config.venueSettings.timeZone)) : null) ??
       (diskDelayMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null) ??
       (now - this.leaderReachedAt > OTHER_LOG_TTL_MS ? newerLogReason : null);
     if (otherLogReason !== null) this.sellingSince = null;

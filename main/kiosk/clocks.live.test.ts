@@ -21,7 +21,7 @@ it('a kiosk whose clock is 13 hours ahead says so, and its sales count at the ri
   expect(soldAt).toBeLessThanOrEqual(Date.now());
 });
 
-it('kiosks link with their clocks in 1970 and 2100, and the one in 1970 sells only while the others tell it the time', async (context) => {
+it('kiosks link with their clocks in 1970 and 2100, and the one in 1970 sells only once another has told it the time', async (context) => {
   const library = findClockLibrary() ?? skipBecause(context, 'libfaketime is not installed');
   const site = await LiveSite.create();
   const startIn = async (kiosk: number, year: number) => {
@@ -35,10 +35,11 @@ it('kiosks link with their clocks in 1970 and 2100, and the one in 1970 sells on
   await site.expectStatus(1, { connected: [2, 3], problem: null });
   for (const kiosk of [1, 3]) await site.sellWithRetry(kiosk);
 
-  // Kiosk 2 has the only correct clock. It warns that the site needs it, and it is right.
+  // Kiosk 2 has the only correct clock. It warns that the site needs it, although the others carry its time on until they restart.
   await expect
     .poll(async () => JSON.stringify(await site.ask(2, { op: 'status', checks: true })))
     .toContain('Keep it on. Without it, the site would go by a wrong clock');
   await site.killKiosks([2]);
-  await expect.poll(async () => (await site.status(3)).problem).toContain('1970');
+  await site.sellWithRetry(3);
+  expect((await site.status(3)).warnings.join()).toMatch(/says 2100-0.*can't be right/);
 });

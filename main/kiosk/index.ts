@@ -38,7 +38,6 @@ import { createEngineConfig } from './engineConfig';
 import { FATAL_STATUS } from './failStop';
 import { openStore } from './openStore';
 import {
-  EARLIEST_PLAUSIBLE_TIME,
   FINISH_WORK_TIMEOUT_MS,
   HAND_OVER_TIMEOUT_MS,
   HOUSEKEEPING_INTERVAL_MS,
@@ -348,19 +347,10 @@ class Kiosk implements DriverListener {
     this.links.learnEnrolledAddresses();
   }
 
-  /**
-   * Tells the engine when sales become blocked or unblocked. Sales are blocked in two cases:
-   * - The site was restored from a backup, but one of its old kiosks is still running.
-   * - The site's clock shows a time before `EARLIEST_PLAUSIBLE_TIME`.
-   */
+  /** Tells the engine to block sales while the site was restored from a backup, but one of its old kiosks is still running. */
   private checkBlockers(): void {
     const lostKiosk = this.links.findLostKiosk();
-    const { siteTime } = this.engine;
-    const clockError =
-      siteTime < EARLIEST_PLAUSIBLE_TIME
-        ? localized('not_valid_now', this.options.kiosk, new Date(siteTime).toISOString().slice(0, 10))
-        : null;
-    const reason = lostKiosk === null ? clockError : localized('lost_kiosk_runs', lostKiosk);
+    const reason = lostKiosk === null ? null : localized('lost_kiosk_runs', lostKiosk);
     if (isDeepStrictEqual(reason, this.blocker)) return;
     this.blocker = reason;
     this.driver.dispatch({ type: 'blocker', reason });

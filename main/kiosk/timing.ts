@@ -28,8 +28,3 @@ export const LOCK_WAIT_MS = 5_000;
 export const LOCK_POLL_MS = 100;
 /** The interval of the kiosk's periodic tasks: sending its status report, starting due backups, and checking its site files and links. */
 export const PERIODIC_TASKS_INTERVAL_MS = 2_000;
-/**
- * The earliest plausible time, in ms since 1970. Kiosks refuse to sell if the site's clock shows an earlier time, because such a clock was
- * never set or has a dead battery.
- */
-export const EARLIEST_PLAUSIBLE_TIME = Date.UTC(2025, 0, 1);

@@ -1,51 +1,200 @@
+import type { KioskId } from '../../shared/ballot';
+import { doClocksAgree, isClearlyAfter, isPossibleTime } from '../../shared/clocks';
 import { isMember } from './configurations';
 import type { Core } from './core';
-import { CLOCK_SKEW_MAX_MS, type Millis } from './timing';
+import type { PeerStatus } from './messages';
+import { CLOCK_JUMP_WAIT_MS, type Millis, ROUND_TRIP_MAX_MS } from './timing';
 import type { Identity } from './values';
 
-interface PeerClock {
+/** A wall-clock time minus this node's monotonic clock. It stays the same while the wall clock runs steadily, and changes if it jumps. */
+type Offset = number;
+
+/** How many settings of the local clock are remembered as confirmed, so that a clock that jumps and returns is trusted again. */
+const CONFIRMED_OFFSETS_MAX = 4;
+/** The choice is made again between two ticks if the local clock has moved by more than this. */
+const RECHOOSE_AFTER_MS: Millis = 1_000;
+
+interface Reading {
   readonly peer: Identity;
-  /** The peer's wall clock minus this node's monotonic clock, or null if that is not known. */
-  readonly clockOffsetMs: number | null;
+  readonly readAt: Millis;
+  readonly offset: Offset;
+  readonly confirmedOffset: Offset | null;
+}
+
+interface Choice {
+  readonly localOffset: Offset;
+  /** The readings of the other members that the choice is based on. */
+  readonly readings: readonly Reading[];
+  /** The time that a majority of the members' clocks show, or null if there is none. */
+  readonly majority: Offset | null;
+  /** The times that a majority has agreed on at some point, as this node and its peers remember them. */
+  readonly confirmed: readonly Offset[];
+  /** The cluster time, or null if nothing tells the time. */
+  readonly chosen: Offset | null;
+}
+
+/** The clocks of this node and of the members that it hears, if any of them is impossible or differs from the cluster time. */
+export interface ClockDispute {
+  /** What each clock shows, in milliseconds since 1970, ordered by node. */
+  readonly clocks: readonly { readonly kiosk: KioskId; readonly time: number }[];
+  /** The nodes whose clocks are wrong. It is empty unless this is clear for every clock that differs. */
+  readonly wrong: readonly KioskId[];
 }
 
 /**
- * The time on which the cluster agrees: the median of the members' wall clocks. The leader stamps batches with it.
+ * The time on which the cluster agrees. The leader stamps batches with it. An impossible clock never counts. The first rule that applies
+ * decides:
  *
- * With an even number of clocks, the earlier of the two middle ones is used. A time that is too early is the safer error: the log's time
- * never goes back, so a timestamp in the future could not be corrected. Peers' clocks are stored as offsets from the local monotonic clock,
- * so the result stays correct when the local wall clock jumps.
+ * 1. The time that a majority of the members' clocks show. It is then *confirmed*, and each node carries it forward on its monotonic clock.
+ *    If the majority jumps, the confirmed time stays in force for CLOCK_JUMP_WAIT_MS, so that a short fault changes nothing.
+ * 2. A clock that still shows a confirmed time.
+ * 3. The confirmed time itself, if this node hears no majority or no possible clock.
+ * 4. The time that most clocks show, preferring one that is not behind the log's time.
+ *
+ * Among equals the earlier time wins, because a time that is too late would stop sales.
  */
 export class ClusterTime {
-  /** For each other connected member, its wall clock minus this node's monotonic clock. */
-  private peerOffsets: readonly number[] = [];
+  private readonly readings = new Map<KioskId, Reading>();
+  /** The latest confirmed time, or null if there has been none since this node started or slept. */
+  private agreedOffset: Offset | null = null;
+  /** The settings of the local clock that a majority has confirmed, oldest first. */
+  private confirmedLocalOffsets: readonly Offset[] = [];
+  /** Since when a majority has contradicted `agreedOffset`, or null if it does not. */
+  private contradictedSince: Millis | null = null;
+  private cachedChoice: Choice | null = null;
 
-  constructor(private readonly core: Core) {}
+  constructor(private readonly core: Pick<Core, 'config' | 'now' | 'voters'>) {}
 
-  /** The cluster time in milliseconds since 1970. It is the local clock, unless that is more than CLOCK_SKEW_MAX_MS from the median. */
+  /** The cluster time in milliseconds since 1970. It is the local clock if that agrees with it, and the log's time if it is not known. */
   get now(): number {
-    return Math.round(this.core.config.clock() - this.skewMs);
+    const clock = this.core.config.clock();
+    return Math.round(clock - this.computeSkewMs(clock));
+  }
+
+  /** Whether anything tells the time. It is false if all clocks are impossible, and have been since this node started. */
+  get isKnown(): boolean {
+    return this.getChoice().chosen !== null;
   }
 
   get isLocalClockWrong(): boolean {
     return this.skewMs !== 0;
   }
 
-  /** How far the local clock is ahead of the median, or 0 if it is within CLOCK_SKEW_MAX_MS. */
+  /** How far the local clock is ahead of the cluster time, or 0 if they agree. */
   get skewMs(): Millis {
-    const { core, peerOffsets } = this;
-    const localOffset = core.config.clock() - core.now;
-    // This runs several times in every step, so skip the sorting in the usual case that all clocks agree.
-    if (peerOffsets.every((offset) => Math.abs(localOffset - offset) <= CLOCK_SKEW_MAX_MS)) return 0;
-    const offsets = (core.isVoter ? [localOffset, ...peerOffsets] : [...peerOffsets]).sort((a, b) => a - b);
-    const offsetMs = localOffset - offsets[(offsets.length - 1) >> 1]!;
-    return Math.abs(offsetMs) > CLOCK_SKEW_MAX_MS ? offsetMs : 0;
+    return this.computeSkewMs(this.core.config.clock());
   }
 
-  /** Stores the latest readings of the peers' clocks. Peers that are not members are ignored. */
-  update(peers: Iterable<PeerClock>): void {
-    const { voters } = this.core;
-    const clocks = [...peers].filter(({ peer, clockOffsetMs }) => clockOffsetMs !== null && isMember(voters, peer));
-    this.peerOffsets = clocks.map(({ clockOffsetMs }) => clockOffsetMs!);
+  /** The confirmed time that this node reports to its peers, in milliseconds since 1970, or undefined if it knows none. */
+  get confirmedTime(): number | undefined {
+    const offset = this.findConfirmedOffset(this.getChoice().localOffset);
+    return offset === null ? undefined : Math.round(offset + this.core.now);
+  }
+
+  /** Returns the clocks for display, or null if they all agree with the cluster time. */
+  get dispute(): ClockDispute | null {
+    const { config, now } = this.core;
+    const { localOffset, readings, majority, confirmed, chosen } = this.getChoice();
+    const clocks = [{ peer: config.self, offset: localOffset }, ...readings].sort((a, b) => a.peer.kiosk - b.peer.kiosk);
+    const differing = clocks.filter(({ offset }) => chosen === null || !this.isPossible(offset) || !doClocksAgree(offset, chosen));
+    if (differing.length === 0) return null;
+    // A clock that a majority once confirmed is never called wrong: the others may be the ones that have jumped.
+    const isWrong = ({ offset }: { offset: Offset }) =>
+      !this.isPossible(offset) || (majority === chosen && !confirmed.some((other) => doClocksAgree(offset, other)));
+    return {
+      clocks: clocks.map(({ peer, offset }) => ({ kiosk: peer.kiosk, time: Math.round(offset + now) })),
+      wrong: differing.every(isWrong) ? differing.map(({ peer }) => peer.kiosk) : [],
+    };
+  }
+
+  /** Stores the clock of a peer that has responded to a heartbeat. */
+  onStatus(peer: Identity, { clock, confirmedTime }: Pick<PeerStatus, 'clock' | 'confirmedTime'>): void {
+    const { now } = this.core;
+    const confirmedOffset = confirmedTime === undefined ? null : confirmedTime - now;
+    this.readings.set(peer.kiosk, { peer, readAt: now, offset: clock - now, confirmedOffset });
+    this.update();
+  }
+
+  onDisconnected(kiosk: KioskId): void {
+    this.readings.delete(kiosk);
+    this.update();
+  }
+
+  /** Forgets everything that relies on the monotonic clock, which may have stopped while the machine slept. */
+  onSlept(): void {
+    this.readings.clear();
+    this.agreedOffset = null;
+    this.confirmedLocalOffsets = [];
+    this.update();
+  }
+
+  /** Chooses the time again, and confirms it if a majority shows it. Call it on every tick. */
+  update(): void {
+    const { config, now } = this.core;
+    this.cachedChoice = this.choose(config.clock() - now);
+    const { localOffset, majority, chosen } = this.cachedChoice;
+    this.contradictedSince = majority === null || majority === chosen ? null : (this.contradictedSince ?? now);
+    if (majority === null || majority !== chosen) return;
+    this.agreedOffset = majority;
+    if (doClocksAgree(localOffset, majority) && !this.wasConfirmed(localOffset))
+      this.confirmedLocalOffsets = [...this.confirmedLocalOffsets, localOffset].slice(-CONFIRMED_OFFSETS_MAX);
+  }
+
+  private computeSkewMs(clock: number): Millis {
+    const { config, now } = this.core;
+    const { chosen } = this.getChoice(clock);
+    if (chosen === null) return clock - config.logTime();
+    return isPossibleTime(clock) && doClocksAgree(clock, chosen + now) ? 0 : clock - (chosen + now);
+  }
+
+  private getChoice(clock = this.core.config.clock()): Choice {
+    const localOffset = clock - this.core.now;
+    if (this.cachedChoice === null || Math.abs(localOffset - this.cachedChoice.localOffset) > RECHOOSE_AFTER_MS)
+      this.cachedChoice = this.choose(localOffset);
+    return this.cachedChoice;
+  }
+
+  private choose(localOffset: Offset): Choice {
+    const { config, now, voters } = this.core;
+    const { agreedOffset, contradictedSince } = this;
+    const readings = [...this.readings.values()].filter(({ peer, readAt }) => now - readAt <= ROUND_TRIP_MAX_MS && isMember(voters, peer));
+    const votes = [...(isMember(voters, config.self) ? [localOffset] : []), ...readings.map(({ offset }) => offset)];
+    const possible = votes.filter((offset) => this.isPossible(offset));
+    const confirmed = [this.findConfirmedOffset(localOffset), ...readings.map(({ confirmedOffset }) => confirmedOffset)].filter(
+      (offset) => offset !== null,
+    );
+    const countVotes = (offset: Offset) => possible.filter((other) => doClocksAgree(offset, other)).length;
+    const isConfirmed = (offset: Offset) => confirmed.some((other) => doClocksAgree(offset, other));
+    const isBehindLog = (offset: Offset) => isClearlyAfter(config.logTime(), offset + now);
+    const byVotes = possible.toSorted((a, b) => countVotes(b) - countVotes(a) || a - b);
+    const decide = (majority: Offset | null, chosen: Offset | null) => ({ localOffset, readings, majority, confirmed, chosen });
+
+    const [first] = byVotes;
+    if (first !== undefined && 2 * countVotes(first) > voters.length) {
+      const isRecentJump =
+        agreedOffset !== null && !doClocksAgree(first, agreedOffset) && now - (contradictedSince ?? now) < CLOCK_JUMP_WAIT_MS;
+      return decide(first, isRecentJump ? agreedOffset : first);
+    }
+    const carriedOffset = confirmed[0] ?? null;
+    const bestGuess = byVotes.find((offset) => countVotes(offset) === countVotes(first!) && !isBehindLog(offset)) ?? first;
+    return decide(
+      null,
+      byVotes.find(isConfirmed) ??
+        (2 * votes.length > voters.length ? (bestGuess ?? carriedOffset) : (carriedOffset ?? bestGuess)) ??
+        // A node without a vote has only its own clock until it hears a member.
+        (this.isPossible(localOffset) ? localOffset : null),
+    );
+  }
+
+  private findConfirmedOffset(localOffset: Offset): Offset | null {
+    return this.wasConfirmed(localOffset) ? localOffset : this.agreedOffset;
+  }
+
+  private wasConfirmed(localOffset: Offset): boolean {
+    return this.confirmedLocalOffsets.some((offset) => doClocksAgree(offset, localOffset));
+  }
+
+  private isPossible(offset: Offset): boolean {
+    return isPossibleTime(offset + this.core.now);
   }
 }

@@ -22,6 +22,8 @@ export interface ReplicaConfig<A extends App = App> {
   readonly mayBootstrap?: boolean;
   /** Returns the wall-clock time in milliseconds since 1970. The clock may be wrong and may jump. The default always returns 0. */
   readonly clock?: () => number;
+  /** Returns the log's time in milliseconds since 1970, as set by the applied batches. The default always returns 0. */
+  readonly logTime?: () => number;
 
   /**
    * How many entries below the newest snapshot stay in memory, so that a node that is slightly behind does not have to fetch the
@@ -95,6 +97,7 @@ export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
     uid: '',
     mayBootstrap: true,
     clock: () => 0,
+    logTime: () => 0,
     keptSlots: 512,
     pageBytes: 256 * 1024,
     batchesInFlight: ALPHA,

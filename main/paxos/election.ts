@@ -41,8 +41,6 @@ export interface Neighbour {
   heardAt: Millis;
   /** The peer's estimated round-trip time. The estimate survives reconnects. */
   readonly roundTrip: RoundTrip;
-  /** The peer's wall clock minus this node's monotonic clock, or null before its first response. */
-  clockOffsetMs: number | null;
   /** The round of the peer's newest pong, and the ballot that the peer had promised then. The leader uses this to confirm reads. */
   lastPong: { readonly round: number; readonly promised: Ballot } | null;
 }
@@ -107,7 +105,6 @@ export class Election {
       lastRound: 0,
       heardAt: Number.NEGATIVE_INFINITY,
       roundTrip,
-      clockOffsetMs: null,
       lastPong: null,
     });
     this.cachedMajority = null;
@@ -117,6 +114,7 @@ export class Election {
   /** Forgets a disconnected peer. A closed link usually means a crash, so a heartbeat round starts at once to speed up any election. */
   onDisconnected(kiosk: KioskId): void {
     if (!this.neighbours.delete(kiosk)) return;
+    this.clusterTime.onDisconnected(kiosk);
     this.cachedMajority = null;
     this.startRound();
   }
@@ -289,6 +287,7 @@ export class Election {
       firstSlot: this.core.firstSlot,
       slow: this.core.hasSlowDisk,
       clock: this.core.config.clock(),
+      confirmedTime: this.clusterTime.confirmedTime,
       wrongClock: this.clusterTime.isLocalClockWrong,
       reaches: this.reachableNeighbours().map(({ peer }) => peer.kiosk),
       ...(this.stateHash === undefined ? {} : { hash: this.stateHash }),
@@ -336,8 +335,7 @@ export class Election {
         this.stalledMs - roundStart.stalledMs,
         this.reachabilityTimeoutMs(neighbour),
       );
-      neighbour.clockOffsetMs = status.clock - this.core.now;
-      this.clusterTime.update(this.neighbours.values());
+      this.clusterTime.onStatus(neighbour.peer, status);
       neighbour.lastPong = { round, promised: status.promised };
     }
     return true;
@@ -373,6 +371,7 @@ export class Election {
   }
 
   tick(): void {
+    this.clusterTime.update();
     this.extendTimeoutsAfterStall();
     if (this.core.now - this.roundStartedAt >= this.heartbeatMs) this.startRound(true);
   }

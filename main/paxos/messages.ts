@@ -38,8 +38,10 @@ const statusSchema = z.object({
   firstSlot: slotSchema,
   /** Whether the node's disk is too slow for it to lead. */
   slow: z.boolean(),
-  /** The node's wall clock, in milliseconds since 1970. */
-  clock: z.int().min(0),
+  /** The node's wall clock, in milliseconds since 1970. It may show any time. */
+  clock: z.int(),
+  /** The time that a majority has confirmed, carried forward by the node; see `ClusterTime`. It is omitted if the node knows none. */
+  confirmedTime: z.int().optional(),
   /** Whether the node's wall clock is far from the cluster time. */
   wrongClock: z.boolean(),
   /** The peers that the node reaches. Paxos does not use this; it only passes it on to the application. */

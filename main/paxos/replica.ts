@@ -220,6 +220,7 @@ export class Replica<A extends App = App> {
       }
       case 'slept':
         this.election.resetReachability();
+        this.election.clusterTime.onSlept();
         return;
       case 'suspend':
         this.core.suspendedByApp = input.on;

@@ -8,8 +8,8 @@ export type Millis = number;
 export const ALPHA = 16;
 /** Nodes compare their state hashes at every slot that is a multiple of this. */
 export const HASH_INTERVAL_SLOTS = 64;
-/** A wall clock counts as wrong if it differs from the median of the members' clocks by more than this. */
-export const CLOCK_SKEW_MAX_MS: Millis = 60_000;
+/** If a majority of the wall clocks jump, the cluster time follows them only after this long. */
+export const CLOCK_JUMP_WAIT_MS: Millis = 10_000;
 /** The normal interval between ticks. Timeouts are checked once per tick, so this is also their resolution. */
 export const TICK_MS: Millis = 50;
 /** The interval between ticks while the cluster is idle. */

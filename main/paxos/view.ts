@@ -1,6 +1,7 @@
 import type { Ballot, Incarnation, KioskId, Slot } from '../../shared/ballot';
 import type { Bootstrapper, BootstrapStatus } from './bootstrap';
 import type { CatchUp } from './catchUp';
+import type { ClockDispute } from './clusterTime';
 import type { Core } from './core';
 import type { Election } from './election';
 import type { Leadership } from './leadership';
@@ -38,6 +39,9 @@ export interface ReplicaView<A extends App = App> {
   readonly diskDelayMs: Millis;
   /** How far the local clock is ahead of the cluster time (negative if behind), or 0 if the difference is within tolerance. */
   readonly clockOffMs: Millis;
+  readonly clockDispute: ClockDispute | null;
+  /** Whether no clock shows a possible time, so that the cluster time is not known. */
+  readonly lacksTime: boolean;
   /** The members whose state hash differs from this node's. Empty unless the hashes disagree and none has a majority. */
   readonly disputedBy: readonly KioskId[];
   /** The progress of catching up, counted in snapshot parts or in slots. It is null unless this node is far behind. */
@@ -90,6 +94,8 @@ export function buildView(deps: ReplicaComponents, canPropose: boolean, now: Mil
     lostData: core.hasLostData,
     disputedBy: core.disputedBy,
     clockOffMs: election.clusterTime.skewMs,
+    clockDispute: election.clusterTime.dispute,
+    lacksTime: !election.clusterTime.isKnown,
     diskDelayMs: core.out.diskDelayMs(now),
     catchUpProgress: catchUp.progress,
     pending: [...core.pending.values()],

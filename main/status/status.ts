@@ -13,6 +13,7 @@ import type { ClerkSession } from '../requests/session';
 import type { SiteFiles } from '../site/siteFiles';
 import { findStalledWrite } from '../storage/files';
 import { APP_VERSION } from '../version';
+import { findClockWarning } from './clockWarning';
 import { DiskSpace, readFreeSpace } from './diskSpace';
 import { listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
 import { buildClusterView } from './view';
@@ -84,7 +85,7 @@ export class Status {
   /** Updates this kiosk's report, and sends it to the others if it has changed. It never waits for the disk or the printer. */
   announce(): void {
     const { self, history, engine, driver, links } = this.deps;
-    const { clockOffMs, diskDelayMs, members } = driver.view();
+    const { clockOffMs, clockDispute, diskDelayMs, members } = driver.view();
     const { reserves, now } = engine.tickets;
     const { ledger } = engine.escrow;
     const { target, lastGoodAt, error, isOnOwnDisk } = this.deps.backups.state;
@@ -94,6 +95,7 @@ export class Status {
       isSelling: engine.isOnline,
       hasHistory: history.firstSlot <= 1,
       clockOffMs: Math.round(clockOffMs / MINUTE_MS) * MINUTE_MS,
+      isClockInDoubt: clockDispute?.wrong.length === 0,
       disk: isDiskStalled ? 'silent' : this.disk.read(),
       printer: this.printer,
       expectsReserve:
@@ -105,9 +107,11 @@ export class Status {
 
   /** Logs new warnings, and refreshes the elapsed times on the screen. Call it regularly. */
   tick(): void {
-    const warnings = this.listWarnings().map(toEnglish);
-    for (const warning of warnings) if (!this.loggedWarnings.includes(warning)) this.deps.log(`warning: ${warning}`);
-    this.loggedWarnings = warnings;
+    const warnings = this.listWarnings();
+    // A warning about clocks shows times, and so changes every minute.
+    const identify = (warning: LocalizedMessage) => (warning.code.startsWith('clock') ? warning.code : toEnglish(warning));
+    for (const warning of warnings) if (!this.loggedWarnings.includes(identify(warning))) this.deps.log(`warning: ${toEnglish(warning)}`);
+    this.loggedWarnings = warnings.map(identify);
     this.deps.feed.scheduleUpdate();
   }
 
@@ -161,6 +165,12 @@ export class Status {
       .map((id) => localized('link_missing', id));
   }
 
+  private findClockWarning(): LocalizedMessage | null {
+    const { self, engine, driver } = this.deps;
+    const { timeZone } = getVenueSettings(this.deps);
+    return findClockWarning({ ...driver.view(), self: self.id, siteTime: engine.siteTime, logTime: engine.tickets.now, timeZone });
+  }
+
   private listWarnings(): readonly LocalizedMessage[] {
     const { files, engine, driver } = this.deps;
     const { lostReserve } = engine.escrow;
@@ -172,7 +182,7 @@ export class Status {
       lostReserve === null ? null : localized('own_reserve_lost', lostReserve.id),
       stalledFile === null ? null : localized('write_stalled', stalledFile),
       this.requests.outbox.warning,
-      checkClock(driver.view().clockOffMs),
+      this.findClockWarning(),
       checkVenueSettings(files.site, engine.tickets.venueSettings),
     ].filter((warning) => warning !== null);
   }
@@ -181,13 +191,6 @@ export class Status {
 /** Returns the site's currency, time zone and place: from the log, or from the site file until this kiosk has the log. */
 export function getVenueSettings({ engine, files }: Pick<StatusDeps, 'engine' | 'files'>): VenueSettings {
   return engine.tickets.venueSettings ?? pickVenueSettings(files.site);
-}
-
-/** Returns a warning that this machine's clock is wrong, or null if `offsetMs` is 0. A positive offset means that the clock is ahead. */
-function checkClock(offsetMs: number): LocalizedMessage | null {
-  if (offsetMs === 0) return null;
-  const minutes = Math.round(Math.abs(offsetMs) / MINUTE_MS);
-  return localized(offsetMs > 0 ? 'clock_ahead' : 'clock_behind', Math.floor(minutes / 60), minutes % 60);
 }
 
 /** Returns a warning if the site file and the log disagree on currency, time zone or place, and otherwise null. */

@@ -10,6 +10,8 @@ export const kioskReportSchema = z.object({
   hasHistory: z.boolean(),
   /** How far the kiosk's clock is ahead of the site's time, in ms, rounded to whole minutes. */
   clockOffMs: z.int(),
+  /** True if the kiosks' clocks disagree, and it is not clear which is wrong. */
+  isClockInDoubt: z.boolean().optional(),
   /** The free space on the kiosk's data disk, in MB. It is `silent` if the disk hangs or fails, and null before the first measurement. */
   disk: z.union([z.number().min(0), z.literal('silent')]).nullable(),
   /**
@@ -27,7 +29,7 @@ export const kioskReportSchema = z.object({
   backup: z
     .object({
       /** When the last successful backup was made, in ms since 1970 by the kiosk's clock, or null if there is none. */
-      lastGoodAt: z.int().min(0).max(8.64e15).nullable(),
+      lastGoodAt: z.int().min(-8.64e15).max(8.64e15).nullable(),
       /** True if the latest attempt failed. */
       hasFailed: z.boolean(),
       /** True if the backups are written to the same disk as the kiosk's data. */

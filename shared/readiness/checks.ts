@@ -35,9 +35,11 @@ const MS_PER_SECOND = 1_000;
 export const KIOSK_CHECKS = {
   links: checkLinks,
   version: withReport(checkVersion),
-  clock: withReport(({ clockOffMs }, { site }, texts) =>
-    site.kiosks.filter(isOnline).length > 1 || clockOffMs !== 0 ? checkClock(clockOffMs, texts) : goodFinding(texts.ready.clock.onlyKiosk),
-  ),
+  clock: withReport(({ clockOffMs, isClockInDoubt }, { site }, texts) => {
+    const { clock } = texts.ready;
+    if (isClockInDoubt) return badFinding(clock.inDoubt, clock.remedy);
+    return site.kiosks.filter(isOnline).length > 1 || clockOffMs !== 0 ? checkClock(clockOffMs, texts) : goodFinding(clock.onlyKiosk);
+  }),
   disk: withReport(({ disk }, _facts, texts) => (disk === null ? null : checkDisk(disk, texts))),
   printer: withReport(({ printer }, _facts, texts) => checkPrinter(printer, texts)),
   reserve: withReport(checkReserve),

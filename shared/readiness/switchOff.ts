@@ -36,12 +36,9 @@ export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 
     // At least one remaining voter must be able to lead. A leader needs direct links to a majority, counting itself.
     const canLead = (leader: KioskSummary) => voters.filter((voter) => voter === leader || areLinked(leader, voter)).length >= majority;
     if (!voters.some(canLead)) return { kind: 'weakLinks' };
-    // The site's time is the median of the running members' clocks (the earlier of the middle two, for an even count). Switching a kiosk
-    // off can therefore make a wrong clock the median. If that clock is years behind because of a dead battery, all kiosks stop selling.
+    // One correct clock is enough, because a majority has confirmed it.
     const running = others.filter((other) => isOnline(other) && other.membership !== 'lost');
-    const byClock = running.toSorted((a, b) => getClockOffsetMs(a) - getClockOffsetMs(b));
-    if (hasWrongClock(byClock[(byClock.length - 1) >> 1]!))
-      return { kind: 'wrongClock', blockingKiosks: running.filter(hasWrongClock).map(({ id }) => id) };
+    if (running.every(hasWrongClock)) return { kind: 'wrongClock', blockingKiosks: running.map(({ id }) => id) };
   }
   // Wait for a membership change to finish, because the old and the new members may need different majorities.
   if (pending.some(({ op }) => op === 'change') || kiosks.some(hasPendingMembershipChange)) return { kind: 'changing' };
@@ -64,12 +61,8 @@ function hasWholeLog(kiosk: KioskSummary): boolean {
   return isOnline(kiosk) && isCaughtUp(kiosk) && kiosk.report?.hasHistory === true;
 }
 
-function getClockOffsetMs({ report }: KioskSummary): number {
-  return report?.clockOffMs ?? 0;
-}
-
-function hasWrongClock(kiosk: KioskSummary): boolean {
-  return Math.abs(getClockOffsetMs(kiosk)) > SKEW_CRITICAL_MS;
+function hasWrongClock({ report }: KioskSummary): boolean {
+  return Math.abs(report?.clockOffMs ?? 0) > SKEW_CRITICAL_MS;
 }
 
 function areLinked(a: KioskSummary, b: KioskSummary): boolean {

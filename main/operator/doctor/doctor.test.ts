@@ -24,6 +24,7 @@ import { keysFile, loadKeys, readKeys, writeKeyring } from '../../site/keyFiles'
 import { EMPTY_KEYRING } from '../../site/keyring';
 import { siteFilePath } from '../../site/load';
 import { checkRuntime } from './checks';
+import { checkClocks } from './clocks';
 import { runChecks } from './doctor';
 import { checkFonts, hasGlyph } from './fonts';
 import { checkAddress, checkPeer, checkPrinters } from './network';
@@ -88,7 +89,7 @@ describe('the doctor', () => {
   it('finds a wrong clock, the wrong kiosk at an address, and one that is away', async () => {
     await Promise.all([startPeer(2, 2, new Date(Date.now() - 3_600_000).toUTCString()), startPeer(3, 2)]);
     expect(await examine()).toMatchObject({
-      'clock of kiosk 2': { ...check('bad', '', 'automatic date and time'), what: expect.stringMatching(/^(59|60) min behind/) },
+      clocks: check('bad', 'they disagree: kiosk 1 says', 'automatic date and time'),
       'kiosk 3': check('bad', 'kiosk 2 answers', 'change address 3'),
     });
     for (const close of closers.splice(0)) close();
@@ -267,4 +268,22 @@ it('gives up on a peer that trickles its response', async () => {
   expect(await checkPeer(site, site.kiosks[1]!, unwrap(loadKeys(folder, site, 1)))).toMatchObject([
     { what: expect.stringContaining('(no answer)') },
   ]);
+});
+
+it.each<[readonly number[], readonly string[]]>([
+  [[2027], []],
+  [[2016], ['clock of kiosk 1']],
+  [[2027, 2016], ['clock of kiosk 2']],
+  [[2027, 2028], ['clocks']],
+  [[2028, 2027, 2027], ['clock of kiosk 1']],
+  [[2027, 2026, 2027], ['clock of kiosk 2']],
+  [
+    [2016, 2016, 2027],
+    ['clock of kiosk 1', 'clock of kiosk 2'],
+  ],
+  [[2026, 2027, 2028], ['clocks']],
+])('complains about clocks in the years %j as %j, and shows what they say', (years, names) => {
+  const clocks = years.map((year, index) => ({ kiosk: index + 1, time: Date.UTC(year, 0) }));
+  const complaints = checkClocks(clocks, 'UTC').filter(({ state }) => state !== 'good');
+  expect(complaints).toMatchObject(names.map((name) => ({ name, what: expect.stringMatching(/says 20..-01-01 00:00/) })));
 });

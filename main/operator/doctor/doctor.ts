@@ -5,6 +5,7 @@ import { loadKeys } from '../../site/keyFiles';
 import { findKiosk, loadSite } from '../../site/load';
 import { TimeoutError, withTimeout } from '../../timeout';
 import { badCheck, checkDataFolder, checkDiskSpace, checkDiskSpeed, checkKeys, checkLedger, checkRuntime, goodCheck } from './checks';
+import { checkClocks } from './clocks';
 import { checkFonts } from './fonts';
 import { checkAddress, checkPeer, checkPort, checkPrinters, checkStatus, fetchStatus } from './network';
 
@@ -28,16 +29,20 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
   const addressCheck = await checkAddress(site.value, self.value);
   // A wrong address is downgraded to a warning if the kiosk is nevertheless connected to other kiosks.
   checks.push(addressCheck.state === 'bad' && linkedKiosks.length > 0 ? { ...addressCheck, state: 'warning' } : addressCheck);
+  const clockOffsets = new Map([[kiosk, 0]]);
   if (keys.ok) {
     const peers = site.value.kiosks.filter(({ id }) => id !== kiosk);
     const peerChecks = await Promise.all(peers.map((peer) => checkPeer(site.value, peer, keys.value)));
     for (const [index, { id }] of peers.entries()) {
-      const [linkCheck, ...otherChecks] = peerChecks[index]!;
+      const [linkCheck, clockOffsetMs] = peerChecks[index]!;
+      if (clockOffsetMs !== undefined) clockOffsets.set(id, clockOffsetMs);
       // A failed connection attempt is harmless if the peer is linked anyway, because a link needs only one of the two kiosks to dial.
-      const isLinked = linkCheck!.state !== 'good' && linkedKiosks.includes(id);
-      checks.push(isLinked ? goodCheck(linkCheck!.name, 'linked, though it cannot be called from here') : linkCheck!, ...otherChecks);
+      const isLinked = linkCheck.state !== 'good' && linkedKiosks.includes(id);
+      checks.push(isLinked ? goodCheck(linkCheck.name, 'linked, though it cannot be called from here') : linkCheck);
     }
   }
+  const clocks = [...clockOffsets].map(([id, offsetMs]) => ({ kiosk: id, time: Date.now() + offsetMs }));
+  checks.push(...checkClocks(clocks, site.value.timeZone));
   checks.push(...(await checkPrinters()), ...(await checkFonts(site.value)));
   // Add the checks that the running kiosk reports about itself. Skip clock, disk and sales, which were checked more precisely above.
   for (const check of status?.checks ?? [])

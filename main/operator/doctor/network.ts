@@ -7,7 +7,7 @@ import type { StatusResponse } from '../../../shared/commands/status';
 import type { Check } from '../../../shared/domain/findings';
 import type { KioskSpec, SiteFile } from '../../../shared/domain/site';
 import * as texts from '../../../shared/i18n/en';
-import { checkClock, checkPrinter } from '../../../shared/readiness/checks';
+import { checkPrinter } from '../../../shared/readiness/checks';
 import { findEndpoint } from '../../client/address';
 import { Connection } from '../../client/connection';
 import { chooseListenHost, isLoopback, probePort } from '../../mesh/addresses';
@@ -117,8 +117,8 @@ async function resolveHost(host: string): Promise<readonly string[]> {
   return (await withTimeout(lookup(host, { all: true }), PEER_TIMEOUT_MS, host).catch(() => [])).map(({ address }) => address);
 }
 
-/** Checks that another kiosk is reachable. If it responds, a second check compares its clock with the local one. */
-export async function checkPeer(site: SiteFile, peer: KioskSpec, keys: Keys): Promise<readonly Check[]> {
+/** Checks that another kiosk is reachable. If it responds, this also returns how far its clock is ahead of the local one. */
+export async function checkPeer(site: SiteFile, peer: KioskSpec, keys: Keys): Promise<readonly [link: Check, clockOffsetMs?: number]> {
   const name = `kiosk ${peer.id}`;
   const address = `${peer.host}:${peer.port}`;
   const resolvedAddresses = await resolveHost(peer.host);
@@ -132,7 +132,9 @@ export async function checkPeer(site: SiteFile, peer: KioskSpec, keys: Keys): Pr
   if (result.kind === 'error') return [explainProbeError(peer, result.code)];
   if (result.kind === 'wrong-peer')
     return [badCheck(name, `at ${address}: ${result.why}`, `if the address is wrong, correct it: change address ${peer.id} HOST:PORT`)];
-  return [goodCheck(name, `answers at ${address} in ${elapsedMs} ms`), checkPeerClock(peer.id, result.date, (startedAt + Date.now()) / 2)];
+  const check = goodCheck(name, `answers at ${address} in ${elapsedMs} ms`);
+  // The Date header is truncated to whole seconds, so add half a second.
+  return Number.isNaN(result.date) ? [check] : [check, result.date + MS_PER_SECOND / 2 - (startedAt + elapsedMs / 2)];
 }
 
 function explainProbeError({ id, host, port }: KioskSpec, code: string): Check {
@@ -152,13 +154,6 @@ function explainProbeError({ id, host, port }: KioskSpec, code: string): Check {
   }
   const remedy = 'is the machine on, and the cable in? One of the two firewalls must let the other kiosk in';
   return badCheck(name, `${address} does not answer (${code})`, remedy);
-}
-
-function checkPeerClock(kiosk: number, peerTime: number, localTime: number): Check {
-  const name = `clock of kiosk ${kiosk}`;
-  if (Number.isNaN(peerTime)) return warningCheck(name, 'it does not report its time', `update kiosk ${kiosk}`);
-  // The Date header is truncated to whole seconds, so add half a second.
-  return { name, ...checkClock(peerTime + MS_PER_SECOND / 2 - localTime, texts) };
 }
 
 type ProbeResult =

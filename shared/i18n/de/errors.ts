@@ -431,10 +431,18 @@ export const errors: Catalogue['errors'] = {
   recovered_twice: (kiosk, self) =>
     `die Kioske ${kiosk} und ${self} wurden jeder für sich wiederhergestellt, Kiosk ${kiosk} zuerst, darum verkauft Kiosk ${self} nichts: hier „Neu beitreten“ wählen und ihn dann an Kiosk ${kiosk} wieder aufnehmen`,
 
-  clock_ahead: (hours, minutes) =>
-    `die Uhr dieses Rechners geht gegenüber den anderen Kiosken ${hours} Std. ${minutes} Min. vor; bitte Uhr und Zeitzone richtig einstellen. Bis dahin gilt die Zeit der anderen`,
-  clock_behind: (hours, minutes) =>
-    `die Uhr dieses Rechners geht gegenüber den anderen Kiosken ${hours} Std. ${minutes} Min. nach; bitte Uhr und Zeitzone richtig einstellen. Bis dahin gilt die Zeit der anderen`,
+  clock_ahead: (hours, minutes, time, siteTime) =>
+    `die Uhr dieses Rechners geht gegenüber den anderen Kiosken ${hours} Std. ${minutes} Min. vor: sie zeigt ${time}, die anderen zeigen ${siteTime}. Deren Zeit gilt, bis die Uhren übereinstimmen; bitte Uhr und Zeitzone prüfen`,
+  clock_behind: (hours, minutes, time, siteTime) =>
+    `die Uhr dieses Rechners geht gegenüber den anderen Kiosken ${hours} Std. ${minutes} Min. nach: sie zeigt ${time}, die anderen zeigen ${siteTime}. Deren Zeit gilt, bis die Uhren übereinstimmen; bitte Uhr und Zeitzone prüfen`,
+  clock_impossible: (time) =>
+    `die Uhr dieses Rechners zeigt ${time}, was nicht stimmen kann, und wird nicht beachtet; bitte die Uhr stellen`,
+  clock_of_other: (times, siteTime) =>
+    `die Uhr eines anderen Kiosks wird nicht beachtet (Kiosk ${times}), denn die Zeit des Standorts ist ${siteTime}; bitte dort Uhr und Zeitzone prüfen`,
+  clocks_differ: (times, siteTime) =>
+    `die Uhren weichen voneinander ab (Kiosk ${times}), und für den Standort gilt ${siteTime}; bitte mit Ihrer Uhr vergleichen und jede falsche stellen`,
+  clock_before_log: (time, logTime) =>
+    `die Uhr dieses Rechners zeigt ${time}, aber die Zeit des Standorts war schon ${logTime}; bitte mit Ihrer Uhr vergleichen`,
   site_file_differs: (file, site) =>
     `die Standortdatei dieses Kiosks enthält ${file}, aber für den Standort gilt ${site}: die Datei durch die des Standorts ersetzen`,
 
@@ -449,8 +457,8 @@ export const errors: Catalogue['errors'] = {
     `Kiosk ${kiosk} läuft zweimal, und der andere Rechner ist mit dem Standort verbunden: hier den Standort verlassen oder den anderen ausschalten`,
   name_unknown: (kiosk, host) =>
     `wartet auf das Netzwerk: die Adresse von ${host} (Kiosk ${kiosk}) ist nicht zu finden; wenn das so bleibt, die Adresse dieses Kiosks ändern`,
-  not_valid_now: (kiosk, today) =>
-    `die Uhr von Kiosk ${kiosk} zeigt den ${today}, was nicht stimmen kann: die Uhr stellen oder diesen Kiosk mit den anderen verbinden`,
+  not_valid_now: (kiosk, time) =>
+    `die Uhr von Kiosk ${kiosk} zeigt ${time}, was nicht stimmen kann: die Uhr stellen oder diesen Kiosk mit den anderen verbinden`,
 
   join_code_malformed: () => 'das ist kein Code für den Beitritt: alle 16 Buchstaben und Ziffern eingeben, die „Kiosk hinzufügen“ zeigt',
   join_code_wrong: () =>

@@ -58,6 +58,7 @@ export const ready: Catalogue['ready'] = {
   clock: {
     good: 'Stimmt mit den anderen überein',
     onlyKiosk: 'Kein Vergleich möglich; prüfen Sie sie mit Ihrer Uhr',
+    inDoubt: 'Die Uhren weichen voneinander ab, und es ist unklar, welche falsch geht',
     ahead: (age) => `Geht gegenüber den anderen ${age} vor`,
     behind: (age) => `Geht gegenüber den anderen ${age} nach`,
     remedy:

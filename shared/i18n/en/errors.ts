@@ -443,10 +443,17 @@ export const errors = {
     `kiosks ${kiosk} and ${self} were recovered separately, kiosk ${kiosk} first, so kiosk ${self} does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}`,
 
   // Warnings.
-  clock_ahead: (hours: number, minutes: number) =>
-    `this machine's clock is ${hours} h ${minutes} min ahead of the other kiosks; correct the clock and the time zone. Until then the other kiosks' time applies`,
-  clock_behind: (hours: number, minutes: number) =>
-    `this machine's clock is ${hours} h ${minutes} min behind the other kiosks; correct the clock and the time zone. Until then the other kiosks' time applies`,
+  clock_ahead: (hours: number, minutes: number, time: string, siteTime: string) =>
+    `this machine's clock is ${hours} h ${minutes} min ahead of the other kiosks: it says ${time}, and they say ${siteTime}. Their time applies until the clocks agree; check the clock and the time zone`,
+  clock_behind: (hours: number, minutes: number, time: string, siteTime: string) =>
+    `this machine's clock is ${hours} h ${minutes} min behind the other kiosks: it says ${time}, and they say ${siteTime}. Their time applies until the clocks agree; check the clock and the time zone`,
+  clock_impossible: (time: string) => `this machine's clock says ${time}, which can't be right, so it is ignored; correct the clock`,
+  clock_of_other: (times: string, siteTime: string) =>
+    `another kiosk's clock is ignored (kiosk ${times}), because the site's time is ${siteTime}; check the clock and the time zone there`,
+  clocks_differ: (times: string, siteTime: string) =>
+    `the clocks disagree (kiosk ${times}), and the site goes by ${siteTime}; compare them with your watch, and correct any that is wrong`,
+  clock_before_log: (time: string, logTime: string) =>
+    `this machine's clock says ${time}, but the site's time was already ${logTime}; compare the clock with your watch`,
   site_file_differs: (file: string, site: string) =>
     `this kiosk's site file says ${file}, but the site uses ${site}: replace the file with the site's`,
 
@@ -462,8 +469,8 @@ export const errors = {
     `kiosk ${kiosk} runs twice, and the site uses the other machine; let this one leave the site, or switch the other off`,
   name_unknown: (kiosk: number, host: string) =>
     `waiting for the network: the address of ${host} (kiosk ${kiosk}) can't be found; if this does not change, change that kiosk's address`,
-  not_valid_now: (kiosk: number, today: string) =>
-    `the clock of kiosk ${kiosk} says ${today}, which can't be right; correct the clock, or connect this kiosk to the others`,
+  not_valid_now: (kiosk: number, time: string) =>
+    `the clock of kiosk ${kiosk} says ${time}, which can't be right; correct the clock, or connect this kiosk to the others`,
 
   // Reasons why a machine could not join a site.
   join_code_malformed: () => 'this is not a code for joining a site; enter all 16 letters and digits that "Add kiosk" shows',

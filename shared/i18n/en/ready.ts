@@ -57,6 +57,7 @@ export const ready = {
   clock: {
     good: 'Agrees with the others',
     onlyKiosk: 'Nothing to compare with; check it against your watch',
+    inDoubt: 'The clocks disagree, and it is not clear which is wrong',
     ahead: (age: string) => `${age} ahead of the others`,
     behind: (age: string) => `${age} behind the others`,
     remedy: 'Compare the kiosks with your watch. On the wrong one, turn on automatic date and time in the computer’s settings.',

@@ -1,0 +1,33 @@
+import type { KioskId } from '../../shared/ballot';
+import { isClearlyAfter, isPossibleTime } from '../../shared/clocks';
+import { formatClockTime } from '../../shared/domain/day';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import type { EngineView } from '../engine';
+
+const MINUTE_MS = 60_000;
+
+export interface ClockFacts extends Pick<EngineView, 'clockDispute' | 'clockOffMs' | 'canPropose'> {
+  readonly self: KioskId;
+  /** The site's time and the log's time, in ms since 1970. */
+  readonly siteTime: number;
+  readonly logTime: number;
+  readonly timeZone: string;
+}
+
+/** Returns a warning that names the wrong clocks or, if it is not clear which are wrong, shows all times. Returns null if all agree. */
+export function findClockWarning(facts: ClockFacts): LocalizedMessage | null {
+  const { self, clockDispute, clockOffMs, canPropose, siteTime, logTime, timeZone } = facts;
+  const format = (time: number) => formatClockTime(time, timeZone);
+  // While there is a leader, it corrects the log's time.
+  if (clockDispute === null)
+    return !canPropose && isClearlyAfter(logTime, siteTime) ? localized('clock_before_log', format(siteTime), format(logTime)) : null;
+  const { clocks, wrong } = clockDispute;
+  const listTimes = (listed: typeof clocks) => listed.map(({ kiosk, time }) => `${kiosk}: ${format(time)}`).join('; ');
+  if (wrong.length === 0) return localized('clocks_differ', listTimes(clocks), format(siteTime));
+  if (!wrong.includes(self))
+    return localized('clock_of_other', listTimes(clocks.filter(({ kiosk }) => wrong.includes(kiosk))), format(siteTime));
+  const { time } = clocks.find(({ kiosk }) => kiosk === self)!;
+  if (!isPossibleTime(time)) return localized('clock_impossible', format(time));
+  const minutes = Math.round(Math.abs(clockOffMs) / MINUTE_MS);
+  return localized(clockOffMs > 0 ? 'clock_ahead' : 'clock_behind', Math.floor(minutes / 60), minutes % 60, format(time), format(siteTime));
+}
