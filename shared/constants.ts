@@ -21,21 +21,10 @@ export const REQUEST_ID_PATTERN = /^[A-Za-z0-9._:-]{1,64}$/;
 export const PAGE_BYTES = 256 * 1024;
 
 /** The version of the protocol between kiosks. The handshake rejects a peer with a different version. */
-export const PROTOCOL_VERSION = 2;
+export const PROTOCOL_VERSION = 3;
 
 /** The newest command version that this program supports. The site may be using an older one; the log records which. */
-export const COMMANDS_VERSION = 5;
-/** The command version that introduced reserves. */
-export const RESERVES_VERSION = 2;
-/**
- * The command version that introduced offline printing, admission and shift opening. It also lets a kiosk get a new reserve before its old
- * one is settled.
- */
-export const OFFLINE_VERSION = 3;
-/** The command version that introduced `enrol` and `stolen`. */
-export const ENROLMENT_VERSION = 4;
-/** The command version that introduced ticket replacement, manual admission, per-category ID checks and calendar import. */
-export const BOX_OFFICE_VERSION = 5;
+export const COMMANDS_VERSION = 1;
 
 /** The maximum number of tickets for one event. */
 export const MAX_CAPACITY = 1_000_000;

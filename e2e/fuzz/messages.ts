@@ -52,7 +52,7 @@ export const SAMPLES: readonly Message[] = [
   { t: 'forward', commands: [COMMAND], hops: 0 },
   { t: 'read', id: 'r', hops: 0 },
   { t: 'read-index', id: 'r', index: 4 },
-  { t: 'sign', founding: { kind: 'founding', uid: 'uid00000', locality: VENUE_SETTINGS, members: [MEMBER], events: [EVENT] } },
+  { t: 'sign', founding: { kind: 'founding', uid: 'uid00000', locality: VENUE_SETTINGS, members: [MEMBER], events: [EVENT], version: 1 } },
   { t: 'hand-over', ballot: BALLOT, chosen: 4 },
   { t: 'history-request', to: 4, bytes: 1_000 },
   { t: 'history-page', to: 4, before: 'a'.repeat(64), entries: [] },

@@ -3,8 +3,8 @@ import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { type Request, requestSchema } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
-import { type EventAction, event as eventDefinition } from '../../shared/commands/event';
-import { BOX_OFFICE_VERSION, COMMANDS_VERSION, MAX_EVENTS } from '../../shared/constants';
+import type { EventAction } from '../../shared/commands/event';
+import { MAX_EVENTS } from '../../shared/constants';
 import { parseDayRange } from '../../shared/domain/day';
 import { getEventPhase, isOnDay } from '../../shared/domain/eventTimes';
 import { buildCalendar, buildGame, IMPOSSIBLE_RULE } from '../../shared/testing/calendar';
@@ -22,7 +22,6 @@ let tickets: Tickets;
 beforeEach(() => {
   vi.setSystemTime('2027-01-01T12:00:00Z');
   tickets = bootstrapSite(event('parking', 10));
-  tickets.apply(2, { kind: 'version', version: COMMANDS_VERSION });
 });
 
 const toCommand = (action: EventAction) => ({
@@ -182,12 +181,5 @@ describe('a game without a time', () => {
     apply({ kind: 'change', event: findEvent('a').id, starts: '2027-11-07T15:00:00-08:00' });
     expect(await importGames('--moves', withoutTime)).toMatchObject({ games: [{ status: 'unchanged' }] });
     expect(findEvent('a')).not.toHaveProperty('allDay');
-  });
-
-  it('waits until all kiosks know the new fields', () => {
-    for (const fields of [{ uid: 'a' }, { allDay: true as const }]) {
-      expect(eventDefinition.getMinVersion(toCommand({ kind: 'change', event: 'a', ...fields }))).toBe(BOX_OFFICE_VERSION);
-      expect(eventDefinition.getMinVersion(toCommand({ kind: 'create', event: { ...event('a', 1), ...fields } }))).toBe(BOX_OFFICE_VERSION);
-    }
   });
 });

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import type { Command } from '../../shared/commands';
-import { RESERVES_VERSION } from '../../shared/constants';
 import { MAX_SALES_PER_SETTLE } from '../../shared/domain/reserves';
 import { RESERVE_ID } from '../tickets/testing/office';
 import { buyCommand, EscrowRig } from './testing/rig';
@@ -27,22 +26,13 @@ it('frees the unsold numbers only with the last page of sales', () => {
   const rig = new EscrowRig();
   rig.office.settle();
   rig.office.changeEvent({ capacity: 1_000, keep: 50 });
-  rig.office.lend(RESERVE_ID);
+  rig.office.lend(RESERVE_ID, 50);
   for (let sale = 0; sale <= MAX_SALES_PER_SETTLE; sale += 1) rig.sell(`sale${sale}`);
   rig.connect();
   rig.apply();
   rig.sync();
   rig.apply();
   expect(rig.proposed.slice(1)).toMatchObject([{ last: false }, { last: true, sales: [{ requestId: `sale${MAX_SALES_PER_SETTLE}` }] }]);
-});
-
-it('reports sales as printed, and keeps its reserve, while other members run an older version', () => {
-  const rig = new EscrowRig();
-  rig.sell('a');
-  Object.assign(rig.office.tickets, { version: RESERVES_VERSION });
-  rig.sell('b');
-  rig.connect();
-  expect(rig.proposed).toMatchObject([{ op: 'settle', last: false, sales: [{ own: true }, { marks: { claims: [1] } }] }]);
 });
 
 it('reports a sale whose reserve the log does not have', () => {

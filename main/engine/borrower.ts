@@ -1,6 +1,5 @@
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
-import { OFFLINE_VERSION, RESERVES_VERSION } from '../../shared/constants';
 import { type LocalReserveView, MAX_SALES_PER_SETTLE, type Reserve } from '../../shared/domain/reserves';
 import { deriveReserveId, type Ledger } from '../tickets';
 import { type CommandBody, createAutomaticCommand } from './automatic';
@@ -69,28 +68,18 @@ export class Borrower {
   }
 
   tick(): void {
-    const { replica, tickets, rules, enqueueInput } = this.deps;
-    if (!replica.canPropose || tickets().commandsVersion < RESERVES_VERSION) return;
-    if (!rules.maySettle(this.ledger.length, this.writer.durableCount)) return;
-    for (const command of this.supportsOfflineVersion ? this.ledger.listReportableCommands(MAX_SALES_PER_SETTLE) : [])
+    const { replica, rules, enqueueInput } = this.deps;
+    if (!replica.canPropose || !rules.maySettle(this.ledger.length, this.writer.durableCount)) return;
+    for (const command of this.ledger.listReportableCommands(MAX_SALES_PER_SETTLE))
       if (!replica.isPending(command.requestId)) enqueueInput({ type: 'propose', command });
     if (this.inFlight !== null) return;
     const shares = this.fairShares;
-    const body = this.nextSiteFileCommand() ?? this.nextCommand(shares);
+    const body = this.nextCommand(shares);
     if (body === null) return;
     this.commandCount += 1;
     const command = createAutomaticCommand(this.deps, body, String(this.commandCount));
     this.inFlight = { command, shares: [...shares].join() };
     enqueueInput({ type: 'propose', command });
-  }
-
-  /** Returns a command that copies an event's maximum reserve size (`keep`) from the site file into the log, or null if none is needed. */
-  private nextSiteFileCommand(): CommandBody | null {
-    const { config, tickets, replica, now } = this.deps;
-    const { inventory } = tickets();
-    const event = config.events.find(({ id, keep }) => keep && inventory.get(id) && inventory.get(id)!.spec.keep === undefined);
-    if (event === undefined || replica.view(now()).role !== 'leader') return null;
-    return { op: 'event', action: { kind: 'change', event: event.id, keep: event.keep } };
   }
 
   /** Returns the next command to propose. Returns null if there is nothing to do, or if a ledger record must become durable first. */
@@ -102,7 +91,7 @@ export class Borrower {
     // Settle the old reserve before borrowing another, so that a kiosk holds at most two. Skip a reserve whose ledger records were lost,
     // because the operator has to write it off.
     const oldReserve = heldReserves.find((reserve) => reserve !== current && !ledger.mayBeMissingSales(reserve.id));
-    if (oldReserve === undefined && size !== 'right' && this.supportsOfflineVersion) {
+    if (oldReserve === undefined && size !== 'right') {
       const requested = [...shares].map(([event, n]) => ({ event, n: this.countLendable(event, n) })).filter(({ n }) => n > 0);
       // A ledger that has lost records is usable again only after a new `lend`, so propose one even if no tickets are wanted.
       if (requested.length > 0 || ledger.isAwaitingResume) return this.nextLendCommand(requested);
@@ -144,7 +133,7 @@ export class Borrower {
       unreported[0] === undefined ? heldReserves.find((item) => this.mayReturnUnsold(item))?.id : deriveReserveId(unreported[0].sale);
     if (reserve === undefined) return null;
     const reserveSales = unreported.filter(({ sale }) => deriveReserveId(sale) === reserve);
-    const sales = reserveSales.slice(0, MAX_SALES_PER_SETTLE).map((sale) => (sale.own ? sale : ledger.toUnownedSale(sale)));
+    const sales = reserveSales.slice(0, MAX_SALES_PER_SETTLE);
     const isLast = sales.length === reserveSales.length && heldReserves.some((item) => item.id === reserve && this.mayReturnUnsold(item));
     return { op: 'settle', reserve, incarnation: this.deps.config.self.incarnation, sales, last: isLast };
   }
@@ -194,13 +183,5 @@ export class Borrower {
 
   private get heldReserves(): readonly Reserve[] {
     return this.deps.tickets().reserves.listHeldBy(this.deps.config.self.incarnation);
-  }
-
-  /**
-   * Whether all members support OFFLINE_VERSION. Until they do, this kiosk only settles reserves: it does not borrow new ones, and does not
-   * report offline commands other than sales.
-   */
-  private get supportsOfflineVersion(): boolean {
-    return this.deps.tickets().commandsVersion >= OFFLINE_VERSION;
   }
 }

@@ -22,18 +22,16 @@ export const COMMAND_TRAITS = {
 
 /** Returns the callback that writes the site's events, venue settings and first manager into slot 1. */
 export function createBootstrapCompleter(
-  specs: readonly EventSpec[],
+  events: readonly EventSpec[],
   venueSettings: VenueSettings,
   manager?: FirstManager,
 ): Required<ReplicaConfig<Shop>>['completeBootstrap'] {
-  // Omit `keep` (the maximum reserve size) here. A later command adds it to the log, once every kiosk understands that setting.
-  const events = specs.map(({ keep: _, ...event }) => event);
   return ({ kind, uid, members, ...rest }) => ({
     kind,
     uid,
     locality: venueSettings,
     members: [...members],
-    events,
+    events: [...events],
     ...(manager && { manager }),
     ...rest,
   });

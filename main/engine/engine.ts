@@ -2,7 +2,6 @@ import type { SaleView } from '../../shared/api/service';
 import type { Ballot, KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
-import { OFFLINE_VERSION } from '../../shared/constants';
 import type { TicketCode } from '../../shared/domain/codes';
 import type { FencesByKind } from '../../shared/domain/fences';
 import type { RequestId } from '../../shared/domain/ids';
@@ -105,8 +104,7 @@ export class Engine {
           if (!rules.mayAddKiosk(roster.isStolen(kiosk))) return 'not_allowed';
           return isAutomatic(command) && !rules.mayAddItself(roster.isJoining(kiosk)) ? 'withdrawn' : null;
         },
-        mustJournalBeforeSending: (command) =>
-          this.application.commandsVersion >= OFFLINE_VERSION && rules.mustJournalBeforeSending(command),
+        mustJournalBeforeSending: (command) => rules.mustJournalBeforeSending(command),
         isAutomatic,
         hasResult: (command) => this.application.findKnownResult(command) !== null,
         logVersion: () => this.application.commandsVersion,
@@ -457,7 +455,7 @@ export class Engine {
 
   /** Applies a committed entry. If the entry needs a newer version of the app, this stops the engine and returns false instead. */
   private apply({ slot, ballot, value }: Entry<Shop>): boolean {
-    const version = 'version' in value ? (value.version ?? 0) : 0;
+    const version = 'version' in value ? value.version : 0;
     if (version > this.config.supports) {
       this.stop({ kind: 'too_old', version });
       return false;

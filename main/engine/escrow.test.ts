@@ -3,7 +3,7 @@ import { RESERVE_ID } from '../tickets/testing/office';
 import { buyCommand, command, EscrowRig } from './testing/rig';
 
 it.each([
-  { op: 'lend', incarnation: 'incarnation1', after: RESERVE_ID },
+  { op: 'lend', incarnation: 'incarnation1', after: RESERVE_ID, wanted: [] },
   { op: 'stolen', kiosks: [2] },
   { op: 'write-off', reserve: RESERVE_ID, soldUpTo: 'stolen' },
   { op: 'change', change: { kind: 'remove', kiosk: 1 }, outcome: 'done' },

@@ -1,7 +1,6 @@
 import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { CancelCommand } from '../../shared/commands/cancel';
-import { OFFLINE_VERSION } from '../../shared/constants';
 import type { RequestId } from '../../shared/domain/ids';
 import type { LocalReserveView, Reserve } from '../../shared/domain/reserves';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
@@ -103,7 +102,7 @@ export class OfflineHandler {
     const { ledger, deps } = this;
     const tickets = deps.tickets();
     const { incarnation } = deps.config.self;
-    if (tickets.commandsVersion < OFFLINE_VERSION || 'offline' in command) return command;
+    if ('offline' in command) return command;
     switch (command.op) {
       case 'buy':
         return this.withShiftNumber(ledger.isAwaitingResume || !tickets.isMember(incarnation) ? command : { ...command, own: true });
@@ -261,7 +260,6 @@ export class OfflineHandler {
   private canExecute(command: OfflineCommand): boolean {
     const tickets = this.deps.tickets();
     if (command.op === 'print' || command.op === 'confirm') return this.deps.rules.mayPrintOffline(this.ownsSale(command.sale));
-    if (tickets.commandsVersion < OFFLINE_VERSION) return false;
     // A scan requires a known event, because the event's date has to be checked. Opening a shift requires a reserve, because there would be
     // nothing to sell without one.
     return command.op === 'admit' ? tickets.inventory.get(command.event) !== undefined : this.reserve !== null;

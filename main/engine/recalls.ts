@@ -1,6 +1,5 @@
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
-import { OFFLINE_VERSION } from '../../shared/constants';
 import type { RequestId } from '../../shared/domain/ids';
 import type { Reserve } from '../../shared/domain/reserves';
 import type { Millis } from '../paxos';
@@ -83,8 +82,6 @@ export class Recalls {
     const tickets = this.deps.tickets();
     for (const [id, { command, inFlight }] of this.tracked) {
       if (tickets.findKnownResult(command) !== null) this.forget(id);
-      // Before version OFFLINE_VERSION, an `event` command does not recall reserves. Do not retry it: older kiosks would reject the retry.
-      else if (command.op === 'event' && tickets.commandsVersion < OFFLINE_VERSION) continue;
       else if (inFlight && tickets.reserves.state() !== null && this.deps.replica.isPending(id)) this.waitFor(id, []);
     }
   }

@@ -1,5 +1,4 @@
 import type { Command } from '../../shared/commands';
-import { ENROLMENT_VERSION } from '../../shared/constants';
 import { MEMBERS_MAX, type Millis } from '../paxos';
 import { checkTheftReport } from '../tickets';
 import { type CommandBody, createAutomaticCommand } from './automatic';
@@ -52,7 +51,7 @@ export class Reconciler {
     const { kiosk: self, host, port } = config.self;
     const tickets = this.deps.tickets();
     const { roster, members } = tickets;
-    if (!replica.canPropose || tickets.commandsVersion < ENROLMENT_VERSION || roster.isStolen(self)) return [];
+    if (!replica.canPropose || roster.isStolen(self)) return [];
     const steps: CommandBody[] = [];
     const kiosks = config.listStolen().filter((kiosk) => kiosk !== self && !roster.isStolen(kiosk));
     if (kiosks.length > 0 && checkTheftReport(tickets, self, kiosks) === null) steps.push({ op: 'stolen', kiosks });

@@ -5,6 +5,7 @@ import { LiveSite, openHosts, THREE_KIOSKS, valueOrSkip } from '../../e2e/harnes
 import type { LaunchOptions } from '../../e2e/harness/site';
 import { whyNoStrace, withSlowFile } from '../../e2e/harness/strace';
 import type { BuyResponse } from '../../shared/commands/buy';
+import { COMMANDS_VERSION } from '../../shared/constants';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import type { JournalRecord } from '../log/journal';
 import type { Bootstrap, Value } from '../log/values';
@@ -38,7 +39,7 @@ async function writeDivergentLogs(site: LiveSite, buyers: readonly string[]): Pr
     const { id: kiosk, keys: _, ...address } = kiosks[index]!;
     return { kiosk, incarnation, ...address };
   });
-  const founding: Bootstrap = { kind: 'founding', uid, locality: VENUE_SETTINGS, members, events };
+  const founding: Bootstrap = { kind: 'founding', uid, locality: VENUE_SETTINGS, members, events, version: COMMANDS_VERSION };
   const ballot = { round: 1, priority: 0, kiosk: 1, incarnation: members[0]!.incarnation };
   for (const [index, store] of stores.entries()) {
     const learnRecords = Array.from({ length: HASH_INTERVAL_SLOTS }, (_, slotIndex): JournalRecord => {

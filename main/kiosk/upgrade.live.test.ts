@@ -1,25 +1,46 @@
-import { readdir } from 'node:fs/promises';
+import { mkdtemp, readdir, rm } from 'node:fs/promises';
+import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { BUILD_FOLDER } from '../../e2e/harness/process';
 import type { Site } from '../../e2e/harness/site';
 import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { COMMANDS_VERSION } from '../../shared/constants';
+import { sortByDate } from '../../shared/domain/eventTimes';
+import { listPinnedEnrolments } from '../../shared/domain/site';
 import { unwrap } from '../cli/command';
+import { toLogEntryView } from '../history/logEntryView';
+import type { AppliedEntry } from '../log/appliedEntry';
 import { audit } from '../operator/audit';
 import { openSource } from '../operator/source';
 import { NO_TRUST_ANCHOR } from '../operator/trustAnchor';
+import { verifyCode } from '../signing/code';
+import { Keyring } from '../site/keyring';
+import { loadSite } from '../site/load';
+import { readArchive, SnapshotFolder } from '../storage';
+import { Tickets } from '../tickets';
 import { APP_VERSION } from '../version';
 import { bundleCli } from './testing/bundle';
-import { createSiteFromRelease, RELEASES, type RecordedResponses, unpackReleaseProgram } from './testing/keptRelease';
+import {
+  createSiteFromRelease,
+  RELEASES,
+  RELEASES_FOLDER,
+  type RecordedResponses,
+  unpackReleaseData,
+  unpackReleaseProgram,
+} from './testing/keptRelease';
 import { runOfficeDay } from './testing/officeDay';
+import { recordRelease } from './testing/recordRelease';
 
 /** Tests upgrades from the last release, whose program and data are kept in `testing/releases`, to the current sources. */
 
+/** Until a version has been released, the current sources stand in for it. */
+const VERSIONS = RELEASES.length > 0 ? RELEASES : [APP_VERSION];
 const KIOSKS = [1, 2, 3];
+const DATA_FOLDERS = ['k1', 'k2', 'k3'];
 const NEXT_VERSIONS = { app: '99.0.0', commands: COMMANDS_VERSION + 1 };
 /** The longest acceptable gap between sales while a kiosk restarts. It is generous because elections are slow on a busy machine. */
 const GAP_MAX_MS = 10_000;
@@ -35,7 +56,14 @@ const UPDATE_MESSAGE = /update this kiosk/;
 
 let site: Site;
 let recordedResponses: RecordedResponses;
-afterEach(() => site.remove());
+let releases = RELEASES_FOLDER;
+
+beforeAll(async () => {
+  if (RELEASES.length > 0) return;
+  releases = await mkdtemp(path.join(os.tmpdir(), 'qk-releases-'));
+  await recordRelease(releases);
+  return () => rm(releases, { recursive: true });
+}, 300_000);
 
 /** Builds the next release: the current sources with a newer version of commands, in which a payment may have a note. */
 async function buildNextRelease(folder: string): Promise<string> {
@@ -110,9 +138,61 @@ async function enabledVersions(kiosk: number) {
     .map(({ version }) => version);
 }
 
-describe('the kept release', () => {
+// If one of these tests fails, existing sites can't be upgraded: change the code, not the test.
+describe.each(VERSIONS)('release %s', (version) => {
+  let folder: string;
+  let release: Awaited<ReturnType<typeof unpackReleaseData>>;
+  beforeAll(async () => {
+    folder = await mkdtemp(path.join(os.tmpdir(), 'qk-kept-'));
+    release = await unpackReleaseData(releases, version, folder);
+  });
+  afterAll(() => rm(folder, { recursive: true }));
+
+  it('has a log in which each command still gives the same result and the same hash', async () => {
+    const { state, log } = release.said.show;
+    const sources = await Promise.all(DATA_FOLDERS.map((kiosk) => openSource(path.join(folder, kiosk))));
+    const cleanAudit = { finding: null, problems: [], totals: { slots: log.length, hash: state.hash } };
+    expect(
+      await audit(
+        sources.map((source) => unwrap(source)),
+        NO_TRUST_ANCHOR,
+      ),
+    ).toMatchObject(DATA_FOLDERS.map(() => cleanAudit));
+  });
+
+  it.each(DATA_FOLDERS)('has a snapshot of %s, from which the rest of the log leads to the same state', async (kiosk) => {
+    const { state } = release.said.show;
+    const snapshot = await new SnapshotFolder(path.join(folder, kiosk)).load();
+    const tickets = new Tickets(snapshot);
+    expect(tickets.applied).toBeGreaterThan(state.applied / 3);
+    expect(tickets.applied).toBeLessThan(state.applied - 30);
+    for await (const entry of readArchive(path.join(folder, kiosk)) as AsyncGenerator<AppliedEntry>)
+      if (entry.slot > tickets.applied) tickets.apply(entry.slot, entry.value);
+    expect(tickets).toMatchObject({ applied: state.applied, hash: state.hash });
+    expect(sortByDate(tickets.events(), tickets.now)).toMatchObject(state.events);
+  });
+
+  it('has a log that `show --json` still prints with the same fields', async () => {
+    const commandsBySlot = [];
+    for await (const entry of readArchive(path.join(folder, 'k1'))) commandsBySlot.push(toLogEntryView(entry).commands);
+    expect(commandsBySlot).toStrictEqual(release.said.show.log.map(({ commands }) => commands));
+  });
+
+  it('printed tickets that are still valid', async () => {
+    const { uid, said } = release;
+    const pins = listPinnedEnrolments(unwrap(await loadSite(path.join(folder, 'site', 'site.json'))));
+    expect(verifyCode(said.code, new Keyring(uid, pins))).toMatchObject({
+      ok: true,
+      ticket: { event: 'match' },
+    });
+  });
+});
+
+describe('the last release', () => {
+  afterEach(() => site.remove());
+
   it('can be replaced by the current program, which continues with its data', { timeout: 200_000 }, async () => {
-    ({ site, said: recordedResponses } = await createSiteFromRelease());
+    ({ site, said: recordedResponses } = await createSiteFromRelease(releases, VERSIONS[0]!));
     // Start only two of the three kiosks, which is enough for a majority.
     await start(BUILD_FOLDER, [1, 2]);
     const { state, log } = await site.waitForConvergence([1, 2]);
@@ -123,18 +203,16 @@ describe('the kept release', () => {
     expect(await site.ask(1, { op: 'shifts', shift: 1 })).toMatchObject({ shifts: [{ movements, hasAllMovements: true }] });
     expect(await site.ask(2, { op: 'admit', code: recordedResponses.code, gate: 'match' })).toMatchObject({ ok: true });
     await site.askUntilOk(1, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'now' });
-    // The kept data of 0.1.0 predate offline reserves, which can't be enabled until the third kiosk is known to support them.
     const reserveRequest: Request = { op: 'event', action: { kind: 'change', event: 'match', keep: 5 } };
-    if (RELEASES[0] === '0.1.0') expect(await site.ask(1, reserveRequest)).toMatchObject({ said: { code: 'not_yet' } });
     await start(BUILD_FOLDER, [3]);
     await expect.poll(() => site.ask(1, reserveRequest)).toMatchObject({ ok: true });
     await expect.poll(async () => (await site.status(1)).reserves?.length).toBe(3);
   });
 
   it('sells together with the next one, kiosk by kiosk, until all have that', { timeout: 400_000 }, async () => {
-    ({ site, said: recordedResponses } = await createSiteFromRelease());
+    ({ site, said: recordedResponses } = await createSiteFromRelease(releases, VERSIONS[0]!));
     const [oldProgram, nextProgram] = await Promise.all([
-      unpackReleaseProgram(path.join(site.folder, 'old')),
+      unpackReleaseProgram(releases, path.join(site.folder, 'old')),
       buildNextRelease(path.join(site.folder, 'next')),
     ]);
     await start(oldProgram);

@@ -4,8 +4,8 @@ import { confirm } from '../../shared/commands/confirm';
 import { print } from '../../shared/commands/print';
 import type { CommandResult } from '../../shared/commands/results';
 import { shift } from '../../shared/commands/shift';
-import { requestIdSchema, reserveIdSchema, saleIdSchema } from '../../shared/domain/ids';
-import { reserveSaleSchema, salePrintStateSchema } from '../../shared/domain/reserves';
+import { requestIdSchema, reserveIdSchema } from '../../shared/domain/ids';
+import { reserveSaleSchema } from '../../shared/domain/reserves';
 
 /** The commands, apart from `buy`, that a kiosk can execute offline. A `shift` command qualifies only if it opens a shift. */
 const offlineCommandSchema = z.discriminatedUnion('op', [
@@ -29,14 +29,6 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
   z.strictObject({ t: z.literal('sale'), sale: reserveSaleSchema, opening: requestIdSchema.optional() }),
   /** A command that succeeded offline. `command` is what will be reported to the log, and `result` is what the client was told. */
   z.strictObject({ t: z.literal('command'), command: offlineCommandSchema, result: z.custom<CommandResult>() }),
-  /** Older versions wrote this record for a print claim or a confirmation. `marks` is the sale's print state after that action. */
-  z.strictObject({
-    t: z.literal('page'),
-    requestId: requestIdSchema,
-    sale: saleIdSchema,
-    copies: z.array(z.int().min(0)).optional(),
-    marks: salePrintStateSchema,
-  }),
   /** The kiosk has stopped selling from this reserve. */
   z.strictObject({ t: z.literal('closed'), reserve: reserveIdSchema }),
   /**

@@ -69,8 +69,6 @@ const poolSchema = z.strictObject({
       left: z.int().min(0),
       /** When the recall began, in ms since 1970. */
       at: z.int().min(0),
-      /** The duration of the recall. Older versions omit this field, in which case the duration is one minute. */
-      ms: z.int().min(1).optional(),
     })
     .optional(),
   /** The ticket numbers that were removed when the capacity was lowered. */

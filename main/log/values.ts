@@ -30,8 +30,8 @@ export const bootstrapSchema = z.strictObject({
   members: z.array(memberSchema).min(1).max(paxos.MEMBERS_MAX),
   events: z.array(eventSchema).min(1).max(200),
   manager: firstManagerSchema.optional(),
-  /** The version of the command set that all initial members support. It is omitted for version 1. */
-  version: z.int().min(2).optional(),
+  /** The version of the command set that all initial members support. */
+  version: z.int().min(1),
 });
 /** The entry in slot 1, signed by all initial members. It holds those members, the events, and the site's currency, time zone and place. */
 export type Bootstrap = z.infer<typeof bootstrapSchema>;

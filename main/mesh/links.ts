@@ -1,6 +1,6 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import { COMMANDS_VERSION, OFFLINE_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
+import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { type Engine, haveLogsDiverged } from '../engine';
@@ -285,7 +285,7 @@ export class Links {
     const addresses = linkedPeers.flatMap(({ hello: { kiosk, host, port }, address }): PeerAddress[] =>
       [...new Set([host, address])].map((candidate) => ({ kiosk, host: candidate, port })),
     );
-    for (const { hello } of linkedPeers) if (hello.supports >= OFFLINE_VERSION) this.send(hello.kiosk, { t: 'addresses', addresses });
+    for (const { hello } of linkedPeers) this.send(hello.kiosk, { t: 'addresses', addresses });
   }
 
   private onDisconnected(kiosk: KioskId): void {

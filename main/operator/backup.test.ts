@@ -142,7 +142,7 @@ describe('offline sales', () => {
     expect(await runAudit(tempPath('restored'))).toMatchObject({ ...FULL_AUDIT, offline: 0 });
     const store = await openStore(tempPath('restored'));
     await store.close();
-    expect(new Tickets(store.takeState().snapshot).sales.find('2.1030')).toMatchObject({ claims: [2], confirmed: [true], receipts: 1 });
+    expect(new Tickets(store.takeState().snapshot).sales.find('2.1030')).toMatchObject({ claims: [1], confirmed: [true] });
   });
 
   it('are found in a ledger that was set aside', async () => {

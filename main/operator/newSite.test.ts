@@ -5,21 +5,15 @@ import { listPinnedEnrolments } from '../../shared/domain/site';
 import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { cli, failure } from '../cli/testing/run';
-import { unpackReleaseData } from '../kiosk/testing/keptRelease';
-import oldBackup from '../kiosk/testing/releases/backup-0.1.0.json';
-import { readCodeAtGate } from '../requests/codes';
 import { writeKioskFiles } from '../site/create';
 import { readKeys } from '../site/keyFiles';
-import { Keyring } from '../site/keyring';
 import { formatFingerprint } from '../site/keys';
-import { loadSite, locateKiosk, siteFilePath } from '../site/load';
-import { SnapshotFolder } from '../storage';
+import { locateKiosk, siteFilePath } from '../site/load';
 import { quarantine } from '../storage/quarantine';
-import { Tickets } from '../tickets';
 import { writeBackup } from './backup';
 import { findBackups } from './findBackups';
 import { inspectBackup, restoreAsNewSite } from './newSite';
-import { createSoldSite, createTestSite, UID, useCheapKeyDerivation } from './testing/sold';
+import { createSoldSite, UID, useCheapKeyDerivation } from './testing/sold';
 
 const SELF = { host: 'new-machine', port: 7401 };
 const NOTHING_SINCE = new Map<string, number>();
@@ -118,62 +112,5 @@ describe('a site whose keys are lost', () => {
     expect(await cli('audit', sheet.file, '--site', tempPath('new/site.json'), '--code-file', tempPath('code'))).toMatchObject({
       status: 0,
     });
-  });
-});
-
-describe('the data of version 0.1.0', () => {
-  it.each([true, false])('become a new site in which printed tickets stay valid; old site folder at hand: %s', async (hasSiteFolder) => {
-    useCheapKeyDerivation();
-    const { uid, key, said } = await unpackReleaseData(tempPath('old'), '0.1.0');
-    const siteFile = tempPath('site/site.json');
-    if (hasSiteFolder) {
-      const { kiosks, ...site } = unwrap(await loadSite(await createTestSite(tempPath('template'))));
-      await mkdir(tempPath('site'));
-      await writeFile(siteFile, JSON.stringify({ ...site, uid, revoked: ['AB'], kiosks: kiosks.map(({ keys: _, ...spec }) => spec) }));
-      await writeFile(tempPath('site/tickets.pub'), key!);
-    }
-    const paths = ['--site', siteFile, '--data', tempPath('site/kiosk-1')];
-    expect(await cli('restore', tempPath('old/k2'), '1', '--nothing-since', ...paths)).toMatchObject({ status: 0 });
-    // The old keys, or the knowledge that they are gone, must also survive the next restore.
-    const { file, code } = await backUp(tempPath('site'), 1, 'later.backup');
-    const { site, keyring: saved, folder, kiosk } = await restoreIn('next', file, code);
-    expect(site.oldTicketKeys).toHaveLength(hasSiteFolder ? 1 : 0);
-    const files = { site, keyring: new Keyring(uid, listPinnedEnrolments(site), saved) };
-    const tickets = new Tickets(await new SnapshotFolder(path.join(folder, `kiosk-${kiosk}`)).load());
-    expect(readCodeAtGate(said.code, files, tickets)).toMatchObject({ ok: true, event: 'match' });
-    // The limit is the slot of the first restore, not of the second.
-    expect(site.oldTicketsBefore).toBe(tickets.memberships.at(-2)!.slot);
-    expect(readCodeAtGate(said.code, files, new Tickets())).toMatchObject({ ok: false });
-    expect(readCodeAtGate(said.code, { ...files, site: {} }, tickets)).toMatchObject({ ok: false });
-  });
-});
-
-describe('a backup that version 0.1.0 has written', () => {
-  const file = () => tempPath('media/STICK/old.backup');
-  beforeEach(() => writeFile(file(), oldBackup.backup, 'base64'));
-
-  async function expectTicketValid(folder: string, kiosk: number): Promise<void> {
-    const site = unwrap(await loadSite(siteFilePath(folder)));
-    const tickets = new Tickets(await new SnapshotFolder(path.join(folder, `kiosk-${kiosk}`)).load());
-    const check = readCodeAtGate(oldBackup.ticket, { site, keyring: new Keyring(site.uid, listPinnedEnrolments(site)) }, tickets);
-    expect(check).toMatchObject({ ok: true, event: 'match', number: 2, secret: tickets.sales.find('2.1')!.secret });
-  }
-
-  it('is restored on a new machine, where its printed tickets stay valid', async () => {
-    expect(await findBackups(tempPath('new'), [tempPath('media')])).toMatchObject([{ path: file(), isEncrypted: true }]);
-    const { summary, folder, kiosk } = await restoreIn('new', file(), oldBackup.code);
-    expect(summary).toMatchObject({ site: 'old', sales: 1, fingerprint: null });
-    await expectTicketValid(folder, kiosk);
-  });
-
-  it("is audited and restored with the old site's folder, whose key has signed it", async () => {
-    await mkdir(tempPath('site'));
-    await writeFile(tempPath('site/site.json'), JSON.stringify(oldBackup.site));
-    await writeFile(tempPath('site/tickets.pub'), oldBackup.ticketKey);
-    await writeFile(tempPath('code'), oldBackup.code);
-    const args = ['--code-file', tempPath('code'), '--site', tempPath('site/site.json')];
-    expect(await cli('audit', file(), ...args)).toMatchObject({ status: 0, stdout: expect.stringContaining('a key of version 0.1.0') });
-    expect(await cli('restore', file(), '1', '--nothing-since', ...args, '--data', tempPath('site/kiosk-1'))).toMatchObject({ status: 0 });
-    await expectTicketValid(tempPath('site'), 1);
   });
 });

@@ -26,7 +26,7 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
         );
       if (records[0]?.t !== 'begun' || records[0].uid !== uid) continue;
       const ledger = new Ledger(() => emptyLog, records);
-      for (const sale of ledger.unreportedSales()) sales.set(`${sale.sale} ${sale.secret}`, ledger.toUnownedSale(sale));
+      for (const sale of ledger.unreportedSales()) sales.set(`${sale.sale} ${sale.secret}`, ledger.toImportedSale(sale));
     }
   } catch (error) {
     return toFailure(`the offline sales in ${data} can't be read: ${(error as Error).message}`);

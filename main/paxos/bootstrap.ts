@@ -130,7 +130,7 @@ export class Bootstrapper {
       }
     }
     const { uid, completeBootstrap } = this.core.config;
-    return completeBootstrap({ kind: 'founding', uid, members, ...(version > 1 ? { version } : {}) });
+    return completeBootstrap({ kind: 'founding', uid, members, version });
   }
 
   private commitIfSigned(signed: Bootstrap): void {

@@ -25,7 +25,7 @@ export function batch(requestId: string): Value {
 }
 
 export function bootstrap(...kiosks: number[]): Value {
-  return { kind: 'founding', uid: '', members: kiosks.map((kiosk) => member(kiosk)) };
+  return { kind: 'founding', uid: '', members: kiosks.map((kiosk) => member(kiosk)), version: 1 };
 }
 
 /** Returns an entry that sets the members to `kiosks` by adding the last of them. */

@@ -43,7 +43,7 @@ export class Checker {
   private readonly attemptCounts = new Map<string, number>();
   /** The commit index that each incarnation has on disk. */
   private readonly commitIndexes = new Map<string, number>();
-  private version = 1;
+  private version = 0;
   readonly model = new Model();
   readonly reserves = new ReserveChecker(this.model);
   /** For each ballot, the slots in which its leader proposed a membership change. */
@@ -372,7 +372,7 @@ export class Checker {
   }
 
   private learn({ slot, value }: Entry<Shop>): void {
-    if (value.kind === 'version') this.version = value.version;
+    if ('version' in value) this.version = value.version;
     if (value.kind === 'founding') this.configurations.push({ from: 1, members: value.members, isMembershipChange: false });
     // A configuration that was chosen while another was pending changes nothing.
     if (value.kind === 'configuration' && slot >= this.configurations.at(-1)!.from)

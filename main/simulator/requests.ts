@@ -1,5 +1,3 @@
-import type { KioskId } from '../../shared/ballot';
-import { BOX_OFFICE_VERSION } from '../../shared/constants';
 import type { CommandBody } from '../engine';
 import { deriveSecret } from '../tickets/commands/replace';
 import { PIN } from '../tickets/fixtures';
@@ -64,7 +62,7 @@ export function randomRequest(site: Site, random: Random, ids: readonly number[]
           event,
           number: numbers[0]!,
           gate: random.chance(0.9) ? event : 'other',
-          ...drawManual(site, kiosk, numbers[0]!),
+          ...drawManual(numbers[0]!),
           ...(choice === 2 && findNewSecret(requests, sale, event, numbers[0]!)),
         });
       case 3:
@@ -156,7 +154,7 @@ function pickRecent<T>(random: Random, requests: readonly ClientRequest[], find:
   return matches.length === 0 ? undefined : random.pick(matches as T[]);
 }
 
-/** Makes the admission of every third ticket number manual, once the kiosk's log allows that. */
-export function drawManual(site: Site, kiosk: KioskId, number: number): { manual?: true } {
-  return number % 3 === 0 && site.kiosks.get(kiosk)!.tickets.commandsVersion >= BOX_OFFICE_VERSION ? { manual: true } : {};
+/** Makes the admission of every third ticket number manual. */
+export function drawManual(number: number): { manual?: true } {
+  return number % 3 === 0 ? { manual: true } : {};
 }

@@ -89,7 +89,7 @@ export function addOfflineCustomer(site: Site, random: Random, ids: readonly num
     };
     maybeSchedule(0.5, () => site.submit(pickKiosk(), { op: 'print', sale, tickets: [{ event, number }] }));
     maybeSchedule(0.3, () =>
-      site.submit(pickKiosk(), { op: 'admit', action: 'in', sale, event, number, gate: event, ...drawManual(site, id, number) }),
+      site.submit(pickKiosk(), { op: 'admit', action: 'in', sale, event, number, gate: event, ...drawManual(number) }),
     );
     maybeSchedule(0.1, () => site.cancel(pickKiosk(), command.requestId));
   });

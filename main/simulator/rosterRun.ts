@@ -1,5 +1,4 @@
 import type { KioskId } from '../../shared/ballot';
-import { ENROLMENT_VERSION } from '../../shared/constants';
 import { MEMBERS_MAX } from '../paxos';
 import type { Faults } from './faults';
 import { checkIdle } from './idle';
@@ -27,7 +26,7 @@ export function checkRoster(site: Site, random: Random, faults: Faults): void {
   checkIdle(site);
   const ids = site.checker.members.map(({ kiosk }) => kiosk);
   const isIntact = site.checker.members.every(({ kiosk, incarnation }) => site.kiosk(kiosk).member.incarnation === incarnation);
-  if (!isIntact || site.kiosk(ids[0]!).tickets.commandsVersion < ENROLMENT_VERSION) return;
+  if (!isIntact) return;
   const quietFaults = site.faults;
   site.faults = faults;
   const newcomers: KioskId[] = [];

@@ -76,7 +76,7 @@ export function runRandomSimulation(options: RunOptions): RunResult {
     pageBytes: random.pick([1, 600, PAGE_BYTES]),
     batchesInFlight: random.pick([2, ALPHA, ALPHA]),
     // In some runs all kiosks support a newer command version than the log starts with, so the leader first proposes a version entry.
-    supports: new Map(random.chance(0.2) ? ids.map((id) => [id, COMMANDS_VERSION]) : []),
+    supports: new Map(random.chance(0.2) ? ids.map((id) => [id, COMMANDS_VERSION + 1]) : []),
     priorities: new Map(ids.map((id) => [id, random.chance(0.3) ? random.int(0, 3) : 0])),
     ...(options.reserves ? { keep: random.pick(RESERVE_SIZES), capacity: random.pick([60, 200, 400, 1_000]) } : {}),
   });

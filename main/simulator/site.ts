@@ -44,7 +44,7 @@ export interface SiteOptions {
   /** The number of kiosks, including non-members. The default is `initialMembers`. */
   readonly kiosks?: number;
   readonly capacity?: number;
-  /** The size of each kiosk's reserve. Setting it also makes all kiosks support reserves. */
+  /** The size of each kiosk's reserve. */
   readonly keep?: number;
   readonly faults?: Faults;
   /** The number of slots between two snapshots, and the number of slots kept in memory below a snapshot. */
@@ -54,7 +54,7 @@ export interface SiteOptions {
   readonly pageBytes?: number;
   /** How many batches may be in flight. The default is the whole window (ALPHA), so that runs exercise it. */
   readonly batchesInFlight?: number;
-  /** The newest command version that each kiosk supports. The default is 1, or the current version if `keep` is set. */
+  /** The newest command version that each kiosk supports. The default is COMMANDS_VERSION, at which every log starts. */
   readonly supports?: ReadonlyMap<KioskId, number>;
   readonly priorities?: ReadonlyMap<KioskId, number>;
   readonly rules?: Partial<EngineRules>;
@@ -294,7 +294,7 @@ export class Site implements World {
   /** Starts a new machine, which is not a member, and returns its number. */
   addMachine(): KioskId {
     const id = this.kiosks.size + 1;
-    this.kiosks.set(id, this.createKiosk(id, COMMANDS_VERSION));
+    this.kiosks.set(id, this.createKiosk(id, Math.max(COMMANDS_VERSION, ...(this.options.supports?.values() ?? []))));
     this.start(id);
     return id;
   }
@@ -458,7 +458,7 @@ export class Site implements World {
     return `${prefix}${this.counter}`;
   }
 
-  private createKiosk(id: KioskId, supports = this.options.supports?.get(id)): SimulatedKiosk {
+  private createKiosk(id: KioskId, supports = this.options.supports?.get(id) ?? COMMANDS_VERSION): SimulatedKiosk {
     const { options } = this;
     const { keep } = options;
     const capacity = options.mismatched?.kiosk === id ? options.mismatched.capacity : (options.capacity ?? 1_000);
@@ -466,7 +466,8 @@ export class Site implements World {
       uid: 'uid00000',
       // Swiss francs exercise cash rounding.
       venueSettings: { ...VENUE_SETTINGS, currency: 'CHF' },
-      supports: supports ?? (keep === undefined ? 1 : COMMANDS_VERSION),
+      supports,
+      bootstrapVersion: COMMANDS_VERSION,
       listStolen: () => this.listLockedOut(id),
       dataFolder: `data${id}`,
       keptSlots: options.keptSlots ?? KEPT_SLOTS,

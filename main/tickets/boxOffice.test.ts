@@ -5,7 +5,6 @@ import type { ClerkAction } from '../../shared/commands/clerk';
 import type { EventAction } from '../../shared/commands/event';
 import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftAction } from '../../shared/commands/shift';
-import { BOX_OFFICE_VERSION } from '../../shared/constants';
 import type { DayRange } from '../../shared/domain/day';
 import type { GateScope } from '../../shared/domain/eventTimes';
 import type { Payment } from '../../shared/domain/payment';
@@ -134,24 +133,6 @@ describe('events', () => {
     expect(tickets.resolveItems([{ n: 2 }], 0, originalItems)).toEqual({ ok: true, items: [{ n: 2, event: 'gala', category: 'adult' }] });
     applyOne(tickets, change({ kind: 'close', event: 'gala' }));
     expect(tickets.resolveItems([{ n: 1 }], 0)).toMatchObject({ items: [{ event: 'match' }] });
-  });
-
-  it('can shrink to the highest sold number, but not below it, before version 3', () => {
-    const tickets = openOffice();
-    sell(tickets, '4 match');
-    sell(tickets, '2 match');
-    sell(tickets, '1 match');
-    applyOne(tickets, voidSale('3.1'));
-    const resize = (capacity: number) => changeMatch(tickets, { capacity });
-    expect(resize(6)).toMatchObject({ ok: false, reason: 'not_allowed', message: expect.stringContaining('at least 7') });
-    expect(resize(7)).toMatchObject({ ok: true });
-    expect(tickets.events()[0]).toMatchObject({ capacity: 7, sold: 5, remaining: 2 });
-    expect(sell(tickets, '2 match')).toMatchObject({ items: [{ tickets: [5, 6] }], remaining: 0 });
-    applyOne(tickets, voidSale('4.1'));
-    expect(resize(6)).toMatchObject({ ok: true });
-    expect(resize(20)).toMatchObject({ ok: true });
-    const restored = restore(tickets);
-    for (const state of [tickets, restored]) expect(sell(state, '1 match')).toMatchObject({ items: [{ tickets: [7] }] });
   });
 
   it('are changed completely or not at all', () => {
@@ -366,23 +347,17 @@ describe('the gate', () => {
     expect(scan('in')).toMatchObject({ ok: false, reason: 'already_used' });
   });
 
-  it('says how many are inside and, before version 5, checks IDs for every category but the first', () => {
+  it('says how many are inside', () => {
     const tickets = openOffice();
-    sell(tickets, '1 match + 2 match/child');
-    const scan = (number: number) => admit('2.1', 'match', number);
-    expect(applyOne(tickets, scan(1))).toMatchObject({ check: null, inside: 1 });
-    expect(applyOne(tickets, scan(2))).toMatchObject({ check: 'Child', inside: 2 });
+    sell(tickets, '2 match');
+    expect([1, 2].map((number) => applyOne(tickets, admit('2.1', 'match', number)))).toMatchObject([{ inside: 1 }, { inside: 2 }]);
     expect(restore(tickets).events()).toMatchObject([{ inside: 2 }, { id: 'gala' }]);
-    // Once the full-price category is retired, the next one counts as the full price.
-    changeMatch(tickets, { categories: [{ id: 'child', name: 'Child', price: 500 }] });
-    expect(applyOne(restore(tickets), scan(3))).toMatchObject({ check: null, inside: 3 });
   });
 
-  it('keeps the ID checks of existing events at the update to version 5, and then follows only the setting', () => {
+  it('checks IDs for the categories that are set to it', () => {
     const tickets = openOffice();
-    changeMatch(tickets, { capacity: 20 });
+    changeMatch(tickets, { idChecks: ['child'] });
     sell(tickets, '1 match + 1 match/child');
-    tickets.apply(4, { kind: 'version', version: BOX_OFFICE_VERSION });
     const checks = (sale: string, id: string) => [1, 2].map((number) => applyOne(restore(tickets), admit(sale, id, number)));
     expect(checks('3.1', 'match')).toMatchObject([{ check: null }, { check: 'Child' }]);
     changeMatch(tickets, { idChecks: ['adult'] });
@@ -393,7 +368,7 @@ describe('the gate', () => {
 
     applyOne(tickets, change({ kind: 'create', event: event('cup', 5) }));
     sell(tickets, '1 cup + 1 cup/child');
-    expect(checks('8.1', 'cup')).toMatchObject([{ check: null }, { check: null }]);
+    expect(checks('7.1', 'cup')).toMatchObject([{ check: null }, { check: null }]);
   });
 });
 

@@ -1,6 +1,7 @@
 import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ChangeCommand } from '../../shared/commands/change';
+import { COMMANDS_VERSION } from '../../shared/constants';
 import type { EventSpec } from '../../shared/domain/site';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import type { Bootstrap, Recovery, Value } from '../log/values';
@@ -24,7 +25,7 @@ export function event(id: string, capacity: number): EventSpec {
 
 export function bootstrap(...events: EventSpec[]): Bootstrap {
   const member = { kiosk: 1, incarnation: 'incarnation1', name: 'One', host: '127.0.0.1', port: 7401, priority: 0 };
-  return { kind: 'founding', uid: 'uid00000', locality: VENUE_SETTINGS, members: [member], events };
+  return { kind: 'founding', uid: 'uid00000', locality: VENUE_SETTINGS, members: [member], events, version: COMMANDS_VERSION };
 }
 
 /** Returns the state of a new site with these events. */

@@ -4,7 +4,7 @@ import type { AdmitCommand } from '../../shared/commands/admit';
 import type { BuyCommand, BuyResult } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftCommand } from '../../shared/commands/shift';
-import { MAX_RESERVE_TOTAL, OFFLINE_VERSION } from '../../shared/constants';
+import { MAX_RESERVE_TOTAL } from '../../shared/constants';
 import type { RequestId } from '../../shared/domain/ids';
 import type { Reserve, ReserveSale, SalePrintState } from '../../shared/domain/reserves';
 import { invariant } from '../../shared/invariant';
@@ -13,7 +13,7 @@ import { checkOfflineScan, findIdCheckCategory, type Scan } from './commands/adm
 import { resolveBuyPayment, resolveOrder } from './commands/buy';
 import { confirm, type PrintState, print } from './commands/print';
 import { type Refused, refuse, refuseCancelled, refuseReusedId, refuseUnknownSale } from './refusals';
-import { deriveReserveId, formatOfflineSaleId, listEventNumbers, markAsPrinted, parseSaleSlot } from './reserves';
+import { deriveReserveId, formatOfflineSaleId, listEventNumbers, parseSaleSlot } from './reserves';
 import { formatSaleId, type Sale, toBuyResult, toSaleView } from './sales';
 import { commandFingerprint, type Tickets } from './tickets';
 
@@ -65,9 +65,6 @@ export class Ledger {
     if (record.t === 'resumed') this.completeFrom = parseSaleSlot(record.reserve);
     if (record.t === 'sale') this.addSale(record);
     if (record.t === 'command') this.addCommand(record);
-    const printedSale = record.t === 'page' ? this.sales.get(record.sale) : undefined;
-    if (record.t === 'page' && printedSale !== undefined)
-      this.sales.set(record.sale, { ...printedSale, sale: { ...printedSale.sale, marks: record.marks } });
   }
 
   /** Reports whether the ledger still has every record about the sale or reserve with this id. */
@@ -107,17 +104,16 @@ export class Ledger {
 
   /**
    * Returns a copy of an unreported sale that can be logged without its print commands, for example when a lost kiosk's ledger is imported.
-   * The copy has no owner and all its tickets count as claimed, so it can never be printed as an original again.
+   * It says which tickets were issued.
    */
-  toUnownedSale(sale: ReserveSale): ReserveSale {
+  toImportedSale(sale: ReserveSale): ReserveSale {
     const tickets = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => `${event} ${number}`));
     const commands = this.listUnreported(deriveSubject({ op: 'print', sale: sale.sale }));
     const printedTickets = commands.flatMap((command) =>
       command.op === 'confirm' && command.missing === undefined ? command.tickets : [],
     );
     const isPrinted = (ticket: string) => printedTickets.some(({ event, number }) => `${event} ${number}` === ticket);
-    const confirmed = tickets.map((ticket, index) => sale.marks.confirmed[index]! || isPrinted(ticket));
-    return markAsPrinted({ ...sale, marks: { ...sale.marks, confirmed } });
+    return { ...sale, confirmed: tickets.map(isPrinted) };
   }
 
   /** Stops trying to report a sale that the log can't record, along with its print commands. They are tried again after a restart. */
@@ -236,14 +232,11 @@ export class Ledger {
       price: order.lines[line]!.price,
       tickets: unsoldByEvent.get(event)!.splice(0, n),
     }));
-    const tickets = items.flatMap((item) => item.tickets);
-    const marks = { claims: tickets.map(() => 0), confirmed: tickets.map(() => false), receipts: 0 };
     const { requestId, kiosk, clerk, shift = null, secret } = command;
     invariant(secret !== undefined, `buy ${requestId} has no secret for its tickets`);
     const id = formatOfflineSaleId(reserve.id, (this.reserveUsage.get(reserve.id)?.sales ?? 0) + 1);
     const remaining = unsoldByEvent.get(items[0]!.event)!.length;
-    const ownership = state.commandsVersion >= OFFLINE_VERSION ? ({ own: true } as const) : {};
-    const sale = { sale: id, requestId, kiosk, clerk, at, shift, secret, payment, remaining, items, marks, ...ownership };
+    const sale = { sale: id, requestId, kiosk, clerk, at, shift, secret, payment, remaining, items };
     const opening = this.findUnreportedShift(clerk)?.requestId;
     return { t: 'sale', sale, ...(opening === undefined ? {} : { opening }) };
   }
@@ -272,7 +265,7 @@ export class Ledger {
     if (!result.ok || !result.unreported) return result;
     // The log does not know the category of an unreported ticket, but the kiosk that sold it does.
     const item = this.findSale(scan.sale)?.items.find(({ pool, tickets }) => pool.spec.id === scan.event && tickets.includes(scan.number));
-    return item === undefined ? result : { ...result, check: findIdCheckCategory(this.state(), item) };
+    return item === undefined ? result : { ...result, check: findIdCheckCategory(item) };
   }
 
   /** Returns the result of a request that the ledger has already executed, or null if the request id is unknown. */
@@ -356,7 +349,7 @@ export class Ledger {
 
   /**
    * Reports whether an offline command has reached the log. A sale that was logged without an owner already includes the effects of its
-   * print commands (see `toUnownedSale`), so those commands count as reported too.
+   * print commands (see `toImportedSale`), so those commands count as reported too.
    */
   private isReported(command: OfflineCommand): boolean {
     const state = this.state();
@@ -386,17 +379,20 @@ export class Ledger {
       return pool === undefined || categoryIndex === -1 ? [] : [{ pool, categoryIndex, price, tickets }];
     });
     if (items.length < offlineSale.items.length) return null;
-    const returned = offlineSale.marks.claims.map(() => false);
-    const { sale: offlineId, marks } = offlineSale;
+    const tickets = items.flatMap((item) => item.tickets);
+    const { sale: offlineId } = offlineSale;
     return {
       ...offlineSale,
-      ...marks,
       ...UNSTORED_SALE_FIELDS,
       offlineId,
       slot: parseSaleSlot(offlineId),
       status: 'live',
       items,
-      returned,
+      claims: tickets.map(() => 0),
+      confirmed: tickets.map(() => false),
+      returned: tickets.map(() => false),
+      receipts: 0,
+      own: true,
     };
   }
 }

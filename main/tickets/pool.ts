@@ -14,10 +14,9 @@ const RETAINED_SHARES = 7;
 
 /**
  * How long a recall of reserves lasts. The buy that caused the recall is retried every second while it waits, and each attempt restarts
- * this period. Before version 3, a recall lasted a minute.
+ * this period.
  */
-export const RECALL_MS = 10_000;
-const LEGACY_RECALL_MS = 60_000;
+const RECALL_MS = 10_000;
 
 export type Range = readonly [first: number, count: number];
 
@@ -108,21 +107,16 @@ export class Pool {
     return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.remaining / (RETAINED_SHARES + kioskCount))) : 0;
   }
 
-  /** The reserve size for `lend` commands from before version 3, which do not request a size. */
-  get legacyReserveSize(): number {
-    return this.canLend ? Math.min(this.spec.keep ?? 0, Math.floor(this.available / (RETAINED_SHARES + 1))) : 0;
-  }
-
   /**
-   * Starts a recall, which suspends lending so that returned tickets go to the waiting buyer. The recall ends after `ms` milliseconds, or
+   * Starts a recall, which suspends lending so that returned tickets go to the waiting buyer. The recall ends after RECALL_MS, or
    * as soon as `remaining` increases.
    */
-  recall(now: number, ms: number | undefined): void {
-    this.activeRecall = { left: this.remaining, at: now, ms };
+  recall(now: number): void {
+    this.activeRecall = { left: this.remaining, at: now };
   }
 
   private get recallDeadline(): number {
-    return this.activeRecall === null ? Number.POSITIVE_INFINITY : this.activeRecall.at + (this.activeRecall.ms ?? LEGACY_RECALL_MS);
+    return this.activeRecall === null ? Number.POSITIVE_INFINITY : this.activeRecall.at + RECALL_MS;
   }
 
   /** Sets the maximum size of each kiosk's reserve. This ends any recall. */
@@ -258,24 +252,6 @@ export class Pool {
       return replacement ?? { ...rest, retired: true };
     });
     this.spec = { ...this.spec, categories: [...retained, ...byId.values()] };
-  }
-
-  /**
-   * Reports whether a category needs an ID check under the rule from before version 5. That rule required a check for every category listed
-   * after the first one on sale.
-   */
-  hasLegacyIdCheck(categoryIndex: number): boolean {
-    return categoryIndex > this.spec.categories.findIndex(({ retired }) => !retired);
-  }
-
-  /**
-   * Sets `checkId` on each category for which `hasLegacyIdCheck` is true, so that the gate behaves the same after the update to version 5.
-   */
-  migrateIdChecks(): void {
-    const categories = this.spec.categories.map((category, index) =>
-      this.hasLegacyIdCheck(index) ? { ...category, checkId: true } : category,
-    );
-    this.spec = { ...this.spec, categories };
   }
 
   /**

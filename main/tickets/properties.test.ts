@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { type Command, commandSchema } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
-import { BOX_OFFICE_VERSION } from '../../shared/constants';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { commandsIn, type Value, valueSchema } from '../log/values';
 import { NO_OP } from '../paxos';
@@ -40,7 +39,6 @@ const OUTCOMES = {
 function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly Command[], now: number): Command {
   const pick = <const T extends unknown[]>(...values: T): T[number] => random.pick(values);
   const sometimes = <T>(chance: number, value: T) => (random.chance(chance) ? value : undefined);
-  const ifUpdated = <T>(value: T) => (tickets.commandsVersion >= BOX_OFFICE_VERSION ? value : undefined);
   const pickEvent = () => pick('match', 'match', 'match', 'gala', 'gala', 'solo', 'opera');
   const pickTime = () => new Date(now + 30_000 * random.int(0, 12)).toISOString();
 
@@ -75,14 +73,14 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
   const gate = random.chance(0.8) ? ticket.event : pick('solo', { from: 0, to: 1 });
   // Sales have no secret here, so the first code of a ticket has none either.
   const secret = random.pick([undefined, ...tickets.ticketSecrets({ sale, ...ticket }).slice(1)]);
-  const manual = ifUpdated(ticket.number % 2 === 0 || undefined);
+  const manual = ticket.number % 2 === 0 || undefined;
   const admit = { op: 'admit', action: pick('in', 'in', 'out', 'undo'), sale, ...ticket, secret, gate, manager, manual };
   const category = pick('adult', 'child', 'child', 'vip');
   const eventChange = pick(
     { capacity: random.int(1, 12) },
     { capacity: 40 },
     { prices: [{ category, price: pick(0, 703) }] },
-    { quotas: [{ category, quota: pick(null, 1, 4) }], idChecks: ifUpdated(category === 'adult' ? [category] : []) },
+    { quotas: [{ category, quota: pick(null, 1, 4) }], idChecks: category === 'adult' ? [category] : [] },
     { salesEnd: pick(null, pickTime()) },
     { reentry: random.chance(0.5) },
   );
@@ -156,8 +154,7 @@ function throughJson(value: unknown): unknown {
 }
 
 /**
- * Generates a random log and applies it. About half of the sites use Swiss francs, for which cash amounts are rounded. Every other site is
- * updated to version 5 on the way.
+ * Generates a random log and applies it. About half of the sites use Swiss francs, for which cash amounts are rounded.
  */
 function drawLog(seed: number) {
   const random = new Random(seed);
@@ -172,8 +169,7 @@ function drawLog(seed: number) {
     const count = random.int(0, 4);
     for (let drawn = 0; drawn < count; drawn += 1) commands.push(drawCommand(random, tickets, commands, at));
     const rosterCommands = rosterRandom.chance(0.2) ? [drawRosterCommand(rosterRandom)] : [];
-    const idleValue: Value = seed % 2 === 0 && slot > 10 ? { kind: 'version', version: BOX_OFFICE_VERSION } : NO_OP;
-    value = count === 0 ? idleValue : { kind: 'batch', at, commands: [...commands.slice(-count), ...rosterCommands] };
+    value = count === 0 ? NO_OP : { kind: 'batch', at, commands: [...commands.slice(-count), ...rosterCommands] };
   }
   return { seed, tickets, entries };
 }

@@ -2,7 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { LendCommand } from '../../shared/commands/lend';
 import { MAX_RESERVE_TOTAL } from '../../shared/constants';
 import { sortByDate } from '../../shared/domain/eventTimes';
-import type { Reserve, ReserveSale, ReservesState, TicketNumbers } from '../../shared/domain/reserves';
+import type { Reserve, ReservesState, TicketNumbers } from '../../shared/domain/reserves';
 import type { Inventory, Pool } from './pool';
 
 /** How long a kiosk is banned from borrowing a reserve once its removal has begun. */
@@ -34,11 +34,6 @@ export function deriveReserveId(sale: string): string {
  */
 export function parseSaleSlot(id: string): number {
   return Number.parseInt(id, 10);
-}
-
-/** Returns the sale with its owner removed and all tickets marked as claimed, so that any later print is a copy and not an original. */
-export function markAsPrinted({ own: _, ...sale }: ReserveSale): ReserveSale {
-  return { ...sale, marks: { ...sale.marks, claims: sale.marks.claims.map((claims) => Math.max(1, claims)) } };
 }
 
 /** Returns a reserve's ticket numbers for one event, in ascending order. */
@@ -106,11 +101,10 @@ export class Reserves {
 
   /**
    * Reports whether a `lend` command is up to date, meaning that its `after` field names the kiosk's newest reserve. This rejects
-   * duplicates and late commands. A `lend` from before version 3, which has no `wanted` field, is also rejected if the incarnation still
-   * holds a reserve.
+   * duplicates and late commands.
    */
-  isLendUpToDate({ kiosk, incarnation, after, wanted: requested }: LendCommand): boolean {
-    return after === this.findNewestId(kiosk) && (requested !== undefined || this.listHeldBy(incarnation).length === 0);
+  isLendUpToDate({ kiosk, after }: LendCommand): boolean {
+    return after === this.findNewestId(kiosk);
   }
 
   /**
@@ -125,10 +119,9 @@ export class Reserves {
 
   /** Returns how many tickets a `lend` command is granted for each event. */
   computeGrant({ kiosk, wanted: requested }: LendCommand, now: number): ReadonlyMap<string, number> {
-    return this.allocateShares(kiosk, now, ({ spec, canLend, available, legacyReserveSize }) => {
-      if (requested === undefined) return legacyReserveSize;
-      return canLend ? Math.min(available, requested.find(({ event }) => event === spec.id)?.n ?? 0) : 0;
-    });
+    return this.allocateShares(kiosk, now, ({ spec, canLend, available }) =>
+      canLend ? Math.min(available, requested.find(({ event }) => event === spec.id)?.n ?? 0) : 0,
+    );
   }
 
   /**

@@ -5,7 +5,7 @@ import type { CommandResult } from '../../shared/commands/results';
 import type { RequestId } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import type { PaymentDetails } from '../../shared/domain/payment';
-import type { ReserveSale, SalePrintState } from '../../shared/domain/reserves';
+import type { ReserveSale } from '../../shared/domain/reserves';
 import type { Admission, SoldItem } from '../../shared/domain/sales';
 import type { CategorySpec } from '../../shared/domain/site';
 import { computePaymentDetails } from '../../shared/domain/takings';
@@ -128,14 +128,16 @@ export class Sales {
     this.write(sale, 'live');
   }
 
-  /** Adds an offline sale that a kiosk has reported, along with its print state. */
-  addReported(reported: NewSale, { claims, confirmed, receipts }: SalePrintState): Sale {
+  /**
+   * Adds an offline sale. If it has no owner, its tickets count as claimed, so that any later print is a copy and not an original.
+   * @param confirmed whether each ticket is known to be issued
+   */
+  addReported(reported: NewSale, confirmed: readonly boolean[] = []): Sale {
     this.write(reported, 'live');
     const sale = this.read(this.count - 1);
     this.indexOfflineSale(sale);
     for (const ticketIndex of sale.claims.keys())
-      this.updateClaimsByte(sale, ticketIndex, confirmed[ticketIndex] ? CONFIRMED : 0, Math.min(CLAIMS_MAX, claims[ticketIndex] ?? 0));
-    this.rows.setByte(sale.row, ROW_OFFSETS.status, packStatus('live', Math.min(RECEIPT_CLAIMS_MAX, receipts)));
+      this.updateClaimsByte(sale, ticketIndex, confirmed[ticketIndex] ? CONFIRMED : 0, sale.own ? 0 : 1);
     return this.read(sale.row);
   }
 

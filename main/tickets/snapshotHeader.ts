@@ -3,9 +3,7 @@ import { InvariantError, invariant } from '../../shared/invariant';
 import { type MembershipEntry, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart, snapshotHeaderSchema } from '../log/snapshot';
 import { SNAPSHOT_PART_KINDS } from '../log/values';
 
-/** The version of the command set with which a log starts. A later entry may raise it. */
-export const INITIAL_COMMANDS_VERSION = 1;
-const SNAPSHOT_VERSION = 1;
+const SNAPSHOT_VERSION = 2;
 
 /**
  * The header of a snapshot, which holds all state except the row tables. `locality` is null only before slot 1 is applied, and that empty

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { type Command, commandSchema } from '../../shared/commands';
+import { type EventCommand, event as eventDefinition } from '../../shared/commands/event';
 import type { CommandResult } from '../../shared/commands/results';
-import { RESERVES_VERSION } from '../../shared/constants';
+import { COMMANDS_VERSION } from '../../shared/constants';
 import { InvariantError } from '../../shared/invariant';
 import type { Value } from '../log/values';
 import { ALPHA, NO_OP } from '../paxos';
@@ -44,6 +45,9 @@ describe('the log', () => {
 });
 
 it('knows which commands are too new for the version in the log', () => {
+  // Pretend that `keep` comes with the next version.
+  Object.assign(eventDefinition, { getMinVersion: ({ action }: EventCommand) => COMMANDS_VERSION + Number('keep' in action) });
+  onTestFinished(() => void Reflect.deleteProperty(eventDefinition, 'getMinVersion'));
   const tickets = openOffice(['match', 100]);
   const origin = { requestId: 'a', kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
   const changeEvent = (changes: object): Command => ({ op: 'event', ...origin, action: { kind: 'change', event: 'match', ...changes } });
@@ -55,7 +59,7 @@ it('knows which commands are too new for the version in the log', () => {
   ]);
   // The command is not refused permanently, because this kiosk may simply not have applied the version entry yet.
   expect(tickets.findKnownResult(newCommand)).toBeNull();
-  tickets.apply(2, { kind: 'version', version: RESERVES_VERSION });
+  tickets.apply(2, { kind: 'version', version: COMMANDS_VERSION + 1 });
   expect(tickets.requiresNewerVersion(newCommand)).toBe(false);
 });
 
@@ -356,7 +360,8 @@ describe('the hash chain', () => {
     const bootstrapJson =
       '{"events":[{"capacity":3,"categories":[{"id":"adult","name":"Adult","price":1200}],"id":"match","name":"Match"}],"kind":"founding",' +
       '"locality":{"currency":"USD","place":"Harder Stadium","timeZone":"America/Los_Angeles"},' +
-      '"members":[{"host":"127.0.0.1","incarnation":"incarnation1","kiosk":1,"name":"One","port":7401,"priority":0}],"uid":"uid00000"}';
+      '"members":[{"host":"127.0.0.1","incarnation":"incarnation1","kiosk":1,"name":"One","port":7401,"priority":0}],"uid":"uid00000",' +
+      `"version":${COMMANDS_VERSION}}`;
     const buyJson = (id: string) =>
       `{"at":0,"clerk":"operator","issued":0,"items":[{"category":"adult","event":"match","n":2}],"kiosk":1,"op":"buy","requestId":"${id}"}`;
     const results =

@@ -3,7 +3,7 @@ import type { KioskId, Slot } from '../../shared/ballot';
 import { type Command, findLoggedDefinition } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
-import { BOX_OFFICE_VERSION, OFFLINE_VERSION, PERMISSIONS } from '../../shared/constants';
+import { PERMISSIONS } from '../../shared/constants';
 import type { Clerk } from '../../shared/domain/clerks';
 import type { TicketCode } from '../../shared/domain/codes';
 import type { EventState } from '../../shared/domain/events';
@@ -45,15 +45,7 @@ import { Roster } from './roster';
 import { Rows } from './rows';
 import { findTicketIndex, hasSameItems, listSecrets, type Sale, Sales, toBuyResult, toSaleView, toSoldItems } from './sales';
 import { Shifts, toTransaction } from './shifts';
-import {
-  INITIAL_COMMANDS_VERSION,
-  mapTables,
-  packHeader,
-  type SnapshotHeader,
-  TABLE_KINDS,
-  type TableKind,
-  unpackHeader,
-} from './snapshotHeader';
+import { mapTables, packHeader, type SnapshotHeader, TABLE_KINDS, type TableKind, unpackHeader } from './snapshotHeader';
 
 /** How long the result of a command is kept, in slots. The results of sales and membership changes are kept permanently. */
 export const RESULTS_KEPT_SLOTS = 100_000;
@@ -218,11 +210,11 @@ export class Tickets implements State {
   }
 
   /**
-   * Returns how many reserves the members may hold at once. Since version 3 this is two per member, because a kiosk borrows a new reserve
+   * Returns how many reserves the members may hold at once. This is two per member, because a kiosk borrows a new reserve
    * before it returns the old one.
    */
   maxReserves({ members }: MembershipEntry): number {
-    return members.length * (this.version >= OFFLINE_VERSION ? 2 : 1);
+    return members.length * 2;
   }
 
   get commandsVersion(): number {
@@ -390,8 +382,6 @@ export class Tickets implements State {
         }
         return [];
       case 'version':
-        if (this.version < BOX_OFFICE_VERSION && value.version >= BOX_OFFICE_VERSION)
-          for (const pool of this.inventory.pools) pool.migrateIdChecks();
         this.version = Math.max(this.version, value.version);
         return [];
       case 'configuration':
@@ -401,7 +391,7 @@ export class Tickets implements State {
     }
   }
 
-  private bootstrap({ events, locality, manager, version = INITIAL_COMMANDS_VERSION }: Bootstrap): void {
+  private bootstrap({ events, locality, manager, version }: Bootstrap): void {
     this.version = version;
     this.settings = locality;
     if (manager !== undefined) this.clerks.set(manager.id, { ...manager, permissions: [...PERMISSIONS], active: true });
@@ -504,7 +494,7 @@ const EMPTY_HEADER: SnapshotHeader = {
   slot: 0,
   time: 0,
   hash: INITIAL_HASH,
-  version: INITIAL_COMMANDS_VERSION,
+  version: 1,
   locality: null,
   pools: [],
   membership: [],

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { BOX_OFFICE_VERSION, CODE_LENGTH_MAX } from '../constants';
+import { CODE_LENGTH_MAX } from '../constants';
 import type { GateScope } from '../domain/eventTimes';
 import { saleIdSchema, saleSecretSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
@@ -107,7 +107,6 @@ export const admit = {
   refusalPhrase: 'let_in',
   requestSchema,
   commandSchema,
-  getMinVersion: ({ manual }: AdmitCommand) => (manual ? BOX_OFFICE_VERSION : 1),
   help: [
     {
       usage: 'admit <code> [--event ID] [--id ID] [--timeout MS]',

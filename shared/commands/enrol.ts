@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { ENROLMENT_VERSION } from '../constants';
 import { enrolmentSchema } from '../domain/enrolment';
 import { hostSchema, portSchema } from '../domain/site';
 import { type AppliedResult, defineLogView, type EntryDefinition } from './definition';
@@ -20,7 +19,6 @@ export const enrol = {
   op: 'enrol',
   refusalPhrase: 'changed',
   commandSchema,
-  getMinVersion: () => ENROLMENT_VERSION,
   logView: defineLogView({
     command: ({ enrolment, name, host, port }: EnrolCommand) => ({ enrolled: enrolment.kiosk, name, address: `${host}:${port}` }),
     result: (_: AppliedResult<'enrol'>) => ({}),

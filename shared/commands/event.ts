@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { BOX_OFFICE_VERSION, MAX_CAPACITY, MAX_RESERVE_PER_EVENT, RESERVES_VERSION } from '../constants';
+import { MAX_CAPACITY, MAX_RESERVE_PER_EVENT } from '../constants';
 import { formatPlainAmount } from '../domain/money';
 import { type CategorySpec, categorySchema, eventSchema, nameIdSchema } from '../domain/site';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
@@ -85,13 +85,6 @@ export const event = {
   refusalPhrase: 'changed',
   requestSchema,
   commandSchema,
-  getMinVersion: ({ action }: EventCommand) => {
-    const details = action.kind === 'create' ? action.event : action;
-    if ('uid' in details || 'allDay' in details) return BOX_OFFICE_VERSION;
-    if ('idChecks' in details || ('categories' in details && details.categories?.some((category) => 'checkId' in category)))
-      return BOX_OFFICE_VERSION;
-    return 'keep' in details ? RESERVES_VERSION : 1;
-  },
   help: [
     {
       usage:

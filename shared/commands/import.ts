@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { RESERVES_VERSION } from '../constants';
 import { reserveSaleSchema } from '../domain/reserves';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
@@ -26,7 +25,6 @@ export const importLedger = {
   refusalPhrase: 'changed',
   requestSchema,
   commandSchema,
-  getMinVersion: () => RESERVES_VERSION,
   help: [{ usage: 'import <full path of ledger.db>', description: 'enter the sales that a lost kiosk made from its reserve' }],
   parse(words): ImportRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);

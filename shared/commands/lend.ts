@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { MAX_RESERVE_PER_EVENT, MAX_RESERVE_TOTAL, OFFLINE_VERSION, RESERVES_VERSION } from '../constants';
+import { MAX_RESERVE_PER_EVENT, MAX_RESERVE_TOTAL } from '../constants';
 import { reserveIdSchema } from '../domain/ids';
 import { reserveSchema, type TicketNumbers } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
@@ -11,20 +11,13 @@ const commandSchema = z.strictObject({
   op: z.literal('lend'),
   ...commandFields,
   incarnation: reserveSchema.shape.incarnation,
-  certificate: reserveSchema.shape.certificate,
   /**
    * The id of the kiosk's newest reserve, or null if it has never had one. Nothing is lent if this id is out of date, which makes a delayed
    * duplicate of the command harmless.
    */
   after: reserveIdSchema.nullable(),
-  /**
-   * How many tickets of each event the kiosk wants. A kiosk may ask for a new reserve while its previous one is still open. Before command
-   * version 3, this field did not exist and the state machine chose the amounts.
-   */
-  wanted: z
-    .array(z.strictObject({ event: nameIdSchema, n: z.int().min(1).max(MAX_RESERVE_PER_EVENT) }))
-    .max(MAX_RESERVE_TOTAL)
-    .optional(),
+  /** How many tickets of each event the kiosk wants. A kiosk may ask for a new reserve while its previous one is still open. */
+  wanted: z.array(z.strictObject({ event: nameIdSchema, n: z.int().min(1).max(MAX_RESERVE_PER_EVENT) })).max(MAX_RESERVE_TOTAL),
 });
 
 export type LendCommand = z.infer<typeof commandSchema>;
@@ -41,7 +34,6 @@ export const lend = {
   op: 'lend',
   refusalPhrase: 'changed',
   commandSchema,
-  getMinVersion: ({ wanted }: LendCommand) => (wanted === undefined ? RESERVES_VERSION : OFFLINE_VERSION),
   logView: defineLogView({
     command: (_: LendCommand) => ({}),
     result: ({ reserve, lent }: LendResult) => ({ ...(reserve !== null && { reserve }), lent }),

@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { BOX_OFFICE_VERSION } from '../constants';
 import { saleIdSchema } from '../domain/ids';
 import { type SoldItem, withTicketNumbers } from '../domain/sales';
 import { formatTickets } from '../i18n/ticketText';
@@ -38,7 +37,6 @@ export const replace = {
   refusalPhrase: 'changed',
   requestSchema,
   commandSchema,
-  getMinVersion: () => BOX_OFFICE_VERSION,
   help: [
     {
       usage: 'replace <sale> [--ticket [EVENT/]N,...] [--id ID] [--timeout MS]',

@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { incarnationSchema } from '../ballot';
-import { RESERVES_VERSION } from '../constants';
 import { type RequestId, reserveIdSchema } from '../domain/ids';
 import { MAX_SALES_PER_SETTLE, type ReconciliationNote, reserveSaleSchema, type TicketNumbers } from '../domain/reserves';
 import type { SoldItem } from '../domain/sales';
@@ -53,7 +52,6 @@ export const settle = {
   op: 'settle',
   refusalPhrase: 'changed',
   commandSchema,
-  getMinVersion: () => RESERVES_VERSION,
   logView: defineLogView({
     command: ({ reserve }: SettleCommand) => ({ reserve }),
     result: ({ sales, notes, freed }: SettleResult) => ({ sales, notes, freed }),

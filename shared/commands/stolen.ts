@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema } from '../ballot';
-import { ENROLMENT_VERSION, KIOSK_ID_MAX } from '../constants';
+import { KIOSK_ID_MAX } from '../constants';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import { ParseError, parseKioskAndAddress, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
@@ -33,7 +33,6 @@ export const stolen = {
   refusalPhrase: 'changed',
   requestSchema,
   commandSchema,
-  getMinVersion: () => ENROLMENT_VERSION,
   help: [{ usage: 'stolen <kiosk_id> ...', description: 'lock a kiosk out for good, remove it and write off its reserve' }],
   parse(words): StolenRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);

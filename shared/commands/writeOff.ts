@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { MAX_CAPACITY, MAX_RESERVE_TOTAL, RESERVES_VERSION } from '../constants';
+import { MAX_CAPACITY, MAX_RESERVE_TOTAL } from '../constants';
 import { reserveIdSchema } from '../domain/ids';
 import type { TicketNumbers } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
@@ -41,7 +41,6 @@ export const writeOff = {
   refusalPhrase: 'changed',
   requestSchema,
   commandSchema,
-  getMinVersion: () => RESERVES_VERSION,
   help: [
     {
       usage: 'write-off <reserve> event=N ...',

@@ -16,8 +16,6 @@ export const reserveSchema = z.strictObject({
   id: reserveIdSchema,
   kiosk: kioskIdSchema,
   incarnation: incarnationSchema,
-  /** Only version 0.1.0 wrote this field, and nothing reads it. */
-  certificate: z.string().max(40).optional(),
   /** When the reserve was lent, in ms since 1970. */
   since: z.int().min(0),
   /** Once a reserve is written off or stolen, the ticket numbers left in it are withheld from sale. */
@@ -40,15 +38,14 @@ export const reserveSchema = z.strictObject({
 export type Reserve = z.infer<typeof reserveSchema>;
 
 /** What has been printed for a sale. Both arrays have one element per ticket, in the order of the sale's items. */
-export const salePrintStateSchema = z.strictObject({
+export interface SalePrintState {
   /** How many times each ticket has been claimed for printing. */
-  claims: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY),
+  readonly claims: readonly number[];
   /** Whether each ticket has been confirmed as issued. */
-  confirmed: z.array(z.boolean()).max(MAX_TICKETS_PER_BUY),
+  readonly confirmed: readonly boolean[];
   /** How many times the receipt has been claimed for printing. */
-  receipts: z.int().min(0),
-});
-export type SalePrintState = z.infer<typeof salePrintStateSchema>;
+  readonly receipts: number;
+}
 
 /** A sale that a kiosk made offline, from its reserve. */
 export const reserveSaleSchema = z.strictObject({
@@ -75,15 +72,16 @@ export const reserveSaleSchema = z.strictObject({
     )
     .min(1)
     .max(MAX_ITEMS_PER_BUY),
-  /** What the selling kiosk has printed for this sale. */
-  marks: salePrintStateSchema,
+  /**
+   * Whether each ticket has been confirmed as issued, in the order of the items. It is set only if the sale is imported from a ledger or
+   * a backup. Otherwise the selling kiosk reports what it prints in separate commands.
+   */
+  confirmed: z.array(z.boolean()).max(MAX_TICKETS_PER_BUY).optional(),
   /**
    * Set if the kiosk first sent the request to the leader, gave up waiting, and then sold offline. If the first attempt turns out to have
    * been committed, reporting this offline sale cancels the earlier sale.
    */
   gaveUp: z.literal(true).optional(),
-  /** Set if the selling kiosk owns the sale. The owner reports what it prints in separate commands. Added in command version 3. */
-  own: z.literal(true).optional(),
 });
 export type ReserveSale = z.infer<typeof reserveSaleSchema>;
 

@@ -64,7 +64,6 @@ function toCommand(logged: LoggedCommand, price: number): Command | null {
     kiosk: logged.kiosk,
     items: items.map((item) => ({ ...item, price })),
     payment: { kind: 'cash', given: total, change: 0, rounding: 0 },
-    marks: { claims: [], receipts: 0 },
   }));
   return { ...logged, sales } as unknown as Command;
 }

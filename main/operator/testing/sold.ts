@@ -1,11 +1,12 @@
 import { vi } from 'vitest';
 import type { Command } from '../../../shared/commands';
-import { COMMANDS_VERSION, RESERVES_VERSION } from '../../../shared/constants';
+import { COMMANDS_VERSION } from '../../../shared/constants';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { unwrap } from '../../cli/command';
 import { cli } from '../../cli/testing/run';
 import type { AppliedEntry } from '../../log/appliedEntry';
+import type { OfflineCommand } from '../../log/ledger';
 import type { Bootstrap, Value } from '../../log/values';
 import * as backupCode from '../../site/backupCode';
 import { generateSiteKeys, writeSite } from '../../site/create';
@@ -22,6 +23,7 @@ const START_TIME = 1_790_000_000_000;
 const BOOTSTRAP: Bootstrap = {
   kind: 'founding',
   uid: UID,
+  version: COMMANDS_VERSION,
   locality: VENUE_SETTINGS,
   members: [{ kiosk: 1, incarnation: '0123456789abcdef', name: 'Kiosk 1', host: '127.0.0.1', port: 7401, priority: 0 }],
   events: [
@@ -83,9 +85,7 @@ export function makeHistory(
 /** Returns a history in which each slot from 2 on has one of these commands. */
 export function applyCommands(commands: readonly Record<string, unknown>[]): ReturnType<typeof makeHistory> {
   return makeHistory(1 + commands.length, (slot) =>
-    slot === 1
-      ? { ...BOOTSTRAP, version: COMMANDS_VERSION }
-      : { kind: 'batch', at: START_TIME, commands: [createCommand(slot, commands[slot - 2]!)] },
+    slot === 1 ? BOOTSTRAP : { kind: 'batch', at: START_TIME, commands: [createCommand(slot, commands[slot - 2]!)] },
   );
 }
 
@@ -122,7 +122,7 @@ export function useCheapKeyDerivation(): void {
 }
 
 /**
- * Writes the data folder of a kiosk that has made `count` offline sales of one ticket from reserve 2.1, and has printed the last one twice.
+ * Writes the data folder of a kiosk that has made `count` offline sales of one ticket from reserve 2.1, and has printed the last one.
  * @returns its history, which has the first `reportedCount` of these sales
  */
 export async function writeOfflineFolder(folder: string, count: number, reportedCount: number): Promise<readonly AppliedEntry[]> {
@@ -140,21 +140,27 @@ export async function writeOfflineFolder(folder: string, count: number, reported
       payment: { kind: 'cash', given: 1200, change: 0, rounding: 0 },
       remaining: 0,
       items: [{ event: 'match', category: 'adult', price: 1200, tickets: [index + 1] }],
-      marks: { claims: [0], confirmed: [false], receipts: 0 },
     }),
   );
   const { entries } = makeHistory(2 + reportedCount, (slot) => {
-    if (slot === 1) return { ...BOOTSTRAP, version: RESERVES_VERSION, events: [{ ...BOOTSTRAP.events[0]!, keep: 40 }] };
+    if (slot === 1) return { ...BOOTSTRAP, events: [{ ...BOOTSTRAP.events[0]!, keep: 40 }] };
     const fields =
-      slot === 2 ? { op: 'lend', certificate: 'A', after: null } : { op: 'settle', reserve: '2.1', sales: [sales[slot - 3]], last: false };
+      slot === 2
+        ? { op: 'lend', after: null, wanted: [{ event: 'match', n: 40 }] }
+        : { op: 'settle', reserve: '2.1', sales: [sales[slot - 3]], last: false };
     return { kind: 'batch', at: START_TIME, commands: [createCommand(slot, { ...fields, incarnation })] };
   });
   const store = await openStore(folder);
   await store.archive.append(entries);
+  const { sale } = sales.at(-1)!;
   await store.appendToLedger([
     { t: 'begun', uid: UID },
     ...sales.map((sale) => ({ t: 'sale' as const, sale })),
-    { t: 'page', requestId: 'print', sale: sales.at(-1)!.sale, marks: { claims: [2], confirmed: [true], receipts: 1 } },
+    ...(['print', 'confirm'] as const).map((op) => ({
+      t: 'command' as const,
+      command: createCommand(3, { op, offline: op, sale, tickets: [{ event: 'match', number: count }] }) as OfflineCommand,
+      result: { ok: true as const, op, sale, copies: [0], slot: 2 },
+    })),
   ]);
   await store.close();
   return entries;

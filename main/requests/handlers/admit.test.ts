@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { requestSchema } from '../../../shared/api/requests';
-import { type AdmitCommand, type AdmitRequest, admit } from '../../../shared/commands/admit';
-import { BOX_OFFICE_VERSION } from '../../../shared/constants';
+import type { AdmitCommand, AdmitRequest } from '../../../shared/commands/admit';
 import { formatResponse } from '../../client/format';
 import { buy, event } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
@@ -113,5 +112,4 @@ it('lets no request choose the flag, and does not let the flag replace the secre
     expect(requestSchema.safeParse({ op: 'admit', ...fields }).success).toBe(false);
   const command = { op: 'admit', action: 'in', sale: '4.1', event: 'match', number: 11, gate: 'match', manual: true };
   expect(openGate('online').office.execute(command)).toMatchObject({ reason: 'bad_code' });
-  expect(admit.getMinVersion(command as AdmitCommand)).toBe(BOX_OFFICE_VERSION);
 });

@@ -48,7 +48,9 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
   const steps = [
     () => unreportedCommands(['shift']),
     () =>
-      ledger.unreportedSales().map((sale) => ({ op, ...submitter.buildBaseFields({ clerk }, approver), sale: ledger.toUnownedSale(sale) })),
+      ledger
+        .unreportedSales()
+        .map((sale) => ({ op, ...submitter.buildBaseFields({ clerk }, approver), sale: ledger.toImportedSale(sale) })),
     () => unreportedCommands(['print', 'confirm', 'admit']),
   ];
   const reports: OfflineSalesReport[] = [];

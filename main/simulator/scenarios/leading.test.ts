@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { COMMANDS_VERSION } from '../../../shared/constants';
 import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS)('leading, seed %i', (seed) => {
@@ -123,12 +124,12 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
   });
 
   it('S34: commands of a new version are proposed once all members understand them; an old kiosk stops and says so', () => {
-    const mixedSite = openSite(seed, { supports: new Map([1, 2].map((id) => [id, 2])) });
+    const mixedSite = openSite(seed, { supports: new Map([1, 2].map((id) => [id, COMMANDS_VERSION + 1])) });
     for (let sale = 0; sale < 5; sale += 1) awaitResult(mixedSite, mixedSite.buy(1, 1));
-    expect(mixedSite.kiosk(1).tickets.commandsVersion).toBe(1);
-    const site = openSite(seed, { kiosks: 4, supports: new Map([1, 2, 3].map((id) => [id, 2])) });
+    expect(mixedSite.kiosk(1).tickets.commandsVersion).toBe(COMMANDS_VERSION);
+    const site = openSite(seed, { kiosks: 4, supports: new Map([1, 2, 3].map((id) => [id, COMMANDS_VERSION + 1])) });
     awaitResult(site, site.buy(1, 1));
-    waitUntil(site, () => site.kiosk(1).tickets.commandsVersion === 2, 5_000);
+    waitUntil(site, () => site.kiosk(1).tickets.commandsVersion === COMMANDS_VERSION + 1, 5_000);
     waitUntil(site, () => site.kiosk(4).stopped !== null, 5_000);
     expect(site.kiosk(4).stopped).toBe('update this kiosk');
     awaitResult(site, site.buy(2, 1));

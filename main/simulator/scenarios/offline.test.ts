@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { GateAction } from '../../../shared/commands/admit';
-import { COMMANDS_VERSION } from '../../../shared/constants';
 import type { Tickets } from '../../tickets';
 import { checkFlapping, FLAP_PATTERNS } from '../flapping';
 import { Random } from '../random';
@@ -9,7 +8,7 @@ import { awaitResult, openSite, restartOffline, SEEDS, sell } from './harness';
 
 /** Opens a site of three up-to-date kiosks, and sells tickets 1 to 3 at kiosk 3. There are no reserves unless `options` sets `keep`. */
 function sellThree(seed: number, options: Partial<SiteOptions> = {}) {
-  const site = openSite(seed, { supports: new Map([1, 2, 3].map((id) => [id, COMMANDS_VERSION])), ...options });
+  const site = openSite(seed, options);
   site.run(1_000);
   const { sale } = sell(site, 3, 3, 'sold');
   site.run(200);

@@ -32,12 +32,6 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     expect(site.kiosk(1).disk.ledger).toEqual([]);
   });
 
-  it('do not begin while a member does not understand them', () => {
-    const site = openSite(seed, { keep: 10, supports: new Map([[3, 1]]) });
-    site.run(5_000);
-    expect(site.kiosk(1).tickets.events()[0]).not.toHaveProperty('keep');
-  });
-
   it('let all kiosks sell at once after a power cut without a network, and report in pages', () => {
     const site = openSiteWithReserves(seed, { keep: 60, capacity: 1_000 });
     site.run(2_000);

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { commandsIn } from '../../log/values';
 import { checkIdle } from '../idle';
 import type { Site } from '../site';
-import { awaitResult, SEEDS, waitUntil } from './harness';
-import { addStolenKiosk, delayOwnAddition, listMembers, openCurrentSite } from './roster';
+import { awaitResult, openSite, SEEDS, waitUntil } from './harness';
+import { addStolenKiosk, delayOwnAddition, listMembers } from './roster';
 
 /** Starts recording the `change` and `stolen` commands that reach the log, and returns the growing list. Each item is "clerk op". */
 function recordCommands(site: Site): readonly string[] {
@@ -21,7 +21,7 @@ function recordCommands(site: Site): readonly string[] {
 
 describe.each(SEEDS.slice(0, 3))('with seed %i', (seed) => {
   it('machines that are enrolled together add themselves with one command each, also to a site of one', () => {
-    const site = openCurrentSite(seed, { initialMembers: 1 });
+    const site = openSite(seed, { initialMembers: 1 });
     const commands = recordCommands(site);
     for (const newcomer of [site.addMachine(), site.addMachine()]) site.enrol(1, newcomer);
     waitUntil(site, () => listMembers(site).length === 3);
@@ -30,7 +30,7 @@ describe.each(SEEDS.slice(0, 3))('with seed %i', (seed) => {
   });
 
   it('a machine that has no link with the leader waits without filling the log', () => {
-    const site = openCurrentSite(seed);
+    const site = openSite(seed);
     const commands = recordCommands(site);
     const newcomer = site.addMachine();
     site.cut(newcomer, site.leader()!);
@@ -47,7 +47,7 @@ describe.each(SEEDS.slice(0, 3))('with seed %i', (seed) => {
   });
 
   it('a stolen leader that keeps running is removed, and its reserve is written off', () => {
-    const site = openCurrentSite(seed, { keep: 10, capacity: 100 });
+    const site = openSite(seed, { keep: 10, capacity: 100 });
     waitUntil(site, () => site.kiosk(1).tickets.reserves.open.length === 3);
     const commands = recordCommands(site);
     const thief = site.leader()!;
@@ -62,7 +62,7 @@ describe.each(SEEDS.slice(0, 3))('with seed %i', (seed) => {
   });
 
   it('two stolen members of five are removed one after the other', () => {
-    const site = openCurrentSite(seed, { initialMembers: 5 });
+    const site = openSite(seed, { initialMembers: 5 });
     const commands = recordCommands(site);
     site.submit(1, { op: 'stolen', kiosks: [4, 5] });
     waitUntil(site, () => listMembers(site).length === 3);
@@ -71,14 +71,14 @@ describe.each(SEEDS.slice(0, 3))('with seed %i', (seed) => {
   });
 
   it('a stolen member is removed even if the others lack the history, because they can no longer get it', () => {
-    const site = openCurrentSite(seed);
+    const site = openSite(seed);
     for (const id of [1, 2]) site.kiosk(id).input({ type: 'history', firstSlot: 2 });
     site.submit(1, { op: 'stolen', kiosks: [3] });
     waitUntil(site, () => listMembers(site).length === 2);
   });
 
   it('a theft that was marked without a majority is entered after a restart and a recovery', () => {
-    const site = openCurrentSite(seed, { initialMembers: 2, keep: 10, capacity: 100 });
+    const site = openSite(seed, { initialMembers: 2, keep: 10, capacity: 100 });
     waitUntil(site, () => site.kiosk(1).tickets.reserves.open.length === 2);
     checkIdle(site);
     site.lockOut(1, 2);
@@ -91,7 +91,7 @@ describe.each(SEEDS.slice(0, 3))('with seed %i', (seed) => {
   });
 
   it('a theft ends the wait of a request to add that kiosk', () => {
-    const site = openCurrentSite(seed, { kiosks: 4 });
+    const site = openSite(seed, { kiosks: 4 });
     site.crash(4);
     const addition = site.changeMembership(2, 'add', 4);
     site.run(1_000);

@@ -1,15 +1,6 @@
 import { expect } from 'vitest';
-import { COMMANDS_VERSION } from '../../../shared/constants';
 import type { Site, SiteOptions } from '../site';
-import { awaitResult, openSite, waitUntil } from './harness';
-
-/** Opens a site whose log allows `enrol` and `stolen`. */
-export function openCurrentSite(seed: number, options: Partial<SiteOptions> = {}): Site {
-  const supports = new Map(Array.from({ length: 5 }, (_, index) => [index + 1, COMMANDS_VERSION]));
-  const site = openSite(seed, { supports, ...options });
-  waitUntil(site, () => [...site.kiosks.values()].every(({ tickets }) => tickets.commandsVersion === COMMANDS_VERSION));
-  return site;
-}
+import { awaitResult, openSite } from './harness';
 
 export function listMembers(site: Site): readonly number[] {
   return site.checker.members.map(({ kiosk }) => kiosk);
@@ -17,7 +8,7 @@ export function listMembers(site: Site): readonly number[] {
 
 /** Asks to add a kiosk that the log lists as stolen, but whose links are not closed yet. Returns the result. */
 export function addStolenKiosk(seed: number, options: Partial<SiteOptions> = {}) {
-  const site = openCurrentSite(seed, { kiosks: 4, ...options });
+  const site = openSite(seed, { kiosks: 4, ...options });
   site.closesLinks = false;
   awaitResult(site, site.submit(1, { op: 'stolen', kiosks: [4] }));
   return awaitResult(site, site.changeMembership(2, 'add', 4));
@@ -28,7 +19,7 @@ export function addStolenKiosk(seed: number, options: Partial<SiteOptions> = {})
  * afterwards.
  */
 export function delayOwnAddition(seed: number, options: Partial<SiteOptions> = {}): readonly number[] {
-  const site = openCurrentSite(seed, options);
+  const site = openSite(seed, options);
   const newcomer = site.addMachine();
   site.crash(newcomer);
   awaitResult(site, site.enrol(1, newcomer));

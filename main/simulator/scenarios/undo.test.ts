@@ -82,14 +82,15 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     awaitConvergence(site);
   });
 
-  it('when a cancel and its buy race, the tickets stay unsold, whichever is first', () => {
+  it.each([1, 2])('when a cancel at kiosk %i races a buy at kiosk 1, the tickets are unsold exactly if it succeeds', (kiosk) => {
     const site = openSite(seed, { capacity: 3 });
     const sale = site.buy(1, 3, 'raced');
     site.run(seed % 5);
-    const cancelRequest = site.cancel(2, 'raced');
-    expect(awaitResult(site, cancelRequest)).toMatchObject({ ok: true });
-    awaitResult(site, sale);
-    expect(awaitResult(site, site.buy(3, 3))).toMatchObject({ ok: true });
+    const cancelResult = awaitResult(site, site.cancel(kiosk, 'raced'));
+    // Once the sale is made, only its owner may cancel it.
+    const isTooLate = awaitResult(site, sale).ok && kiosk !== 1;
+    expect(cancelResult).toMatchObject(isTooLate ? { said: { code: 'may_be_printed' } } : { ok: true });
+    expect(awaitResult(site, site.buy(3, 3)).ok).toBe(!isTooLate);
     awaitConvergence(site);
   });
 });

@@ -1,6 +1,6 @@
 import type { Slot } from '../../../shared/ballot';
 import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
-import { BOX_OFFICE_VERSION, MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/constants';
+import { MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { TicketCode } from '../../../shared/domain/codes';
 import { gateAcceptsEvent } from '../../../shared/domain/eventTimes';
 import type { ReconciliationNote } from '../../../shared/domain/reserves';
@@ -187,7 +187,7 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   const key = { sale: sale.row, ticketIndex };
   const reversalRefusal =
     sale.status !== 'live' ? refuseReversedSale('admit', sale) : sale.returned[ticketIndex] ? refuseRefunded('admit', sale) : null;
-  const details = { check: findIdCheckCategory(state, item) };
+  const details = { check: findIdCheckCategory(item) };
   return { ok: true, pool: item.pool, key, reversalRefusal, resultFields: details, lastAdmission: state.admissions.find(key) };
 }
 
@@ -262,10 +262,7 @@ function findDuplicateAdmission({ reserves, sales, admissions }: State, event: s
 }
 
 /** Returns the name of the ticket's category, such as "Student", if the gate must check the holder's ID. Otherwise it returns null. */
-export function findIdCheckCategory(
-  { commandsVersion }: State,
-  { pool, categoryIndex }: Pick<SaleItem, 'pool' | 'categoryIndex'>,
-): string | null {
+export function findIdCheckCategory({ pool, categoryIndex }: Pick<SaleItem, 'pool' | 'categoryIndex'>): string | null {
   const { name, checkId } = pool.spec.categories[categoryIndex]!;
-  return (commandsVersion < BOX_OFFICE_VERSION ? pool.hasLegacyIdCheck(categoryIndex) : checkId) ? name : null;
+  return checkId ? name : null;
 }

@@ -1,6 +1,6 @@
 import type { EventCommand } from '../../../shared/commands/event';
 import type { CommandResult } from '../../../shared/commands/results';
-import { MAX_EVENTS, OFFLINE_VERSION } from '../../../shared/constants';
+import { MAX_EVENTS } from '../../../shared/constants';
 import { parseTime } from '../../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../../shared/domain/site';
 import { Pool } from '../pool';
@@ -62,16 +62,10 @@ type EventChange = Extract<EventCommand['action'], { kind: 'change' }>;
  */
 function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity = pool.spec.capacity): CommandResult | null {
   const demand = { pool, n: pool.spec.capacity - capacity, available: pool.available };
-  const refuseBelow = (minCapacity: number, code: 'below_lent' | 'below_sold') =>
-    refuse('event', 'not_allowed', code, minCapacity, pool.spec.name);
-  if (state.commandsVersion < OFFLINE_VERSION) {
-    // Before version 3 of the commands, the capacity was also the highest ticket number.
-    const minCapacity = Math.max(pool.highestTakenNumber, pool.spec.capacity - pool.available);
-    return capacity < minCapacity ? refuseBelow(minCapacity, pool.lent > 0 ? 'below_lent' : 'below_sold') : null;
-  }
   const remaining = checkAvailability(state, command, demand)?.remaining;
   if (remaining === undefined) return recallIfNeeded(state, command, [demand]);
-  return refuseBelow(pool.spec.capacity - remaining, remaining < pool.remaining ? 'below_lent' : 'below_sold');
+  const code = remaining < pool.remaining ? 'below_lent' : 'below_sold';
+  return refuse('event', 'not_allowed', code, pool.spec.capacity - remaining, pool.spec.name);
 }
 
 /** Changes an event atomically. Returns null on success, or a refusal if any of the changes is not allowed. */

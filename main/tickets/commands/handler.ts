@@ -22,8 +22,6 @@ export interface State {
   readonly now: number;
   /** The last applied slot, or the one that is being applied. */
   readonly applied: Slot;
-  /** The version of the command format that is in force. The log may contain commands up to this version. */
-  readonly commandsVersion: number;
   readonly sales: Sales;
   readonly reversals: Reversals;
   readonly admissions: Admissions;

@@ -1,7 +1,6 @@
 import type { Command } from '../../../shared/commands';
-import { OFFLINE_VERSION } from '../../../shared/constants';
 import type { Reserve } from '../../../shared/domain/reserves';
-import { type Pool, RECALL_MS } from '../pool';
+import type { Pool } from '../pool';
 import { type Refused, refuse } from '../refusals';
 import { listEventNumbers } from '../reserves';
 import type { State } from './handler';
@@ -41,7 +40,7 @@ export function checkAvailability(state: State, { op, without = [] }: RecallingC
 export function recallIfNeeded(state: State, { op }: RecallingCommand, demands: readonly Demand[]): Refused | null {
   const pools = demands.filter(({ n, available }) => n > available).map(({ pool }) => pool);
   if (pools.length === 0) return null;
-  for (const pool of pools) pool.recall(state.now, state.commandsVersion >= OFFLINE_VERSION ? RECALL_MS : undefined);
+  for (const pool of pools) pool.recall(state.now);
   state.inventory.updateDeadline();
   return refuseAsLent(op, listReservesForPools(state, pools));
 }

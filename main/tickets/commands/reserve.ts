@@ -3,12 +3,11 @@ import type { ImportCommand } from '../../../shared/commands/import';
 import type { LendCommand } from '../../../shared/commands/lend';
 import type { OfflineSalesReport, SettleCommand } from '../../../shared/commands/settle';
 import type { WriteOffCommand } from '../../../shared/commands/writeOff';
-import { OFFLINE_VERSION } from '../../../shared/constants';
 import { getSalesEndTime } from '../../../shared/domain/eventTimes';
 import { type ReconciliationNote, type ReserveSale, toBuyItems } from '../../../shared/domain/reserves';
 import type { Pool } from '../pool';
 import { refuse } from '../refusals';
-import { deriveReserveId, listReserveNumbers, markAsPrinted } from '../reserves';
+import { deriveReserveId, listReserveNumbers } from '../reserves';
 import { SaleMatcher } from '../saleRow';
 import { computeTotal, findTicketIndex, formatSaleId, hasSameItems, type Sale, toSoldItems } from '../sales';
 import { toTransaction } from '../shifts';
@@ -71,8 +70,8 @@ export const settle: CommandHandler<SettleCommand> = {
   apply(state, command, slot, index) {
     // If the incarnation that made these sales is no longer a member, record them as printed and without an owner. Otherwise the kiosk's
     // new incarnation would own them, and could print a second original because it does not know what was already printed.
-    const mayOwn = state.isMember(command.incarnation);
-    const reports = command.sales.map((sale) => recordOfflineSale(state, sale.own && !mayOwn ? markAsPrinted(sale) : sale, slot, index));
+    const own = state.isMember(command.incarnation);
+    const reports = command.sales.map((sale) => recordOfflineSale(state, sale, own, slot, index));
     const reserve = state.reserves.get(command.reserve);
     const endsReserve = command.last && reserve?.incarnation === command.incarnation;
     const isUnsold = (event: string, number: number) => reserve?.state !== 'stolen' && !wasAdmittedUnreported(state, event, number);
@@ -88,12 +87,15 @@ export const importSale: CommandHandler<ImportCommand> = {
   fingerprint: ({ sale }) => [sale.sale, sale.secret],
   apply(state, { sale }, slot, index) {
     // Treat the tickets as printed, because the imported ledger may be a copy that was made before they were printed.
-    return { ok: true, op: 'import', ...recordOfflineSale(state, markAsPrinted(sale), slot, index), slot };
+    return { ok: true, op: 'import', ...recordOfflineSale(state, sale, false, slot, index), slot };
   },
 };
 
-/** Records an offline sale with its original time, clerk, shift and prices. Does nothing if the sale is already recorded. */
-function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, index: number): OfflineSalesReport {
+/**
+ * Records an offline sale with its original time, clerk, shift and prices. Does nothing if the sale is already recorded.
+ * @param own whether the selling kiosk owns the sale. If not, its tickets count as printed
+ */
+function recordOfflineSale(state: State, offlineSale: ReserveSale, own: boolean, slot: Slot, index: number): OfflineSalesReport {
   const { sales, inventory, shifts, reserves } = state;
   if (sales.findReported(offlineSale) !== null) return { sales: [], notes: [] };
   const unknownItem = offlineSale.items.find(({ event }) => inventory.get(event) === undefined);
@@ -128,7 +130,10 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
   // number may have been reused since.
   const drawer = offlineSale.shift === null ? null : shifts.view(offlineSale.shift);
   const shift = drawer?.kiosk === offlineSale.kiosk && drawer.clerk === offlineSale.clerk ? offlineSale.shift : null;
-  const sale = sales.addReported({ ...offlineSale, offlineId: recordedId, requestId, slot, index, shift, items }, offlineSale.marks);
+  const sale = sales.addReported(
+    { ...offlineSale, offlineId: recordedId, requestId, slot, index, shift, items, own },
+    offlineSale.confirmed,
+  );
   const total = computeTotal(sale);
 
   for (const [ticketIndex, key] of admissionKeys.entries()) if (key !== null) state.admissions.move(key, { sale: sale.row, ticketIndex });
@@ -200,7 +205,7 @@ function markNumberSold(state: State, pool: Pool, number: number): Sale | null {
  * Returns a note for each relevant change that was made while the selling kiosk was offline, such as a cancelled event, a new price, a
  * closed shift or a disabled clerk.
  */
-function describeChanges({ shifts, clerks, commandsVersion }: State, record: Sale): ReconciliationNote[] {
+function describeChanges({ shifts, clerks }: State, record: Sale): ReconciliationNote[] {
   const { items, shift } = record;
   const sale = formatSaleId(record);
   const cancelledEvents = new Set(items.filter(({ pool }) => pool.isCancelled).map(({ pool }) => pool.spec.id));
@@ -208,7 +213,6 @@ function describeChanges({ shifts, clerks, commandsVersion }: State, record: Sal
   if (items.some(({ pool, categoryIndex, price }) => pool.spec.categories[categoryIndex]!.price !== price))
     notes.push({ kind: 'price_changed', sale });
   if (shift !== null && !shifts.isOpen(shift)) notes.push({ kind: 'shift_closed', sale });
-  if (commandsVersion < OFFLINE_VERSION) return notes;
   for (const pool of new Set(items.map((item) => item.pool))) {
     const event = pool.spec.id;
     const wasClosed = pool.haveSalesEnded ? record.at >= (getSalesEndTime(pool.spec) ?? 0) : !pool.isOnSale && !pool.isCancelled;

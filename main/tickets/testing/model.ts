@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Command } from '../../../shared/commands';
 import type { AppliedRefusalReason, CommandResult } from '../../../shared/commands/results';
 import type { OfflineSalesReport } from '../../../shared/commands/settle';
-import { BOX_OFFICE_VERSION, OFFLINE_VERSION, UNDO_WINDOW_MS } from '../../../shared/constants';
+import { UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { Payment, PaymentDetails } from '../../../shared/domain/payment';
 import type { ReserveSale, TicketNumbers } from '../../../shared/domain/reserves';
 import type { SoldItem } from '../../../shared/domain/sales';
@@ -108,7 +108,6 @@ export class Model {
   /** The link key and the signing key of each enrolled kiosk. */
   private readonly keys = new Map<number, readonly string[]>();
   private readonly everMembers = new Set<number>();
-  private version = 1;
   /** The first slot in which the members may change again. */
   private changesFrom = 0;
   /** The smallest coin, in cents. */
@@ -126,8 +125,6 @@ export class Model {
    * @throws Violation at the first difference
    */
   check(slot: number, value: Value, results: readonly CommandResult[]): void {
-    if (this.version < BOX_OFFICE_VERSION) for (const event of this.events.values()) event.checkLaterCategories();
-    if (value.kind === 'founding' || value.kind === 'version') this.version = Math.max(this.version, value.version ?? 1);
     if ('members' in value && (value.kind !== 'configuration' || slot >= this.changesFrom)) {
       this.members = new Map(value.members.map(({ kiosk, incarnation }) => [kiosk, incarnation]));
       this.changesFrom = value.kind === 'configuration' ? slot + ALPHA : slot;
@@ -512,10 +509,7 @@ export class Model {
     if (event === undefined) return refuse('unknown_event');
     const { capacity = event.capacity } = action.kind === 'change' ? action : {};
     const shortfall = event.capacity - capacity - event.available();
-    // Before version 3, the capacity was also the highest ticket number.
-    const isLegacyVersion = this.version < OFFLINE_VERSION;
-    if (isLegacyVersion && capacity < Math.max(...event.sold.keys(), ...event.lent.keys())) return refuse('not_allowed');
-    if (shortfall > 0) return refuse(isLegacyVersion || shortfall > this.countLent(event, without) ? 'not_allowed' : 'lent');
+    if (shortfall > 0) return refuse(shortfall > this.countLent(event, without) ? 'not_allowed' : 'lent');
     const reason = event.manage(action, this.now);
     return reason === null ? this.succeed({ event: action.event }) : refuse(reason);
   }
@@ -582,7 +576,7 @@ export class Model {
    */
   private report(submitted: readonly ReserveSale[], { sales, notes }: OfflineSalesReport, incarnation: string | null): void {
     for (const loggedSale of sales) {
-      const { sale: id, requestId, kiosk, clerk, items, payment, marks, ...rest } = submitted.find(({ sale }) => sale === loggedSale.sale)!;
+      const { sale: id, requestId, kiosk, clerk, items, payment, ...rest } = submitted.find(({ sale }) => sale === loggedSale.sale)!;
       assertRule(!this.sales.has(id), 'reported once', `sale ${id} enters the log twice`);
       for (const ticket of listTickets(items)) {
         const { lent, sold } = this.event(ticket);
@@ -603,17 +597,15 @@ export class Model {
         );
       }
       const shift = this.shifts.get(rest.shift)?.owner === `${kiosk} ${clerk}` ? rest.shift : null;
-      const owner = rest.own && this.members.get(kiosk) === incarnation ? incarnation : undefined;
-      // The tickets count as printed if their print claims will not be reported.
-      const minClaims = incarnation === null || (rest.own && owner === undefined) ? 1 : 0;
+      const owner = this.members.get(kiosk) === incarnation ? incarnation : undefined;
       const sale = this.addSale({ id, requestId, kiosk, offline: true, owner, shift, payment }, items, rest.remaining);
       assertRule(
         matches(loggedSale, { items: toItems(sale.tickets), total: totalPrice(sale.tickets) }),
         'reported once',
         `sale ${id} has changed`,
       );
-      for (const [index, ticket] of sale.tickets.entries()) ticket.claims = Math.max(minClaims, marks.claims[index] ?? 0);
-      sale.receipt.claims = marks.receipts;
+      // The tickets count as printed if their print claims will not be reported.
+      if (owner === undefined) for (const ticket of sale.tickets) ticket.claims = 1;
       const isIdFree = earlierRequest === undefined || (earlierRequest.fingerprint !== null && !earlierRequest.results[0]!.result.ok);
       if (isIdFree || note !== undefined)
         this.requests.set(requestId, { fingerprint: fingerprintItems(toItems(sale.tickets)), results: sale.results, sale });

@@ -74,11 +74,6 @@ export class ModelEvent {
     if (this.status === 'open' && now >= this.salesEnd) this.status = 'ended';
   }
 
-  /** Checks IDs for every category but the first, as gates did before version 5. */
-  checkLaterCategories(): void {
-    for (const category of [...this.categories.values()].slice(1)) category.checkId = true;
-  }
-
   /** Applies a manager's action. Returns the reason if it is refused, and otherwise null. */
   manage(action: Exclude<EventAction, { kind: 'create' }>, now: number): AppliedRefusalReason | null {
     if (action.kind === 'change') return this.change(action, now);

@@ -1,6 +1,5 @@
 import { commandSchema } from '../../../shared/commands';
 import type { BuyCommand } from '../../../shared/commands/buy';
-import { COMMANDS_VERSION } from '../../../shared/constants';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import type { Value } from '../../log/values';
 import { ALPHA, NO_OP } from '../../paxos';
@@ -20,7 +19,7 @@ export class TestBoxOffice {
   private readonly reserve;
 
   constructor() {
-    this.apply({ ...bootstrap(event('match', 100)), version: COMMANDS_VERSION });
+    this.apply(bootstrap(event('match', 100)));
     this.changeEvent({ keep: 10 });
     this.lend(null);
     this.reserve = structuredClone(this.tickets.reserves.get(RESERVE_ID)!);
@@ -56,8 +55,8 @@ export class TestBoxOffice {
     return this.execute({ op: 'event', action: { kind: 'change', event: 'match', ...settings } });
   }
 
-  lend(after: string | null) {
-    return this.execute({ op: 'lend', ...HOLDER, after });
+  lend(after: string | null, n = 10) {
+    return this.execute({ op: 'lend', ...HOLDER, after, wanted: [{ event: 'match', n }] });
   }
 
   planSale(id: string, items: string, overrides: Partial<BuyCommand> = {}) {

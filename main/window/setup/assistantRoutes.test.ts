@@ -34,7 +34,7 @@ it('a new site has its manager from the first entry of its log, and the PIN is i
   const { events, manager, uid } = loaded.value;
   const complete = createBootstrapCompleter(events, pickVenueSettings(loaded.value), manager);
   const tickets = new Tickets();
-  tickets.apply(1, bootstrapSchema.parse(complete({ kind: 'founding', uid, members: bootstrap().members })));
+  tickets.apply(1, bootstrapSchema.parse(complete({ kind: 'founding', uid, members: bootstrap().members, version: 1 })));
   expect([...tickets.clerks.values()]).toMatchObject([
     { id: 'mia', active: true, permissions: expect.arrayContaining(['clerks', 'kiosks']) },
   ]);
