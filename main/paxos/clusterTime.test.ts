@@ -187,3 +187,11 @@ it("keeps to the log's time while no clock is possible", () => {
   clocks.run();
   for (const { isKnown, now, dispute } of clocks.nodes) expect([isKnown, now, dispute?.wrong]).toEqual([false, START, [1, 2, 3]]);
 });
+
+it('carries the time on after the only possible clock has left', () => {
+  const clocks = new Clocks(IMPOSSIBLE_ERRORS.with(0, 0));
+  clocks.run();
+  clocks.disconnect(0);
+  clocks.run();
+  expect(clocks.timeErrors()).toEqual([0]);
+});

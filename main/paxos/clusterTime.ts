@@ -50,6 +50,7 @@ export interface ClockDispute {
  * 2. A clock that still shows a confirmed time.
  * 3. The confirmed time itself, if this node hears no majority or no possible clock.
  * 4. The time that most clocks show, preferring one that is not behind the log's time.
+ * 5. The time that was chosen last.
  *
  * Among equals the earlier time wins, because a time that is too late would stop sales.
  */
@@ -125,6 +126,7 @@ export class ClusterTime {
     this.readings.clear();
     this.agreedOffset = null;
     this.confirmedLocalOffsets = [];
+    this.cachedChoice = null;
     this.update();
   }
 
@@ -182,7 +184,7 @@ export class ClusterTime {
       byVotes.find(isConfirmed) ??
         (2 * votes.length > voters.length ? (bestGuess ?? carriedOffset) : (carriedOffset ?? bestGuess)) ??
         // A node without a vote has only its own clock until it hears a member.
-        (this.isPossible(localOffset) ? localOffset : null),
+        (this.isPossible(localOffset) ? localOffset : (this.cachedChoice?.chosen ?? null)),
     );
   }
 
