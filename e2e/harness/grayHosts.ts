@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { FakeClock, findClockLibrary } from './clock';
-import { type Command, preloadAll } from './process';
+import type { Command } from './process';
 import { SlowDisk } from './slowDisk';
 import { type LinkQuality, SlowNetwork } from './slowNetwork';
 
@@ -44,8 +44,8 @@ export class GrayHosts {
 
   /** Returns the command prefix that runs a program on a host. */
   on(id: number): Command {
-    const environment = preloadAll(this.disks.get(id), this.clocks.get(id));
-    return [...this.network.on(id), 'env', ...Object.entries(environment).map(([name, value]) => `${name}=${value}`)];
+    const variables = Object.entries(this.clocks.get(id)!.environment).map(([name, value]) => `${name}=${value}`);
+    return [...this.network.on(id), ...this.disks.get(id)!.commandPrefix, 'env', ...variables];
   }
 
   /** Replaces the faults of a host. `{}` repairs it. */

@@ -1,9 +1,17 @@
 import { type ChildProcessWithoutNullStreams, execFile, type SpawnOptionsWithoutStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 
-export const ROOT = path.resolve(import.meta.dirname, '../..');
+/** Searches upwards, because the build puts this module into a folder of its choice. */
+function findCheckout(folder: string): string {
+  return existsSync(path.join(folder, 'package-lock.json')) || folder === path.dirname(folder)
+    ? folder
+    : findCheckout(path.dirname(folder));
+}
+
+export const ROOT = findCheckout(import.meta.dirname);
 export const BUILD_FOLDER = path.join(ROOT, 'out/main');
 const CODE_CACHE = path.join(ROOT, 'e2e/harness/codeCache.cjs');
 
@@ -25,14 +33,6 @@ export function programEnvironment(overrides: NodeJS.ProcessEnv = {}): NodeJS.Pr
   const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env;
   if (env.QK_CODE_CACHE !== undefined) env.NODE_OPTIONS = `${env.NODE_OPTIONS ?? ''} --require ${JSON.stringify(CODE_CACHE)}`;
   return { ...env, ...overrides };
-}
-
-/** Joins the environments of fakes that each preload a library, such as a clock and a disk. Missing fakes are skipped. */
-export function preloadAll(
-  ...fakes: readonly ({ readonly environment: Readonly<Record<string, string>> } | undefined)[]
-): Record<string, string> {
-  const environments = fakes.flatMap((fake) => (fake === undefined ? [] : [fake.environment]));
-  return Object.assign({}, ...environments, { LD_PRELOAD: environments.map(({ LD_PRELOAD }) => LD_PRELOAD).join(':') });
 }
 
 /**
