@@ -1,10 +1,16 @@
+import { once } from 'node:events';
+import http from 'node:http';
+import net from 'node:net';
 import path from 'node:path';
+import { json } from 'node:stream/consumers';
+import type { GrayHosts } from '../e2e/harness/grayHosts';
 import { findFreePorts } from '../scripts/ports.mjs';
 import { EtcdClient } from './etcdClient';
 import type { Client, Cluster } from './load';
 import { Program } from './processes';
 import { ensureInstalled, logProgress, run, waitFor } from './system';
 
+const LOOPBACK = '127.0.0.1';
 const ETCD_PATH = '/usr/bin/etcd';
 /** The shortest timeouts that etcd recommends, which give it its fastest failover on one machine. */
 const TIMING_ARGS = ['--heartbeat-interval', '50', '--election-timeout', '500'];
@@ -26,12 +32,14 @@ export class Etcd implements Cluster {
   private constructor(
     private readonly folder: string,
     private readonly ports: readonly number[],
+    private readonly hosts: GrayHosts | undefined,
   ) {}
 
-  static async create(folder: string): Promise<Etcd> {
+  /** With `hosts`, each node runs on its own host, and clients reach it through a socket file, as they reach a kiosk. */
+  static async create(folder: string, hosts?: GrayHosts): Promise<Etcd> {
     ensureInstalled('etcd', 'etcd-server');
     logProgress(`  ${run(ETCD_PATH, '--version').split('\n')[0]}`);
-    return new Etcd(folder, await findFreePorts(6));
+    return new Etcd(folder, await findFreePorts(6), hosts);
   }
 
   program(node: number): Program {
@@ -39,14 +47,18 @@ export class Etcd implements Cluster {
   }
 
   async start(node: number): Promise<void> {
-    const peerUrl = (other: number) => this.url(this.nodes.length + other);
+    const peerUrl = (other: number) => `http://${this.hosts?.address(other) ?? LOOPBACK}:${this.ports[this.nodes.length + other - 1]}`;
+    const clientUrl = `${this.hosts === undefined ? 'http' : 'unix'}://${this.clientAddress(node)}`;
     const args = [
       ...['--name', `n${node}`, '--data-dir', path.join(this.folder, `etcd-${node}`), '--log-level', 'error'],
-      ...['--listen-client-urls', this.url(node), '--advertise-client-urls', this.url(node)],
+      ...['--listen-client-urls', clientUrl, '--advertise-client-urls', clientUrl],
       ...['--listen-peer-urls', peerUrl(node), '--initial-advertise-peer-urls', peerUrl(node)],
       ...['--initial-cluster', this.nodes.map((other) => `n${other}=${peerUrl(other)}`).join(',')],
     ];
-    this.programs.set(node, new Program([ETCD_PATH, ...args, ...TIMING_ARGS], { stdio: 'ignore' }));
+    this.programs.set(
+      node,
+      new Program([...(this.hosts?.on(node) ?? []), 'env', '-C', this.folder, ETCD_PATH, ...args, ...TIMING_ARGS], { stdio: 'ignore' }),
+    );
   }
 
   waitForLeader(): Promise<number> {
@@ -61,7 +73,7 @@ export class Etcd implements Cluster {
   }
 
   async openClient(node: number): Promise<Client> {
-    const client = new EtcdClient(this.url(node));
+    const client = new EtcdClient(this.connect(node));
     // This first write opens the connection before anything is measured.
     await client.put('hello', VALUE);
     return {
@@ -78,14 +90,22 @@ export class Etcd implements Cluster {
     for (const program of this.programs.values()) await program.kill();
   }
 
-  private url(node: number): string {
-    return `http://127.0.0.1:${this.ports[node - 1]}`;
+  /** Returns host:port. For a `unix` URL, etcd takes that as the name of a socket file in its working folder. */
+  private clientAddress(node: number): string {
+    return `${LOOPBACK}:${this.ports[node - 1]}`;
+  }
+
+  private connect(node: number): net.Socket {
+    if (this.hosts !== undefined) return net.connect(path.join(this.folder, this.clientAddress(node)));
+    return net.connect({ host: LOOPBACK, port: this.ports[node - 1]!, noDelay: true });
   }
 
   /** Returns a node's status, or an empty object if it does not respond. */
   private fetchStatus(node: number): Promise<Status> {
-    return fetch(`${this.url(node)}/v3/maintenance/status`, { method: 'POST', body: '{}', signal: AbortSignal.timeout(1_000) })
-      .then((response) => response.json())
+    const options = { method: 'POST', path: '/v3/maintenance/status', signal: AbortSignal.timeout(1_000) };
+    const request = http.request({ ...options, createConnection: () => this.connect(node) }).on('error', () => {});
+    return once(request.end('{}'), 'response')
+      .then(([response]) => json(response) as Promise<Status>)
       .catch(() => ({}));
   }
 }

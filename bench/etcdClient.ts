@@ -1,4 +1,5 @@
 import http2 from 'node:http2';
+import type { Socket } from 'node:net';
 
 /** Encodes an etcdserverpb.PutRequest: gRPC's five-byte header, followed by the protobuf fields 1 (key) and 2 (value). */
 function encodePutRequest(key: string, value: string): Buffer {
@@ -23,8 +24,8 @@ const REQUEST_HEADERS = { ':method': 'POST', ':path': '/etcdserverpb.KV/Put', 'c
 export class EtcdClient {
   private readonly session: http2.ClientHttp2Session;
 
-  constructor(address: string) {
-    this.session = http2.connect(address);
+  constructor(socket: Socket) {
+    this.session = http2.connect('http://etcd', { createConnection: () => socket });
     // Calls in progress report the error themselves.
     this.session.on('error', () => {});
   }

@@ -7,9 +7,10 @@ import { ROOT } from './app';
 import { measureEvening, measureFailover, measureLatency } from './compare';
 import { checkDurability } from './durability';
 import { measureFlapping } from './flapping';
+import { GRAY_PARTS } from './gray';
 import { measureGrowth } from './growth';
 import { defineProgram, type Options } from './options';
-import { checkBound, drawChart, formatTable, type Row } from './report';
+import { checkBound, drawChart, formatGrid, formatTable, type Row } from './report';
 import { ensureInstalled, logProgress } from './system';
 import { measureFirstByte, measureFrames, measureMemory, measureScrolling, measureStart, measureTaps, withBaseline } from './window';
 
@@ -29,6 +30,7 @@ const BENCHES: Record<string, Record<string, Part>> = {
   growth: { growth: measureGrowth },
   durability: { durability: checkDurability },
   flapping: { flapping: measureFlapping },
+  gray: GRAY_PARTS,
 };
 
 async function main(options: Options): Promise<void> {
@@ -48,7 +50,7 @@ async function main(options: Options): Promise<void> {
       rows.push(...(await part(path.join(folder, name), options)));
     }
   } finally {
-    if (rows.length > 0) process.stdout.write(formatTable(rows));
+    if (rows.length > 0) process.stdout.write(formatTable(rows) + formatGrid(rows));
   }
   if (options.out !== undefined) saveResults(options.out, rows, options);
   if (rows.some((row) => checkBound(row) === 'MISSED')) process.exitCode = FAILURE_STATUS;

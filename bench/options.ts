@@ -31,6 +31,14 @@ Benches and their parts:
   growth      memory, pauses, restart and search at a tenth of --count sales, and at all of them
   durability  checks that every acknowledged sale survives a simulated power cut; needs root
   flapping    how many of --rounds customers per kiosk get a printed ticket in time while links come and go; needs root
+  gray        the slowest sale at a healthy kiosk while others are half broken; needs root
+              hung      fsync hangs, next to etcd
+              slow      fsync takes 3 s
+              sluggish  fsync takes 0.7 s
+              loss      30 % of the packets are lost in each direction, next to etcd
+              narrow    the link carries 56 kbit/s
+              clock     the clock is ten years behind
+              behind    the leader dies while a kiosk catches up over a slow link
 
 The status is 1 if a bound is missed. The figures depend on the machine and its load, so only compare within one run.`;
 
@@ -38,15 +46,16 @@ The status is 1 if a bound is missed. The figures depend on the machine and its 
 export function defineProgram(benches: readonly string[], run: (options: Options) => Promise<void>) {
   return createProgram('npm run bench --')
     .description(
-      'Every bench runs the Electron app on this machine, each kiosk with its window open on a virtual display. They need Linux.',
+      'The benches run the Electron app on this machine, each kiosk with its window open on a virtual display; only gray has no windows. ' +
+        'They need Linux.',
     )
     .addHelpText('after', BENCHES_HELP)
     .addArgument(new Argument('[bench]', 'the bench to run').choices(benches).default('compare'))
-    .option('--only <part>', 'run one part of compare or window')
+    .option('--only <part>', 'run one part of compare, window or gray')
     .option('--passes <n>', 'how often latency, evening and growth repeat a measurement', createIntegerParser('--passes', 1, 100), 5)
     .option(
       '--seconds <n>',
-      'the length of a pass; the warm-up of latency and a pass of the evening take three times as long',
+      'the length of a pass; the warm-up of latency, a pass of the evening and a fault of gray take three times as long',
       createIntegerParser('--seconds', 1, 30),
       3,
     )
@@ -58,7 +67,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     )
     .option(
       '--baseline <dir>',
-      "another built checkout to measure in evening, start and click; the evening's bound is a third of its time",
+      "another built checkout to measure in evening, start, click and gray; the evening's bound is a third of its time",
       parsePath,
     )
     .option('--data <dir>', 'the folder for all data, on the disk to measure', parsePath, os.tmpdir())

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkBound, compareSamples, drawChart, measureInterleaved, quantile } from './report';
+import { checkBound, compareSamples, drawChart, formatGrid, measureInterleaved, quantile } from './report';
 
 const ROW = { what: 'latency', unit: 'ms', samples: [30, 15, 100] };
 const COMPARED_ROW = { ...ROW, reference: { name: 'etcd', samples: [20, 10, 10] } };
@@ -29,4 +29,17 @@ test('the chart shows the rows with a bound relative to etcd', () => {
   const svg = drawChart([{ ...ROW, atMost: 1 }, COMPARED_ROW, { ...COMPARED_ROW, atMost: 2 }], '');
   expect(svg.match(/\S{3} of etcd/g)).toEqual(['1.5 of etcd']);
   expect(svg).not.toContain('NaN');
+});
+
+test('the grid has the rows with a cell, and marks those that miss their bound', () => {
+  const inCell = (row: string, column: string, atMost: number) => ({ ...ROW, atMost, cell: { row, column, text: '30' } });
+  expect(formatGrid([ROW])).toBe('');
+  expect(formatGrid([inCell('a', 'x', 30), ROW, inCell('a', 'y', 29), inCell('b', 'y', 30)]).split('\n')).toEqual([
+    '',
+    '|   | x  | y      |',
+    '| - | -- | ------ |',
+    '| a | 30 | **30** |',
+    '| b |    | 30     |',
+    '',
+  ]);
 });

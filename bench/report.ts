@@ -13,6 +13,8 @@ export interface Row {
   readonly reference?: { readonly name: string; readonly samples: readonly number[] };
   readonly atMost?: number;
   readonly atLeast?: number;
+  /** The figure's place and text in the grid that is printed below the table. */
+  readonly cell?: { readonly row: string; readonly column: string; readonly text: string };
 }
 
 export function sum(values: readonly number[]): number {
@@ -93,6 +95,22 @@ export function formatTable(rows: readonly Row[]): string {
     formatBound('<=', row.atMost) + formatBound('>=', row.atLeast),
     checkBound(row),
   ]);
+  return formatColumns(header, body);
+}
+
+/** Lays out the rows that have a `cell`. Those that miss their bound are in bold. Returns an empty string if there are none. */
+export function formatGrid(rows: readonly Row[]): string {
+  const cells = rows.flatMap(({ cell, ...row }) =>
+    cell === undefined ? [] : [{ ...cell, text: checkBound(row) === 'MISSED' ? `**${cell.text}**` : cell.text }],
+  );
+  if (cells.length === 0) return '';
+  const columns = [...new Set(cells.map(({ column }) => column))];
+  const findText = (row: string, column: string) => cells.find((cell) => cell.row === row && cell.column === column)?.text ?? '';
+  const body = [...new Set(cells.map(({ row }) => row))].map((row) => [row, ...columns.map((column) => findText(row, column))]);
+  return `\n${formatColumns(['', ...columns], body)}`;
+}
+
+function formatColumns(header: readonly string[], body: readonly (readonly string[])[]): string {
   const widths = header.map((_, column) => Math.max(...[header, ...body].map((cells) => cells[column]!.length)));
   const lines = [header, widths.map((width) => '-'.repeat(width)), ...body];
   return lines.map((cells) => `| ${cells.map((cell, column) => cell.padEnd(widths[column]!)).join(' | ')} |\n`).join('');

@@ -8,14 +8,14 @@ import { startDisplay, windowEnvironment } from './start/display.mjs';
 
 const HELP = `npm run nightly [-- --minutes 30]
 
-Long versions of the tests and the benches, one after another. They take about 110 minutes, of which 60 are simulation:
+Long versions of the tests and the benches, one after another. They take about 115 minutes, of which 60 are simulation:
 
   simulation  random seeds for this many minutes, then as long with reserves
   nemesis     20 runs of 20 s with real kiosks, cuts of every minority of three and of five kiosks, and 10 runs with reserves
   fuzz        1,000,000 malformed frames and messages to a running kiosk
   clicks      15 minutes of random clicks and keys in a kiosk's window
   demo        the demo without pauses
-  benches     next to etcd, a log with 1,000,000 sales, and the window; with their bounds
+  benches     next to etcd, a log with 1,000,000 sales, the window, and half-broken kiosks; with their bounds
 `;
 
 /**
@@ -36,6 +36,7 @@ function listParts(minutes) {
     ['bench against etcd', builtProgramPath('bench'), 'compare'],
     ['bench of a long history', builtProgramPath('bench'), 'growth'],
     ['bench of the window', builtProgramPath('bench'), 'window'],
+    ['bench of gray failures', builtProgramPath('bench'), 'gray'],
   ];
 }
 

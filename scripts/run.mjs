@@ -73,7 +73,11 @@ async function main() {
   if (kiosk !== null) return runWithWindow(kiosk.id, kiosk.siteFile);
   // Programs without a window don't need Electron.
   const needsWindow = program === 'bench' && !args.includes('--help');
-  await setup({ window: needsWindow, virtualDisplay: needsWindow, faults: program === 'nemesis' });
+  await setup({
+    window: needsWindow,
+    virtualDisplay: needsWindow,
+    faults: program === 'nemesis' || (program === 'bench' && args.includes('gray')),
+  });
   return runInProcess();
 }
 
