@@ -80,13 +80,16 @@ export class DiskSite extends LiveSite {
   /** Saves a stopped kiosk's folder and the recorded sales. The returned function restores them. */
   async save(kiosk: number): Promise<() => Promise<void>> {
     const copy = path.join(this.folder, `saved-${kiosk}`);
-    await cp(this.dataFolder(kiosk), copy, { recursive: true, filter: (file) => !file.endsWith('.sock') });
+    // The anchor stays in place, so that the kiosk does not take the folder for a copy.
+    const isCopied = (file: string) => !/\.(sock|anchor)$/.test(file);
+    await cp(this.dataFolder(kiosk), copy, { recursive: true, filter: isCopied });
     const { incarnation } = JSON.parse(await readFile(path.join(copy, 'journal.exists'), 'utf8')) as { incarnation: string };
     const highWaterMark = path.join(highWaterMarkFolder(), incarnation);
     const savedMark = await readFile(highWaterMark);
     const [sold, unknown] = [[...this.sold], [...this.unknown]];
     return async () => {
-      for (const name of await readdir(this.dataFolder(kiosk))) await rm(path.join(this.dataFolder(kiosk), name), { recursive: true });
+      for (const name of (await readdir(this.dataFolder(kiosk))).filter(isCopied))
+        await rm(path.join(this.dataFolder(kiosk), name), { recursive: true });
       await cp(copy, this.dataFolder(kiosk), { recursive: true });
       // Restore the high-water mark too. Otherwise the kiosk would notice that its data was rolled back.
       await writeFile(highWaterMark, savedMark);

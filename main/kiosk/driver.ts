@@ -218,6 +218,7 @@ export class Driver {
       await work();
     } catch (error) {
       if (!this.stopped) this.fail(error as Error);
+      else if (!this.failed) this.listener.onEffect({ type: 'log', line: (error as Error).message });
       return;
     }
     this.dispatch({ type: doneEvent });

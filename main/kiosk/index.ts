@@ -89,7 +89,7 @@ export async function startKiosk(options: KioskOptions): Promise<KioskStartResul
     );
     return { ok: true, kiosk };
   } catch (error) {
-    await store?.close();
+    await store?.close().catch(({ message }: Error) => log(message));
     return toFailure(describeError(error));
   }
 }
@@ -335,7 +335,8 @@ class Kiosk implements DriverListener {
         return driver.fail(appError('start_again', stop.why, this.options.kiosk));
       case 'divergence':
         // End the process even if the disk fails.
-        return store.retire(stop.why).finally(() => this.onFatal(new Error(stop.why)));
+        await store.retire(stop.why).catch(({ message }: Error) => this.options.log(message));
+        return this.onFatal(new Error(stop.why));
       case 'too_old':
         return driver.fail(appError('too_old', stop.version));
     }
@@ -409,7 +410,7 @@ class Kiosk implements DriverListener {
     await this.links.close();
     await this.history.flush();
     await driver.flushFences();
-    await this.store.close();
+    await this.store.close().catch(({ message }: Error) => this.options.log(message));
   }
 }
 

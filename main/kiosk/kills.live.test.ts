@@ -129,7 +129,7 @@ describe('kill -9 at every step (S11)', () => {
     await site.kill(1);
     await expectPromiseKept(site, 1, promisedBallot, 'after a snapshot');
     const steps = await readSnapshotSteps();
-    for (const file of ['part-#-#.bin.new', 'manifest-#.db.new', 'journal-#.db~', '#-open.db'])
+    for (const file of ['part-#-#.bin.new', 'manifest-#.db.new', 'journal-#.db.new', '#-open.db'])
       expect(steps.map((step) => step.file)).toContain(file);
 
     const firstSegment = path.join(site.dataFolder(1), 'journal-000001.db');

@@ -19,7 +19,7 @@ async function openWhenUnlocked(options: StoreOptions, log: (line: string) => vo
   const deadline = performance.now() + LOCK_WAIT_MS;
   for (let attempt = 0; ; attempt += 1) {
     try {
-      return await Store.open(options);
+      return await Store.open({ ...options, log });
     } catch (error) {
       if (!(error instanceof StorageError) || error.fault !== 'locked' || performance.now() > deadline) throw error;
       if (attempt === 0) log(`waiting for another process to leave the data folder ${options.folder}`);

@@ -145,7 +145,9 @@ export class AutomaticBackups {
       await this.deps.runJob('probe', { target }, PROBE_TIMEOUT_MS, signal);
       const closedShifts = this.deps.isOnline() ? this.deps.countClosedShifts() : null;
       await this.deps.flush();
-      const { made, removed } = await this.deps.runJob('backUp', { site, kiosk, data, target, now: Date.now() }, BACKUP_TIMEOUT_MS, signal);
+      const params = { site, kiosk, data, target, now: Date.now() };
+      const { made, removed, removalError } = await this.deps.runJob('backUp', params, BACKUP_TIMEOUT_MS, signal);
+      if (removalError !== undefined) log(`an old backup can't be deleted: ${removalError}`);
       const good = this.record.good.filter(({ file }) => !removed.includes(file));
       if (!made.ok) {
         if (removed.length > 0) await this.save({ ...this.record, good });

@@ -78,6 +78,8 @@ export interface BackupOutcome {
   readonly made: Result<VerifiedBackup>;
   /** The paths of the earlier backups that were deleted. */
   readonly removed: readonly string[];
+  /** Why an obsolete backup could not be deleted. The next backup tries again. */
+  readonly removalError?: string | undefined;
 }
 
 /**
@@ -110,8 +112,9 @@ async function backUp(params: BackupParams): Promise<Result<BackupOutcome>> {
     }
     if (problem !== null) return { ok: true, value: { made: toFailure(problem), removed } };
     const backup = { file, at: now };
-    for (const obsolete of selectObsolete([...earlier, backup])) await remove(obsolete).catch(() => undefined);
-    return { ok: true, value: { made: { ok: true, value: backup }, removed } };
+    const removals = await Promise.allSettled(selectObsolete([...earlier, backup]).map(remove));
+    const removalError: string | undefined = removals.find((removal) => removal.status === 'rejected')?.reason.message;
+    return { ok: true, value: { made: { ok: true, value: backup }, removed, removalError } };
   } catch (error) {
     return { ok: true, value: { made: toFailure(describeTargetError(error)), removed } };
   }

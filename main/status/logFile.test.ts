@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { LOG_BYTES_MAX, LOG_FOLDER, LogFile, ROTATED_LOGS_MAX } from './logFile';
@@ -76,9 +76,12 @@ describe('the log file', () => {
     expect(statSync(path.join(folder(), 'kiosk.log')).size).toBeGreaterThan(LOG_BYTES_MAX);
   });
 
-  it("does not stop a kiosk if it can't be written", () => {
+  it("does not stop a kiosk if it can't be written, and says so once", () => {
+    const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
     const file = new LogFile('/dev/null/nowhere');
     file.write('one');
-    expect(() => file.flushSync()).not.toThrow();
+    file.flushSync();
+    file.flushSync();
+    expect(stderr.mock.calls).toEqual([[expect.stringContaining("can't be written")]]);
   });
 });

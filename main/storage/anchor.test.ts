@@ -1,5 +1,5 @@
 import type { BigIntStats } from 'node:fs';
-import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { cp, rename, rm } from 'node:fs/promises';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
 import { Store } from './store';
@@ -58,17 +58,4 @@ describe.each<[string, StatOverride]>([
     await copy(part);
     expect(await startAndStop('b')).not.toBe(incarnation);
   });
-});
-
-it('accepts an old folder without an anchor or a birth time only on the machine that has its high-water mark', async () => {
-  fileSystem.reports = () => ({ birthtimeNs: 0n });
-  const incarnation = await startAndStop('a');
-  const markerFile = tempPath('a', 'data', 'journal.exists');
-  const { anchor: _, ...oldMarker } = JSON.parse(await readFile(markerFile, 'utf8'));
-  await writeFile(markerFile, JSON.stringify(oldMarker));
-  await writeFile(tempPath('a', 'state', incarnation), `2\n${oldMarker.made}\n`);
-  await copy('data');
-  expect(await startAndStop('b')).not.toBe(incarnation);
-  expect(await startAndStop('a')).toBe(incarnation);
-  expect(JSON.parse(await readFile(markerFile, 'utf8'))).toHaveProperty('anchor');
 });

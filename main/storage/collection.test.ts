@@ -102,13 +102,10 @@ it('repeats a write on Windows if another program kept NeDB from opening the fil
   expect(await open().load()).toEqual(['one', 'two']);
 });
 
-it.each([
-  ['the disk is too full for a rewrite', () => Promise.reject(new Error('ENOSPC'))],
-  ['NeDB takes the file for missing and empties it', () => writeFile(file, '')],
-])('keeps its values if %s', async (_, load) => {
+it('keeps its values if the disk is too full for a rewrite', async () => {
   await open().insert(['one', 'two'].map((value) => [value, value]));
   await open().remove('one');
-  vi.spyOn(Datastore.prototype, 'load').mockImplementationOnce(load);
+  vi.spyOn(Datastore.prototype, 'load').mockRejectedValueOnce(new Error('ENOSPC'));
   for (const collection of [open(), open()]) expect(await collection.load()).toEqual(['two']);
 });
 

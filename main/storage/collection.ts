@@ -38,8 +38,9 @@ export class Collection<T> {
   async load(): Promise<T[]> {
     const { file, log } = this.options;
     try {
-      if (!(await exists(file)) && (await this.findLegacyFiles()).length === 0) return [];
-      const documents = await this.enqueue((data) => data.find()).catch((error: Error) => this.readWithoutWriting(error));
+      const documents = await exists(file)
+        .then(async (isThere) => (isThere || (await this.findLegacyFiles()).length > 0 ? this.enqueue((data) => data.find()) : []))
+        .catch((error: NodeJS.ErrnoException) => (error.code === 'ENOENT' ? [] : this.readWithoutWriting(error)));
       return documents.flatMap(({ _id, value }) => this.parse(`${_id} in ${file}`, value) ?? []);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'ENOENT') log(`${file} can't be read: ${(error as Error).message}`);
@@ -65,12 +66,12 @@ export class Collection<T> {
   }
 
   private async runWithRollback<R>(action: (data: DataFile) => Promise<R>): Promise<R> {
-    const { file } = this.options;
+    const { file, log } = this.options;
     const size = await fileSize(file);
     const data = this.dataFile?.bytes === size && size < this.compactAtBytes ? this.dataFile : await this.open();
     const { bytes } = data;
     try {
-      const result = await action(data);
+      const result = await action(data).finally(() => data.close());
       this.dataFile = data;
       return result;
     } catch (error) {
@@ -78,10 +79,8 @@ export class Collection<T> {
       // Roll back, so that the failed change does not reappear after a restart. Truncating works even on a full disk.
       await truncate(file, bytes)
         .then(() => syncFile(file))
-        .catch(() => undefined);
+        .catch(({ message }: Error) => log(`a failed write to ${file} can't be undone, and may reappear: ${message}`));
       throw error;
-    } finally {
-      await data.close();
     }
   }
 

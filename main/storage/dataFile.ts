@@ -1,11 +1,14 @@
 import { accessSync, constants, statSync } from 'node:fs';
-import { type FileHandle, open, readFile, rm, stat } from 'node:fs/promises';
+import { type FileHandle, open, stat } from 'node:fs/promises';
 import Datastore from 'nedb-promises';
 import { localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { ioError, StorageError } from './errors';
-import { exists, FILE_MODE, FOLDER_MODE, retryWhileBusy, syncFile, writeDurably } from './files';
+import { FILE_MODE, FOLDER_MODE, retryWhileBusy } from './files';
 import { decodeLine, encodeLine, escapeNonAscii, lineBytes } from './line';
+import { makeNedbLoadSafely } from './nedbStorage';
+
+makeNedbLoadSafely();
 
 /** A plain JSON document. The `_id` must not be 0 or empty, because NeDB drops such documents. */
 export interface Document {
@@ -39,7 +42,6 @@ export class DataFile {
   private inode = 0;
   /** This handle is used only for fsync, because NeDB opens the file by its name for each write. */
   private handle: FileHandle | null = null;
-  private pendingWrite: Promise<void> = Promise.resolve();
   /** The file offset at which the append group of the latest `insert` ends. */
   private groupEnd = 0;
 
@@ -79,44 +81,25 @@ export class DataFile {
     return this.commit(() => this.store.remove({ _id }, {}));
   }
 
-  /** Waits for the change in flight and releases the file descriptor. The next change reopens the file. */
+  /** Releases the file descriptor. No change may be in flight. The next change reopens the file. */
   async close(): Promise<void> {
-    await this.pendingWrite.catch(() => undefined);
-    await this.handle?.close();
+    const { handle } = this;
     this.handle = null;
+    await handle?.close();
   }
 
   private async load(): Promise<void> {
     const { file } = this;
-    await this.handle?.close();
-    this.handle = null;
-    // Delete NeDB's temporary file. If the data file is missing, NeDB would otherwise load that unfinished rewrite in its place.
-    await rm(`${file}~`, { force: true });
-    const originalContents = (await exists(file)) ? await readFile(file) : null;
-    // Sync the file here first. NeDB syncs it too, but discards the error code if that fails.
-    if (originalContents !== null) await syncFile(file);
+    await this.close();
     [this.bytes, this.lines, this.groupEnd] = [0, 0, 0];
-    let linesRead = 0;
     this.store = Datastore.create({
       filename: file,
       corruptAlertThreshold: 0,
       modes: { fileMode: FILE_MODE, dirMode: FOLDER_MODE },
       afterSerialization: (serialized: string) => this.encode(serialized),
-      beforeDeserialization: (line: string) => {
-        linesRead += 1;
-        return decode(line);
-      },
+      beforeDeserialization: decode,
     } as Parameters<typeof Datastore.create>[0]);
-    await this.store.load().catch((error: unknown) => {
-      // NeDB throws a TypeError when the fsync of its rewrite fails, so translate that into a meaningful error.
-      throw error instanceof TypeError ? new Error('fsync failed', { cause: error }) : error;
-    });
-    // If NeDB's existence check fails for any reason, NeDB assumes that the file is missing and replaces it with an empty one. Detect this
-    // and restore the contents.
-    if (originalContents?.length && linesRead === 0) {
-      await writeDurably(file, originalContents);
-      throw new Error('the file could not be looked up');
-    }
+    await this.store.load();
     this.inode = (await stat(file)).ino;
   }
 
@@ -134,13 +117,12 @@ export class DataFile {
 
   private commit(change: () => Promise<unknown>): Promise<void> {
     let attempts = 0;
-    this.pendingWrite = retryWhileBusy(async () => {
+    return retryWhileBusy(async () => {
       attempts += 1;
       // On Windows, another program may keep NeDB from opening the file. Reload before retrying, so that NeDB forgets the failed change.
       if (attempts > 1) await this.load();
       await this.writeAndSync(change);
     });
-    return this.pendingWrite;
   }
 
   private async writeAndSync(change: () => Promise<unknown>): Promise<void> {

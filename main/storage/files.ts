@@ -66,18 +66,19 @@ export async function birthTime(file: string | FileHandle): Promise<string> {
 /** The contents of a new file: text (written as UTF-8), bytes, a stream, or a function that builds the text from the file's `birthTime`. */
 export type FileContents = string | Uint8Array | AsyncIterable<Uint8Array> | ((createdAt: string) => string);
 
-/** Maps each file that is being written to the time when the write began, from `performance.now()`. */
-const writesInFlight = new Map<string, number>();
+/** The writes in flight, each with the time when it began, from `performance.now()`. */
+const writesInFlight = new Set<{ readonly file: string; readonly startedAt: number }>();
 
 /** Tracks a write until it settles, so that `findStalledWrite` can report it if it hangs. */
 export function trackWrite<T>(file: string, write: Promise<T>): Promise<T> {
-  writesInFlight.set(file, performance.now());
-  return write.finally(() => writesInFlight.delete(file));
+  const entry = { file, startedAt: performance.now() };
+  writesInFlight.add(entry);
+  return write.finally(() => writesInFlight.delete(entry));
 }
 
 /** Returns the path of a file whose write has been in flight for at least `ms` milliseconds, or null if there is none. */
 export function findStalledWrite(ms: number): string | null {
-  return [...writesInFlight].find(([, startedAt]) => performance.now() - startedAt >= ms)?.[0] ?? null;
+  return [...writesInFlight].find(({ startedAt }) => performance.now() - startedAt >= ms)?.file ?? null;
 }
 
 /**

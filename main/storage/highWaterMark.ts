@@ -1,102 +1,103 @@
 import { constants } from 'node:fs';
 import { type FileHandle, open, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import type { Incarnation } from '../../shared/ballot';
 import { checkOrigin, ensureAnchor } from './anchor';
-import { birthTime, createDurably, exists, FILE_MODE, FOLDER_MODE, makeFolder } from './files';
+import { ioError } from './errors';
+import { createDurably, FILE_MODE, FOLDER_MODE, makeFolder } from './files';
 
 const MARK_DIGITS = 16;
+/** The errors that mean that this user has no such file. Any other error may be temporary, and may hide a mark. */
+const ABSENT_CODES: ReadonlySet<unknown> = new Set(['ENOENT', 'ENOTDIR', 'EACCES']);
+
+/** Where the marks are kept: the small files outside the data folder that tell whether it has lost data. */
+export interface MarkOptions {
+  /** The data folder. */
+  readonly folder: string;
+  /** The folder for the marks. It must not be backed up and restored together with the data folder. */
+  readonly marksFolder: string;
+  /** Receives a line for each failed write that the kiosk works around. */
+  readonly log?: (line: string) => void;
+}
 
 export interface MarkReading {
   /** The number of the newest journal record, or 0 if there is no mark. */
   readonly lastRecordId: number;
   /** False if the mark's file is itself a copy, for example after a whole home folder was restored. */
   readonly isOriginal: boolean;
+  /** True if the kiosk wrote the mark when it stopped, and has not run since. Any other mark may be too low. */
+  readonly isFinal: boolean;
 }
 
 /**
  * Stores the number of the newest journal record outside the data folder. A journal that ends before this mark was restored from an old
- * copy and lacks votes. The file is never synced, so after a power cut the mark may be too low, which only weakens the check.
+ * copy and lacks votes. The number is not synced, so after a power cut it may be too low. Only a final mark therefore proves that a journal
+ * is complete, and a kiosk durably withdraws that proof before it writes anything. All methods throw StorageError.
  */
 export class HighWaterMark {
-  /** The value that is waiting to be written to the mark's file, or 0 if there is none. */
-  private pendingMark = 0;
-  private pendingWrite: Promise<void> | null = null;
+  private constructor(
+    private readonly file: string,
+    private readonly handle: FileHandle,
+    private lastId: number,
+  ) {}
 
-  private constructor(private handle: FileHandle | null) {}
-
-  /** Reads the mark of an incarnation. It looks in `folder` and in a fallback folder next to `dataFolder`, and returns the higher mark. */
-  static async read(folder: string, dataFolder: string, incarnation: Incarnation): Promise<MarkReading> {
-    const readings = await Promise.all(markPaths(folder, dataFolder, incarnation).map(readMarkFile));
-    return readings.reduce((best, other) => (other.lastRecordId > best.lastRecordId ? other : best));
+  /** Reads the mark of an incarnation. If both of its paths hold one, the higher mark counts. */
+  static async read(options: MarkOptions, incarnation: Incarnation): Promise<MarkReading> {
+    const readings: MarkReading[] = [];
+    for (const file of markPaths(options, incarnation)) readings.push(await readMarkFile(file));
+    return readings.sort((a, b) => b.lastRecordId - a.lastRecordId || Number(a.isFinal) - Number(b.isFinal))[0]!;
   }
 
-  /**
-   * Opens the mark for writing. If that fails, the kiosk runs without a mark, because there are other checks for an outdated journal.
-   * @param folder the folder of all marks, which is created if it is missing
-   * @param lastId the number of the newest journal record
-   */
-  static async open(folder: string, dataFolder: string, incarnation: Incarnation, lastId: number): Promise<HighWaterMark> {
-    for (const file of markPaths(folder, dataFolder, incarnation)) {
-      const handle = await openMarkFile(file, lastId).catch(() => null);
-      if (handle !== null) return new HighWaterMark(handle);
-    }
-    return new HighWaterMark(null);
-  }
-
-  /**
-   * Raises the mark to `lastId`, which must be the number of a record that is already durable. It does not wait for the write, because the
-   * mark's disk may hang.
-   */
-  raise(lastId: number): void {
-    this.pendingMark = lastId;
-    this.pendingWrite ??= this.flush();
-  }
-
-  async close(): Promise<void> {
-    await this.pendingWrite;
-    await this.handle?.close();
-    this.handle = null;
-  }
-
-  private async flush(): Promise<void> {
-    // Yield to the event loop first, so that writing the mark does not delay the vote that was waiting for the journal record.
-    await setImmediate();
+  /** Opens the mark for writing. `lastId` is the number of the newest journal record. */
+  static async open(options: MarkOptions, incarnation: Incarnation, lastId: number): Promise<HighWaterMark> {
+    const openAt = async (file: string) => new HighWaterMark(file, await openMarkFile(file, lastId), lastId);
+    const mark = await createMark(options, incarnation, openAt);
+    const otherFile = markPaths(options, incarnation).find((file) => file !== mark.file) ?? mark.file;
     try {
-      while (this.pendingMark > 0) {
-        const line = Buffer.from(encodeMark(this.pendingMark));
-        this.pendingMark = 0;
-        await this.handle?.write(line, 0, line.length, 0);
-      }
-    } catch {
-      await this.handle?.close();
-      this.handle = null;
+      if ((await readMarkFile(otherFile)).isFinal) await (await openMarkFile(otherFile, lastId)).close();
+    } catch (error) {
+      await mark.handle.close();
+      throw ioError('write', otherFile, error);
     }
-    this.pendingWrite = null;
+    return mark;
   }
+
+  /** Raises the mark to a record that is already durable. The record must not be acknowledged before this has succeeded. */
+  async raise(lastId: number): Promise<void> {
+    this.lastId = lastId;
+    await overwrite(this.handle, encodeMark(lastId, 'running')).catch(this.throwUnwritable);
+  }
+
+  /** Makes the mark final. No `raise` may be in flight. */
+  async close(): Promise<void> {
+    if (this.handle.fd === -1) return;
+    await overwrite(this.handle, encodeMark(this.lastId, 'stopped'))
+      .finally(() => this.handle.close())
+      .catch(this.throwUnwritable);
+  }
+
+  private readonly throwUnwritable = (error: unknown): never => {
+    throw ioError('write', this.file, error);
+  };
 }
 
 /**
  * Leaves a marker outside the data folder to record that this machine has stored sales of the site. If the data folder is lost, the marker
  * keeps the kiosk from bootstrapping the site again and selling the same tickets twice.
+ * @throws StorageError
  */
-export async function writeSalesMarker(folder: string, dataFolder: string, uid: string): Promise<void> {
-  for (const file of markPaths(folder, dataFolder, salesMarkerName(uid))) {
-    const isWritten = await makeFolder(path.dirname(file), FOLDER_MODE)
-      .then(() => createDurably(file, ''))
-      .then(
-        () => true,
-        ({ code, syscall }: NodeJS.ErrnoException) => code === 'EEXIST' && syscall === 'open',
-      );
-    if (isWritten) return;
-  }
+export async function writeSalesMarker(options: MarkOptions, uid: string): Promise<void> {
+  await createMark(options, salesMarkerName(uid), (file) =>
+    createDurably(file, '').catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== 'EEXIST' || error.syscall !== 'open') throw error;
+    }),
+  );
 }
 
-/** Reports whether `writeSalesMarker` has been called for a site on this machine. */
-export async function hasSalesMarker(folder: string, dataFolder: string, uid: string): Promise<boolean> {
-  const files = markPaths(folder, dataFolder, salesMarkerName(uid));
-  return (await Promise.all(files.map((file) => exists(file).catch(() => false)))).includes(true);
+/** Reports whether `writeSalesMarker` has been called for a site on this machine. @throws StorageError */
+export async function hasSalesMarker(options: MarkOptions, uid: string): Promise<boolean> {
+  for (const file of markPaths(options, salesMarkerName(uid))) if ((await readMark(file)) !== null) return true;
+  return false;
 }
 
 function salesMarkerName(uid: string): string {
@@ -104,23 +105,43 @@ function salesMarkerName(uid: string): string {
 }
 
 /** Returns the two possible paths of a mark. The second is the fallback for a user without a writable home folder. */
-export function markPaths(folder: string, dataFolder: string, name: string): readonly string[] {
-  return [path.join(folder, name), path.join(path.dirname(path.resolve(dataFolder)), 'witnesses', name)];
+export function markPaths({ marksFolder, folder }: MarkOptions, name: string): readonly [string, string] {
+  return [path.join(marksFolder, name), path.join(path.dirname(path.resolve(folder)), 'witnesses', name)];
+}
+
+/** Returns the text of a mark, or null if there is none. @throws StorageError */
+export function readMark(file: string): Promise<string | null> {
+  return readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
+    if (ABSENT_CODES.has(error.code)) return null;
+    throw ioError('load', file, error);
+  });
+}
+
+/** Calls `create` with the first path of a mark. If that fails, logs the error and uses the second path. @throws StorageError */
+export function createMark<T>(options: MarkOptions, name: string, create: (file: string) => Promise<T>): Promise<T> {
+  const createAt = (file: string) =>
+    makeFolder(path.dirname(file), FOLDER_MODE)
+      .then(() => create(file))
+      .catch((error: unknown) => Promise.reject(ioError('write', file, error)));
+  const [file, fallback] = markPaths(options, name);
+  return createAt(file).catch((error: Error) => {
+    options.log?.(`${fallback} is used, because this kiosk ${error.message}`);
+    return createAt(fallback);
+  });
 }
 
 async function readMarkFile(file: string): Promise<MarkReading> {
-  const [last = '', made, anchor] = (await readFile(file, 'utf8').catch(() => '')).split('\n');
-  if (!/^\d+$/.test(last)) return { lastRecordId: 0, isOriginal: false };
-  return { lastRecordId: Number(last), isOriginal: (await checkOrigin(file, { made, anchor: anchor || undefined })) !== 'copy' };
+  const [, last, state, anchor] = /^(\d+) (running|stopped)\n(.*)\n/.exec((await readMark(file)) ?? '') ?? [];
+  if (last === undefined) return { lastRecordId: 0, isOriginal: false, isFinal: false };
+  return { lastRecordId: Number(last), isOriginal: (await checkOrigin(file, { anchor })) === 'original', isFinal: state === 'stopped' };
 }
 
 async function openMarkFile(file: string, lastId: number): Promise<FileHandle> {
-  await makeFolder(path.dirname(file), FOLDER_MODE);
+  const text = `${encodeMark(lastId, 'running')}${await ensureAnchor(file)}\n`;
   const handle = await open(file, constants.O_WRONLY | constants.O_CREAT, FILE_MODE);
   try {
-    const text = Buffer.from(`${encodeMark(lastId)}${await birthTime(handle)}\n${await ensureAnchor(file)}\n`);
-    await handle.write(text, 0, text.length, 0);
-    await handle.truncate(text.length);
+    await overwrite(handle, text);
+    await handle.sync();
     return handle;
   } catch (error) {
     await handle.close();
@@ -128,6 +149,13 @@ async function openMarkFile(file: string, lastId: number): Promise<FileHandle> {
   }
 }
 
-function encodeMark(lastId: number): string {
-  return `${String(lastId).padStart(MARK_DIGITS, '0')}\n`;
+/** Writes at the start of a file. Unlike replacing the file, this needs no free space. */
+async function overwrite(handle: FileHandle, text: string): Promise<void> {
+  const bytes = Buffer.from(text);
+  for (let offset = 0; offset < bytes.length; ) offset += (await handle.write(bytes, offset, bytes.length - offset, offset)).bytesWritten;
+}
+
+/** Returns the first line of a mark, which always has the same length. */
+function encodeMark(lastId: number, state: 'running' | 'stopped'): string {
+  return `${String(lastId).padStart(MARK_DIGITS, '0')} ${state}\n`;
 }

@@ -2,9 +2,9 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { findLedgerFault, type LedgerOnDisk, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
 import { appendDocuments, type DataFile, type Document, openAppendOnlyFile } from './dataFile';
-import { newerFormatError, StorageError } from './errors';
-import { backUpAndTruncate, exists, FOLDER_MODE, makeFolder, syncFolder, writeDurably } from './files';
-import { markPaths } from './highWaterMark';
+import { ioError, newerFormatError, StorageError } from './errors';
+import { backUpAndTruncate, exists, syncFolder, writeDurably } from './files';
+import { createMark, type MarkOptions, markPaths, readMark } from './highWaterMark';
 import { salvage, scan } from './line';
 
 export const LEDGER_FILE = 'ledger.db';
@@ -48,32 +48,37 @@ function parseRecords(file: string, documents: readonly Document[]): LedgerRecor
  */
 export class LedgerFile {
   private readonly file: string;
-  /** The paths at which the counter may be stored. `activeCounterPath` is the one in use. */
-  private readonly counterPaths: readonly string[];
-  private activeCounterPath: string | null = null;
+  private readonly counterName: string;
+  /** The path of the counter, or null if there is none yet. */
+  private counterFile: string | null = null;
   private data: DataFile | null = null;
-  private pendingAppend: Promise<void> = Promise.resolve();
 
-  constructor({ folder, marksFolder }: { readonly folder: string; readonly marksFolder: string }, incarnation: string) {
-    this.file = path.join(folder, LEDGER_FILE);
-    this.counterPaths = markPaths(marksFolder, folder, `ledger-${incarnation}`);
+  constructor(
+    private readonly options: MarkOptions,
+    incarnation: string,
+  ) {
+    this.file = path.join(options.folder, LEDGER_FILE);
+    this.counterName = `ledger-${incarnation}`;
   }
 
   /**
    * Reads the records of earlier runs, and makes sure that all of them are durable and included in the counter.
-   * @param notes a message is appended to this list if the kiosk has to stop selling from its reserve
+   * @param notes a message is appended to this list if a torn write is dropped, or if the kiosk has to stop selling from its reserve
    * @throws StorageError `damaged` if the whole data folder can't be trusted
    */
   async load(folder: Pick<LedgerOnDisk, 'isOriginal' | 'isJournalCurrent'>, notes: string[]): Promise<readonly LedgerRecord[]> {
     const { file } = this;
     const contents = (await exists(file)) ? await readLedger(file) : null;
     const scannedRecords = contents?.records ?? [];
-    const counterValue = await this.readCounter(scannedRecords.length > 0);
+    const counterValue = await this.readCounter();
     const fault =
       contents?.tail === 'damaged' ? DAMAGED_FAULT : findLedgerFault({ records: scannedRecords, expectedCount: counterValue, ...folder });
     if (fault?.discards === 'folder')
       throw new StorageError('damaged', `the ledger ${file} ${fault.reason}, so this kiosk can't know what it has sold`);
-    if (contents?.tail === 'torn') await backUpAndTruncate(file, contents.intactBytes, contents.bytes);
+    if (contents?.tail === 'torn') {
+      const copy = await backUpAndTruncate(file, contents.intactBytes, contents.bytes);
+      notes.push(`the last write to ${file} was cut short by a crash; the file was copied to ${copy}`);
+    }
     if (scannedRecords.length === 0) return [];
     this.data = await openAppendOnlyFile(file, scannedRecords.length);
     const records = parseRecords(file, await this.data.find());
@@ -87,18 +92,8 @@ export class LedgerFile {
     return records;
   }
 
-  /** Durably appends the records, then durably updates the counter. Calls must not overlap. @throws StorageError or the system's error */
-  append(records: readonly LedgerRecord[]): Promise<void> {
-    this.pendingAppend = this.write(records);
-    return this.pendingAppend;
-  }
-
-  async close(): Promise<void> {
-    await this.pendingAppend.catch(() => undefined);
-    await this.data?.close();
-  }
-
-  private async write(records: readonly LedgerRecord[]): Promise<void> {
+  /** Durably appends the records, then durably updates the counter. Calls must not overlap. @throws StorageError */
+  async append(records: readonly LedgerRecord[]): Promise<void> {
     // Create the counter first, because a ledger without one is not trusted.
     const counterPath = await this.ensureCounter();
     this.data ??= await openAppendOnlyFile(this.file, 0);
@@ -110,40 +105,33 @@ export class LedgerFile {
     await writeCounter(counterPath, this.data.lines);
   }
 
-  private async ensureCounter(): Promise<string> {
-    this.activeCounterPath ??= await createCounterFile(this.counterPaths[0]!).catch(() => createCounterFile(this.counterPaths[1]!));
-    return this.activeCounterPath;
+  /** No `append` may be in flight. */
+  async close(): Promise<void> {
+    await this.data?.close();
   }
 
-  /**
-   * Returns the counter, or null if there is none.
-   * @throws the system's error if a counter is expected and can't be read. A read error may be temporary, so it does not count as damage
-   */
-  private async readCounter(isExpected: boolean): Promise<number | null> {
+  private async ensureCounter(): Promise<string> {
+    this.counterFile ??= await createMark(this.options, this.counterName, async (file) => {
+      await syncFolder(path.dirname(path.dirname(file)));
+      await writeCounter(file, 0);
+      return file;
+    });
+    return this.counterFile;
+  }
+
+  /** Returns the counter, or null if there is none. If both of its paths hold one, the higher counts. @throws StorageError */
+  private async readCounter(): Promise<number | null> {
     let highest: number | null = null;
-    const errors: NodeJS.ErrnoException[] = [];
-    for (const counterPath of this.counterPaths) {
-      const text = await readFile(counterPath, 'utf8').catch((error: NodeJS.ErrnoException) => {
-        if (error.code !== 'ENOENT') errors.push(error);
-        return '';
-      });
+    for (const file of markPaths(this.options, this.counterName)) {
+      const text = (await readMark(file)) ?? '';
       if (!/^\d+\n$/.test(text) || Number(text) < (highest ?? 0)) continue;
       highest = Number(text);
-      this.activeCounterPath = counterPath;
+      this.counterFile = file;
     }
-    if (isExpected && highest === null && errors.length > 0) throw errors[0];
     return highest;
   }
 }
 
-async function createCounterFile(file: string): Promise<string> {
-  const folder = path.dirname(file);
-  await makeFolder(folder, FOLDER_MODE);
-  await syncFolder(path.dirname(folder));
-  await writeCounter(file, 0);
-  return file;
-}
-
 function writeCounter(file: string, recordCount: number): Promise<void> {
-  return writeDurably(file, `${recordCount}\n`);
+  return writeDurably(file, `${recordCount}\n`).catch((error: unknown) => Promise.reject(ioError('write', file, error)));
 }

@@ -71,9 +71,15 @@ export function decodeLine(line: string): string | null {
 /** Returns the payloads of all intact lines in a file, skipping any damage between them. */
 export function salvage(bytes: Buffer): string[] {
   const text = bytes.toString('latin1');
-  return [...text.matchAll(/(?=[0-9a-f]{32} )/g)].flatMap(({ index }) => {
-    const length = readHeader(text.slice(index, index + HEADER_BYTES))?.length ?? 0;
-    return decodeLine(text.slice(index, index + HEADER_BYTES + length)) ?? [];
+  return findHeaders(text, 0).flatMap(({ offset, length }) => decodeLine(text.slice(offset, offset + HEADER_BYTES + length)) ?? []);
+}
+
+/** Returns the intact headers at or after offset `from`, wherever they are. */
+function findHeaders(text: string, from: number): (Header & { readonly offset: number })[] {
+  return [...text.slice(from).matchAll(/(?=[0-9a-f]{32} )/g)].flatMap(({ index }) => {
+    const offset = from + index;
+    const header = readHeader(text.slice(offset, offset + HEADER_BYTES));
+    return header === null ? [] : [{ ...header, offset }];
   });
 }
 
@@ -135,10 +141,19 @@ function isTornHeader(bytes: Buffer, offset: number, groupEnd: number | null): b
   const rest = bytes.subarray(offset);
   if (groupEnd !== null && bytes.length > groupEnd) return false;
   if (rest.length < HEADER_BYTES) return isHeaderPrefix(rest) || hasZeroedSector(bytes, offset, bytes.length);
-  // This header begins a new append group, so the group's length is unknown. The header counts as torn only if the rest of the file is
-  // zeros.
-  if (groupEnd === null) return endsInZeros(bytes, offset, offset + HEADER_BYTES);
-  return hasZeroedSector(bytes, offset, Math.min(offset + HEADER_BYTES, bytes.length));
+  return hasZeroedSector(bytes, offset, offset + HEADER_BYTES) && (groupEnd !== null || mayBeLastGroup(bytes, offset));
+}
+
+/**
+ * Reports whether the append group at `offset`, whose first header is unreadable, may reach the end of the file. It does not if any header
+ * that is left announces an earlier end: another write has followed that group, so the group was acknowledged.
+ */
+function mayBeLastGroup(bytes: Buffer, offset: number): boolean {
+  const text = bytes.toString('latin1');
+  const ends = findHeaders(text, offset).map((header) => header.offset + header.remainingBytes);
+  const remainingField = text.slice(offset + FIELD_LENGTH, offset + 2 * FIELD_LENGTH);
+  if (/^[0-9a-f]{8}$/.test(remainingField)) ends.push(offset + Number.parseInt(remainingField, 16));
+  return ends.every((end) => end >= bytes.length);
 }
 
 function isHeaderPrefix(rest: Buffer): boolean {

@@ -64,6 +64,18 @@ function journalFile(number = 1): string {
   return path.join(options.folder, `journal-${String(number).padStart(6, '0')}.db`);
 }
 
+/** Encodes an append group whose payloads have these lengths. */
+function encodeGroup(lengths: readonly number[]): Buffer {
+  const payloads = lengths.map((length) => 'x'.repeat(length));
+  const bytesFrom = (index: number) => payloads.slice(index).reduce((sum, payload) => sum + lineBytes(payload), 0);
+  return Buffer.from(payloads.map((payload, index) => `${encodeLine(payload, bytesFrom(index))}\n`).join(''));
+}
+
+/** Fills a sector with zeros, except for the bytes before offset `from`. */
+function zeroSector(bytes: Buffer, sector: number, from = 0): Buffer {
+  return bytes.fill(0, Math.max(from, sector * 512), Math.min(bytes.length, (sector + 1) * 512));
+}
+
 describe('the journal', () => {
   it('returns every record in order, with the same incarnation', async () => {
     const firstGroup: JournalRecord[] = [{ t: 'promise', ballot: ballot(3) }, accept(1), accept(2, 'line\u2028end \u0085 Käthe')];
@@ -245,23 +257,52 @@ describe('a damaged journal (S13)', () => {
     }
   });
 
-  it('has a torn tail if sectors of the last group are zeros; elsewhere that is damage', async () => {
-    const largeGroup = Array.from({ length: 20 }, (_, index) => accept(index + 4));
-    const records = await writeJournal([[accept(1)], [accept(2)], [accept(3)], largeGroup]);
-    await cutPower();
-    const bytes = await readFile(journalFile());
-    const sectorCount = Math.floor(bytes.length / 512);
-    const zeroedTail = Buffer.from(bytes);
-    zeroedTail.fill(0, (sectorCount - 3) * 512, (sectorCount - 1) * 512);
-    await writeFile(journalFile(), zeroedTail);
-    const reopened = await reopen();
-    expect(reopened.records.length).toBeLessThan(records.length);
-    expect(reopened.records.length).toBeGreaterThanOrEqual(3);
-    expect(records.slice(0, reopened.records.length)).toEqual(reopened.records);
-    const zeroedEarly = Buffer.from(bytes);
-    zeroedEarly.fill(0, 512, 1024);
-    await writeFile(journalFile(), zeroedEarly);
-    await expectRejoin(await readIncarnation(), /is damaged/);
+  it('has a torn tail whichever sectors of the last group are zeros, wherever that group begins', () => {
+    for (let padding = 0; padding < 512; padding += 1) {
+      const earlier = encodeGroup([padding]);
+      const bytes = Buffer.concat([earlier, encodeGroup(padding % 2 === 0 ? [300, 700, 100] : [1_300])]);
+      const firstSector = Math.floor(earlier.length / 512);
+      const sectorCount = Math.ceil(bytes.length / 512) - firstSector;
+      for (let subset = 1; subset < 2 ** sectorCount; subset += 1) {
+        const torn = Buffer.from(bytes);
+        for (let index = 0; index < sectorCount; index += 1)
+          if (subset & (1 << index)) zeroSector(torn, firstSector + index, earlier.length);
+        const { tail, intactBytes } = scan(torn);
+        if (tail !== 'torn' || intactBytes < earlier.length) expect.fail(`padding ${padding}, subset ${subset}: ${tail} at ${intactBytes}`);
+      }
+    }
+  });
+
+  it('is damaged if a sector of an earlier group is zeros, wherever that group begins', () => {
+    for (let padding = 0; padding < 512; padding += 1) {
+      const groups = [[padding], [300, 700, 100], [100]].map(encodeGroup);
+      for (let sector = 0; sector * 512 < groups[0]!.length + groups[1]!.length - 140; sector += 1) {
+        const { tail } = scan(zeroSector(Buffer.concat([...groups, encodeGroup([600]), encodeGroup([600])]), sector));
+        if (tail !== 'damaged') expect.fail(`padding ${padding}, sector ${sector}: ${tail}`);
+      }
+    }
+  });
+
+  it.each([
+    ['journal', (store: Store, n: number) => store.append(Array.from({ length: n }, () => accept(n)))],
+    ['ledger', (store: Store, n: number) => store.appendToLedger(Array.from({ length: n }, () => ({ t: 'begun', uid: 'u'.repeat(300) })))],
+  ])('(%s) drops a last group whose first sector is zeros, unless that group was acknowledged', async (name, append) => {
+    for (const isAcknowledged of [false, true]) {
+      options = { ...options, folder: tempPath(`kiosk-${isAcknowledged}`) };
+      const file = name === 'journal' ? journalFile() : path.join(options.folder, 'ledger.db');
+      const store = await Store.open(options);
+      await append(store, 1);
+      const { size } = await stat(file);
+      const mark = path.join(options.marksFolder, name === 'journal' ? store.incarnation : `ledger-${store.incarnation}`);
+      const earlierMark = await readFile(mark);
+      await append(store, 5);
+      await store.close();
+      await writeFile(file, zeroSector(await readFile(file), Math.floor(size / 512), size));
+      if (isAcknowledged) return expectRejoin(store.incarnation, /is older than|lacks records/);
+      await writeFile(mark, earlierMark);
+      expect(await reopen()).toMatchObject({ incarnation: store.incarnation, notes: [expect.stringContaining('cut short by a crash')] });
+      expect((await stat(file)).size).toBe(size);
+    }
   });
 
   it.each([

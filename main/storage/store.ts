@@ -16,7 +16,7 @@ import { appendDocuments, type DataFile, type Document, openAppendOnlyFile } fro
 import { ioError, StorageError } from './errors';
 import { exists, FOLDER_MODE, makeFolder, syncFolder, writeDurably } from './files';
 import { ignoreFolderInGit } from './gitignore';
-import { HighWaterMark, hasSalesMarker, type MarkReading, writeSalesMarker } from './highWaterMark';
+import { HighWaterMark, hasSalesMarker, type MarkOptions, type MarkReading, writeSalesMarker } from './highWaterMark';
 import {
   checkOwner,
   JOURNAL_VERSION,
@@ -45,11 +45,9 @@ const DATA_FOLDER_ENTRIES =
 const INCARNATION_BYTES = 8;
 const ARCHIVE_PAGE_BYTES = 512 * 1024;
 
-export interface StoreOptions extends JournalOwner {
+export interface StoreOptions extends JournalOwner, MarkOptions {
   /** If true, the data are quarantined and the kiosk begins a new incarnation, as `--rejoin` requests. */
   readonly rejoin?: boolean;
-  /** The folder for high-water marks. It must not be backed up and restored together with the data folder. */
-  readonly marksFolder: string;
 }
 
 interface StoreFiles {
@@ -72,6 +70,7 @@ export class Store {
   private snapshotSlot: Slot;
   private firstError: StorageError | null = null;
   private hasSales = false;
+  private readonly writesInFlight = new Set<Promise<void>>();
 
   /** @internal Use Store.open. */
   constructor(
@@ -113,10 +112,10 @@ export class Store {
       if (lines >= SEGMENT_RECORDS_MAX || bytes >= SEGMENT_BYTES_MAX) await this.rotate();
       await appendDocuments(this.journal.lastSegment, this.toDocuments(records));
       this.updateSummary(records);
-      this.files.highWaterMark.raise(this.journal.lastId);
+      await this.files.highWaterMark.raise(this.journal.lastId);
       if (!this.hasSales && records.some(allocatesTickets)) {
         this.hasSales = true;
-        await writeSalesMarker(this.options.marksFolder, this.options.folder, this.options.uid);
+        await writeSalesMarker(this.options, this.options.uid);
       }
     });
   }
@@ -148,32 +147,35 @@ export class Store {
       const firstNeeded = this.journal.segments.find(({ highestSlot }) => highestSlot > this.snapshotSlot)?.number;
       const firstKept = firstNeeded ?? this.journal.segments.at(-1)!.number + 1;
       await this.rotate(firstKept, records);
-      this.files.highWaterMark.raise(this.journal.lastId);
+      await this.files.highWaterMark.raise(this.journal.lastId);
       while (this.journal.segments[0]!.number < firstKept)
         await rm(segmentFile(this.options.folder, this.journal.segments.shift()!.number));
       await syncFolder(this.options.folder);
     });
   }
 
+  /** Waits for the writes in flight, closes all files and releases the lock, even if a file fails to close. @throws StorageError */
   async close(): Promise<void> {
-    await this.archive.close();
-    await this.journal.lastSegment.close();
-    await this.files.ledger.close();
-    await this.files.highWaterMark.close();
-    await this.files.lock.release();
+    // A write that fails is reported to its own caller.
+    await Promise.allSettled(this.writesInFlight);
+    const { ledger, highWaterMark, lock } = this.files;
+    const results = await Promise.allSettled([this.archive, this.journal.lastSegment, ledger, highWaterMark].map((file) => file.close()));
+    await lock.release();
+    for (const result of results) if (result.status === 'rejected') throw ioError('close', this.options.folder, result.reason);
   }
 
   /** Runs a write, unless an earlier one has failed. `operation` selects the error message. @throws the first StorageError of this store */
   private async write(operation: FileOperation, action: () => Promise<void>): Promise<void> {
     if (this.firstError !== null) throw this.firstError;
+    const write = action();
+    this.writesInFlight.add(write);
     try {
-      await action();
+      await write;
     } catch (error) {
-      // For a ledger write, report the path that failed, because it may be the counter outside the data folder. Otherwise report the
-      // folder.
-      const file = operation === 'write' ? (error as NodeJS.ErrnoException).path : undefined;
-      this.firstError ??= ioError(operation, file ?? this.options.folder, error);
+      this.firstError ??= ioError(operation, this.options.folder, error);
       throw this.firstError;
+    } finally {
+      this.writesInFlight.delete(write);
     }
   }
 
@@ -250,7 +252,7 @@ async function createSegment(options: StoreOptions, number: number, documents: r
 async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   const { folder } = options;
   let mayBootstrap = false;
-  if (options.rejoin && (await readMarker(options).catch(() => null)) !== null) {
+  if (options.rejoin && (await readMarker(options).catch(nullIfDamaged)) !== null) {
     // Normally, a kiosk that rejoins must not bootstrap a site. Make an exception if its journal has no chosen entry. The site may then
     // still be waiting to bootstrap, which needs every initial member, including this one.
     mayBootstrap = !(await hasChosenEntries(options));
@@ -268,14 +270,20 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   }
 }
 
-/** Reports whether the journal records any chosen entry. To be safe, it returns true if the journal can't be read. */
+function nullIfDamaged(error: unknown): null {
+  if (!(error instanceof StorageError) || error.fault !== 'damaged') throw error;
+  return null;
+}
+
+/** Reports whether the journal records any chosen entry. To be safe, it returns true if the journal is damaged or too new. */
 async function hasChosenEntries(options: StoreOptions): Promise<boolean> {
   const reader = new JournalReader(options, []);
   try {
     const segmentNumbers = await listSegments(options.folder);
     for (const number of segmentNumbers) await reader.read(number, number === segmentNumbers.at(-1), true);
     return reader.summary.chosen > 0;
-  } catch {
+  } catch (error) {
+    if (!(error instanceof StorageError) || error.fault === 'io') throw error;
     return true;
   }
 }
@@ -304,7 +312,7 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
   for (const number of segmentNumbers) await reader.read(number, number === segmentNumbers.at(-1), marker !== null);
   const snapshots = new SnapshotFolder(folder);
   if (reader.header === null) {
-    const hasLostSales = await hasSalesMarker(options.marksFolder, folder, options.uid);
+    const hasLostSales = await hasSalesMarker(options, options.uid);
     if (hasLostSales)
       notes.push(`tickets of this site were sold on this machine before, and ${folder} lacks them: this kiosk can only join the others`);
     return beginIncarnation(options, lock, { notes, rejoins: options.rejoin === true || hasLostSales });
@@ -319,7 +327,7 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
   const { records, summary, lastId, segments, promisedBefore } = reader;
   // Take the lock before reading the high-water mark, so that no other process can raise it afterwards.
   await lock.add(header.incarnation);
-  const markReading = await HighWaterMark.read(options.marksFolder, folder, header.incarnation);
+  const markReading = await HighWaterMark.read(options, header.incarnation);
   checkNotOutdated(options, marker, markReading, lastId);
   const ledgerFile = new LedgerFile(options, header.incarnation);
   const ledger = await ledgerFile.load(
@@ -330,7 +338,7 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
   const learnRecords = await findEntriesOnlyInArchive(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
   // Write the marker file only after the journal is durable, because the next start treats a marker without a journal as data loss.
   if (marker?.origin !== 'original' || !marker.hasAnchor) await writeMarker(options, header.incarnation);
-  const highWaterMark = await HighWaterMark.open(options.marksFolder, folder, header.incarnation, lastId);
+  const highWaterMark = await HighWaterMark.open(options, header.incarnation, lastId);
   const store = new Store(
     options,
     header,
@@ -398,7 +406,7 @@ async function beginIncarnation(
   const archive = await Archive.open(options.folder);
   const segment = await createSegment(options, 1, [{ _id: 1, h: header }]);
   await writeMarker(options, incarnation);
-  const highWaterMark = await HighWaterMark.open(options.marksFolder, options.folder, incarnation, 1);
+  const highWaterMark = await HighWaterMark.open(options, incarnation, 1);
   const journal = { summary: new JournalSummary(), segments: [{ number: 1, highestSlot: 0 }], lastId: 1, lastSegment: segment };
   const files = { lock, snapshots, archive, highWaterMark, ledger: new LedgerFile(options, incarnation) };
   return new Store(options, header, journal, files, { snapshot: null, promised: ZERO_BALLOT, records: [], ledger: [] }, startup.notes);
@@ -451,8 +459,8 @@ async function readMarker(options: StoreOptions): Promise<Marker | null> {
 }
 
 /**
- * Rejects an outdated copy of the data folder. A copy whose journal reaches the high-water mark is up to date and is accepted, so that the
- * folder can be moved to another disk.
+ * Rejects a copy of the data folder that may be outdated. A copy is accepted only if its journal reaches a final high-water mark, so that
+ * the folder of a kiosk that was stopped can be moved to another disk.
  * @throws StorageError if votes may be missing
  */
 function checkNotOutdated({ folder }: StoreOptions, marker: Marker | null, markReading: MarkReading, lastId: number): void {
@@ -464,6 +472,6 @@ function checkNotOutdated({ folder }: StoreOptions, marker: Marker | null, markR
   // The marker file is written right after the journal's first record. A folder without a marker can therefore be the original only if its
   // journal has exactly one record.
   const isOriginal = marker === null ? lastId === 1 : marker.origin === 'original';
-  if (!isOriginal && !markReading.isOriginal)
+  if (!isOriginal && !(markReading.isOriginal && markReading.isFinal))
     throw new StorageError('damaged', `the data folder ${folder} is a copy, for example from a backup`);
 }

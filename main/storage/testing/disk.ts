@@ -33,14 +33,15 @@ class File {
     this.unsynced.splice(0, index + 1);
   }
 
-  /** Keeps a random prefix of the unsynced writes. The last of them may be cut short, or have zeros in place of its last sectors. */
+  /** Keeps a random prefix of the unsynced writes. The last of them may be cut short, and any of the new sectors may be zeros. */
   losePower(random: Random): void {
     const { synced } = this;
     let bytes = random.pick([synced, ...this.unsynced]);
     if (bytes.length > synced.length && random.chance(0.5)) bytes = bytes.subarray(0, random.int(synced.length, bytes.length));
-    if (bytes.length > synced.length && random.chance(0.2)) {
-      const sector = random.int(Math.floor(synced.length / SECTOR_BYTES), Math.floor((bytes.length - 1) / SECTOR_BYTES)) * SECTOR_BYTES;
-      bytes = Buffer.from(bytes).fill(0, Math.max(sector, synced.length));
+    if (bytes.length > synced.length && random.chance(0.3)) {
+      bytes = Buffer.from(bytes);
+      for (let sector = synced.length - (synced.length % SECTOR_BYTES); sector < bytes.length; sector += SECTOR_BYTES)
+        if (random.chance(0.5)) bytes.fill(0, Math.max(sector, synced.length), Math.min(sector + SECTOR_BYTES, bytes.length));
     }
     this.bytes = bytes;
     this.synced = bytes;
@@ -93,6 +94,9 @@ export class Disk {
   /** A trace of all modifying calls, for the message of a failed test. */
   readonly calls: string[] = [];
   private fault: { readonly kind: Fault; calls: number; readonly pattern: string; readonly onFault: () => void } | null = null;
+  /** The number of calls of any kind since `failCalls`, and the numbers of those that fail. */
+  callCount = 0;
+  private failingCalls: readonly number[] = [];
   private processId = 1;
   /** Whether the process was killed. Its calls then never return. */
   private isKilled = false;
@@ -109,6 +113,12 @@ export class Disk {
     });
   }
 
+  /** Makes the calls with these numbers fail with EIO, whether they read, write or close. The next call has number 1. */
+  failCalls(numbers: readonly number[]): void {
+    this.callCount = 0;
+    this.failingCalls = numbers;
+  }
+
   /** Kills the process, with or without a power cut, and prepares the disk for the next one. */
   async restart(power: 'cut' | 'kept'): Promise<void> {
     this.isKilled = true;
@@ -118,6 +128,7 @@ export class Disk {
     if (power === 'cut') this.losePower();
     this.openFiles.clear();
     this.fault = null;
+    this.failingCalls = [];
     this.processId += 1;
     this.isKilled = false;
   }
@@ -136,8 +147,16 @@ export class Disk {
     for (let turns = this.random.int(0, 3); turns > 0; turns -= 1) await null;
     if (this.random.chance(0.05)) await new Promise(setImmediate);
     if (this.isKilled || processId !== this.processId) return new Promise(() => {});
-    const result = work();
+    const result = this.callNow(work);
     return this.isKilled ? new Promise(() => {}) : result;
+  }
+
+  /** Runs a blocking call. */
+  callNow<T>(work: () => T): T {
+    this.callCount += 1;
+    if (!this.failingCalls.includes(this.callCount)) return work();
+    this.calls.push(`  EIO in call ${this.callCount}`);
+    throw systemError('EIO');
   }
 
   /**
@@ -319,6 +338,7 @@ function createHandle(descriptor: number): object {
     async close() {
       disk.close(fd);
       fd = -1;
+      await call(() => {});
     },
     sync: () => disk.sync(fd),
     datasync: () => disk.sync(fd),
@@ -369,7 +389,7 @@ function redirect(target: object, calls: Readonly<Record<string, (...args: never
 }
 
 redirect(fs, {
-  accessSync: () => {},
+  accessSync: () => disk.callNow(() => {}),
   createReadStream: (file: string) =>
     Readable.from(
       (async function* () {
@@ -378,7 +398,7 @@ redirect(fs, {
       { encoding: 'utf8', objectMode: false },
     ),
   createWriteStream,
-  statSync: (file: string) => disk.stat(file),
+  statSync: (file: string) => disk.callNow(() => disk.stat(file)),
 });
 redirect(fs.promises, {
   access: (file: string) => disk.call(() => void disk.stat(file)),

@@ -30,6 +30,7 @@ const FILE_OPERATIONS: Readonly<Record<FileOperation, (file: string) => string>>
   journal: (file) => `das Journal in ${file} lässt sich nicht schreiben`,
   snapshot: (file) => `ein Snapshot in ${file} lässt sich nicht schreiben`,
   folder: (file) => `der Datenordner ${file} lässt sich nicht öffnen`,
+  close: (file) => `der Datenordner ${file} lässt sich nicht schließen`,
   history: (file) => `der Verlauf in ${file} lässt sich nicht schreiben`,
 };
 

@@ -61,7 +61,7 @@ export const REFUSAL_PHRASES: Readonly<Record<RefusalPhrase, string>> = {
   changed: 'nothing was changed',
 };
 
-export type FileOperation = 'load' | 'write' | 'journal' | 'snapshot' | 'folder' | 'history';
+export type FileOperation = 'load' | 'write' | 'journal' | 'snapshot' | 'folder' | 'close' | 'history';
 
 const FILE_OPERATIONS: Readonly<Record<FileOperation, string>> = {
   load: 'load',
@@ -69,6 +69,7 @@ const FILE_OPERATIONS: Readonly<Record<FileOperation, string>> = {
   journal: 'write the journal in',
   snapshot: 'write a snapshot in',
   folder: 'open the data folder',
+  close: 'close the data folder',
   history: 'write the history in',
 };
 
