@@ -20,7 +20,8 @@ export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>): void {
   core.promise(ballot);
   const learn = (slot: number, value: Value) => {
     log.put(slot, ballot, value);
-    core.write({ t: 'learn', slot, ballot, value });
+    // A slot that was chosen out of order keeps its ballot. Its record is still needed, because the journal does not say that it is chosen.
+    core.write({ t: 'learn', slot, ...log.get(slot)! });
     log.markChosen(slot);
   };
   const { last } = log;
@@ -32,11 +33,13 @@ export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>): void {
 
 /**
  * Returns the value that a recovery commits in an uncommitted slot. This is normally the stored value, because it may have been chosen.
- * There are two exceptions: - An empty slot or a configuration entry becomes a no-op. - In a batch that this node proposed as leader, a
- * command is dropped if it was never acknowledged and `shouldDiscardOnRecovery` is true for it.
+ * There are two exceptions, unless the slot is known to be chosen:
+ * - An empty slot or a configuration entry becomes a no-op.
+ * - In a batch that this node proposed as leader, a command is dropped if it was never acknowledged and `shouldDiscardOnRecovery` is true.
  */
 function chooseRecoveredValue(core: Core, slot: Slot): Value {
   const stored = core.log.get(slot);
+  if (core.log.isChosen(slot)) return stored!.value;
   if (stored === undefined || stored.value.kind === 'configuration') return NO_OP;
   if (stored.value.kind !== 'batch' || !isSameIdentity(stored.ballot, core.config.self)) return stored.value;
   const commands = stored.value.commands.filter(
