@@ -22,3 +22,8 @@ function sortKeys(value: unknown): unknown {
 export function hashText(text: string): string {
   return hash('sha256', text);
 }
+
+/** Returns the SHA-256 hash of bytes in hexadecimal. */
+export function hashBytes(bytes: Uint8Array): string {
+  return hash('sha256', bytes);
+}

@@ -94,6 +94,7 @@ export class Engine {
       {
         ...config,
         ...COMMAND_TRAITS,
+        canRestore: (snapshot) => this.canRestore(snapshot),
         completeBootstrap: createBootstrapCompleter(config.events, config.venueSettings, config.manager),
         vetoRemoval: ({ change, without = [] }) =>
           this.application.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !without.includes(id)) ? 'lent' : null,
@@ -362,6 +363,17 @@ export class Engine {
     const { snapshot, installs } = activeSave;
     this.snapshotSlot = Math.max(this.snapshotSlot, snapshot.slot);
     return [...(installs ? [this.install(snapshot)] : []), { type: 'snapshot', snapshot }];
+  }
+
+  /** Parses a snapshot from another kiosk. This must succeed before it is saved, because saving it deletes the previous one. */
+  private canRestore(snapshot: Snapshot): boolean {
+    try {
+      this.config.createApplication(snapshot);
+      return true;
+    } catch (error) {
+      this.effects.push({ type: 'log', line: `another kiosk's snapshot of slot ${snapshot.slot} is ignored: ${(error as Error).message}` });
+      return false;
+    }
   }
 
   private install(snapshot: Snapshot): Input<Shop> {

@@ -56,8 +56,8 @@ export class CatchUp {
     if (this.request?.kiosk === from.kiosk)
       this.chunkSizer.onArrival(core.now - this.request.at, this.election.estimateRoundTripMs(from.kiosk));
     if (message.base !== undefined && message.base > core.log.commitIndex) {
-      this.request = null;
-      this.snapshots.start(from.kiosk);
+      // If this peer's snapshot is not wanted, leave the request unanswered, so that another peer is asked next.
+      if (this.snapshots.start(from.kiosk)) this.request = null;
       return;
     }
     const previousCommitIndex = core.log.commitIndex;

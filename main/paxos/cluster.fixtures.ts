@@ -5,6 +5,7 @@ import { type Input, type Peer, type PeerStatus, Replica, RULES, type Rules } fr
 import type { StateHash } from './io';
 import type { JournalRecord } from './journal';
 import type { Message } from './messages';
+import { toSnapshotPage } from './snapshots';
 import type { Command, Snapshot, Value } from './values';
 
 const STEP_MS = 25;
@@ -35,10 +36,9 @@ export function peer(kiosk: number): Peer {
   return { ...member(kiosk), supports: 1, observedVote: null };
 }
 
-/** Returns one of the two parts of a snapshot of slot 30. */
-export function snapshotPage(hash: string, part: number): Message {
-  return { t: 'snapshot-page', slot: 30, hash, part, parts: 2, kind: 'sales', size: 1, at: 0, bytes: new Uint8Array(1) };
-}
+const SMALL_SNAPSHOT: Snapshot = { slot: 30, hash: 'x', parts: [{ kind: 'head', bytes: new Uint8Array(1) }] };
+/** A page that holds a whole snapshot of slot 30. */
+export const WHOLE_SNAPSHOT_PAGE = toSnapshotPage(SMALL_SNAPSHOT, 0, 0, 1);
 
 /** One replica, wrapped for tests. Its writes become durable immediately, and all of its output is recorded. */
 export class TestReplica {
@@ -69,6 +69,7 @@ export class TestReplica {
         findCancelledRequest: (command) => ('target' in command ? String(command.target) : null),
         notifiesOriginOnly: ({ op }) => op === 'buy',
         shouldDiscardOnRecovery: ({ op }) => op === 'buy',
+        canRestore: ({ hash }) => hash !== 'unreadable',
       },
       { snapshot: null, promised: ZERO_BALLOT, records: journal },
       [],

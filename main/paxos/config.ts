@@ -1,6 +1,6 @@
 import type { KioskId } from '../../shared/ballot';
 import { ALPHA } from './timing';
-import type { App, Bootstrap, ConfigurationEntry, Member, RequestId } from './values';
+import type { App, Bootstrap, ConfigurationEntry, Member, RequestId, Snapshot } from './values';
 
 /** The parameters of a replica. Its callbacks are called synchronously from `step` and `takeReady`, and must not call the replica. */
 export interface ReplicaConfig<A extends App = App> {
@@ -90,6 +90,8 @@ export interface ReplicaConfig<A extends App = App> {
    * a surviving majority may have chosen other values for their slots.
    */
   readonly shouldDiscardOnRecovery?: (command: A['command']) => boolean;
+  /** Reports whether the application can be restored from a peer's snapshot. If not, the snapshot is dropped. The default is true. */
+  readonly canRestore?: (snapshot: Snapshot<A>) => boolean;
 }
 
 export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
@@ -115,6 +117,7 @@ export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
     vetoAddition: () => null,
     notifiesOriginOnly: () => false,
     shouldDiscardOnRecovery: () => false,
+    canRestore: () => true,
     ...config,
   };
 }

@@ -102,10 +102,10 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
       generation: z.int().min(1),
       recovery: z.string().max(80),
     }),
-    /** Requests a chunk of one part of a snapshot, from byte offset `at`. Parts count from 0. Slot 0 means the newest snapshot. */
+    /** Requests a chunk of one part of a snapshot, from byte offset `at`. Parts count from 0. An empty digest means the newest snapshot. */
     z.object({
       t: z.literal('snapshot-request'),
-      slot: slotSchema,
+      digest: z.string().max(64),
       part: z.int().min(0),
       at: z.int().min(0),
       bytes: z.int().min(1).max(SNAPSHOT_PART_BYTES),
@@ -113,6 +113,8 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
     /** A chunk of a snapshot. It begins at byte offset `at` of a part that is `size` bytes long. */
     z.object({
       t: z.literal('snapshot-page'),
+      /** The digest of the whole snapshot's bytes. */
+      digest: z.string().max(64),
       slot: slotSchema,
       hash: z.string().max(64),
       part: z.int().min(0),

@@ -1,6 +1,6 @@
 /** Tests the safety rules by sending one replica hand-written messages. S1, S2 and so on refer to the scenarios in docs/protocol.md. */
 import { describe, expect, it } from 'vitest';
-import { BOOTSTRAP_RECORD, FIRST_LOG_ID, IDLE_STATUS, peer, sendInvalidVotes, snapshotPage, TestReplica } from './cluster.fixtures';
+import { BOOTSTRAP_RECORD, FIRST_LOG_ID, IDLE_STATUS, peer, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from './cluster.fixtures';
 import { ballot, batch, buy, cancel, change, member } from './fixtures';
 import type { JournalRecord } from './journal';
 import { ALPHA } from './timing';
@@ -35,7 +35,7 @@ describe('what a disk holds', () => {
     const acceptedRecord: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('held'), chosen: 1 };
     const node = new TestReplica(1, [BOOTSTRAP_RECORD, acceptedRecord]);
     node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
-    node.receive(3, { t: 'snapshot-page', slot: 30, hash: 'x', part: 0, parts: 1, kind: 'head', size: 1, at: 0, bytes: new Uint8Array(1) });
+    node.receive(3, WHOLE_SNAPSHOT_PAGE);
     node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('held') }] });
     node.receive(2, { t: 'commit', ballot: ballot(1, 2), chosen: 2 });
     expect(node.applied.map(({ slot }) => slot)).toEqual([1]);
@@ -124,7 +124,7 @@ describe('choosing values, message by message', () => {
     node.propose(buy('overruled'));
     expect(node.view.role).toBe('leader');
     node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
-    node.receive(3, { t: 'snapshot-page', slot: 30, hash: 'x', part: 0, parts: 1, kind: 'head', size: 1, at: 0, bytes: new Uint8Array(1) });
+    node.receive(3, WHOLE_SNAPSHOT_PAGE);
     expect(node.view.role).not.toBe('leader');
   });
 
@@ -368,18 +368,32 @@ describe('a kiosk that learns', () => {
     secondNode.step({ type: 'recover', at: 8 });
     expect(secondNode.view).toMatchObject({ generation: 3, members: [{ kiosk: 9 }] });
   });
-
-  it('S16: never mixes two snapshots: all parts must belong to the state that the first part names', () => {
-    const node = new TestReplica(1);
-    node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
-    for (const part of [snapshotPage('one', 0), snapshotPage('other', 1)]) node.receive(3, part);
-    expect(node.installs).toEqual([]);
-    node.receive(3, snapshotPage('one', 1));
-    expect(node.installs).toMatchObject([{ slot: 30, hash: 'one', parts: [{}, {}] }]);
-  });
 });
 
 describe('a recovery', () => {
+  it.each([2, 3, 4, 5, null])('keeps every chosen slot, whichever were chosen out of order (a change is in slot %s)', (changeSlot) => {
+    const slots = [2, 3, 4, 5];
+    for (let subset = 0; subset < 2 ** slots.length; subset += 1) {
+      const chosenSlots = slots.filter((_, index) => subset & (1 << index));
+      const node = new TestReplica(1);
+      const values = new Map(slots.map((slot) => [slot, slot === changeSlot ? change('add', 1, 2, 3, 4) : batch(`sale ${slot}`)]));
+      const leaderBallot = node.campaign();
+      const entries = [...values].map(([slot, value]) => ({ slot, ballot: ballot(0, 2), value }));
+      node.receive(2, { t: 'promise', ballot: leaderBallot, from: 2, chosen: 1, entries });
+      node.receive(2, { t: 'accepted', ballot: leaderBallot, slots: chosenSlots });
+      for (const kiosk of [2, 3]) node.step({ type: 'disconnected', kiosk });
+      node.tick(5_000);
+      node.step({ type: 'recover', at: 7 });
+      const restarted = new TestReplica(1, [BOOTSTRAP_RECORD, ...node.records]);
+      const recoveredSlots = node.applied.slice(1, 5).map(({ value }) => value);
+      expect(recoveredSlots, `chosen: ${chosenSlots}`).toEqual(
+        slots.map((slot) => (chosenSlots.includes(slot) ? values.get(slot) : NO_OP)),
+      );
+      expect(node.view).toMatchObject({ generation: 2, members: [{ kiosk: 1 }] });
+      expect(restarted.applied).toEqual(node.applied);
+    }
+  });
+
   it('drops undecided membership changes and keeps everything else it holds', () => {
     const acceptedValues = [batch('held'), change('undecided', 1, 2, 3, 4)];
     const records = acceptedValues.map(

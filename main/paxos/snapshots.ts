@@ -1,9 +1,10 @@
 import type { KioskId, Slot } from '../../shared/ballot';
+import { hashBytes, hashText } from '../hash';
 import { ChunkSizer } from './chunkSizer';
 import type { Core } from './core';
 import type { Election } from './election';
 import type { MessageOf } from './messages';
-import { type Millis, SNAPSHOT_RETENTION_MS } from './timing';
+import { type Millis, SNAPSHOT_RETENTION_MS, SNAPSHOT_RETRY_MS } from './timing';
 import { type Identity, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from './values';
 
 /** The progress of a transfer, counted in snapshot parts or in slots. */
@@ -16,7 +17,8 @@ export interface Progress {
 interface Download {
   /** The peer that is sending the snapshot. It is null after that peer is lost, until another peer resumes the transfer. */
   from: KioskId | null;
-  /** The snapshot's slot, or 0 until the first chunk arrives. */
+  /** The snapshot's digest and slot, or '' and 0 until the first chunk arrives. */
+  readonly digest: string;
   readonly slot: Slot;
   readonly hash: string;
   /** The total number of parts in the snapshot. */
@@ -30,14 +32,18 @@ interface Download {
 
 /**
  * Transfers snapshots, in chunks, to nodes that need entries which have been compacted. The receiver drives the transfer: it requests
- * each chunk, repeats lost requests, and resumes after an interruption. Its old state stays in place until the new snapshot is complete
- * and on disk.
+ * each chunk, repeats lost requests, and resumes after an interruption. Its old state stays in place until the new snapshot is complete,
+ * verified and on disk.
+ *
+ * A snapshot is identified by a digest of its bytes, because two nodes may encode the same state differently.
  */
 export class SnapshotExchange {
   private newest: Snapshot | null = null;
   /** Snapshots that a peer is fetching. They are kept when a newer one appears, so that a slow transfer can finish. */
-  private readonly pinned = new Map<Slot, { readonly snapshot: Snapshot; requestedAt: Millis }>();
+  private readonly pinned = new Map<string, { readonly snapshot: Snapshot; requestedAt: Millis }>();
   private download: Download | null = null;
+  /** When each peer last sent an unusable snapshot. */
+  private readonly rejectedAt = new Map<KioskId, Millis>();
   private readonly chunkSizer = new ChunkSizer(SNAPSHOT_PART_BYTES);
 
   constructor(
@@ -62,34 +68,26 @@ export class SnapshotExchange {
     this.newest = snapshot;
   }
 
-  /** Starts or resumes a transfer from this peer, unless one is running. */
-  start(from: KioskId): void {
-    if (this.isBusy) return;
+  /** Starts or resumes a transfer from this peer, unless one is running. Returns false if the peer has just sent an unusable snapshot. */
+  start(from: KioskId): boolean {
+    if (this.isBusy) return true;
+    if (this.core.now - (this.rejectedAt.get(from) ?? Number.NEGATIVE_INFINITY) < SNAPSHOT_RETRY_MS) return false;
     if (this.download === null || this.download.slot <= this.core.log.commitIndex)
       this.download = { ...EMPTY_DOWNLOAD, parts: [], chunks: [] };
     this.download.from = from;
     this.requestChunk(this.download);
+    return true;
   }
 
   onRequest(from: Identity, message: MessageOf<'snapshot-request'>): void {
-    const snapshot = this.pinned.get(message.slot)?.snapshot ?? this.newest;
+    const snapshot = this.pinned.get(message.digest)?.snapshot ?? this.newest;
     if (snapshot === null) return;
-    // If the requested snapshot is gone, send the beginning of the newest one.
-    const isAvailable = snapshot.slot === message.slot && message.part < snapshot.parts.length;
-    const [partIndex, at] = isAvailable ? [message.part, message.at] : [0, 0];
-    this.pinned.set(snapshot.slot, { snapshot, requestedAt: this.core.now });
-    const { kind, bytes } = snapshot.parts[partIndex]!;
-    this.core.out.send(from.kiosk, {
-      t: 'snapshot-page',
-      slot: snapshot.slot,
-      hash: snapshot.hash,
-      part: partIndex,
-      parts: snapshot.parts.length,
-      kind,
-      size: bytes.length,
-      at,
-      bytes: bytes.subarray(at, at + message.bytes),
-    });
+    const digest = computeDigest(snapshot);
+    this.pinned.set(digest, { snapshot, requestedAt: this.core.now });
+    // If this node lacks the requested snapshot, send the beginning of the newest one.
+    const isAvailable = digest === message.digest && message.part < snapshot.parts.length;
+    const [part, at] = isAvailable ? [message.part, message.at] : [0, 0];
+    this.core.out.send(from.kiosk, toSnapshotPage(snapshot, part, at, message.bytes));
   }
 
   onPage(from: Identity, message: MessageOf<'snapshot-page'>): void {
@@ -98,13 +96,12 @@ export class SnapshotExchange {
       this.download = null;
       return;
     }
-    const { slot, hash, parts: partCount, kind, part, at, size, bytes } = message;
+    const { digest, slot, hash, parts: partCount, kind, part, at, size, bytes } = message;
     // The peer has sent the beginning of another snapshot, so start over with that one.
-    if (slot !== this.download.slot && part === 0 && at === 0)
-      this.download = { ...this.download, slot, hash, partCount, parts: [], chunks: [] };
+    if (digest !== this.download.digest && part === 0 && at === 0)
+      this.download = { ...this.download, digest, slot, hash, partCount, parts: [], chunks: [] };
     const { download } = this;
-    // Never mix parts of different snapshots. Two snapshots of the same slot can differ if a node's state has diverged.
-    if (slot !== download.slot || partCount !== download.partCount || hash !== download.hash) return;
+    if (digest !== download.digest) return;
     // Ignore a chunk that is not the next one, such as a duplicate.
     if (part !== download.parts.length || at !== totalLength(download.chunks) || bytes.length === 0) return;
     this.chunkSizer.onArrival(this.core.now - download.requestedAt, this.election.estimateRoundTripMs(from.kiosk));
@@ -115,8 +112,13 @@ export class SnapshotExchange {
       return;
     }
     this.download = null;
+    const snapshot = { slot: download.slot, hash: download.hash, parts: download.parts };
+    if (computeDigest(snapshot) !== digest || !this.core.config.canRestore(snapshot)) {
+      this.rejectedAt.set(from.kiosk, this.core.now);
+      return;
+    }
     this.core.installing = true;
-    this.core.out.install({ slot: download.slot, hash: download.hash, parts: download.parts });
+    this.core.out.install(snapshot);
   }
 
   onDisconnected(kiosk: KioskId): void {
@@ -125,7 +127,7 @@ export class SnapshotExchange {
 
   tick(): void {
     const { now } = this.core;
-    for (const [slot, { requestedAt }] of this.pinned) if (now - requestedAt > SNAPSHOT_RETENTION_MS) this.pinned.delete(slot);
+    for (const [digest, { requestedAt }] of this.pinned) if (now - requestedAt > SNAPSHOT_RETENTION_MS) this.pinned.delete(digest);
     const { download } = this;
     if (
       download === null ||
@@ -144,7 +146,7 @@ export class SnapshotExchange {
     const at = totalLength(download.chunks);
     this.core.out.send(download.from!, {
       t: 'snapshot-request',
-      slot: download.slot,
+      digest: download.digest,
       part: download.parts.length,
       at,
       bytes: this.chunkSizer.bytes,
@@ -152,7 +154,24 @@ export class SnapshotExchange {
   }
 }
 
-const EMPTY_DOWNLOAD = { from: null, slot: 0, hash: '', partCount: 0, requestedAt: 0 };
+const EMPTY_DOWNLOAD = { from: null, digest: '', slot: 0, hash: '', partCount: 0, requestedAt: 0 };
+
+/** Returns the page with up to `length` bytes of a part, from offset `at`. */
+export function toSnapshotPage(snapshot: Snapshot, part: number, at: number, length: number): MessageOf<'snapshot-page'> {
+  const { slot, hash, parts } = snapshot;
+  const { kind, bytes } = parts[part]!;
+  const whole = { digest: computeDigest(snapshot), slot, hash, parts: parts.length };
+  return { t: 'snapshot-page', ...whole, part, kind, size: bytes.length, at, bytes: bytes.subarray(at, at + length) };
+}
+
+/** The digests of snapshots and of their parts. Neither ever changes, and successive snapshots share most parts. */
+const digests = new WeakMap<Snapshot | Uint8Array, string>();
+
+function computeDigest(snapshot: Snapshot): string {
+  const cached = (key: Snapshot | Uint8Array, compute: () => string) => digests.get(key) ?? digests.set(key, compute()).get(key)!;
+  const describe = ({ kind, bytes }: SnapshotPart) => [kind, cached(bytes, () => hashBytes(bytes))];
+  return cached(snapshot, () => hashText(JSON.stringify([snapshot.slot, snapshot.hash, snapshot.parts.map(describe)])));
+}
 
 function totalLength(pieces: readonly Uint8Array[]): number {
   return pieces.reduce((sum, { length }) => sum + length, 0);

@@ -64,6 +64,8 @@ export const FORWARD_RETRY_MAX_MS: Millis = 8_000;
 export const FORWARD_COMMANDS_MAX = 16;
 /** An old snapshot is kept for this long after the last request for it, so that an interrupted transfer can resume. */
 export const SNAPSHOT_RETENTION_MS: Millis = 10 * 60_000;
+/** A peer whose snapshot was unusable is not asked for one again for this long. */
+export const SNAPSHOT_RETRY_MS: Millis = 10_000;
 /** The interval at which the votes observed from peers are journaled. */
 export const SAVE_VOTES_INTERVAL_MS: Millis = 1_000;
 /** A leader hands leadership over to another member if a journal write takes longer than this. */

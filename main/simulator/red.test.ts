@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import type { EngineRules } from '../engine';
 import type { JournalRecord } from '../log/journal';
-import { BOOTSTRAP_RECORD, FIRST_LOG_ID, sendInvalidVotes, snapshotPage, TestReplica } from '../paxos/cluster.fixtures';
+import { BOOTSTRAP_RECORD, FIRST_LOG_ID, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from '../paxos/cluster.fixtures';
 import { ballot, batch } from '../paxos/fixtures';
 import { type RunOptions, runRandomSimulation } from './run';
 import { sellDuringDispute } from './scenarios/dispute';
@@ -538,7 +538,7 @@ describe('red variants', () => {
       const node = new TestReplica(1, [BOOTSTRAP_RECORD], rules);
       const ownBallot = node.campaign();
       node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
-      for (const part of [0, 1]) node.receive(3, snapshotPage('one', part));
+      node.receive(3, WHOLE_SNAPSHOT_PAGE);
       expect(node.installs).toHaveLength(1);
       node.receive(2, {
         t: 'promise',

@@ -32,6 +32,23 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
     }
   });
 
+  it('S16: a snapshot that cannot be parsed is not saved, and another kiosk supplies a good one', () => {
+    const site = openSite(seed, FREQUENT_SNAPSHOTS);
+    site.isolate(3);
+    for (let sale = 0; sale < 40; sale += 1) awaitResult(site, site.buy(1, 1));
+    site.run(500);
+    const { disk } = site.kiosk(3);
+    const previousSnapshot = disk.snapshot;
+    site.kiosk(1).disk.snapshot!.parts[0]!.bytes.fill(0);
+    site.heal();
+    site.cut(2, 3, true);
+    waitUntil(site, () => site.messageCounts.has('snapshot-page'));
+    site.run(1_000);
+    expect(disk.snapshot).toBe(previousSnapshot);
+    site.heal();
+    waitUntil(site, () => site.soldCount(3) === 40, 5_000);
+  });
+
   it('S18: a snapshot contains the table of requests', () => {
     const site = openSite(seed, FREQUENT_SNAPSHOTS);
     const sale = site.buy(1, 2, 'first');
