@@ -136,7 +136,7 @@ class HistoryReader {
     }
     const { added, notes } = this.verifier.addOfflineSales(end.offline);
     this.offline = added;
-    this.notes.push(...notes.map((note) => toEnglish(describeReconciliationNote(note))));
+    this.notes.push(...notes.map((note) => toEnglish(describeReconciliationNote(note))), ...this.verifier.overbooking.map(toEnglish));
     for (const kiosk of this.verifier.reserveHolders)
       if (kiosk !== this.source.kiosk) this.notes.push(`kiosk ${kiosk} holds a reserve, and may have offline sales that are not included`);
     const { totals } = this.verifier;

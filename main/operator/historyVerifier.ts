@@ -7,6 +7,7 @@ import type { Enrolment } from '../../shared/domain/enrolment';
 import { countHeld } from '../../shared/domain/holds';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import type { ReconciliationNote, ReserveSale } from '../../shared/domain/reserves';
+import type { LocalizedMessage } from '../../shared/i18n/messages';
 import { formatLogEntry } from '../client/format';
 import { canonicalJson } from '../hash';
 import { toLogEntryView } from '../history/logEntryView';
@@ -126,6 +127,11 @@ export class HistoryVerifier {
     return [...new Set(this.tickets.reserves.open.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
   }
 
+  /** A message for each event that has too few tickets for its holds. */
+  get overbooking(): readonly LocalizedMessage[] {
+    return this.tickets.inventory.describeOverbooking();
+  }
+
   get currency(): string {
     return this.tickets.venueSettings?.currency ?? NO_CURRENCY;
   }
@@ -151,7 +157,8 @@ export class HistoryVerifier {
       generation: tickets.memberships.at(-1)?.generation ?? 0,
       events: tickets.events().map((event) => {
         const { id, name, capacity, sold, downward = false } = event;
-        return { id, name, capacity, sold, remaining: event.remaining + countHeld(event), downward };
+        const heldCount = countHeld(event) - tickets.inventory.get(id)!.missingForHolds;
+        return { id, name, capacity, sold, remaining: event.remaining + heldCount, downward };
       }),
       sales,
       returned: this.refundedTickets,

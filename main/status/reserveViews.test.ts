@@ -24,7 +24,7 @@ it('has one alarm for a sale of a lost event, until it is entered', () => {
   expect(alarmCodes(office)).toEqual(['note_event_lost']);
   office.execute({ op: 'event', action: { kind: 'create', event: event('cup', 2) } });
   office.execute({ op: 'import', sale });
-  expect(alarmCodes(office)).toEqual([]);
+  expect(alarmCodes(office)).toEqual(['note_capacity_raised']);
   expect(office.tickets.events()[1]).toMatchObject({ capacity: 4, sold: 1, remaining: 2 });
 });
 

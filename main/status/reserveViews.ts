@@ -29,7 +29,7 @@ function getIncidentTime({ note, at }: Tickets['reserves']['alarms'][number]): n
   return 'otherScan' in note ? Math.max(note.scan.at, note.otherScan.at) : note.scan.at;
 }
 
-/** Returns the unresolved problems with offline sales and scans, oldest first, followed by the lost reserves. */
+/** Returns the unresolved problems with offline sales and scans, oldest first, followed by overbooked events and lost reserves. */
 export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]): readonly LocalizedMessage[] {
   return [
     ...tickets.reserves.alarms
@@ -37,6 +37,7 @@ export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveVi
       .sort((a, b) => getIncidentTime(a) - getIncidentTime(b))
       .map(({ note }) => ('scan' in note ? { ...note, event: tickets.inventory.get(note.event)?.spec.name ?? note.event } : note))
       .map((note) => describeReconciliationNote(note, tickets.venueSettings?.timeZone)),
+    ...tickets.inventory.describeOverbooking(),
     ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => localized('reserve_lost', id, kiosk)),
   ];
 }

@@ -2,6 +2,7 @@ import type { HeldBackRanges } from '../../shared/commands/recover';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, getSalesEndTime, isOver, sortByDate } from '../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../shared/domain/site';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { PoolState } from '../log/snapshot';
 import { Holds } from './holds';
@@ -74,7 +75,12 @@ export class Pool {
 
   /** The number of tickets for sale, including those that are lent to reserves. */
   get remaining(): number {
-    return this.available + this.lent;
+    return Math.max(0, this.freeCount + this.lent - this.holds.ticketCount);
+  }
+
+  /** How many held tickets do not exist. It is 0 unless a late report or a recovery has taken free tickets that the holds relied on. */
+  get missingForHolds(): number {
+    return Math.max(0, this.holds.ticketCount - this.freeCount - this.lent);
   }
 
   /** The number of tickets that can be sold without recalling a reserve. */
@@ -539,6 +545,13 @@ export class Inventory {
       const pool = this.get(event);
       return upTo > 0 ? [{ event, upTo }] : pool?.spec.keep ? [{ event, upTo: pool.lastTakenNumber }] : [];
     });
+  }
+
+  /** Returns an alarm for each event that has too few tickets for its holds. */
+  describeOverbooking(): LocalizedMessage[] {
+    return this.pools.flatMap(({ spec, missingForHolds }) =>
+      missingForHolds > 0 ? [localized('holds_short', spec.name, missingForHolds)] : [],
+    );
   }
 
   /** Returns a hold and its pool, or null if the hold has ended. */

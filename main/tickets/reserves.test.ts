@@ -143,6 +143,13 @@ describe('a reported sale', () => {
     expect(office.admit('3.1002', 3)).toMatchObject({ reason: 'unknown_sale' });
   });
 
+  it('that is missing from its report keeps its number out of sale if a gate has admitted it', () => {
+    const office = new TestBoxOffice();
+    office.admit('3.1001', 2);
+    expect(office.settle([])).toMatchObject({ freed: [{ tickets: [1, 3, 4, 5, 6, 7, 8, 9, 10] }] });
+    expect(office.execute(buy('a', '2 match'))).toMatchObject({ items: [{ tickets: [1, 3] }] });
+  });
+
   it('gets another name and an alarm if a restored disk has sold it again', () => {
     const office = new TestBoxOffice();
     const duplicate = { ...office.sellOffline('a', '1 match'), requestId: 'b', secret: 8 };

@@ -6,6 +6,8 @@ const PRIORITY: Readonly<Record<ReconciliationNote['kind'], number>> = {
   admitted_twice: 0,
   admitted_invalid: 0,
   event_lost: 1,
+  holds_short: 1,
+  capacity_raised: 1,
   repeated: 2,
   request_cancelled: 3,
   event_cancelled: 4,

@@ -105,6 +105,8 @@ const reconciliationNoteSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['request_cancelled', 'price_changed', 'shift_closed', 'clerk_disabled']), sale }),
   /** `event_lost` means that the event was lost in a recovery, so the sale can't be recorded. */
   z.strictObject({ kind: z.enum(['event_cancelled', 'event_closed', 'event_lost', 'quota_exceeded']), sale, event: nameIdSchema }),
+  /** The sale's tickets were written off, and have since been held for customers, or removed by lowering the capacity. */
+  z.strictObject({ kind: z.enum(['holds_short', 'capacity_raised']), sale, event: nameIdSchema }),
   /** An offline gate admitted a ticket (`scan`) for which the log already has another admission (`otherScan`). */
   z.strictObject({ kind: z.literal('admitted_twice'), ...scannedFields, otherScan: scanSchema }),
   /** An offline gate admitted a ticket that was refunded, or that is invalid for another reason. */

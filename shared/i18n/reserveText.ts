@@ -26,6 +26,10 @@ export function describeReconciliationNote(note: ReconciliationNote, timeZone = 
       return localized('note_event_closed', note.sale, note.event);
     case 'quota_exceeded':
       return localized('note_quota_exceeded', note.sale, note.event);
+    case 'holds_short':
+      return localized('note_holds_short', note.sale, note.event);
+    case 'capacity_raised':
+      return localized('note_capacity_raised', note.sale, note.event);
     case 'clerk_disabled':
       return localized('note_clerk_disabled', note.sale);
     case 'admitted_twice': {

@@ -62,7 +62,7 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
 };
 
 /** The kinds of notes that raise an alarm for the manager. */
-const ALARM_KINDS: ReadonlySet<ReconciliationNote['kind']> = new Set(['sold_twice', 'repeated', 'request_cancelled']);
+const ALARM_KINDS: ReadonlySet<ReconciliationNote['kind']> = new Set(['sold_twice', 'repeated', 'request_cancelled', 'capacity_raised']);
 
 /** Records the offline sales of a reserve. No sale is refused, because customers already hold the tickets. The command is idempotent. */
 export const settle: CommandHandler<SettleCommand> = {
@@ -119,11 +119,13 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, own: boolean,
   const items = offlineSale.items.map(({ event, category, price, tickets }) => {
     const pool = inventory.get(event)!;
     const categoryIndex = pool.ensureCategory(category, price);
+    const { capacity } = pool.spec;
     pool.addSoldCount(categoryIndex, tickets.length);
     for (const number of tickets) {
       const other = markNumberSold(state, pool, number);
       if (other !== null) notes.push({ kind: 'sold_twice', sale: recordedId, other: formatSaleId(other), event, number });
     }
+    if (pool.spec.capacity > capacity) notes.push({ kind: 'capacity_raised', sale: recordedId, event });
     return { pool, categoryIndex, price, tickets };
   });
   // Check that the shift number still refers to this clerk's shift at this kiosk. A recovery may have discarded the original shift, and the
@@ -219,6 +221,7 @@ function describeChanges({ shifts, clerks }: State, record: Sale): Reconciliatio
     if (wasClosed) notes.push({ kind: 'event_closed', sale, event });
     if (items.some((item) => item.pool === pool && pool.exceedsQuota(item.categoryIndex)))
       notes.push({ kind: 'quota_exceeded', sale, event });
+    if (pool.missingForHolds > 0) notes.push({ kind: 'holds_short', sale, event });
   }
   if (clerks.get(record.clerk)?.active === false) notes.push({ kind: 'clerk_disabled', sale });
   return notes;

@@ -105,6 +105,8 @@ export class Model {
   private readonly clerks = new Map<string, { isManager: boolean; active: boolean }>();
   private readonly shifts = new Map<number | null | undefined, { readonly owner: string; open: boolean; cash: number }>();
   private readonly reserves = new Map<string, { readonly kiosk: number; open: boolean }>();
+  /** The tickets that an operator has declared unsold, each as "kiosk event number". The kiosk may still report them as sold. */
+  private readonly writtenOff = new Set<string>();
   /** The link key and the signing key of each enrolled kiosk. */
   private readonly keys = new Map<number, readonly string[]>();
   private readonly everMembers = new Set<number>();
@@ -563,6 +565,15 @@ export class Model {
         const isOwn = this.event(ticket).lent.get(ticket.number) === command.reserve;
         assertRule(isOwn, 'no ticket twice', `ticket ${ticket.event} ${ticket.number} is freed, but is not in reserve ${command.reserve}`);
         this.event(ticket).free(ticket.number);
+        if (command.op !== 'write-off') continue;
+        const isUnsold =
+          command.soldUpTo !== 'stolen' && command.soldUpTo.some(({ event, upTo }) => event === ticket.event && upTo < ticket.number);
+        assertRule(
+          isUnsold,
+          'no ticket twice',
+          `ticket ${ticket.event} ${ticket.number} is freed, but the operator did not call it unsold`,
+        );
+        this.writtenOff.add(`${this.reserves.get(command.reserve)!.kiosk} ${ticket.event} ${ticket.number}`);
       }
       const reserve = this.reserves.get(command.reserve);
       if (reserve !== undefined && (command.op === 'write-off' || command.last)) reserve.open = false;
@@ -578,12 +589,12 @@ export class Model {
     for (const loggedSale of sales) {
       const { sale: id, requestId, kiosk, clerk, items, payment, ...rest } = submitted.find(({ sale }) => sale === loggedSale.sale)!;
       assertRule(!this.sales.has(id), 'reported once', `sale ${id} enters the log twice`);
+      const conflicts = new Set<string | null>();
       for (const ticket of listTickets(items)) {
-        const { lent, sold } = this.event(ticket);
-        const isOwn = this.reserves.get(lent.get(ticket.number) ?? '')?.kiosk === kiosk;
+        const isLent = this.reserves.get(this.event(ticket).lent.get(ticket.number) ?? '')?.kiosk === kiosk;
+        const isOwn = isLent || this.writtenOff.has(`${kiosk} ${ticket.event} ${ticket.number}`);
         assertRule(isOwn, 'no ticket twice', `sale ${id} has ticket ${ticket.event} ${ticket.number}, which is not lent to kiosk ${kiosk}`);
-        lent.delete(ticket.number);
-        sold.set(ticket.number, id);
+        conflicts.add(this.event(ticket).report(ticket.number, id));
       }
       // The kiosk may have sent the request before it went offline. If that attempt made a sale, the offline sale can replace it.
       const earlierRequest = this.requests.get(requestId);
@@ -594,6 +605,15 @@ export class Model {
           isOwn && this.cancel({ requestId: '', target: requestId, incarnation: earlierRequest.sale?.owner }).ok,
           'replaced',
           `sale ${id} must not replace sale ${note.other}`,
+        );
+      }
+      if (items.some((item) => this.event(item).surplus + this.countLent(this.event(item)) < 0)) conflicts.add('holds_short');
+      for (const kind of ['sold_twice', 'capacity_raised', 'holds_short']) {
+        const isNoted = notes.some((other) => other.kind === kind && other.sale === id);
+        assertRule(
+          isNoted === conflicts.has(kind),
+          'conflicts listed',
+          `sale ${id} ${isNoted ? 'must not have' : 'lacks'} the note ${kind}`,
         );
       }
       const shift = this.shifts.get(rest.shift)?.owner === `${kiosk} ${clerk}` ? rest.shift : null;
@@ -652,7 +672,7 @@ export class Model {
   }
 
   private remaining(event: ModelEvent): number {
-    return event.available() + this.countLent(event);
+    return Math.max(0, event.surplus + this.countLent(event));
   }
 
   private event({ event }: { readonly event: string }): ModelEvent {

@@ -27,6 +27,8 @@ export class ModelEvent {
   readonly sold = new Map<number, string>();
   /** Maps each lent ticket number to the id of its reserve. This includes numbers that stay held back after their reserve has ended. */
   readonly lent = new Map<number, string>();
+  /** The numbers that are in more than one sale, once for each extra sale. */
+  private readonly soldTwice: number[] = [];
   /** The numbers that were removed by lowering the capacity, and that lie below `highest`. */
   private readonly gaps = new Set<number>();
   /** A lower bound on the free numbers, kept only to speed up the search for one. */
@@ -44,8 +46,16 @@ export class ModelEvent {
   /** The number of tickets that can be sold without recalling a reserve, to a customer who has `ownHold` tickets on hold. */
   available(ownHold = 0): number {
     const freeCount = this.capacity - this.sold.size - this.lent.size;
-    const heldCount = [...this.holds.values()].reduce((sum, { n }) => sum + n, 0);
-    return Math.min(freeCount, Math.max(0, freeCount - heldCount) + ownHold);
+    return Math.min(freeCount, Math.max(0, this.surplus) + ownHold);
+  }
+
+  /** The number of tickets that are neither sold, lent nor held. It is negative if the holds exceed the free tickets. */
+  get surplus(): number {
+    return this.capacity - this.sold.size - this.lent.size - this.heldCount;
+  }
+
+  private get heldCount(): number {
+    return [...this.holds.values()].reduce((sum, { n }) => sum + n, 0);
   }
 
   isFree(number: number): boolean {
@@ -62,7 +72,26 @@ export class ModelEvent {
     return numbers.sort((a, b) => a - b);
   }
 
+  /** Records a number that was sold offline, whatever has become of it since. Returns the conflict that this causes, or null. */
+  report(number: number, sale: string): 'sold_twice' | 'capacity_raised' | null {
+    if (this.sold.has(number)) {
+      this.soldTwice.push(number);
+      return 'sold_twice';
+    }
+    const { capacity, highest } = this;
+    // A number above the highest one brings back those in between, which are held back.
+    for (let between = highest + 1; between < number; between += 1) this.lent.set(between, '');
+    this.capacity += this.gaps.delete(number) ? 1 : Math.max(0, number - highest);
+    this.lent.delete(number);
+    this.sold.set(number, sale);
+    return this.capacity > capacity ? 'capacity_raised' : null;
+  }
+
   free(number: number): void {
+    if (this.soldTwice.includes(number)) {
+      this.soldTwice.splice(this.soldTwice.indexOf(number), 1);
+      return;
+    }
     this.sold.delete(number);
     this.lent.delete(number);
     this.lowest = Math.min(this.lowest, number);

@@ -1,9 +1,10 @@
 import { commandSchema } from '../../../shared/commands';
 import type { BuyCommand } from '../../../shared/commands/buy';
 import type { ReserveSale } from '../../../shared/domain/reserves';
+import type { AppliedEntry } from '../../log/appliedEntry';
 import type { Value } from '../../log/values';
 import { ALPHA, NO_OP } from '../../paxos';
-import { member } from '../../paxos/fixtures';
+import { ballot, member } from '../../paxos/fixtures';
 import { batch, bootstrap, buy, event } from '../fixtures';
 import { Ledger } from '../ledger';
 import { Tickets } from '../tickets';
@@ -14,6 +15,7 @@ const HOLDER = { incarnation: 'incarnation1' };
 /** A test site with 100 tickets, of which 1-10 are in kiosk 1's reserve. The state is restored from a snapshot after every entry. */
 export class TestBoxOffice {
   tickets = new Tickets();
+  readonly entries: AppliedEntry[] = [];
   readonly ledger = new Ledger(() => this.tickets, []);
   /** A copy of the reserve as it was when kiosk 1 went offline. */
   private readonly reserve;
@@ -31,9 +33,11 @@ export class TestBoxOffice {
   }
 
   apply(value: Value) {
-    const [result] = this.tickets.apply(this.tickets.applied + 1, value);
+    const slot = this.tickets.applied + 1;
+    const results = this.tickets.apply(slot, value);
+    this.entries.push({ slot, ballot: ballot(1), value, results, hash: this.tickets.hash });
     this.tickets = new Tickets(this.tickets.snapshot());
-    return result;
+    return results[0];
   }
 
   execute(fields: object) {

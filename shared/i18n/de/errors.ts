@@ -149,6 +149,12 @@ export const errors: Catalogue['errors'] = {
   note_event_closed: (sale, event) => `der Verkauf für ${event} wurde inzwischen geschlossen; Verkauf ${sale} ist trotzdem gültig`,
   note_quota_exceeded: (sale, event) =>
     `für ${event} wurde inzwischen ein Kontingent gesetzt; Verkauf ${sale} überschreitet es und ist gültig`,
+  note_holds_short: (sale, event) =>
+    `Verkauf ${sale} ist gültig, lässt aber zu wenige Tickets für die Reservierungen für ${event} übrig; verständigen Sie die Leitung`,
+  note_capacity_raised: (sale, event) =>
+    `die Kapazität von ${event} wurde inzwischen gesenkt und musste für Verkauf ${sale} wieder erhöht werden; senken Sie sie erneut oder erstatten Sie Tickets`,
+  holds_short: (event, missing) =>
+    `${event} ist überbucht: die Reservierungen übersteigen die unverkauften Tickets um ${missing}; geben Sie eine Reservierung frei, erstatten Sie Tickets oder erhöhen Sie die Kapazität`,
   note_clerk_disabled: (sale) => `der Zugang, mit dem Verkauf ${sale} gemacht wurde, wurde inzwischen gesperrt; der Verkauf ist gültig`,
   note_admitted_twice: (number, event, sale, first, firstAt, second, secondAt) =>
     `Ticket ${number} für ${event} (Verkauf ${sale}) wurde zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${formatTime(firstAt)} und an Kiosk ${second} um ${formatTime(secondAt)}`,

@@ -167,6 +167,12 @@ export const errors = {
   note_event_cancelled: (sale: string, event: string) => `${event} was cancelled meanwhile; sale ${sale} is on the list of refunds`,
   note_event_closed: (sale: string, event: string) => `sales for ${event} were closed meanwhile; sale ${sale} is valid all the same`,
   note_quota_exceeded: (sale: string, event: string) => `a quota for ${event} was set meanwhile; sale ${sale} exceeds it, and is valid`,
+  note_holds_short: (sale: string, event: string) =>
+    `sale ${sale} is valid, but leaves too few tickets for the holds of ${event}; tell a manager`,
+  note_capacity_raised: (sale: string, event: string) =>
+    `the capacity of ${event} was lowered meanwhile, and had to be raised again for sale ${sale}; lower it again, or refund tickets`,
+  holds_short: (event: string, missing: number) =>
+    `${event} is overbooked: its holds exceed the unsold tickets by ${missing}; release a hold, refund tickets or raise the capacity`,
   note_clerk_disabled: (sale: string) => `the clerk of sale ${sale} was disabled meanwhile; the sale is valid`,
   note_admitted_twice: (
     number: number,
