@@ -1,6 +1,6 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { SettingsFile } from '../main/requests/settings';
 import { DEFAULT_SETTINGS } from '../shared/api/defaults';
 import { ROOT } from './app';
 import { Etcd } from './etcd';
@@ -114,9 +114,8 @@ async function measurePrintMode(folder: string, { passes, seconds, baseline }: O
   for (const checkout of baseline === undefined ? [ROOT] : [ROOT, baseline]) {
     const site = await Site.create(path.join(folder, `${sites.length}`), KIOSK_COUNT, checkout);
     for (const kiosk of site.nodes) {
-      // The baseline checkout may be older, but every version reads this settings file.
-      mkdirSync(site.files.dataFolder(kiosk));
-      writeFileSync(path.join(site.files.dataFolder(kiosk), 'window.json'), JSON.stringify({ ...DEFAULT_SETTINGS, printsAtOnce }));
+      const settings = await SettingsFile.open(site.files.dataFolder(kiosk), console.error);
+      await settings.set({ ...DEFAULT_SETTINGS, printsAtOnce });
     }
     const pages = await Promise.all(site.nodes.map((kiosk) => Page.open(site, kiosk)));
     sites.push({ site, pages });

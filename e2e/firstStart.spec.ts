@@ -9,6 +9,7 @@ import { type Installation, readInstallation, writeInstallation } from '../main/
 import { computeZoomFactor } from '../main/window/layout';
 import { buildUnitFile, SYSTEMD_UNIT } from '../main/window/setup/supervisor';
 import { findFreePorts } from '../scripts/ports.mjs';
+import { DATA_FORMAT } from '../shared/constants';
 import { localized } from '../shared/i18n/messages';
 import { resolveTestPage } from './harness/chromium';
 import { Cluster, expect, killApp, onlyInElectron, START_TIMEOUT_MS } from './harness/cluster';
@@ -45,7 +46,7 @@ class Machine {
   async install(changes: Partial<Installation> = {}): Promise<void> {
     await cp(this.cluster.siteFolder, path.join(this.quorumHome, 'e2e'), { recursive: true });
     const choices = { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false };
-    await writeInstallation({ version: 2, site: 'e2e', kiosk: 1, ...choices, metrics: null, ...changes }, this.quorumHome);
+    await writeInstallation({ version: DATA_FORMAT, site: 'e2e', kiosk: 1, ...choices, metrics: null, ...changes }, this.quorumHome);
   }
 
   get quorumHome(): string {
@@ -199,11 +200,10 @@ test('a site is created by touch and sells, and its backup is restored by touch 
   expect((await call(restoredPage, 'view')).events).toMatchObject([{ remaining: 42 }]);
 });
 
-test('a machine of version 0.1.0 says why it asks, and joins a site by touch; the next start asks nothing', async ({ machine }) => {
-  await machine.install({ version: 1 });
+test('a machine joins a site by touch; the next start asks nothing', async ({ machine }) => {
   machine.cluster.launchHeadless(1);
   const { app, page } = await machine.start();
-  await expect(page.getByText('This machine has data of site e2e from version 0.1.0')).toBeVisible({ timeout: START_TIMEOUT_MS });
+  await expect(page.getByRole('button', { name: /^Join/ })).toBeVisible({ timeout: START_TIMEOUT_MS });
   await expect.poll(() => machine.cluster.ask(1, { op: 'show' }).catch(() => null)).toMatchObject({ confirmed: true });
   const { code, addresses } = JSON.parse(await runProgram('client', ...machine.cluster.kioskArgs(1), '--json', 'invite'));
   // The address is typed only if mDNS does not find the site.

@@ -18,7 +18,7 @@ test.use({ site: ['--event', 'match=100:1200'] });
 
 test('the keyboard is enough to sell and print, but a scanner sells nothing; the console answers like the client', async ({ soloSite }) => {
   const { page } = await openSoloKiosk(soloSite);
-  for (const code of ['QK21A4', '0012345678905', '4A5']) {
+  for (const code of ['QK31A4', '0012345678905', '4A5']) {
     await scanBarcode(page, code);
     await expect(page.getByTestId('quantity')).toHaveAttribute('data-none', 'true');
     await expect(resultPanel(page)).toHaveAttribute('data-state', 'idle');
@@ -49,7 +49,7 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
     'buy 999 --id many',
     'buy 1 opera --id none',
     'void 99.1 --id gone',
-    'verify QK2NONSENSE',
+    'verify QK3NONSENSE',
     'show match --last 2',
     'show',
     'nonsense',

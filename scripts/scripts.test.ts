@@ -3,7 +3,9 @@ import { once } from 'node:events';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { Store } from '../main/storage';
 import { APP_VERSION } from '../main/version';
+import { DATA_FORMAT } from '../shared/constants';
 import { tempPath } from '../shared/testing/folder';
 import { skipOnWindows } from '../shared/testing/platform';
 import { encodeIcns, encodeIco } from './dist/icons.mjs';
@@ -11,7 +13,7 @@ import { chooseTargets } from './dist/targets.mjs';
 import { isNodeSupported } from './setup/dependencies.mjs';
 import { packageName } from './setup/libraries.mjs';
 import { isAlive, withLock } from './setup/lock.mjs';
-import { archiveOldDemo, lockDemo } from './start/demo.mjs';
+import { isDemoOfOtherVersion, lockDemo, setDemoAside } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
 import { forwardErrors, isNoise } from './start/electron.mjs';
 import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sumCounts, type TestOutcome } from './test/counts.mjs';
@@ -86,21 +88,25 @@ it.for([
 });
 
 describe('npm start', () => {
-  it('sets a demo site of version 0.1.0 aside with its data, and leaves a current one alone', async () => {
-    await mkdir(tempPath('kiosk-1'));
-    await writeFile(tempPath('start.pid'), '1');
-    await writeFile(tempPath('site.json'), JSON.stringify({ kiosks: [{ id: 1, keys: {} }] }));
-    archiveOldDemo(tempPath());
-    expect(await readdir(tempPath())).toContain('site.json');
-    await writeFile(tempPath('site.json'), JSON.stringify({ kiosks: [{ id: 1 }] }));
-    archiveOldDemo(tempPath());
-    expect((await readdir(tempPath(), { recursive: true })).sort()).toEqual([
-      '0.1.0',
-      path.join('0.1.0', 'kiosk-1'),
-      path.join('0.1.0', 'site.json'),
-      'start.pid',
-    ]);
-  });
+  it.each([undefined, DATA_FORMAT + 1])(
+    'sets a demo site of format %s aside with its data, and leaves a current one alone',
+    async (version) => {
+      vi.stubEnv('QUORUM_HOME', tempPath());
+      for (const name of ['demo-1', 'demo-2']) {
+        lockDemo();
+        expect(isDemoOfOtherVersion()).toBe(false);
+        await (
+          await Store.open({ folder: tempPath('demo', 'kiosk-2'), marksFolder: tempPath('marks'), kiosk: 2, uid: 'uid00000' })
+        ).close();
+        expect(isDemoOfOtherVersion()).toBe(false);
+        await writeFile(tempPath('demo', 'kiosk-2', 'journal.exists'), JSON.stringify({ version }));
+        expect(isDemoOfOtherVersion()).toBe(true);
+        const files = await readdir(tempPath('demo'), { recursive: true });
+        expect(setDemoAside()).toBe(tempPath('_former', name));
+        expect(await readdir(tempPath('_former', name), { recursive: true })).toEqual(files.filter((file) => file !== 'start.pid'));
+      }
+    },
+  );
 
   it('runs once per demo folder, and takes over from a killed one', async () => {
     vi.stubEnv('QUORUM_HOME', tempPath());

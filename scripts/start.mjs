@@ -10,7 +10,18 @@ import { isRunning, wasKilled } from './setup/processes.mjs';
 import { exitWithError, log, SetupError } from './setup/report.mjs';
 import { isFallbackRuntime, runtimeVersion } from './setup/runtime.mjs';
 import { setup } from './setup.mjs';
-import { ALL_KIOSKS, DEMO_KIOSKS, demoFolder, fetchMembers, findBusyPorts, lockDemo, makeDemoSite, renewSeason } from './start/demo.mjs';
+import {
+  ALL_KIOSKS,
+  DEMO_KIOSKS,
+  demoFolder,
+  fetchMembers,
+  findBusyPorts,
+  isDemoOfOtherVersion,
+  lockDemo,
+  makeDemoSite,
+  renewSeason,
+  setDemoAside,
+} from './start/demo.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 import { electronCommand, forwardErrors, pictureFile } from './start/electron.mjs';
 
@@ -207,6 +218,11 @@ async function assertPortsFree(site, kiosks = DEMO_KIOSKS) {
   );
 }
 
+async function assertDemoStopped() {
+  const site = path.join(demoFolder(), 'site.json');
+  if (existsSync(site)) await assertPortsFree(site, ALL_KIOSKS);
+}
+
 async function main() {
   const { values: options } = parseOptions('npm start', HELP, { options: { reset: { type: 'boolean' }, yes: { type: 'boolean' } } });
   const isHeadless = !hasDisplay();
@@ -218,9 +234,13 @@ async function main() {
       log('Nothing was changed.');
       return;
     }
-    if (existsSync(path.join(demoFolder(), 'site.json'))) await assertPortsFree(path.join(demoFolder(), 'site.json'), ALL_KIOSKS);
+    await assertDemoStopped();
     rmSync(demoFolder(), { recursive: true, force: true });
     log('The demo site was deleted.');
+    releaseLock = lockDemo();
+  } else if (isDemoOfOtherVersion()) {
+    await assertDemoStopped();
+    log(`Another version made the demo site, and this one can't read it. It was moved to ${setDemoAside()}.`);
     releaseLock = lockDemo();
   }
   const { site, isNew } = makeDemoSite();

@@ -10,6 +10,7 @@ const STATUS = {
   claims: false,
   serves: false,
   connected: true,
+  reaches: [],
   content: true,
   chosen: 4,
   applied: 4,

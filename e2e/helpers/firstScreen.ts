@@ -76,10 +76,7 @@ export interface RestoreOptions extends FlowOptions {
   readonly backup: RegExp;
   /** Whether the backup is in a folder that has to be chosen. The caller must answer the system's dialog. */
   readonly browse?: boolean;
-  /**
-   * The values from the old site's recovery sheet. Omit the code when restoring a data folder, and the fingerprint when restoring data of
-   * version 0.1.0.
-   */
+  /** The values from the old site's recovery sheet. Omit them when restoring a data folder. */
   readonly sheet: Partial<SheetCodes>;
   /** For each event's name, the last ticket number that is known to have been sold. */
   readonly lastSeen?: Readonly<Record<string, number>>;

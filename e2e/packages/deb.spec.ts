@@ -4,6 +4,7 @@ import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import { writeInstallation } from '../../main/site/installation';
 import { withTimeout } from '../../main/timeout';
+import { DATA_FORMAT } from '../../shared/constants';
 import { Hosts } from '../harness/hosts';
 import { execOutput, runProgram, TestProcess } from '../harness/process';
 import { BUILD_TIMEOUT_MS, RELEASE_FOLDER, runDist } from './release';
@@ -52,7 +53,7 @@ class Installation {
     const home = path.join(this.home(1), 'data');
     await cp(this.folder, path.join(home, SITE), { recursive: true });
     const choices = { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false };
-    await writeInstallation({ version: 2, site: SITE, kiosk: 1, ...choices, metrics: null }, home);
+    await writeInstallation({ version: DATA_FORMAT, site: SITE, kiosk: 1, ...choices, metrics: null }, home);
     await this.user.chown(this.home(1));
     await this.start(1);
   }

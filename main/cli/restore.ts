@@ -2,13 +2,13 @@ import os from 'node:os';
 import path from 'node:path';
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
-import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
+import { listPinnedEnrolments } from '../../shared/domain/site';
 import { formatReport } from '../operator/audit';
 import { readCodeFile } from '../operator/encryptedFile';
 import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
 import { checkEmpty, checkSoldUpTo, type RestoreOptions, type RestoreResult, restore } from '../operator/restore';
 import { isUnfinished } from '../operator/source';
-import { loadTrustAnchor, NO_TRUST_ANCHOR, NO_TRUST_ANCHOR_MESSAGES } from '../operator/trustAnchor';
+import { loadTrustAnchor, NO_TRUST_ANCHOR, NO_TRUST_ANCHOR_MESSAGE } from '../operator/trustAnchor';
 import { BASE_PORT, writeKioskFiles } from '../site/create';
 import { dataFolder } from '../site/folders';
 import { formatFingerprint } from '../site/keys';
@@ -33,8 +33,7 @@ export function defineSubcommand(command: Command, installedSite?: string): void
         'then the others with empty data folders, and add them again. Old kiosks that turn up later do not sell, and say what to do. ' +
         "Don't use this to test a backup: the restored kiosk sells. Use audit for that.\n\n" +
         'If the keys are lost too, give --site a site.json that does not exist yet, --fingerprint, and a kiosk number that the site has ' +
-        'never used. That kiosk gets new keys, and the others join it anew. The same happens with a site.json of version 0.1.0, which is ' +
-        'replaced. Printed tickets stay valid.\n\n' +
+        'never used. That kiosk gets new keys, and the others join it anew. Printed tickets stay valid.\n\n' +
         'THE BACKUP DOES NOT HAVE LATER SALES. So that these tickets are not sold twice, give the highest ticket number of each event ' +
         'that anybody has seen since the backup: on a ticket, a screen or in the printer. The lowest number is sold first, so ' +
         'everything up to that number may be sold, and stays out of sale. (After an earlier recovery the highest is sold first: then ' +
@@ -67,42 +66,36 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options): P
   const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false));
   const request = { backup, code, soldUpTo, nothingSince };
   if (siteFile !== undefined && !(await exists(siteFile)))
-    return restoreWithNewKeys(siteFile, null, kiosk, options, { ...request, anchor: { ...NO_TRUST_ANCHOR, fingerprint } });
+    return restoreWithNewKeys(siteFile, kiosk, options, { ...request, anchor: { ...NO_TRUST_ANCHOR, fingerprint } });
   const location = unwrap(await locateKiosk(kiosk, options));
   const anchor = { ...(await loadTrustAnchor(path.dirname(location.siteFile), location.site)), fingerprint };
   if (listPinnedEnrolments(location.site).length === 0)
-    return restoreWithNewKeys(location.siteFile, location.site, kiosk, options, { ...request, anchor });
+    throw new CommandError(`${location.siteFile} pins no keys: to restore with new keys, give --site a site.json that does not exist yet`);
   printRestoreResult(location.data, unwrap(await restore(location, { ...request, anchor })));
   const otherKiosks = location.site.kiosks.map(({ id }) => id).filter((id) => id !== kiosk);
   const otherSteps = `; then each of kiosks ${otherKiosks.join(', ')} with an empty data folder (or --rejoin), and add_kiosk for each`;
   print(`next: start kiosk ${kiosk}${otherKiosks.length === 0 ? '' : otherSteps}`);
 }
 
-/**
- * Restores a backup as a kiosk with newly generated keys. This is needed if the site file is lost or was written by version 0.1.0.
- * @param oldSite the site file from version 0.1.0, or null if `siteFile` does not exist
- */
+/** Restores a backup as a kiosk with newly generated keys. This is needed if the site file is lost. */
 async function restoreWithNewKeys(
   siteFile: string,
-  oldSite: SiteFile | null,
   kiosk: KioskId,
   options: Options,
   { backup, code, anchor, soldUpTo, nothingSince }: RestoreOptions,
 ): Promise<void> {
   const folder = path.dirname(siteFile);
   if (siteFile !== siteFilePath(folder)) throw new UsageError(`a new site's file must be named ${siteFilePath(folder)}`);
-  const inspected = unwrap(await inspectBackup(backup, code, anchor, oldSite === null ? undefined : folder));
+  const inspected = unwrap(await inspectBackup(backup, code, anchor));
   const { audit, summary } = inspected;
-  if (audit.problems.includes(NO_TRUST_ANCHOR_MESSAGES.new)) throw new CommandError(`${formatReport(audit)}\nnothing was restored`);
+  if (audit.problems.includes(NO_TRUST_ANCHOR_MESSAGE)) throw new CommandError(`${formatReport(audit)}\nnothing was restored`);
   const data = options.data ?? dataFolder(summary.site, kiosk);
   const problem = checkSoldUpTo(audit, soldUpTo, nothingSince) ?? ((await isUnfinished(data)) ? null : await checkEmpty(data));
   if (problem !== null) throw new CommandError(problem);
-  const self = oldSite?.kiosks.find(({ id }) => id === kiosk) ?? { id: kiosk, host: os.hostname(), port: BASE_PORT };
+  const self = { id: kiosk, host: os.hostname(), port: BASE_PORT };
   const restored = unwrap(await restoreAsNewSite(inspected, { self, soldUpTo, data }));
   await writeKioskFiles(folder, restored);
   printRestoreResult(data, restored);
-  if (audit.problems.includes(NO_TRUST_ANCHOR_MESSAGES.old))
-    print('note: the backup is of version 0.1.0, and its signature was not checked');
   const fingerprint = formatFingerprint(summary.uid, listPinnedEnrolments(restored.site)[0]!);
   print(`write these down, for the backups from now on: fingerprint ${fingerprint}, backup code ${restored.keys.backupCode}`);
   print(`next: start kiosk ${kiosk} with --site ${siteFile}; then let the other machines join it`);

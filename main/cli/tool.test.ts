@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { DATA_FORMAT } from '../../shared/constants';
 import { tempPath } from '../../shared/testing/folder';
 import { writeInstallation } from '../site/installation';
 import { findToolArguments } from '../window/commandLine';
@@ -9,7 +10,7 @@ import { runTool } from './tool';
 beforeEach(async () => {
   expect(await cli('site', 'create', tempPath('arena'), '--site', 'arena', '--kiosks', '1')).toMatchObject({ status: 0 });
   const choices = { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false };
-  await writeInstallation({ version: 2, site: 'arena', kiosk: 1, ...choices, metrics: null }, tempPath());
+  await writeInstallation({ version: DATA_FORMAT, site: 'arena', kiosk: 1, ...choices, metrics: null }, tempPath());
 });
 
 async function run(...args: string[]): Promise<{ status: number; text: string }> {
@@ -41,8 +42,8 @@ describe("the operator's programs of an installed kiosk", () => {
   it('use the installed site unless another one is given', async () => {
     const invalidSiteFile = tempPath('code');
     await writeFile(invalidSiteFile, 'x');
-    expect(await run('verify', 'QK2NONSENSE')).toMatchObject({ status: 1, text: expect.stringContaining('NOT VALID') });
-    expect(await run('verify', 'QK2NONSENSE', '--site', invalidSiteFile)).toMatchObject({
+    expect(await run('verify', 'QK3NONSENSE')).toMatchObject({ status: 1, text: expect.stringContaining('NOT VALID') });
+    expect(await run('verify', 'QK3NONSENSE', '--site', invalidSiteFile)).toMatchObject({
       status: 2,
       text: expect.stringContaining(invalidSiteFile),
     });

@@ -1,5 +1,5 @@
 import { installedSiteFile } from '../site/folders';
-import { readInstallation, readOldInstallation } from '../site/installation';
+import { readInstallation } from '../site/installation';
 import { OPERATOR_COMMANDS, runCli } from './program';
 
 /**
@@ -9,6 +9,6 @@ import { OPERATOR_COMMANDS, runCli } from './program';
  */
 export async function runTool(args: readonly string[], home?: string): Promise<number> {
   const current = await readInstallation(home);
-  const installation = (current.ok ? current.value : null) ?? (await readOldInstallation(home));
+  const installation = current.ok ? current.value : null;
   return runCli(OPERATOR_COMMANDS, args, installation === null ? undefined : installedSiteFile(installation.site, home));
 }

@@ -26,9 +26,9 @@ async function verify(code: string, options: { readonly site?: string; readonly 
   const siteFile = options.site ?? demoSiteFile();
   const site = unwrap(await loadSite(siteFile), USAGE_STATUS);
   const keyring = buildKeyring(site, ...site.kiosks.map(({ id }) => unwrap(readKeyring(path.dirname(siteFile), id), USAGE_STATUS)));
-  const verification = verifyCode(code, keyring, site.oldTicketKeys);
+  const verification = verifyCode(code, keyring);
   const result =
-    verification.ok && verification.signer !== null && keyring.trustLevel(verification.signer) === 'stolen'
+    verification.ok && keyring.trustLevel(verification.signer) === 'stolen'
       ? ({ ok: false, reason: 'stolen_signer', ...messageFields('signer_stolen', verification.signer) } as const)
       : verification;
   if (!result.ok) {

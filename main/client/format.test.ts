@@ -208,7 +208,7 @@ describe('answers', () => {
     expect(formatResponse(status, 'USD').split('\n')).toEqual([
       'kiosk 3 is candidate, without a majority; leader none, ballot 1.0.1',
       'applied 40, committed 41; members 1 2 3; connected to nobody',
-      'pid 4711, node 20.20.2, version 0.1.0, incarnation incarnation1',
+      'pid 4711, node 20.20.2, version 1.2.3, incarnation incarnation1',
       'problem: the disk is full',
     ]);
     expect(formatResponse({ ...status, problem: null, notSelling: 'waiting for kiosk 2' }, 'USD')).toMatch(

@@ -95,7 +95,7 @@ describe('with the command-line client', () => {
     // This code is validly signed, but names a slot that this kiosk has not reached, so only its signature can be checked.
     expect(await run(`verify ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: true, checked: 'signature' });
     expect(await run(`admit ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: false, reason: 'unknown_sale' });
-    expect(await run('verify QK2NONSENSE')).toMatchObject({ ok: false, reason: 'bad_code', exit: 1 });
+    expect(await run('verify QK3NONSENSE')).toMatchObject({ ok: false, reason: 'bad_code', exit: 1 });
     expect(await run(`admit ${firstCode}x`)).toMatchObject({ ok: false, reason: 'bad_code', requestId: expect.any(String) });
     expect(await run(`reprint ${String(purchase.sale)}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await run('reprint 900.1')).toMatchObject({ ok: false, reason: 'unknown_sale' });

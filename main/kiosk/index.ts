@@ -420,7 +420,7 @@ function createReports(files: SiteFiles, history: History, engine: Engine, links
     listUnreportedSales: () => engine.escrow.ledger.unreportedSales().flatMap(({ sale }) => engine.findSale(sale) ?? []),
     history,
     kioskName: (id) => links.addresses.get(id)?.name ?? `Kiosk ${id}`,
-    readCode: (text) => readCode(text, files),
+    readCode: (text) => readCode(text, files.keyring),
     site: files.site.site,
     venueSettings: () => getVenueSettings({ engine, files }),
   });

@@ -24,7 +24,7 @@ export function checkKey({ keyring, acceptsVouched, onLostKioskHandshake }: KeyO
   if (identity === null) {
     return refuse(
       peer.chain.length === 0
-        ? 'it is not a kiosk, or one of version 0.1.0, which must be updated and join the site again'
+        ? 'it is not a kiosk: its key has no enrolment'
         : 'its key is not known here: it belongs to another site, or a stolen kiosk has enrolled it',
     );
   }

@@ -58,7 +58,7 @@ export function makeHello(kiosk: number, overrides: Partial<Hello> = {}): Hello 
     port: 7400 + kiosk,
     name: `Kiosk ${kiosk}`,
     priority: 0,
-    version: '0.1.0',
+    version: '1.2.3',
     generation: 1,
     recovery: '',
     openMs: null,

@@ -160,7 +160,7 @@ describe('rogue peers (S34)', () => {
     expect(two.messages).toEqual([makeMessage(2)]);
     expect(two.links).toEqual(['+1']);
     const countRefusals = (pattern: string) => two.refusals.filter((message) => message.includes(pattern)).length;
-    expect(countRefusals('"from-the-future" of kiosk 1, which this version does not know; kiosk 1 has version 0.1.0')).toBe(1);
+    expect(countRefusals('"from-the-future" of kiosk 1, which this version does not know; kiosk 1 has version 1.2.3')).toBe(1);
     expect(countRefusals('ignored a malformed "accepted" message of kiosk 1: ballot')).toBe(1);
     expect(countRefusals('without a type')).toBe(1);
     expect(two.refusals).toHaveLength(5);

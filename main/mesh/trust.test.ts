@@ -132,14 +132,14 @@ describe('a certificate', () => {
     await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
   });
 
-  it('without a chain, as of version 0.1.0, is named in the log by either side', async () => {
+  it('without a chain is named in the log by either side', async () => {
     const stranger = await enrol(3, keys1);
-    const oldKeys = { ...stranger, certificate: await createCertificate(stranger.link, []) };
+    const bareKeys = { ...stranger, certificate: await createCertificate(stranger.link, []) };
     const two = await network.startMesh(2, keys2);
-    const oldNode = await network.startMesh(1, oldKeys, { peers: [at(2, two)] });
-    two.mesh.setPeers([at(3, oldNode)]);
+    const bareNode = await network.startMesh(1, bareKeys, { peers: [at(2, two)] });
+    two.mesh.setPeers([at(3, bareNode)]);
     for (const start of ['refused a link from', 'no link with kiosk 3'])
-      await two.waitForRefusal(new RegExp(`^${start} .*version 0\\.1\\.0`));
+      await two.waitForRefusal(new RegExp(`^${start} .*has no enrolment`));
   });
 
   it('must be proved on every connection: a session is not resumed', async () => {

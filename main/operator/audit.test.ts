@@ -312,13 +312,6 @@ describe('the signer of a backup', () => {
     expect((await auditWith(2, 2)).problems).toEqual([expect.stringContaining('kiosk 2 was STOLEN')]);
     expect(formatReport(await auditWith(2, 3))).toMatch(/enrolled by kiosk 2 \(STOLEN\).*THE HISTORY IS VERIFIED/s);
   });
-
-  it('is the shared key in version 0.1.0, for which no fingerprint vouches', async () => {
-    const file = await writeBackup('old', second.signing, { ...HEADER, keyring: undefined });
-    expect(await auditOne(file, { ...SITE, oldKeys: [enrolments[1]!.signing] })).toMatchObject({ problems: [], signature: 'checked_old' });
-    for (const anchor of [SITE, { ...SITE, oldKeys: [ROOT.signing] }, { ...NO_TRUST_ANCHOR, fingerprint }])
-      expect((await auditOne(file, anchor)).problems).toHaveLength(1);
-  });
 });
 
 describe('the last line of a backup', () => {

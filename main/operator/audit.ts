@@ -164,7 +164,6 @@ class HistoryReader {
 /** The text that the report appends for each result of the signature check. The keys are the values that `audit --json` prints. */
 const SIGNATURE_LABELS: Readonly<Record<AuditResult['signature'], string>> = {
   checked: '; signed by the site',
-  checked_old: '; signed by the site with a key of version 0.1.0, which all kiosks shared: valid unless one of them was stolen',
   not_checked: '',
   none: '',
 };

@@ -30,7 +30,7 @@ export async function writeBackup(
   file: string,
   code: string | null,
 ): Promise<Result<WrittenBackup>> {
-  const { uid, oldTicketKeys, oldTicketsBefore } = site;
+  const { uid } = site;
   const owner = await readOwner(data);
   if (owner === null) return toFailure(`${data} is not a kiosk's data folder: add --data DIR if kiosk ${kiosk} has its data elsewhere`);
   if (owner.uid !== uid || owner.kiosk !== kiosk)
@@ -49,7 +49,7 @@ export async function writeBackup(
   const keyring = buildKeyring(site, saved.ok ? saved.value : EMPTY_KEYRING).export();
   try {
     if (!(await mayOverwriteWithBackup(file))) return toFailure(`${file} exists and is not a backup: choose another name`);
-    const header = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keyring, oldTicketKeys, oldTicketsBefore };
+    const header = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keyring };
     const result = await writeBackupFile(
       file,
       header,

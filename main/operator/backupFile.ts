@@ -5,27 +5,28 @@ import { pipeline } from 'node:stream/promises';
 import { createGunzip, createGzip } from 'node:zlib';
 import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
-import { publicKeySchema } from '../../shared/domain/enrolment';
+import { DATA_FORMAT } from '../../shared/constants';
 import { type ReserveSale, reserveSaleSchema } from '../../shared/domain/reserves';
-import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { tryParseJson } from '../json';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { savedKeyringSchema } from '../site/keyring';
 import { isSignedBy } from '../site/keys';
 import type { Result } from '../site/load';
+import { checkFormat } from '../storage/errors';
 import { fileSize, writeDurably } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
 import { DecryptionError, decryptFile, encrypt, isEncryptedFile } from './encryptedFile';
 import { HistoryVerifier } from './historyVerifier';
 
 /**
- * The version of the backup format. A backup is a gzipped file of JSON lines, optionally encrypted. It contains, in this order:
+ * A backup is a gzipped file of JSON lines, optionally encrypted. It contains, in this order:
  * - a header, which names the site and lists its public keys;
  * - one line per log entry, as in the archive;
  * - one line per offline sale that is not in those entries;
  * - a trailer with the last slot, the hashes and the kiosk's signature.
  */
-const FORMAT = 3;
+
 export const BACKUP_EXTENSION = '.backup';
 /** The subfolder that holds the automatic backups, inside the drive or folder that a manager has chosen. */
 export const BACKUPS_FOLDER = 'quorum-kiosk-backups';
@@ -35,9 +36,9 @@ export const BACKUPS_FOLDER = 'quorum-kiosk-backups';
  */
 const SIGNATURE_CONTEXT = 'quorum-kiosk export 1';
 
-const headerSchema = z.object({
-  export: z.literal('quorum-kiosk'),
-  format: z.int(),
+/** The fields by which a backup of any version is recognized. */
+const labelSchema = z.object({ export: z.literal('quorum-kiosk'), format: z.int() });
+const headerSchema = labelSchema.extend({
   site: z.string(),
   uid: z.string(),
   /** The id and app version of the kiosk that wrote the backup. */
@@ -45,11 +46,7 @@ const headerSchema = z.object({
   version: z.string(),
   /** When the backup was written, in ms since 1970 by the kiosk's clock. */
   at: z.int(),
-  /** The kiosk's keyring. Absent in backups from version 0.1.0 (formats 1 and 2), which were signed with a key that all kiosks shared. */
-  keyring: savedKeyringSchema.optional(),
-  /** The public keys that verify tickets printed by version 0.1.0, copied from the site file. */
-  oldTicketKeys: z.array(publicKeySchema).optional(),
-  oldTicketsBefore: z.int().min(1).optional(),
+  keyring: savedKeyringSchema,
 });
 export type BackupHeader = z.infer<typeof headerSchema>;
 
@@ -103,7 +100,7 @@ export async function writeBackupFile(
     return text;
   };
   async function* generateLines(): AsyncGenerator<string> {
-    yield encodeLine({ export: 'quorum-kiosk', format: FORMAT, ...header });
+    yield encodeLine({ export: 'quorum-kiosk', format: DATA_FORMAT, ...header });
     for await (const entry of entries) {
       const finding = verifier.verify(entry);
       if (finding !== null) throw new HistoryError(`slot ${finding.slot}: ${finding.what}`);
@@ -160,13 +157,11 @@ export async function openBackupFile(file: string, code: string | null): Promise
   if (firstLine instanceof DecryptionError) return createOpenFailure(firstLine.message, localized('backup_code_wrong'));
   if (firstLine instanceof Error) return createOpenFailure(`${notABackup} (${firstLine.code ?? firstLine.message})`);
   if (firstLine.done) return createOpenFailure(notABackup);
+  const label = labelSchema.safeParse(tryParseJson(firstLine.value));
+  const refusal = label.success ? checkFormat(file, label.data.format) : null;
+  if (refusal !== null) return createOpenFailure(toEnglish(refusal), refusal);
   const header = headerSchema.safeParse(tryParseJson(firstLine.value));
   if (!header.success) return createOpenFailure(notABackup);
-  if (header.data.format > FORMAT)
-    return createOpenFailure(
-      `${file} was written by a newer version (format ${header.data.format}): update this program`,
-      localized('backup_too_new'),
-    );
   digest.update(`${firstLine.value}\n`);
   async function* readEntries(): AsyncGenerator<unknown, HistoryEnd> {
     const offline: ReserveSale[] = [];

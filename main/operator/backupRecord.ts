@@ -19,7 +19,7 @@ export type VerifiedBackup = z.infer<typeof verifiedBackupSchema>;
 
 const recordSchema = z.object({
   target: z.string().nullable(),
-  isOnOwnDisk: z.boolean().default(false),
+  isOnOwnDisk: z.boolean(),
   /**
    * The verified backups, in order of creation. They are not necessarily sorted by `at`, because the clock can be set back. Only backups in
    * this list are ever deleted automatically.

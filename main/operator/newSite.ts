@@ -16,14 +16,7 @@ import { type AuditResult, auditOne } from './audit';
 import type { SiteMetadata } from './historyVerifier';
 import { type RestoreResult, writeDataFolder } from './restore';
 import { findSiteFolder, isUnfinished, openSource, RESTORE_MARKER_FILE } from './source';
-import {
-  loadTrustAnchor,
-  NO_TRUST_ANCHOR,
-  NO_TRUST_ANCHOR_MESSAGES,
-  readOldTicketKeys,
-  type TrustAnchor,
-  traceSigner,
-} from './trustAnchor';
+import { loadTrustAnchor, NO_TRUST_ANCHOR, NO_TRUST_ANCHOR_MESSAGE, type TrustAnchor, traceSigner } from './trustAnchor';
 
 /**
  * Restores a site on a machine that has none of the site's keys. The machine generates new keys, which become the root of the site's chain
@@ -41,48 +34,36 @@ export interface InspectedBackup {
   readonly audit: AuditResult;
   readonly metadata: SiteMetadata;
   readonly keyring: Keyring;
-  readonly oldTicketKeys: SiteFile['oldTicketKeys'];
-  readonly oldTicketsBefore: SiteFile['oldTicketsBefore'];
 }
 
 /**
  * Verifies a backup or a data folder, and returns a summary from which the user decides whether to restore it. Without an `anchor` the
  * signer can't be authenticated, so the user must compare the summary's fingerprint with the one on the printed recovery sheet.
  * @param code the backup code, or null if the backup is not encrypted
- * @param oldSiteFolder the folder in which to look for the old site file and keys, including the ticket keys of version 0.1.0
  */
 export async function inspectBackup(
   backup: string,
   code: string | null,
   anchor: TrustAnchor = NO_TRUST_ANCHOR,
-  oldSiteFolder: string = findSiteFolder(backup),
 ): Promise<Result<InspectedBackup>> {
   const source = await openSource(backup, code);
   if (!source.ok) return source;
   const { uid, kiosk, header } = source.value;
   const { result, metadata } = await auditOne(source.value, anchor);
-  const problem = result.finding?.what ?? result.problems.find((text) => !Object.values(NO_TRUST_ANCHOR_MESSAGES).includes(text));
+  const problem = result.finding?.what ?? result.problems.find((text) => text !== NO_TRUST_ANCHOR_MESSAGE);
   if (problem !== undefined || metadata === null) return toFailure(localized('backup_not_verified', problem ?? ''));
 
+  const oldSiteFolder = findSiteFolder(backup);
   const loaded = await loadSite(siteFilePath(oldSiteFolder));
   const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
   const known = header?.keyring ?? (oldSite === null ? anchor : await loadTrustAnchor(oldSiteFolder, oldSite)).keyring;
   const keyring = new Keyring(uid, metadata.enrolments, known);
   keyring.markStolen([...metadata.stolen, ...anchor.keyring.stolen]);
-  // A backup of version 0.1.0 has no signer to trace, because all kiosks shared one key. Use an empty keyring for it.
-  const { chain, stolen, fingerprint } = traceSigner(
-    header !== null && header.keyring === undefined ? new Keyring(uid, []) : keyring,
-    kiosk,
-  );
-  // If the ticket keys of version 0.1.0 can't be found, `oldTicketKeys` is an empty list. Tickets from that version are then checked
-  // against the sale's secret in the log, instead of by their signature.
-  const foundKeys = oldSite === null ? [] : await readOldTicketKeys(oldSiteFolder);
-  const oldTicketKeys = header?.oldTicketKeys ?? oldSite?.oldTicketKeys ?? (fingerprint === null ? [...foundKeys] : undefined);
+  const { chain, stolen, fingerprint } = traceSigner(keyring, kiosk);
   // Show the fingerprint and the signer only for a signed backup. A data folder is not signed, so the keys in it could be forged.
   const isSigned = header !== null && fingerprint !== null;
-  const oldTicketsBefore = header?.oldTicketsBefore ?? oldSite?.oldTicketsBefore;
   const summary: BackupSummary = {
-    site: siteIdSchema.safeParse(header?.site ?? oldSite?.site ?? path.basename(findSiteFolder(backup))).data ?? FALLBACK_SITE,
+    site: siteIdSchema.safeParse(header?.site ?? oldSite?.site ?? path.basename(oldSiteFolder)).data ?? FALLBACK_SITE,
     place: metadata.bootstrap.locality.place,
     uid,
     timeZone: metadata.bootstrap.locality.timeZone,
@@ -96,7 +77,7 @@ export async function inspectBackup(
     sales: result.totals.sales,
     events: result.totals.events.filter(({ remaining }) => remaining > 0),
   };
-  return { ok: true, value: { summary, path: backup, code, audit: result, metadata, keyring, oldTicketKeys, oldTicketsBefore } };
+  return { ok: true, value: { summary, path: backup, code, audit: result, metadata, keyring } };
 }
 
 export interface NewSiteOptions {
@@ -116,7 +97,7 @@ export interface NewSiteOptions {
  * Existing data is never changed.
  */
 export async function restoreAsNewSite(
-  { summary, path: backup, code, audit, metadata, keyring, oldTicketKeys, oldTicketsBefore = Infinity }: InspectedBackup,
+  { summary, path: backup, code, audit, metadata, keyring }: InspectedBackup,
   { self, soldUpTo, home, data }: NewSiteOptions,
 ): Promise<Result<KioskFiles & RestoreResult>> {
   const { site: siteId, uid } = summary;
@@ -152,8 +133,7 @@ export async function restoreAsNewSite(
       ok: true,
       value: {
         ...generation,
-        site:
-          oldTicketKeys === undefined ? site : { ...site, oldTicketKeys, oldTicketsBefore: Math.min(oldTicketsBefore, generation.slot) },
+        site,
         kiosk,
         keys,
         keyring: { enrolments: [...enrolments, root], stolen, lost: oldKiosks },

@@ -1,18 +1,11 @@
-import { createPublicKey } from 'node:crypto';
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import type { SiteFile } from '../../shared/domain/site';
 import { readKeyring, readKeys } from '../site/keyFiles';
 import { buildKeyring, EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
-import { encodeSigningKey, formatFingerprint } from '../site/keys';
+import { formatFingerprint } from '../site/keys';
 import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backupFile';
-
-/** The file in which version 0.1.0 kept its active public keys for verifying tickets. */
-const OLD_KEYS_FILE = 'tickets.pub';
-/** The file in which version 0.1.0 kept its retired public keys. */
-const RETIRED_KEYS_FILE = 'tickets.old.pub';
-const PUBLIC_KEY_PATTERN = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY-----/g;
 
 /**
  * Trusted facts about a site, against which a backup's signature is checked. They must come from outside the backup, because anybody can
@@ -23,40 +16,23 @@ export interface TrustAnchor {
   readonly keyring: SavedKeyring;
   /** The site's fingerprint as printed on its recovery sheet, or null if the operator has not entered it. */
   readonly fingerprint: string | null;
-  /** The public keys that verify backups written by version 0.1.0. */
-  readonly oldKeys: readonly string[];
   /** The code that decrypts the site's automatic backups, or null if no kiosk's key file could be read. */
   readonly backupCode: string | null;
 }
 
-export const NO_TRUST_ANCHOR: TrustAnchor = { uid: null, keyring: EMPTY_KEYRING, fingerprint: null, oldKeys: [], backupCode: null };
+export const NO_TRUST_ANCHOR: TrustAnchor = { uid: null, keyring: EMPTY_KEYRING, fingerprint: null, backupCode: null };
 
 /** Builds an anchor from a site file and from the kiosks' key folders beside it. Files that can't be read are skipped. */
 export async function loadTrustAnchor(siteFolder: string, site: SiteFile): Promise<TrustAnchor> {
   const kiosks = (await readdir(path.join(siteFolder, 'keys')).catch(() => [])).flatMap((name) => /^kiosk-(\d+)$/.exec(name)?.[1] ?? []);
   const keyrings = kiosks.map((kiosk) => readKeyring(siteFolder, Number(kiosk))).flatMap((saved) => (saved.ok ? [saved.value] : []));
   const keys = site.kiosks.map(({ id }) => readKeys(siteFolder, id)).find(({ ok }) => ok);
-  const oldKeys = await Promise.all([readOldTicketKeys(siteFolder), readPublicKeys(path.join(siteFolder, RETIRED_KEYS_FILE))]);
   return {
     uid: site.uid,
     keyring: buildKeyring(site, ...keyrings).export(),
     fingerprint: null,
-    oldKeys: [...(site.oldTicketKeys ?? []), ...oldKeys.flat()],
     backupCode: keys?.ok ? keys.value.backupCode : null,
   };
-}
-
-/** Reads the public ticket keys that version 0.1.0 kept in the site folder. Returns an empty list if their file can't be read. */
-export function readOldTicketKeys(siteFolder: string): Promise<readonly string[]> {
-  return readPublicKeys(path.join(siteFolder, OLD_KEYS_FILE));
-}
-
-async function readPublicKeys(file: string): Promise<readonly string[]> {
-  try {
-    return ((await readFile(file, 'utf8')).match(PUBLIC_KEY_PATTERN) ?? []).map((pem) => encodeSigningKey(createPublicKey(pem)));
-  } catch {
-    return [];
-  }
 }
 
 export interface Signer {
@@ -84,33 +60,24 @@ export interface SignatureCheck {
   /**
    * The outcome, as printed by `audit --json`:
    * - `checked`: the signature is valid, and the signer belongs to the site.
-   * - `checked_old`: the signature is valid, but was made with the key that all kiosks shared in version 0.1.0.
    * - `not_checked`: verification has failed, or there is no trusted key to verify against.
    */
-  readonly signature: 'checked' | 'checked_old' | 'not_checked';
-  /** Who signed the backup. It is null if the signature is missing or invalid, or if version 0.1.0 wrote the backup. */
+  readonly signature: 'checked' | 'not_checked';
+  /** Who signed the backup. It is null if the signature is missing or invalid. */
   readonly signer: Signer | null;
   /** Why the backup must not be trusted, or null. */
   readonly problem: string | null;
 }
 
 const FORGED_MESSAGE = 'it is not signed by this site: it was changed, or made elsewhere';
-/** The error messages for a backup that may be genuine, but whose signature can't be checked because there is no anchor. */
-export const NO_TRUST_ANCHOR_MESSAGES = {
-  new: "nothing shows that its signer belongs to your site: add --site FILE, or --fingerprint with the one on the site's recovery sheet",
-  old: `it is of version 0.1.0, and its signature is not checked: add --site FILE, with ${OLD_KEYS_FILE} of that version next to that file`,
-};
+/** The problem of a backup that may be genuine, but whose signature can't be checked because there is no anchor. */
+export const NO_TRUST_ANCHOR_MESSAGE =
+  "nothing shows that its signer belongs to your site: add --site FILE, or --fingerprint with the one on the site's recovery sheet";
 
 /** Checks a backup's signature against the keys that the anchor trusts. If that fails, `problem` in the result says why. */
 export function checkSignature(header: BackupHeader, trailer: BackupTrailer, anchor: TrustAnchor): SignatureCheck {
   const fail = (problem: string, signer: Signer | null = null) => ({ signature: 'not_checked', signer, problem }) as const;
   if (trailer.signature === null) return fail('it is not signed: the kiosk that wrote it had no key of the site');
-  if (header.keyring === undefined) {
-    if (anchor.oldKeys.length === 0)
-      return fail(anchor.fingerprint === null ? NO_TRUST_ANCHOR_MESSAGES.old : 'it is of version 0.1.0, whose backups have no fingerprint');
-    const isSigned = anchor.oldKeys.some((key) => isBackupSignedBy(header.uid, trailer, key));
-    return isSigned ? { signature: 'checked_old', signer: null, problem: null } : fail(FORGED_MESSAGE);
-  }
   // If the anchor and the backup have different keys for a kiosk, the anchor's keys win.
   const stolen = [...anchor.keyring.stolen, ...header.keyring.stolen];
   const keyring = new Keyring(header.uid, header.keyring.enrolments, { ...anchor.keyring, stolen });
@@ -127,7 +94,7 @@ export function checkSignature(header: BackupHeader, trailer: BackupTrailer, anc
     return fail(`kiosk ${stolenKiosk} was STOLEN, so the thief may have made this backup: use one of another kiosk`, signer);
   if (anchor.fingerprint !== null && normalize(anchor.fingerprint) !== normalize(signer.fingerprint ?? 'none'))
     return fail(`its fingerprint is not ${anchor.fingerprint}: it was made elsewhere, or the recovery sheet is another one`, signer);
-  if (anchor.fingerprint === null && pinIndex < 0) return fail(pins.length === 0 ? NO_TRUST_ANCHOR_MESSAGES.new : FORGED_MESSAGE, signer);
+  if (anchor.fingerprint === null && pinIndex < 0) return fail(pins.length === 0 ? NO_TRUST_ANCHOR_MESSAGE : FORGED_MESSAGE, signer);
   return { signature: 'checked', signer, problem: null };
 }
 

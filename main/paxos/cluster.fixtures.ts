@@ -161,6 +161,7 @@ export const IDLE_STATUS: PeerStatus = {
   claims: false,
   serves: false,
   connected: true,
+  reaches: [],
   clock: 0,
   wrongClock: false,
   content: false,

@@ -45,7 +45,7 @@ const statusSchema = z.object({
   /** Whether the node's wall clock is far from the cluster time. */
   wrongClock: z.boolean(),
   /** The peers that the node reaches. Paxos does not use this; it only passes it on to the application. */
-  reaches: z.array(kioskIdSchema).max(255).optional(),
+  reaches: z.array(kioskIdSchema).max(255),
   /** The node's state hash at the last applied slot that is a multiple of HASH_INTERVAL_SLOTS. */
   hash: z.strictObject({ slot: slotSchema, hash: z.string().max(64) }).optional(),
 });

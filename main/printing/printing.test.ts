@@ -15,7 +15,7 @@ import { layOutTicket, type TicketContent } from './ticket';
 
 const DEPS: PageDeps = {
   site: { id: 'arena', place: 'Harder Stadium', currency: 'USD', timeZone: 'America/Los_Angeles' },
-  encodeTicket: ({ event, number, sale }) => `QK2${event}${number}${sale}`,
+  encodeTicket: ({ event, number, sale }) => `QK3${event}${number}${sale}`,
   clerks: [{ id: 'ann', name: 'Ann López' }],
   language: 'en',
 };
@@ -68,9 +68,9 @@ describe('a ticket', () => {
 
   it('is drawn once per number, with its own code, and tells whether it would be a copy and whether it was printed', () => {
     expect([first, second, third].map((ticket) => [ticket!.number, ticket!.code, ticket!.copy, ticket!.isPrinted])).toEqual([
-      [4, 'QK2ucla47.1', 0, false],
-      [5, 'QK2ucla57.1', 2, true],
-      [6, 'QK2ucla67.1', 0, false],
+      [4, 'QK3ucla47.1', 0, false],
+      [5, 'QK3ucla57.1', 2, true],
+      [6, 'QK3ucla67.1', 0, false],
     ]);
   });
 

@@ -23,8 +23,7 @@ const localizedMessageSchema = z.object({
 /** Compares job ids numerically, because the jobs of one order differ only in a number at the end. */
 const compareIds = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true });
 
-/** Parses a paper type. It also accepts the names that earlier versions saved. */
-const paperSchema = z.preprocess((name) => (name === 'ticket' ? 'roll80' : name === 'a4' ? 'sheet' : name), z.enum(PAPER_TYPES));
+const paperSchema = z.enum(PAPER_TYPES);
 
 /** A job as it is saved on disk. `PrintJob` describes the fields. */
 const jobSchema = z.object({
@@ -34,7 +33,7 @@ const jobSchema = z.object({
   report: z.object({ shift: z.int(), z: z.int().nullable() }).optional(),
   clerk: z.string().min(1).max(64),
   tickets: z.array(z.object({ event: nameIdSchema, number: z.int().min(1), copy: z.int().min(0).nullable() })),
-  copy: z.int().min(0).nullable().default(null),
+  copy: z.int().min(0).nullable(),
   printer: z.string().nullable(),
   paper: paperSchema,
   state: z.enum(PRINT_STATES),
@@ -82,13 +81,8 @@ export class PrintQueueStore {
     log: (line: string) => void,
   ) {
     const file = path.join(folder, 'jobs.db');
-    this.jobs = new Collection<PrintJob>({ file, schema: jobSchema, legacyFilePattern: /^(.+)\.job\.json$/, isUnsafeIfStale, log });
-    this.choice = new Collection({
-      file: path.join(folder, 'choice.db'),
-      schema: choiceSchema,
-      legacyFilePattern: /^(choice)\.json$/,
-      log,
-    });
+    this.jobs = new Collection<PrintJob>({ file, schema: jobSchema, isUnsafeIfStale, log });
+    this.choice = new Collection({ file: path.join(folder, 'choice.db'), schema: choiceSchema, log });
     this.receiptPrinters = new Collection({
       file: path.join(folder, 'printers.db'),
       schema: z.object({ printers: receiptPrintersSchema }),

@@ -1,14 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { TicketCode } from '../../shared/domain/codes';
 import { signTicketCode } from '../signing/code';
-import { OLD_TICKET } from '../signing/testing/oldTicket';
 import { Keyring } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../site/keys';
 import { buy } from '../tickets/fixtures';
 import { TestBoxOffice } from '../tickets/testing/office';
 import { readCodeAtGate } from './codes';
 
-const { uid } = OLD_TICKET;
+const uid = 'uid00000';
 const KEYS = new Map([1, 2, 3, 4].map((kiosk) => [kiosk, generateKeys()]));
 const PINS = [
   enrolRoot(uid, 1, KEYS.get(1)!),
@@ -24,24 +23,14 @@ function sign(ticket: TicketCode, kiosk: number): string {
   return signTicketCode(ticket, { uid, kiosk, key: KEYS.get(kiosk)!.signing });
 }
 
-it.each([[[]], [[OLD_TICKET.key]]])('accepts a code of version 0.1.0 only for a sale from before the restore, with the keys %j', (keys) => {
-  const office = new TestBoxOffice();
-  office.execute({ ...buy('sale', '1 match'), secret: LOGGED.secret });
-  const read = (oldTicketsBefore: number) => {
-    const site = { oldTicketKeys: keys, oldTicketsBefore };
-    return readCodeAtGate(OLD_TICKET.sign(LOGGED), { keyring: new Keyring(uid, PINS), site }, office.tickets).ok;
-  };
-  expect([read(5), read(4)]).toEqual([true, false]);
-});
-
 describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
   /** Returns a site, and a function that scans a code and returns "admitted" or the code of the refusal. */
   function openGate(stolen: number[] = [], lost: number[] = []) {
     const office = new TestBoxOffice();
     office.execute({ ...buy('sale', '1 match'), secret: LOGGED.secret });
-    const files = { keyring: new Keyring(uid, PINS, { enrolments: [], stolen, lost }), site: { oldTicketKeys: [OLD_TICKET.key] } };
+    const keyring = new Keyring(uid, PINS, { enrolments: [], stolen, lost });
     const scan = (text: string) => {
-      const code = readCodeAtGate(text, files, office.tickets);
+      const code = readCodeAtGate(text, keyring, office.tickets);
       if (!code.ok) return code.why.code;
       const result =
         mode === 'online'
@@ -61,13 +50,12 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
   it('refuses an unknown secret, unless it can be a replacement that the gate has not heard of', () => {
     const code = { ...LOGGED, secret: 8 };
     expect(openGate().scan(sign(code, 3))).toBe(mode === 'offline' ? 'admitted' : 'ticket_forged');
-    expect(openGate().scan(OLD_TICKET.sign(code))).toBe('ticket_forged');
   });
 
   it('refuses the old code of a ticket that it knows to be replaced, whoever has signed it', () => {
     const { office, scan } = openGate([3]);
     office.execute({ op: 'replace', sale: LOGGED.sale, seed: '0'.repeat(32) });
-    expect([sign(LOGGED, 1), sign(LOGGED, 3), OLD_TICKET.sign(LOGGED)].map(scan)).toEqual(Array(3).fill('ticket_replaced'));
+    expect([sign(LOGGED, 1), sign(LOGGED, 3)].map(scan)).toEqual(Array(2).fill('ticket_replaced'));
   });
 
   it('refuses a sale that a thief has invented, although it lies beyond the log', () => {
@@ -94,11 +82,5 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
 
   it("says that it can't check the ticket of a kiosk whose key it lacks", () => {
     expect(openGate().scan(sign(LOGGED, 4))).toBe('signer_unknown');
-  });
-
-  it('admits a ticket of version 0.1.0 only for a sale in the log', () => {
-    const { scan } = openGate();
-    expect(scan(OLD_TICKET.sign(LOGGED))).toBe('admitted');
-    for (const ticket of [UNREPORTED, LATER]) expect(scan(OLD_TICKET.sign(ticket))).toBe('old_ticket_unknown');
   });
 });

@@ -1,8 +1,10 @@
 import { rm, stat, writeFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
+import { z } from 'zod';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
+import { Collection } from '../storage/collection';
 import { SettingsFile } from './settings';
 
 describe('settings of the window', () => {
@@ -18,16 +20,8 @@ describe('settings of the window', () => {
     expectMode(await stat(file), 0o600);
   });
 
-  it('are read from the file of an older program', async () => {
-    const file = tempPath('window.json');
-    const { sound: _, ...oldSettings } = { ...DEFAULT_SETTINGS, language: 'de' };
-    await writeFile(file, JSON.stringify(oldSettings));
-    expect((await SettingsFile.open(tempPath(), () => undefined)).get()).toEqual({ ...DEFAULT_SETTINGS, language: 'de' });
-  });
-
   it('fall back to the defaults if the file is invalid or the folder cannot be written', async () => {
-    const file = tempPath('window.json');
-    await writeFile(file, '{"language":"fr"}');
+    await new Collection({ file: tempPath('window.db'), schema: z.unknown(), log: expect.unreachable }).set('window', { language: 'fr' });
     const logLines: string[] = [];
     const settings = await SettingsFile.open(tempPath(), (line) => logLines.push(line));
     expect(settings.get()).toEqual(DEFAULT_SETTINGS);

@@ -1,5 +1,4 @@
 import path from 'node:path';
-import { z } from 'zod';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import { type Settings, settingsSchema } from '../../shared/api/settings';
 import { Collection } from '../storage/collection';
@@ -16,9 +15,7 @@ export class SettingsFile {
   /** Loads the settings from a data folder that this process has locked. Errors are logged. */
   static async open(folder: string, log: (line: string) => void, defaults: Settings = DEFAULT_SETTINGS): Promise<SettingsFile> {
     const file = path.join(folder, 'window.db');
-    // A file from an older version may lack some settings.
-    const schema = z.preprocess((saved) => saved && { ...defaults, ...saved }, settingsSchema);
-    const collection = new Collection({ file, schema, legacyFilePattern: /^(window)\.json$/, log });
+    const collection = new Collection({ file, schema: settingsSchema, log });
     const [current = defaults] = await collection.load();
     return new SettingsFile(current, (settings) =>
       collection.set('window', settings).catch((error: Error) => log(`could not write the settings to ${file}: ${error.message}`)),

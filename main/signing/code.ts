@@ -1,6 +1,6 @@
 import { createHash, type KeyObject, sign } from 'node:crypto';
 import type { KioskId } from '../../shared/ballot';
-import { CODE_PREFIX, LEGACY_CODE_PREFIX, type TicketCode } from '../../shared/domain/codes';
+import { CODE_PREFIX, type TicketCode } from '../../shared/domain/codes';
 import { saleIdSchema, saleSecretSchema } from '../../shared/domain/ids';
 import { nameIdSchema } from '../../shared/domain/site';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
@@ -18,8 +18,8 @@ export interface TicketSigner {
 
 interface SignedTicket {
   readonly ticket: TicketCode;
-  /** The kiosk that signed the code. It is null for a code from version 0.1.0, because all kiosks shared one key in that version. */
-  readonly signer: KioskId | null;
+  /** The kiosk that signed the code. */
+  readonly signer: KioskId;
 }
 
 export type CodeVerification =
@@ -34,11 +34,6 @@ export type CodeVerification =
        * - `forged`: the signature is invalid.
        */
       readonly reason: 'unreadable' | 'other_site' | 'unknown_signer' | 'forged';
-      /**
-       * The unverified contents of a code from version 0.1.0, if the key that signed it is gone. The caller can still verify the ticket by
-       * checking the code's secret against the sale's secret in the log.
-       */
-      readonly unverified?: SignedTicket;
     } & MessageFields);
 
 /**
@@ -46,7 +41,6 @@ export type CodeVerification =
  * being valid as another.
  */
 const DOMAIN_SEPARATOR = 'quorum-kiosk ticket 3';
-const OLD_DOMAIN_SEPARATOR = 'quorum-kiosk ticket 2';
 /**
  * The length of the site hash in a code. The hash serves only to distinguish another site's ticket from a forgery. Security relies on the
  * signature alone.
@@ -68,41 +62,36 @@ const VARINT_BASE = 128;
  */
 export function signTicketCode(ticket: TicketCode, { uid, kiosk, key }: TicketSigner): string {
   const payload = pack(ticket, uid, kiosk);
-  return CODE_PREFIX + toBase32(Buffer.concat([payload, sign(null, buildSignedMessage(DOMAIN_SEPARATOR, uid, payload), key)]));
+  return CODE_PREFIX + toBase32(Buffer.concat([payload, sign(null, buildSignedMessage(uid, payload), key)]));
 }
 
 /**
  * Checks a code's signature, which needs neither the network nor the log. The caller must still check whether the signer is stolen.
  * Only the log knows whether the ticket was refunded or used.
- * @param oldKeys the public keys that signed the site's tickets in version 0.1.0. An empty list means that they were lost
  */
-export function verifyCode(code: string, keyring: Keyring, oldKeys?: readonly string[]): CodeVerification {
+export function verifyCode(code: string, keyring: Keyring): CodeVerification {
   const { uid } = keyring;
   const text = code.trim().toUpperCase();
-  const isOld = text.startsWith(LEGACY_CODE_PREFIX);
   const unreadable: CodeVerification = { ok: false, reason: 'unreadable', ...messageFields('code_unreadable') };
-  if (!(isOld || text.startsWith(CODE_PREFIX)) || text.length > CODE_LENGTH_MAX) return unreadable;
+  if (!text.startsWith(CODE_PREFIX) || text.length > CODE_LENGTH_MAX) return unreadable;
   const bytes = fromBase32(text.slice(CODE_PREFIX.length));
   if (bytes === null || bytes.length <= HEADER_BYTES + SIGNATURE_BYTES) return unreadable;
   const payload = Buffer.from(bytes.subarray(0, -SIGNATURE_BYTES));
-  const contents = unpack(payload, isOld);
+  const contents = unpack(payload);
   if (contents === null) return unreadable;
   if (!payload.subarray(0, SITE_HASH_BYTES).equals(hashSite(uid)))
     return { ok: false, reason: 'other_site', ...messageFields('code_of_other_site') };
   const { signer } = contents;
-  if (signer !== null && (keyring.trustLevel(signer) === 'unknown' || keyring.get(signer) === undefined))
+  const enrolment = keyring.get(signer);
+  if (enrolment === undefined || keyring.trustLevel(signer) === 'unknown')
     return { ok: false, reason: 'unknown_signer', ...messageFields('signer_unknown', signer) };
-  if (signer === null && oldKeys?.length === 0)
-    return { ok: false, reason: 'unknown_signer', unverified: contents, ...messageFields('old_ticket_keys_gone') };
-  const keys = signer === null ? (oldKeys ?? []) : [keyring.get(signer)!.signing];
-  const message = buildSignedMessage(isOld ? OLD_DOMAIN_SEPARATOR : DOMAIN_SEPARATOR, uid, payload);
-  if (!keys.some((key) => isSignedBy(key, message, bytes.subarray(-SIGNATURE_BYTES))))
+  if (!isSignedBy(enrolment.signing, buildSignedMessage(uid, payload), bytes.subarray(-SIGNATURE_BYTES)))
     return { ok: false, reason: 'forged', ...messageFields('code_forged') };
   return { ok: true, ...contents };
 }
 
-function buildSignedMessage(separator: string, uid: string, payload: Uint8Array): Buffer {
-  return Buffer.concat([Buffer.from(`${separator}\0${uid}\0`), payload]);
+function buildSignedMessage(uid: string, payload: Uint8Array): Buffer {
+  return Buffer.concat([Buffer.from(`${DOMAIN_SEPARATOR}\0${uid}\0`), payload]);
 }
 
 function hashSite(uid: string): Buffer {
@@ -118,16 +107,11 @@ function pack({ event, number, sale, secret }: TicketCode, uid: string, signer: 
   return Buffer.concat([hashSite(uid), secretBytes, Buffer.from([signer]), ...varints, Buffer.from(event)]);
 }
 
-/**
- * Decodes a payload. Returns null for anything that `pack` can't have written.
- * @param isOld whether the code is from version 0.1.0. In that format, the signer's byte holds the length of the event id, and the event id
- * comes before the varints
- */
-function unpack(payload: Buffer, isOld: boolean): SignedTicket | null {
+/** Decodes a payload. Returns null for anything that `pack` can't have written. */
+function unpack(payload: Buffer): SignedTicket | null {
   const secret = payload.readUInt32BE(SITE_HASH_BYTES);
-  const signerOrLength = payload[HEADER_BYTES - 1]!;
-  const varintsStart = HEADER_BYTES + (isOld ? signerOrLength : 0);
-  let offset = varintsStart;
+  const signer = payload[HEADER_BYTES - 1]!;
+  let offset = HEADER_BYTES;
   const numbers: number[] = [];
   while (numbers.length < 3) {
     let value = 0;
@@ -143,16 +127,16 @@ function unpack(payload: Buffer, isOld: boolean): SignedTicket | null {
     numbers.push(value);
   }
   const [number, slot, index] = numbers;
-  if (!number || signerOrLength === 0 || (isOld && offset !== payload.length)) return null;
-  const event = isOld ? payload.toString('latin1', HEADER_BYTES, varintsStart) : payload.toString('latin1', offset);
+  if (!number || signer === 0) return null;
+  const event = payload.toString('latin1', offset);
   const sale = `${slot}.${index}`;
   const isTicket =
     nameIdSchema.safeParse(event).success && saleIdSchema.safeParse(sale).success && saleSecretSchema.safeParse(secret).success;
-  return isTicket ? { ticket: { event, number, sale, secret }, signer: isOld ? null : signerOrLength } : null;
+  return isTicket ? { ticket: { event, number, sale, secret }, signer } : null;
 }
 
 /** Encodes an integer in groups of 7 bits, lowest first. The high bit says that more follow. */
-export function encodeVarint(value: number): Buffer {
+function encodeVarint(value: number): Buffer {
   const bytes: number[] = [];
   let rest = value;
   for (; rest >= VARINT_BASE; rest = Math.floor(rest / VARINT_BASE)) bytes.push((rest % VARINT_BASE) + VARINT_BASE);

@@ -1,4 +1,4 @@
-import { sign } from 'node:crypto';
+import { createPrivateKey, sign } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
@@ -14,13 +14,18 @@ import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../sit
 import { loadSite, siteFilePath } from '../site/load';
 import { fromBase32, toBase32 } from './base32';
 import { signTicketCode, type TicketSigner, verifyCode } from './code';
-import { OLD_TICKET } from './testing/oldTicket';
 
 function newKey(uid: string, kiosk = 1): TicketSigner {
   return { uid, kiosk, key: generateKeys().signing };
 }
 
-const KEY: TicketSigner = { uid: OLD_TICKET.uid, kiosk: 1, key: OLD_TICKET.privateKey };
+/** The key of RFC 8032, section 7.1, test 1. Ed25519 signatures are deterministic. */
+const SEED = '9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60';
+const KEY: TicketSigner = {
+  uid: 'aaaaaaaaaaaaaaaaaaaaaaaa',
+  kiosk: 1,
+  key: createPrivateKey({ key: Buffer.from(`302e020100300506032b657004220420${SEED}`, 'hex'), format: 'der', type: 'pkcs8' }),
+};
 const KEYRING = new Keyring(KEY.uid, [enrolRoot(KEY.uid, 1, { ...generateKeys(), signing: KEY.key })]);
 const TICKET: TicketCode = { event: '2026-11-28-ucla', number: 417, sale: '1234.3', secret: 0xdead_beef };
 const eventIdArbitrary = fc.stringMatching(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/);
@@ -70,18 +75,6 @@ describe('the code of a ticket', () => {
       'QK317VDXBDYXW0T20YJ141K4C1J6RPK2C9D68W2TXB3DHGN0Q9V92241X5GDYH3SJJN89YPFJSMB5Y34V663SY1BA62PQH4KQEMK86DNA0P69YNCCE3GRNNB71BQZBWZ8W40VXQA2Y9JGPKG6E41G';
     expect(signTicketCode(TICKET, KEY)).toBe(code);
     expect(verifyCode(code, KEYRING)).toEqual({ ok: true, ticket: TICKET, signer: 1 });
-  });
-
-  it("of version 0.1.0 is verified with that version's keys, and with no kiosk's", () => {
-    const code =
-      'QK217VDXBDYXW7K4C1J6RPK2C9D68W2TXB3DHGT20YJ141GYA78X3T0X69TRBD4QXFVD87ZFGMM13PQKX6QDJYDZ2EH8GZD9ZE0S69BJZH8Q67KW59D3QJD4DKZCCWHXJRPW5MSC1BEYDH143NW00';
-    expect(OLD_TICKET.sign(TICKET)).toBe(code);
-    expect(verifyCode(code, KEYRING, [OLD_TICKET.key])).toEqual({ ok: true, ticket: TICKET, signer: null });
-    expect(verifyCode(code, KEYRING)).toMatchObject({ ok: false, reason: 'forged' });
-  });
-
-  it('is as long as in version 0.1.0, whichever kiosk signs it', () => {
-    expect(signTicketCode(TICKET, { ...KEY, kiosk: 255 })).toHaveLength(OLD_TICKET.sign(TICKET).length);
   });
 
   it('is small enough for 40 mm at 203 dpi: at least six dots a module, five for the longest event', () => {
@@ -180,7 +173,7 @@ describe('npm run verify', () => {
     expect(await run()).toMatchObject({ status: 2, text: expect.stringContaining("missing required argument 'code'") });
     expect(await run('a', 'b')).toMatchObject({ status: 2 });
     expect(await run('a', '--sight', 'x')).toMatchObject({ status: 2 });
-    expect(await run('QK2', '--site', path.join(folder, 'none.json'))).toMatchObject({
+    expect(await run('QK3', '--site', path.join(folder, 'none.json'))).toMatchObject({
       status: 2,
       text: expect.stringContaining('no site file'),
     });

@@ -38,7 +38,6 @@ export async function checkSite(folder: string): Promise<Result<SiteCheck>> {
     if (!keys.ok) problems.push(keys.message);
     else if (isAccessibleToOthers(await stat(keyFile))) problems.push(`the keys in ${keyFile} can be read by others: chmod 600 it`);
   }
-  if (kiosks === 0)
-    problems.push(`there are no kiosk's keys in ${folder}: it holds a template, a site of version 0.1.0, or only a copy of site.json`);
+  if (kiosks === 0) problems.push(`there are no kiosk's keys in ${folder}: it holds a template, or only a copy of site.json`);
   return { ok: true, value: { problems, kiosks } };
 }

@@ -1,19 +1,12 @@
 import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { DATA_FORMAT } from '../../shared/constants';
 import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { type KioskFiles, pinKeys, writeKioskFiles } from './create';
 import { formerSitesFolder, installationFile, restoredDataFolder } from './folders';
-import {
-  finishLeaving,
-  type Installation,
-  install,
-  leaveSite,
-  readInstallation,
-  readOldInstallation,
-  writeInstallation,
-} from './installation';
+import { finishLeaving, install, leaveSite, readInstallation, writeInstallation } from './installation';
 import { readKeys } from './keyFiles';
 import { EMPTY_KEYRING } from './keyring';
 import { enrolRoot, generateKeys } from './keys';
@@ -55,7 +48,7 @@ describe('install', () => {
   it('makes the machine a kiosk, also at the next start', async () => {
     expect(await readInstallation(home)).toEqual(NOT_SET_UP);
     const installation = await install(makeFiles(2), CHOICES, { home });
-    expect(installation).toEqual({ version: 2, site: 'gate', kiosk: 2, ...CHOICES, metrics: null });
+    expect(installation).toEqual({ version: DATA_FORMAT, site: 'gate', kiosk: 2, ...CHOICES, metrics: null });
     expect(await readInstallation(home)).toEqual({ ok: true, value: installation });
     expect(readKeys(path.join(home, 'gate'), 2).ok).toBe(true);
     expectMode(await stat(installationFile(home)), 0o600);
@@ -67,46 +60,37 @@ describe('install', () => {
     expect(await readdir(home)).toEqual([]);
   });
 
-  it('leaves the data of release 0.1.0 in place until the new kiosk is complete, and then sets them aside', async () => {
-    await writeInstallation({ ...(await installWithSales()), version: 1 }, home);
-    expect(await readInstallation(home)).toEqual(NOT_SET_UP);
-    expect(await readOldInstallation(home)).toMatchObject({ site: 'gate', kiosk: 1 });
-    await expect(install(makeFiles(2), CHOICES, { home, data: path.join(home, 'missing') })).rejects.toThrow('ENOENT');
-    await stat(path.join(home, 'gate', 'kiosk-1', 'journal'));
-    await install(makeFiles(2), CHOICES, { home });
-    expect(await readOldInstallation(home)).toBeNull();
-    expect(await readFormerSales()).toBe('sales');
+  it.each([
+    [DATA_FORMAT - 1, 'data_older'],
+    [DATA_FORMAT + 1, 'data_newer'],
+  ])('refuses an installation of format %i, and leaves it alone', async (version, code) => {
+    const text = JSON.stringify({ ...(await installWithSales()), version, left: 'erase' });
+    await writeFile(installationFile(home), text);
+    await finishLeaving(home);
+    expect(await readInstallation(home)).toMatchObject({ ok: false, said: { code }, isUnreadable: true });
+    await expect(leaveSite({ erase: true }, home)).rejects.toThrow('version of this program');
+    expect(await readFile(installationFile(home), 'utf8')).toBe(text);
+    expect(await listKeyFiles()).toHaveLength(1);
   });
 
   it('deletes the private keys of a folder that it sets aside, and keeps what a restore needs', async () => {
     await installWithSales();
-    const oldKeys = ['authority/ca.key', 'certificates/kiosk-1/kiosk.key', 'certificates/kiosk-1/tickets.key'];
-    for (const file of [...oldKeys, 'tickets.pub']) {
-      await mkdir(path.dirname(path.join(home, 'gate', file)), { recursive: true });
-      await writeFile(path.join(home, 'gate', file), 'key');
-    }
     await writeFile(installationFile(home), '{');
     await leaveSite({ erase: false }, home);
     await install(makeFiles(2), CHOICES, { home });
     const former = path.join(formerSitesFolder(home), 'gate-1');
-    for (const file of ['keys/kiosk-1/keys.json', ...oldKeys]) await expect(stat(path.join(former, file))).rejects.toThrow('ENOENT');
-    for (const file of ['site.json', 'keys/kiosk-1/keyring.json', 'tickets.pub']) await stat(path.join(former, file));
+    await expect(stat(path.join(former, 'keys/kiosk-1/keys.json'))).rejects.toThrow('ENOENT');
+    for (const file of ['site.json', 'keys/kiosk-1/keyring.json']) await stat(path.join(former, file));
     expect(await readFormerSales()).toBe('sales');
     expect(readKeys(path.join(home, 'gate'), 2).ok).toBe(true);
   });
 
-  it.each<[string, (installation: Installation) => Promise<void>]>([
+  it.each([
     ['is damaged', () => writeFile(installationFile(home), '{')],
     ['was never written because of a crash', () => rm(installationFile(home))],
-    [
-      'is from release 0.1.0',
-      async (installation) => {
-        await rm(path.join(home, 'gate', 'installation-copy.json'), { force: true });
-        await writeInstallation({ ...installation, version: 1 }, home);
-      },
-    ],
   ])('deletes the keys of an earlier site with another name if installed.json %s, but not those of a checkout', async (_what, spoil) => {
-    await spoil(await installWithSales());
+    await installWithSales();
+    await spoil();
     await writeKioskFiles(path.join(home, 'demo'), makeFiles(1, 'demo'));
     await install(makeFiles(1, 'hall'), CHOICES, { home });
     expect((await listKeyFiles()).map((file) => file.split(path.sep)[0]).sort()).toEqual(['demo', 'hall']);

@@ -3,9 +3,11 @@ import path from 'node:path';
 import { z } from 'zod';
 import { settingsSchema } from '../../shared/api/settings';
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
+import { DATA_FORMAT } from '../../shared/constants';
 import { portSchema, siteIdSchema } from '../../shared/domain/site';
 import { AppError, localized } from '../../shared/i18n/messages';
 import { tryParseJson } from '../json';
+import { checkFormat } from '../storage/errors';
 import { exists, FOLDER_MODE, makeFolder, retryWhileBusy, syncFolder, writeDurably } from '../storage/files';
 import { type KioskFiles, writeKioskFiles } from './create';
 import { appHomeFolder, formerSitesFolder, installationFile, installedSiteFile } from './folders';
@@ -14,16 +16,15 @@ import { type Result, toFailure, unreadableFileFailure } from './load';
 
 /** Records how this machine was set up for this user, including which kiosk to start if the command line names none. */
 const installationSchema = z.object({
-  /** Release 0.1.0 wrote version 1. Such a kiosk has no keys of its own, so it has to be set up again. */
-  version: z.literal([1, 2]),
+  version: z.literal(DATA_FORMAT),
   site: siteIdSchema,
   kiosk: kioskIdSchema,
   /** Whether the window is full screen, blocks keyboard shortcuts, and needs a manager's PIN to quit. */
   kioskMode: z.boolean(),
   startAtLogin: z.boolean(),
   language: settingsSchema.shape.language,
-  /** Whether tickets are printed without a preview. It has a default, because older versions did not write this field. */
-  printsAtOnce: z.boolean().default(false),
+  /** Whether tickets are printed without a preview. */
+  printsAtOnce: z.boolean(),
   metrics: z.strictObject({ host: z.string(), port: portSchema }).nullable(),
   /**
    * Set once the kiosk has left its site. It tells the next start what to do with the site's folder: `keep` moves it to `_former`, and
@@ -44,16 +45,10 @@ const STAGING_FOLDER = '_unfinished';
  */
 const INSTALLATION_COPY_FILE = 'installation-copy.json';
 
-/** Reads installed.json. The value is null if this machine has not been set up, has left its site, or was set up by release 0.1.0. */
+/** Reads installed.json. The value is null if this machine has not been set up, or has left its site. */
 export async function readInstallation(home: string = appHomeFolder()): Promise<Result<Installation | null>> {
   const saved = await readInstallationFile(home);
-  return saved.ok && (saved.value?.version === 1 || saved.value?.left !== undefined) ? { ok: true, value: null } : saved;
-}
-
-/** Returns the contents of installed.json if release 0.1.0 wrote it, and otherwise null. */
-export async function readOldInstallation(home: string = appHomeFolder()): Promise<Installation | null> {
-  const saved = await readInstallationFile(home);
-  return saved.ok && saved.value?.version === 1 ? saved.value : null;
+  return saved.ok && saved.value?.left !== undefined ? { ok: true, value: null } : saved;
 }
 
 export interface InstallOptions {
@@ -76,15 +71,14 @@ export async function install(
 ): Promise<Installation> {
   const { site } = files.site;
   const staging = path.join(home, STAGING_FOLDER);
-  const installation: Installation = { version: 2, site, kiosk: files.kiosk, ...choices, metrics: null };
+  const installation: Installation = { version: DATA_FORMAT, site, kiosk: files.kiosk, ...choices, metrics: null };
   await finishLeaving(home);
   await makeFolder(home, FOLDER_MODE);
   await writeKioskFiles(staging, files);
   await writeDurably(path.join(staging, INSTALLATION_COPY_FILE), JSON.stringify(installation));
   if (data !== undefined) await retryWhileBusy(() => rename(data, path.join(staging, `kiosk-${files.kiosk}`)));
   await syncFolder(staging);
-  for (const earlier of [await readOldInstallation(home), await findInstallationCopy(home), installation])
-    if (earlier !== null) await moveToFormerSites(earlier.site, home);
+  for (const earlier of [await findInstallationCopy(home), installation]) if (earlier !== null) await moveToFormerSites(earlier.site, home);
   await retryWhileBusy(() => rename(staging, path.join(home, site)));
   await syncFolder(home);
   await writeInstallation(installation, home);
@@ -172,7 +166,12 @@ function readInstallationFile(home: string): Promise<Result<Installation | null>
 
 async function readInstallationFrom(file: string): Promise<Result<Installation | null>> {
   try {
-    const parsed = installationSchema.safeParse(tryParseJson(await readFile(file, 'utf8')));
+    const saved = tryParseJson(await readFile(file, 'utf8'));
+    const version = z.object({ version: z.int() }).safeParse(saved).data?.version;
+    const refusal = version === undefined ? null : checkFormat(path.dirname(file), version);
+    // Another version's installation is not damaged, so nothing may offer to replace it.
+    if (refusal !== null) return { ...toFailure(refusal), isUnreadable: true };
+    const parsed = installationSchema.safeParse(saved);
     return parsed.success ? { ok: true, value: parsed.data } : toFailure(localized('setup_damaged', file));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;

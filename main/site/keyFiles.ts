@@ -68,17 +68,12 @@ export function deleteKeys(siteFolder: string, kiosk: KioskId): Promise<void> {
   return rm(keysFile(siteFolder, kiosk), { force: true });
 }
 
-/**
- * Deletes the private keys of all kiosks in a site's folder, including the *.key files that version 0.1.0 kept in `certificates` and
- * `authority`. Keyrings and public keys stay. @throws the system's error
- */
+/** Deletes the private keys of all kiosks in a site's folder. The keyrings stay. @throws the system's error */
 export async function deleteAllKeys(siteFolder: string): Promise<void> {
-  for (const name of ['keys', 'certificates', 'authority']) {
-    const folder = path.join(siteFolder, name);
-    if (!(await exists(folder))) continue;
-    for (const file of await readdir(folder, { recursive: true }))
-      if (path.basename(file) === KEYS_FILE || file.endsWith('.key')) await rm(path.join(folder, file), { force: true });
-  }
+  const folder = path.join(siteFolder, 'keys');
+  if (!(await exists(folder))) return;
+  for (const file of await readdir(folder, { recursive: true }))
+    if (path.basename(file) === KEYS_FILE) await rm(path.join(folder, file), { force: true });
 }
 
 /** Saves a kiosk's keyring beside its keys. @throws the system's error */
@@ -108,8 +103,8 @@ export function loadKeys(
 ): Result<{ readonly keys: KioskKeys; readonly keyring: Keyring }> {
   const folder = keysFolder(siteFolder, kiosk);
   if (listPinnedEnrolments(site).length === 0) {
-    const remedy = replacementRemedy(folder, `restore its data as a new site (${toolCommand('restore')} --help), or make a new site`);
-    const problem = `the site file in ${siteFolder} pins no keys, so it is a template or was made by version 0.1.0`;
+    const remedy = replacementRemedy(folder, `make a site from it (${toolCommand('site')} create --from FILE)`);
+    const problem = `the site file in ${siteFolder} pins no keys, so it is only a template`;
     return damagedFileFailure(siteFilePath(siteFolder), `${problem}; ${remedy}`);
   }
   const remedy = replacementRemedy(folder, `copy site.json and keys/kiosk-${kiosk} from where the site was made`);

@@ -298,11 +298,11 @@ describe('loading at the start of a kiosk', () => {
     expect([1, 2, 3, 4].map((kiosk) => keyring.trustLevel(kiosk))).toEqual(['pinned', 'pinned', 'pinned', 'unknown']);
   });
 
-  it('reads a site file of version 0.1.0, but starts no kiosk with it', async () => {
-    await editSite((site) => ({ ...site, kiosks: site.kiosks.map(({ keys: _, ...kiosk }) => kiosk), revoked: ['4AF0'] }));
+  it('reads a site file without keys, but starts no kiosk with it', async () => {
+    await editSite((site) => ({ ...site, kiosks: site.kiosks.map(({ keys: _, ...kiosk }) => kiosk) }));
     expect(await loadSite(siteFilePath(folder))).toMatchObject({ ok: true });
     expect(await readSiteFiles(siteFilePath(folder), 1)).toMatchObject({
-      message: expect.stringMatching(/made by version 0\.1\.0; restore its data as a new site \(npm run restore -- --help\)/),
+      message: expect.stringMatching(/only a template; make a site from it \(npm run site -- create --from FILE\)/),
     });
   });
 

@@ -1,7 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { PRINTER_STATES } from '../../shared/api/printing';
 import { GOOD_REPORT } from '../../shared/testing/kioskReport';
-import { messageSchema } from '../log/messages';
 import { KioskReports } from './kioskReports';
 
 function createReports() {
@@ -22,18 +20,6 @@ it('sends its report to all kiosks after a change, and to each new link', () => 
   expect(send.mock.calls).toEqual([2, 3, 4].map((kiosk) => [kiosk, MESSAGE]));
   expect(onChange).toHaveBeenCalledTimes(1);
   expect(reports.get(1)).toEqual(GOOD_REPORT);
-});
-
-it.each(PRINTER_STATES)('reports a printer that is %s so that both earlier and current versions understand it', (state) => {
-  const { reports, send } = createReports();
-  const report = { ...GOOD_REPORT, printer: { label: 'Till', state } };
-  reports.announce(report);
-  reports.onConnected(4);
-  for (const [to, message] of send.mock.calls) {
-    expect(['ready', 'untold', 'out_of_paper', 'stopped', 'unreachable', 'none']).toContain(message.report.printer.state);
-    reports.onMessage(to, messageSchema.parse(message));
-  }
-  expect([reports.get(2), reports.get(4)]).toEqual([report, report]);
 });
 
 it('keeps the latest report of each other kiosk', () => {

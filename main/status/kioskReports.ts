@@ -1,14 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { KioskReport } from '../../shared/api/kioskReport';
-import type { PrinterState } from '../../shared/api/printing';
 import type { KioskId } from '../../shared/ballot';
 import type { Message } from '../log/messages';
-
-/**
- * The printer states that earlier versions understand. Those versions ignore a report with any other state, so a newer state is sent as
- * `stopped`, and the real one goes into `exactState`.
- */
-const LEGACY_PRINTER_STATES: readonly PrinterState[] = ['ready', 'untold', 'out_of_paper', 'stopped', 'unreachable', 'none'];
 
 export interface KioskReportsDeps {
   readonly self: KioskId;
@@ -31,28 +24,19 @@ export class KioskReports {
   /** Records this kiosk's report, and sends it to all linked kiosks if it has changed. */
   announce(report: KioskReport): void {
     if (!this.update(this.deps.self, report)) return;
-    for (const kiosk of this.deps.linkedKiosks()) this.send(kiosk, report);
+    for (const kiosk of this.deps.linkedKiosks()) this.deps.send(kiosk, { t: 'report', report });
   }
 
   onConnected(kiosk: KioskId): void {
     const report = this.get(this.deps.self);
-    if (report !== null) this.send(kiosk, report);
+    if (report !== null) this.deps.send(kiosk, { t: 'report', report });
   }
 
   /** Handles a `report` message. Returns false for any other message. */
   onMessage(from: KioskId, message: Message): boolean {
     if (message.t !== 'report') return false;
-    const { printer } = message.report;
-    this.update(from, { ...message.report, printer: printer && { label: printer.label, state: printer.exactState ?? printer.state } });
+    this.update(from, message.report);
     return true;
-  }
-
-  private send(to: KioskId, { printer, ...report }: KioskReport): void {
-    const isNewState = printer !== null && !LEGACY_PRINTER_STATES.includes(printer.state);
-    this.deps.send(to, {
-      t: 'report',
-      report: { ...report, printer: isNewState ? { ...printer, state: 'stopped', exactState: printer.state } : printer },
-    });
   }
 
   private update(kiosk: KioskId, report: KioskReport): boolean {

@@ -24,7 +24,7 @@ const VIEW = {
   ],
   applied: 17,
   runtime: 'node 20',
-  appVersion: '0.1.0',
+  appVersion: '1.2.3',
   pending: [],
   generation: 1,
   problem: null,
@@ -46,7 +46,7 @@ describe('metrics', () => {
     expect(new Set(families).size).toBe(families.length);
     for (const line of text.trimEnd().split('\n'))
       if (!line.startsWith('#')) expect(line).toMatch(/^quorum_kiosk_[a-z_]+(\{([a-z]+="(\\.|[^"\\])*",?)+\})? -?[0-9.e+]+$/);
-    expect(text).toContain('quorum_kiosk_info{kiosk="2",site="cam\\"pus\\\\",version="0.1.0",runtime="node 20"} 1\n');
+    expect(text).toContain('quorum_kiosk_info{kiosk="2",site="cam\\"pus\\\\",version="1.2.3",runtime="node 20"} 1\n');
     expect(text).toContain('quorum_kiosk_requests_total{op="buy",outcome="sold_out"} 1\n');
     expect(text).toContain('quorum_kiosk_sale_seconds_bucket{le="0.005"} 1\n');
     expect(text).toContain('quorum_kiosk_sale_seconds_bucket{le="+Inf"} 2\n');

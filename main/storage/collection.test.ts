@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { tempPath } from '../../shared/testing/folder';
 import { skipOnWindows } from '../../shared/testing/platform';
 import { Random } from '../simulator/random';
-import { findStalledWrite, writeDurably } from './files';
+import { findStalledWrite } from './files';
 import { Disk, MOUNT_POINT, mount } from './testing/disk';
 import { spyOnSync } from './testing/sync';
 
@@ -14,8 +14,7 @@ const { default: Datastore } = await import('nedb-promises');
 
 let file: string;
 let logLines: string[];
-const open = (filePath = file) =>
-  new Collection({ file: filePath, schema: z.string(), legacyFilePattern: /^(.)\.json$/, log: (line) => logLines.push(line) });
+const open = (filePath = file) => new Collection({ file: filePath, schema: z.string(), log: (line) => logLines.push(line) });
 beforeEach(() => {
   file = tempPath('values.db');
   logLines = [];
@@ -27,9 +26,8 @@ it('keeps what it acknowledged and nothing that it refused, through power cuts a
     const random = new Random(seed);
     const disk = new Disk(random);
     mount(disk);
-    await writeDurably(`${MOUNT_POINT}/a.json`, '"a old"');
     // Each value begins with its id.
-    let savedValues = ['a old'];
+    let savedValues: string[] = [];
     let pendingValues = savedValues;
     const runOnce = async (run: number, shouldVerify: boolean) => {
       const collection = open(`${MOUNT_POINT}/values.db`);
@@ -54,7 +52,7 @@ it('keeps what it acknowledged and nothing that it refused, through power cuts a
       await (fault === 'kill' ? Promise.race([faultInjected, work()]) : work());
       await disk.restart(random.pick(['cut', 'kept']));
     };
-    // The first run skips the initial load, so that its fault can hit the import of the old JSON file.
+    // The first run skips the initial load, so that its fault can hit the creation of the file.
     for (let run = 0; run < 5; run += 1) await runOnce(run, run > 0);
     expect(logLines, `seed ${seed}`).toEqual([]);
   }
@@ -113,7 +111,6 @@ it('does not go back to an unsafe value if the end of the file is zeroed', async
   const options = {
     file,
     schema: z.string(),
-    legacyFilePattern: /^$/,
     isUnsafeIfStale: (value: string) => value === 'claimed',
     log: () => {},
   };

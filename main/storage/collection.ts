@@ -1,10 +1,9 @@
-import { readdir, readFile, rm, truncate } from 'node:fs/promises';
+import { readFile, truncate } from 'node:fs/promises';
 import path from 'node:path';
 import type { z } from 'zod';
-import { tryParseJson } from '../json';
 import { SerialQueue } from '../serialQueue';
 import { DataFile, type Document } from './dataFile';
-import { exists, FOLDER_MODE, fileSize, makeFolder, syncFile, syncFolder, trackWrite, writeDurably } from './files';
+import { exists, FOLDER_MODE, fileSize, makeFolder, syncFile, trackWrite, writeDurably } from './files';
 import { decodeLine, encodeLines, scan } from './line';
 
 /** The file is compacted once it has grown to twice its size after the last compaction, plus this much. */
@@ -13,8 +12,6 @@ const SLACK_BYTES = 64 * 1024;
 export interface CollectionOptions<T> {
   readonly file: string;
   readonly schema: z.ZodType<T>;
-  /** Matches the names of the JSON files in which older versions stored the values, one per file. The first capture group is the id. */
-  readonly legacyFilePattern?: RegExp;
   /**
    * Reports whether an outdated version of this value would be dangerous to use. Such a value is dropped if any later line of the file is
    * lost, because the lost line may have updated it.
@@ -39,7 +36,7 @@ export class Collection<T> {
     const { file, log } = this.options;
     try {
       const documents = await exists(file)
-        .then(async (isThere) => (isThere || (await this.findLegacyFiles()).length > 0 ? this.enqueue((data) => data.find()) : []))
+        .then((isThere) => (isThere ? this.enqueue((data) => data.find()) : []))
         .catch((error: NodeJS.ErrnoException) => (error.code === 'ENOENT' ? [] : this.readWithoutWriting(error)));
       return documents.flatMap(({ _id, value }) => this.parse(`${_id} in ${file}`, value) ?? []);
     } catch (error) {
@@ -85,23 +82,11 @@ export class Collection<T> {
   }
 
   private async open(): Promise<DataFile> {
-    const { file, legacyFilePattern } = this.options;
-    const folder = path.dirname(file);
+    const { file } = this.options;
     this.dataFile = null;
-    await makeFolder(folder, FOLDER_MODE);
+    await makeFolder(path.dirname(file), FOLDER_MODE);
     if (await exists(file)) await this.repair(await readFile(file));
     const data = await DataFile.open(file);
-    for (const name of await this.findLegacyFiles()) {
-      const oldFile = path.join(folder, name);
-      // Skip a file with invalid contents, but let a read error propagate. If an unreadable file were skipped, a later start might import
-      // it and overwrite newer values.
-      const value = this.parse(oldFile, tryParseJson(await readFile(oldFile, 'utf8')) ?? null);
-      if (value === undefined) continue;
-      await data.update({ _id: legacyFilePattern!.exec(name)![1]!, value }).finally(() => data.close());
-      await rm(oldFile);
-      // Make the deletion durable. If a power cut brought the old file back, it would be imported again and overwrite newer values.
-      await syncFolder(folder);
-    }
     this.compactAtBytes = 2 * data.bytes + SLACK_BYTES;
     return data;
   }
@@ -139,10 +124,6 @@ export class Collection<T> {
       const { data: value } = schema.safeParse(JSON.parse(line).value);
       return index > lastLostIndex || value === undefined || !isUnsafeIfStale?.(value);
     });
-  }
-
-  private async findLegacyFiles(): Promise<string[]> {
-    return (await readdir(path.dirname(this.options.file))).filter((name) => this.options.legacyFilePattern?.test(name));
   }
 
   private parse(name: string, value: unknown): T | undefined {

@@ -1,6 +1,7 @@
+import { DATA_FORMAT } from '../../shared/constants';
 import { AppError, type FileOperation, type LocalizedMessage, localized } from '../../shared/i18n/messages';
 
-export type StorageFault = 'locked' | 'foreign' | 'damaged' | 'newer' | 'io';
+export type StorageFault = 'locked' | 'foreign' | 'damaged' | 'format' | 'io';
 
 /** A storage failure. Its message is a single sentence, including one remedy, that a clerk can read out over the phone. */
 export class StorageError extends AppError {
@@ -16,7 +17,18 @@ export class StorageError extends AppError {
 
 /** Returns the error for an intact file that a newer version wrote. The votes in such a file still count, so it must not be quarantined. */
 export function newerFormatError(file: string): StorageError {
-  return new StorageError('newer', localized('data_newer', file));
+  return new StorageError('format', localized('data_newer', file));
+}
+
+/** Returns why data that are marked with this format can't be read, or null if they can. A missing format counts as an older one. */
+export function checkFormat(file: string, format: unknown): LocalizedMessage | null {
+  return format === DATA_FORMAT ? null : localized(Number(format) > DATA_FORMAT ? 'data_newer' : 'data_older', file);
+}
+
+/** Like `checkFormat`, but throws. @throws StorageError */
+export function requireFormat(file: string, format: unknown): void {
+  const refusal = checkFormat(file, format);
+  if (refusal !== null) throw new StorageError('format', refusal);
 }
 
 /** Wraps a system error in a StorageError whose message names the error code, the file and a remedy. */

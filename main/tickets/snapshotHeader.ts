@@ -1,9 +1,8 @@
+import { DATA_FORMAT } from '../../shared/constants';
 import { describeIssue, type VenueSettings } from '../../shared/domain/site';
 import { InvariantError, invariant } from '../../shared/invariant';
 import { type MembershipEntry, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart, snapshotHeaderSchema } from '../log/snapshot';
 import { SNAPSHOT_PART_KINDS } from '../log/values';
-
-const SNAPSHOT_VERSION = 2;
 
 /**
  * The header of a snapshot, which holds all state except the row tables. `locality` is null only before slot 1 is applied, and that empty
@@ -25,7 +24,7 @@ export function mapTables<T>(create: (kind: TableKind) => T): Record<TableKind, 
 
 /** Encodes the header as JSON, and splits it into parts of at most SNAPSHOT_PART_BYTES. */
 export function packHeader(header: SnapshotHeader): SnapshotPart[] {
-  const bytes = new TextEncoder().encode(JSON.stringify({ format: SNAPSHOT_VERSION, ...header }));
+  const bytes = new TextEncoder().encode(JSON.stringify({ format: DATA_FORMAT, ...header }));
   const parts: SnapshotPart[] = [];
   for (let at = 0; at < bytes.length; at += SNAPSHOT_PART_BYTES)
     parts.push({ kind: 'head', bytes: bytes.slice(at, at + SNAPSHOT_PART_BYTES) });
@@ -37,7 +36,7 @@ export function unpackHeader(snapshot: Snapshot): SnapshotHeader {
   const pieces = snapshot.parts.filter(({ kind }) => kind === 'head').map(({ bytes }) => bytes);
   const decoder = new TextDecoder();
   const { format, ...header } = parseHeader(pieces.map((bytes) => decoder.decode(bytes, { stream: true })).join(''));
-  invariant(format === SNAPSHOT_VERSION, `the snapshot of slot ${header.slot} has format ${format}: update this kiosk`);
+  invariant(format === DATA_FORMAT, `the snapshot of slot ${header.slot} has format ${format}: update this kiosk`);
   invariant(
     header.slot === snapshot.slot && header.hash === snapshot.hash,
     `the snapshot of slot ${snapshot.slot} says that it is of slot ${header.slot}`,

@@ -1,4 +1,4 @@
-import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import Datastore from 'nedb-promises';
 import { describe, expect, it, vi } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
@@ -85,21 +85,4 @@ it("a tool that reads a running kiosk's ledger leaves the file alone", async () 
     expect(await readInodeAndBytes()).toEqual(before);
     await store.appendToLedger([{ t: 'ended' }]);
   });
-});
-
-it('the JSON files of an older version are imported once', async () => {
-  const choice = { printer: 'front', paper: 'sheet' };
-  const files = {
-    'qk-1-a-1.job.json': { ...makeJob(1), paper: 'ticket' },
-    'qk-1-a-2.job.json': makeJob(2),
-    'choice.json': { ...choice, paper: 'a4' },
-    'window.json': { language: 'de' },
-  };
-  for (const [name, value] of Object.entries(files)) await writeFile(tempPath(name), JSON.stringify(value));
-  expect(await openRecords().load()).toMatchObject({ jobs: [makeJob(1), makeJob(2)], choice });
-  await openRecords().remove(makeJob(1).id);
-  await openSettings();
-  expect((await readdir(tempPath())).sort()).toEqual(['choice.db', 'jobs.db', 'window.db']);
-  expect(await openRecords().load()).toMatchObject({ jobs: [makeJob(2)], choice });
-  expect((await openSettings()).get()).toEqual({ ...DEFAULT_SETTINGS, language: 'de' });
 });

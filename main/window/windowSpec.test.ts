@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { DATA_FORMAT } from '../../shared/constants';
 import { tempPath } from '../../shared/testing/folder';
 import { parseKioskArguments } from '../cli/kioskArguments';
 import { resolveUserPath } from '../site/folders';
@@ -46,13 +47,13 @@ describe('the kiosk to open a window for', () => {
 
   it('is the installed one if the command line allows that', async () => {
     await writeJson(sitePath, SITE);
-    await writeJson(tempPath('installed.json'), { version: 2, site: 'match', kiosk: 1, kioskMode: true });
+    await writeJson(tempPath('installed.json'), { version: DATA_FORMAT, site: 'match', kiosk: 1, kioskMode: true });
     expect(peekWindowSpec([], true)).toMatchObject({ folder: tempPath('match', 'kiosk-1'), kioskMode: true });
     expect(peekWindowSpec([], false)).toBeNull();
     // This option changes the installation, so `peekWindowSpec` gives up and leaves it to the full startup code.
     expect(peekWindowSpec(['--metrics', '9100'], true)).toBeNull();
-    // A kiosk of release 0.1.0 and a kiosk that has left its site have no window spec, because they must show the setup assistant.
-    for (const fields of [{ version: 1 }, { version: 2, left: 'keep' }]) {
+    // Another version's kiosk must show an error, and a kiosk that has left its site the setup assistant.
+    for (const fields of [{ version: DATA_FORMAT - 1 }, { version: DATA_FORMAT, left: 'keep' }]) {
       await writeJson(tempPath('installed.json'), { ...fields, site: 'match', kiosk: 1 });
       expect(peekWindowSpec([], true)).toBeNull();
     }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { KioskId } from '../../shared/ballot';
-import { isKioskId, NAME_ID_PATTERN } from '../../shared/constants';
+import { DATA_FORMAT, isKioskId, NAME_ID_PATTERN } from '../../shared/constants';
 import { dataFolder, defaultSiteFile, installationFile, installedSiteFile, resolveUserPath } from '../site/folders';
 
 const OPTIONS_WITH_VALUE = ['--site', '--data', '--metrics', '--join', '--code-file', '--name'];
@@ -34,7 +34,7 @@ export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean)
   if (!mayBeInstalled || args.has('--metrics')) return null;
   const installation = readJson(installationFile());
   const { version, left, site, kiosk, kioskMode } = installation ?? {};
-  if (version !== 2 || left !== undefined) return null;
+  if (version !== DATA_FORMAT || left !== undefined) return null;
   if (typeof site !== 'string' || !NAME_ID_PATTERN.test(site) || !isKioskId(kiosk)) return null;
   return readWindowSpec(kiosk, installedSiteFile(site), dataPath, kioskMode === true);
 }

@@ -24,7 +24,7 @@ export function Assistant() {
   const [flow, setFlow] = useState<(typeof SETUP_FLOWS)[number] | null>(null);
   const texts = messages.assistant;
   if (state === undefined) return <ErrorLine error={error} />;
-  const { template, oldSite, finished } = state;
+  const { template, finished } = state;
   if (finished !== null) return <RecoverySheetStep {...finished} />;
   if (flow !== null) return <flow.Flow template={template} onBack={() => setFlow(null)} onDone={() => void refetch()} />;
   return (
@@ -41,7 +41,6 @@ export function Assistant() {
           onChange={selectLanguage}
         />
       </header>
-      {oldSite !== null && <p className="dialog-warning">{texts.oldData(oldSite)}</p>}
       {SETUP_FLOWS.map((choice) => (
         <button key={choice.name} type="button" className="assistant-choice flex-row assistant-flow" onClick={() => setFlow(choice)}>
           <choice.Icon aria-hidden="true" />

@@ -50,7 +50,7 @@ describe('the form of an event', () => {
     expect(submit({ allDay: false })).toEqual({ ok: true, action: { kind: 'change', event: 'match', starts } });
   });
 
-  it('names the number to keep only if it changes, because older kiosks don’t know it', () => {
+  it('names the number to keep only if it changes', () => {
     expect(submitChange({ keep: '0' })).toEqual({ ok: true, action: null });
     expect(submitChange({ keep: ' 10 ' })).toMatchObject({ action: { keep: 10 } });
     expect(toEventAction(form, { ...event, keep: 10 }, [], SITE)).toMatchObject({ action: { keep: 0 } });

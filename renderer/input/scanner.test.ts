@@ -29,7 +29,7 @@ function classifyKeys(keys: readonly string[], intervalMs: number, layout?: stri
 
 describe('a scanner', () => {
   it('is recognised by the first letter, until a pause', () => {
-    expect(classifyKeys([...'QK21A4', 'Enter'], 5)).toEqual(Array(7).fill(true));
+    expect(classifyKeys([...'QK31A4', 'Enter'], 5)).toEqual(Array(7).fill(true));
     expect(classifyKeys(['Q', '2', 'Enter'], 300)).toEqual([true, false, false]);
   });
 

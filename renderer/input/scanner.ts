@@ -1,5 +1,5 @@
 import { CODE_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import { CODE_PREFIX, LEGACY_CODE_PREFIX } from '../../shared/domain/codes';
+import { CODE_PREFIX } from '../../shared/domain/codes';
 
 /** A pause this long ends a burst of key presses. Only a person pauses this long: a scanner sends a key every few milliseconds. */
 const HUMAN_PAUSE_MS = 300;
@@ -23,7 +23,7 @@ const SCAN_TIMEOUT_MS = 1_000;
 const CODE_LENGTH_MIN = 120;
 /** The number of leading characters that all of a site's ticket codes share: `CODE_PREFIX` and part of the site's hash. */
 const SITE_PREFIX_LENGTH = 6;
-const CODE_PATTERN = new RegExp(`(?:${CODE_PREFIX}|${LEGACY_CODE_PREFIX})[A-Z\\d]*`, 'g');
+const CODE_PATTERN = new RegExp(`${CODE_PREFIX}[A-Z\\d]*`, 'g');
 /** Matches a complete or partly typed ticket number (12) or sale number (34.1). */
 const NUMBER_PATTERN = /^\d{0,7}([.,]\d{0,5})?$/;
 /** How many extra terminator keys may follow the one that ends a scan. For example, a scanner may send CR and then LF. */

@@ -1,12 +1,12 @@
 import { execFile, spawnSync } from 'node:child_process';
-import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, linkSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isAlive } from '../setup/lock.mjs';
 import { builtProgramPath, readJson, resolveFromInitCwd } from '../setup/paths.mjs';
-import { errorCode, log, SetupError } from '../setup/report.mjs';
+import { errorCode, SetupError } from '../setup/report.mjs';
 import { createSeason, writeSeasonFile } from './season.mjs';
 
 /** @typedef {import('../../shared/api/responses').Response} Response */
@@ -20,7 +20,8 @@ const UNDECIDED = ['unreachable', 'no_majority', 'timeout', 'faulty'];
 const RETRY_MS = 250;
 /** How long an event without an end lasts at most: a whole day on which the clocks go back. */
 const LONGEST_EVENT_MS = 25 * 60 * 60 * 1_000;
-const OLD_DEMO_FOLDER = '0.1.0';
+/** As in shared/constants.ts. */
+const DATA_FORMAT = 4;
 
 /** Returns the folder with the data of this user's sites, as in main/site/folders.ts. */
 export function appHomeFolder() {
@@ -42,7 +43,6 @@ export function demoFolder() {
 export function makeDemoSite() {
   const folder = demoFolder();
   const site = path.join(folder, 'site.json');
-  if (existsSync(site)) archiveOldDemo(folder);
   const existed = existsSync(site);
   if (!existed) {
     mkdirSync(folder, { recursive: true });
@@ -57,18 +57,28 @@ export function makeDemoSite() {
   return { site, isNew: !existed };
 }
 
-/**
- * Moves the demo site into a subfolder if it was created by version 0.1.0, whose kiosks had no keys of their own.
- * @param {string} folder
- */
-export function archiveOldDemo(folder) {
-  if (readJson(path.join(folder, 'site.json')).kiosks[0].keys !== undefined) return;
-  const target = path.join(folder, OLD_DEMO_FOLDER);
-  mkdirSync(target, { recursive: true });
-  const names = readdirSync(folder).filter((name) => ![OLD_DEMO_FOLDER, LOCK_FILE, 'site.json'].includes(name));
-  // Move the site file last, so that an interrupted move is finished at the next start.
-  for (const name of [...names, 'site.json']) renameSync(path.join(folder, name), path.join(target, name));
-  log(`The demo site of version 0.1.0 can't be opened by this version. It was moved to ${target}.`);
+/** Reports whether another version has written a data folder of the demo site, so that this version would refuse it. */
+export function isDemoOfOtherVersion() {
+  return ALL_KIOSKS.some((id) => {
+    try {
+      return readJson(path.join(demoFolder(), `kiosk-${id}`, 'journal.exists')).version !== DATA_FORMAT;
+    } catch {
+      // The kiosk has never run, or its folder is damaged. It deals with both by itself.
+      return false;
+    }
+  });
+}
+
+/** Moves the demo's folder, with everything in it but the lock, to `_former`. @returns its new path */
+export function setDemoAside() {
+  const formerSites = path.join(appHomeFolder(), '_former');
+  mkdirSync(formerSites, { recursive: true, mode: 0o700 });
+  let number = 1;
+  while (existsSync(path.join(formerSites, `demo-${number}`))) number += 1;
+  const target = path.join(formerSites, `demo-${number}`);
+  renameSync(demoFolder(), target);
+  rmSync(path.join(target, LOCK_FILE), { force: true });
+  return target;
 }
 
 /**

@@ -46,8 +46,6 @@ export type SiteTemplate = z.infer<typeof siteTemplateSchema>;
 export interface AssistantState {
   /** The defaults from a site-specific installer, or null if this is the general package. */
   readonly template: SiteTemplate | null;
-  /** The name of the site that version 0.1.0 set up on this machine, or null if there is none. */
-  readonly oldSite: string | null;
   /** Set once the site is created or restored, so that the page shows the recovery sheet again after a reload. */
   readonly finished: { readonly sheet: RecoverySheet; readonly choices: MachineChoices } | null;
 }

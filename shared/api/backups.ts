@@ -36,8 +36,7 @@ export interface BackupSummary {
   /** When the backup was written, in ms since 1970. For a data folder, this is the time of its last log entry. */
   readonly at: number;
   /**
-   * The site's fingerprint, which the user compares with the recovery sheet. It is null for a data folder, which is not signed, and for
-   * a backup from version 0.1.0.
+   * The site's fingerprint, which the user compares with the recovery sheet. It is null for a data folder, which is not signed.
    */
   readonly fingerprint: string | null;
   /**

@@ -11,16 +11,11 @@ export const kioskReportSchema = z.object({
   /** How far the kiosk's clock is ahead of the site's time, in ms, rounded to whole minutes. */
   clockOffMs: z.int(),
   /** True if the kiosks' clocks disagree, and it is not clear which is wrong. */
-  isClockInDoubt: z.boolean().optional(),
+  isClockInDoubt: z.boolean(),
   /** The free space on the kiosk's data disk, in MB. It is `silent` if the disk hangs or fails, and null before the first measurement. */
   disk: z.union([z.number().min(0), z.literal('silent')]).nullable(),
-  /**
-   * The kiosk's printer, or null if the kiosk runs without a window. A state that older versions don't know is sent as `stopped`, with the
-   * real state in `exactState`.
-   */
-  printer: z
-    .object({ label: z.string().max(200).nullable(), state: z.enum(PRINTER_STATES), exactState: z.enum(PRINTER_STATES).optional() })
-    .nullable(),
+  /** The kiosk's printer, or null if the kiosk runs without a window. */
+  printer: z.object({ label: z.string().max(200).nullable(), state: z.enum(PRINTER_STATES) }).nullable(),
   /** True if the kiosk should currently hold a reserve of tickets for at least one event. */
   expectsReserve: z.boolean(),
   /** How many of the kiosk's offline sales and scans are not in the log yet. */
@@ -33,7 +28,7 @@ export const kioskReportSchema = z.object({
       /** True if the latest attempt failed. */
       hasFailed: z.boolean(),
       /** True if the backups are written to the same disk as the kiosk's data. */
-      isOnOwnDisk: z.boolean().optional(),
+      isOnOwnDisk: z.boolean(),
     })
     .nullable(),
 });

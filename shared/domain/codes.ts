@@ -2,8 +2,6 @@ import type { LocalizedMessage } from '../i18n/messages';
 
 /** The prefix of every ticket code. Like the rest of the code, it consists only of capital letters and digits. */
 export const CODE_PREFIX = 'QK3';
-/** The prefix of the codes that version 0.1.0 printed. */
-export const LEGACY_CODE_PREFIX = 'QK2';
 
 export interface TicketCode {
   readonly event: string;

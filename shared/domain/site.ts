@@ -10,7 +10,7 @@ import {
   UID_LENGTH_MAX,
 } from '../constants';
 import { isTimeZone } from './day';
-import { type Enrolment, enrolmentSchema, publicKeySchema } from './enrolment';
+import { type Enrolment, enrolmentSchema } from './enrolment';
 import { pinHashSchema } from './pinHash';
 
 /** A human-readable id, such as that of a site, event, category or clerk. */
@@ -66,7 +66,7 @@ const kioskSpecSchema = z.strictObject({
   port: portSchema,
   /** The kiosk's priority in leader elections. The kiosk with the highest priority is the first to take over. */
   priority: z.int().min(0).max(255).default(0),
-  /** The kiosk's public keys. They are absent in site files from version 0.1.0, and in site files that only serve as templates. */
+  /** The kiosk's public keys. They are absent in site files that only serve as templates. */
   keys: enrolmentSchema.omit({ kiosk: true }).optional(),
 });
 export type KioskSpec = z.infer<typeof kioskSpecSchema>;
@@ -101,15 +101,6 @@ export const siteSchema = z
     events: z.array(eventSchema).min(1).max(200),
     /** The site's first clerk. If it is absent, everybody has full access until a clerk is added. */
     manager: firstManagerSchema.optional(),
-    /**
-     * The public keys that verify tickets printed by version 0.1.0. The field is set only if the site was restored from that version's
-     * data, and is empty if the keys were lost.
-     */
-    oldTicketKeys: z.array(publicKeySchema).max(16).optional(),
-    /** The slot at which the site was restored from version 0.1.0. Old ticket codes are valid only for sales before this slot. */
-    oldTicketsBefore: z.int().min(1).optional(),
-    /** The certificates revoked by version 0.1.0. The field is ignored; it exists only so that old site files still parse. */
-    revoked: z.array(z.string()).optional(),
   })
   .superRefine((site, context) => {
     const report = (path: (string | number)[], message: string) => context.addIssue({ code: 'custom', path, message });

@@ -6,7 +6,9 @@ import { assessReadiness } from './readiness';
 
 const HOUR_MS = 3_600_000;
 const NOW = Date.UTC(2026, 5, 1);
-const backupOf = (hoursAgo: number, hasFailed = false) => ({ backup: { lastGoodAt: NOW - hoursAgo * HOUR_MS, hasFailed } });
+const backupOf = (hoursAgo: number, hasFailed = false) => ({
+  backup: { lastGoodAt: NOW - hoursAgo * HOUR_MS, hasFailed, isOnOwnDisk: false },
+});
 const ON_OWN_DISK = { report: { backup: { ...backupOf(1).backup, isOnOwnDisk: true } } };
 const BACKED_UP = { report: backupOf(3) };
 
@@ -59,7 +61,7 @@ it.each<[string, Differences]>([
   ['backup, warning: Last one 40 h ago', { report: backupOf(40) }],
   ['backup, warning: The latest attempt failed. Last one 5 h ago', { report: backupOf(5, true) }],
   ['backup, warning: Last one 60 min ago', ON_OWN_DISK],
-  ['backup, warning: None yet', { report: { backup: { lastGoodAt: null, hasFailed: false } } }],
+  ['backup, warning: None yet', { report: { backup: { lastGoodAt: null, hasFailed: false, isOnOwnDisk: false } } }],
 ])('blames only the kiosk that has the fault: %s', (fault, kiosk) => {
   expect(listFaults([BACKED_UP, kiosk, {}])).toEqual([`2 ${fault}`]);
 });

@@ -6,6 +6,7 @@ export const GOOD_REPORT: KioskReport = {
   isSelling: true,
   hasHistory: true,
   clockOffMs: 0,
+  isClockInDoubt: false,
   disk: 50_000,
   printer: { label: 'Office', state: 'ready' },
   expectsReserve: false,

@@ -109,7 +109,7 @@ export const STATUS: StatusResponse = {
   majority: true,
   pid: 4711,
   runtime: 'node 20.20.2',
-  version: '0.1.0',
+  version: '1.2.3',
   problem: null,
   notSelling: null,
   lost: [],

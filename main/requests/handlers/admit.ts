@@ -75,7 +75,7 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
 async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDeps): Promise<CodeCheckResult> {
   const { code = '', ticket } = request;
   return ticket === undefined
-    ? readCodeAtGate(code, deps.files, deps.engine.tickets)
+    ? readCodeAtGate(code, deps.files.keyring, deps.engine.tickets)
     : resolveTicketNumber(ticket, readTicketLookupDeps(request, deps));
 }
 

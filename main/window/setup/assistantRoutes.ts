@@ -1,5 +1,4 @@
 import { rm } from 'node:fs/promises';
-import path from 'node:path';
 import { z } from 'zod';
 import { type AssistantState, type MachineChoices, machineChoicesSchema, newSiteSchema } from '../../../shared/api/assistant';
 import { MAX_CAPACITY } from '../../../shared/constants';
@@ -15,7 +14,7 @@ import { writeWithUniqueName } from '../../reports/exportFiles';
 import { createReceiptPrinterRoutes, route } from '../../requests/routes';
 import type { KioskFiles } from '../../site/create';
 import { appHomeFolder, dataFolder, restoredDataFolder } from '../../site/folders';
-import { type Installation, install, readOldInstallation } from '../../site/installation';
+import { type Installation, install } from '../../site/installation';
 import { Keyring } from '../../site/keyring';
 import type { Result } from '../../site/load';
 import { buildRecoverySheet } from '../../site/recoverySheet';
@@ -83,7 +82,6 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       noArgumentSchema,
       async (): Promise<AssistantState> => ({
         template: await loadPackagedTemplate(),
-        oldSite: (await readOldInstallation())?.site ?? null,
         finished: finished && { sheet: finished.sheet, choices: finished.choices },
       }),
     ),
@@ -124,9 +122,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       z.strictObject({ file: z.string().max(4_096), code: typedTextSchema.nullable() }),
       async ({ file, code }) => {
         inspected = null;
-        // Backups from release 0.1.0 do not include the keys for signing tickets, but this machine's old installation may still have them.
-        const old = file.startsWith(appHomeFolder() + path.sep) ? null : await readOldInstallation();
-        inspected = unwrap(await inspectBackup(file, code, undefined, old === null ? undefined : path.join(appHomeFolder(), old.site)));
+        inspected = unwrap(await inspectBackup(file, code));
         return inspected.summary;
       },
     ),

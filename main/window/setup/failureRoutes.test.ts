@@ -1,6 +1,7 @@
 import { rm, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
+import { DATA_FORMAT } from '../../../shared/constants';
 import { localized } from '../../../shared/i18n/messages';
 import { tempPath } from '../../../shared/testing/folder';
 import { cli } from '../../cli/testing/run';
@@ -14,7 +15,7 @@ beforeEach(async () => {
   vi.stubEnv('QUORUM_HOME', home);
   await cli('site', 'create', path.join(home, 'one'), '--site', 'one', '--kiosks', '1');
   const choices = { kioskMode: false, startAtLogin: false, language: 'de', printsAtOnce: false } as const;
-  await writeInstallation({ version: 2, site: 'one', kiosk: 1, ...choices, metrics: null });
+  await writeInstallation({ version: DATA_FORMAT, site: 'one', kiosk: 1, ...choices, metrics: null });
 });
 
 // Windows needs a privilege to create symbolic links.

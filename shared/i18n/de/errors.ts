@@ -111,8 +111,6 @@ export const errors: Catalogue['errors'] = {
     `${REFUSAL_PHRASES[refusalPhrase]}: dieser Kiosk ist getrennt, und dafür wird das Netzwerk gebraucht; versuchen Sie es erneut, wenn das Netzwerk wieder da ist`,
   not_reported_by: (holder, signer) =>
     `Kiosk ${signer} hat dieses Ticket signiert, es stammt aber aus dem Vorrat von Kiosk ${holder}, dessen Verkauf hier nicht bekannt ist; scannen Sie es an einem verbundenen Kiosk und rufen Sie die Leitung, falls auch dieser es ablehnt`,
-  old_ticket_unknown: (sale) =>
-    `dieses Ticket wurde von einer früheren Version gedruckt, und sein Verkauf ${sale} wurde nie gemeldet; lassen Sie niemanden ein und rufen Sie die Leitung`,
   sold_alone: (sale) => `das wurde als Verkauf ${sale} aus dem Vorrat verkauft; erstatten Sie diesen Verkauf, wenn der Kiosk verbunden ist`,
   ticket_of_thief: (kiosk) =>
     `dieses Ticket stammt vom gestohlenen Kiosk ${kiosk}, und sein Verkauf wurde nie gemeldet; lassen Sie niemanden ein und rufen Sie die Leitung`,
@@ -406,9 +404,6 @@ export const errors: Catalogue['errors'] = {
   backup_failed: (detail) =>
     `die Verkäufe dieses Kiosks lassen sich gerade nicht sichern: später oder an einem anderen Kiosk versuchen; ${systemMessage(detail)}`,
   sheet_needs_printer: () => 'dieser Kiosk hat keinen Drucker: auf der Seite „Drucken“ einen wählen oder das Blatt abschreiben',
-  old_ticket_keys_gone: () =>
-    'der Schlüssel dieses Tickets wurde nicht mit dem Standort wiederhergestellt: das Ticket an einem Kiosk scannen',
-  backup_too_new: () => 'diese Sicherung stammt von einer neueren Version: zuerst das Programm auf diesem Gerät aktualisieren',
   backup_not_verified: (detail) => `diese Sicherung ist beschädigt oder wurde verändert: eine andere wählen; ${systemMessage(detail)}`,
   restore_failed: (detail) =>
     `der Standort wurde nicht wiederhergestellt: prüfen, ob auf diesem Gerät Platz ist, und erneut versuchen; ${systemMessage(detail)}`,
@@ -422,6 +417,8 @@ export const errors: Catalogue['errors'] = {
   history_contradicts: (slot) => `Protokoll und Verlauf dieses Kiosks stimmen bis Eintrag ${slot} nicht überein: „Neu beitreten“ wählen`,
   journal_miscounted: (file, recordsInFile, recordsLoaded) =>
     `das Journal ${file} hat ${recordsInFile} Einträge, die Datenbank liest aber ${recordsLoaded}; dieser Kiosk darf nicht mitstimmen`,
+  data_older: (file) =>
+    `${file} stammt von einer älteren Version des Programms und ist nicht lesbar: jene Version benutzen, oder die Daten wegschieben und neu beginnen`,
   data_newer: (file) => `${file} stammt von einer neueren Version des Programms: diesen Kiosk aktualisieren`,
   too_old: (version) => `der Standort benutzt jetzt Befehle der Version ${version}, die dieser Kiosk nicht kennt: ihn aktualisieren`,
   disk_forgot: (peer, heardRound, heardSlot, hadRound, hadSlot) =>

@@ -7,8 +7,6 @@ export const assistant: Catalogue['assistant'] = {
   title: 'Diesen Kiosk einrichten',
   welcome: 'Was soll dieses Gerät tun?',
   installerFor: (place) => `Dieses Programm ist für ${place}.`,
-  oldData: (site) =>
-    `Dieses Gerät hat Daten des Standorts ${site} aus Version 0.1.0, deren Kioske sich mit dieser Version nicht verbinden können. Nichts ist verloren. Beenden Sie alle Kioske, wählen Sie „Wiederherstellen“ an dem, der zuletzt verkauft hat, und dann „Standort beitreten“ an den anderen.`,
   flows: {
     create: {
       title: 'Standort anlegen',
@@ -62,8 +60,7 @@ export const assistant: Catalogue['assistant'] = {
     'Verwenden Sie diese Sicherung nicht, wenn ein hier genannter Kiosk gestohlen wurde und der Dieb sie geschrieben haben könnte.',
   signerStolen:
     'Ein hier genannter Kiosk wurde gestohlen; ein Dieb könnte diese Sicherung geschrieben haben. Wählen Sie eine andere, außer sie war immer in Ihren Händen.',
-  noFingerprint:
-    'Diese Daten haben keinen Fingerabdruck, weil sie der Datenordner eines Kiosks sind oder aus Version 0.1.0 stammen. Nur Sie wissen, woher sie kommen.',
+  noFingerprint: 'Diese Daten haben keinen Fingerabdruck, weil sie der Datenordner eines Kiosks sind. Nur Sie wissen, woher sie kommen.',
   fingerprintMatches: 'Der Fingerabdruck ist derselbe wie auf meinem Notfallblatt',
   trusted: 'Diese Daten stammen von meinem eigenen Kiosk',
   numbersTitle: 'Seit der Sicherung verkaufte Tickets',

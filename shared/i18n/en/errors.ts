@@ -130,8 +130,6 @@ export const errors = {
     `${REFUSAL_PHRASES[refusalPhrase]}: this kiosk is cut off, and this needs the network; try again when the network is back`,
   not_reported_by: (holder: number, signer: number) =>
     `kiosk ${signer} signed this ticket, but it is from the reserve of kiosk ${holder}, whose sale is not known here; scan it at a connected kiosk, and call a manager if that refuses it too`,
-  old_ticket_unknown: (sale: string) =>
-    `this ticket was printed by an earlier version, and its sale ${sale} was never reported; don't admit anybody, and call a manager`,
   sold_alone: (sale: string) => `this was sold from the reserve as sale ${sale}; refund that sale while this kiosk is connected`,
   ticket_of_thief: (kiosk: number) =>
     `this ticket is from kiosk ${kiosk}, which was stolen, and its sale was never reported; don't admit anybody, and call a manager`,
@@ -415,9 +413,6 @@ export const errors = {
   backup_crashed: (code: string) => `the program that makes backups has crashed (${code}): try again, or make the backups at another kiosk`,
   backup_failed: (detail: string) => `this kiosk's sales can't be backed up now: try again later, or at another kiosk (${detail})`,
   sheet_needs_printer: () => 'this kiosk has no printer: choose one on the Printing screen, or copy the sheet by hand',
-  old_ticket_keys_gone: () =>
-    'the key that signed this ticket was not restored with the site: scan the ticket at a kiosk, which knows its sale',
-  backup_too_new: () => 'a newer version of the program made this backup: update the program on this machine first',
   backup_not_verified: (detail: string) => `this backup is damaged or was changed: choose another one (${detail})`,
   restore_failed: (detail: string) => `the site was not restored: check that this machine's disk has room, and try again (${detail})`,
 
@@ -433,6 +428,8 @@ export const errors = {
     `the log and the history of this kiosk differ up to slot ${slot}: restart it with --rejoin, which sets its data aside`,
   journal_miscounted: (file: string, recordsInFile: number, recordsLoaded: number) =>
     `the journal ${file} holds ${recordsInFile} records, but the database reads ${recordsLoaded}; this kiosk must not vote`,
+  data_older: (file: string) =>
+    `${file} was written by an older version of this program, and can't be read: use that version, or move it away to start afresh`,
   data_newer: (file: string) => `${file} was written by a newer version of this program: update this kiosk`,
   too_old: (version: number) => `the site now uses commands of version ${version}, which this kiosk does not support: update this kiosk`,
   disk_forgot: (peer: number, heardRound: number, heardSlot: number, hadRound: number, hadSlot: number) =>

@@ -6,8 +6,6 @@ export const assistant = {
   title: 'Set up this kiosk',
   welcome: 'What should this machine do?',
   installerFor: (place: string) => `This program is for ${place}.`,
-  oldData: (site: string) =>
-    `This machine has data of site ${site} from version 0.1.0, whose kiosks can’t link with this version. Nothing is lost. Close all kiosks, choose Restore at the one that sold last, and then Join a site at the others.`,
   flows: {
     create: { title: 'Create a site', hint: 'This is your first kiosk.' },
     join: { title: 'Join a site', hint: 'You already have a kiosk.' },
@@ -54,8 +52,7 @@ export const assistant = {
   stolenHint: 'Don’t use this backup if a kiosk named here was stolen and the thief could have written it.',
   signerStolen:
     'A kiosk named here was stolen, so a thief could have written this backup. Choose another, unless it was always in your hands.',
-  noFingerprint:
-    'These data have no fingerprint, because they are a kiosk’s data folder or from version 0.1.0. Only you can tell where they come from.',
+  noFingerprint: 'These data have no fingerprint, because they are a kiosk’s data folder. Only you can tell where they come from.',
   fingerprintMatches: 'The fingerprint is the same as on my recovery sheet',
   trusted: 'These data come from my own kiosk',
   numbersTitle: 'Tickets sold since the backup',
