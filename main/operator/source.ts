@@ -4,7 +4,9 @@ import { z } from 'zod';
 import { tryParseJson } from '../json';
 import type { Result } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
+import { ioError } from '../storage/errors';
 import { exists } from '../storage/files';
+import { MARKER_FILE, requireFolderFormat } from '../storage/format';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { type BackupHeader, createOpenFailure, type HistoryEnd, openBackupFile } from './backupFile';
 import { readOfflineSales } from './offlineSales';
@@ -35,6 +37,8 @@ export async function openSource(name: string, code: string | null = null): Prom
     const { header, entries } = backup.value;
     return { ok: true, value: { name, uid: header.uid, kiosk: header.kiosk, header, snapshot: null, entries } };
   }
+  const error = await requireFolderFormat(name).catch((cause: unknown) => ioError('load', name, cause));
+  if (error !== undefined) return createOpenFailure(error.message, error.said);
   const owner = await readOwner(name);
   if (owner === null)
     return createOpenFailure(
@@ -57,7 +61,7 @@ export async function openSourceWithSiteCode(name: string, code: string | null, 
 
 /** Returns the site and kiosk that own a data folder, or null if the path is not a data folder. */
 export async function readOwner(data: string): Promise<{ readonly uid: string; readonly kiosk: number } | null> {
-  const text = await readFile(path.join(data, 'journal.exists'), 'utf8').catch(() => '');
+  const text = await readFile(path.join(data, MARKER_FILE), 'utf8').catch(() => '');
   return z.object({ uid: z.string(), kiosk: z.number() }).safeParse(tryParseJson(text)).data ?? null;
 }
 

@@ -15,12 +15,10 @@ import { tryParseJson } from '../json';
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
 import { bootstrapSchema } from '../log/values';
 import { type DataFile, openAppendOnlyFile } from './dataFile';
-import { newerFormatError, StorageError } from './errors';
+import { newerFormatError, requireFormat, StorageError } from './errors';
 import { backUpAndTruncate, syncFolder } from './files';
 import { scan } from './line';
 
-/** The version of the journal format. A kiosk refuses to open a newer one. */
-export const JOURNAL_VERSION = 1;
 export const SEGMENT_NAME = /^journal-(\d{6})\.db$/;
 
 /** The first record of each segment: the owner of the journal, and a summary of earlier segments. */
@@ -100,7 +98,7 @@ export class JournalReader {
   /**
    * Loads one segment, and truncates a torn write at the end of the last one.
    * @param hasMarker whether the data folder has the marker file `journal.exists`, which proves that the folder once had a journal
-   * @throws StorageError if the segment is damaged, has a newer format, or belongs to another kiosk or site
+   * @throws StorageError if the segment is damaged, has another format, or belongs to another kiosk or site
    */
   async read(number: number, isLast: boolean, hasMarker: boolean): Promise<void> {
     const file = segmentFile(this.owner.folder, number);
@@ -147,8 +145,9 @@ export class JournalReader {
   private loadHeader(file: string, value: unknown): void {
     const version = (value as { version?: unknown } | undefined)?.version;
     if (version === undefined) throw this.damagedError(file, 'does not begin with its head');
+    requireFormat(file, version);
     const parsed = headerSchema.safeParse(value);
-    if (Number(version) > JOURNAL_VERSION || !parsed.success) throw newerFormatError(file);
+    if (!parsed.success) throw newerFormatError(file);
     const header = parsed.data;
     checkOwner(this.owner, header.kiosk, header.uid);
     const { summary } = this;

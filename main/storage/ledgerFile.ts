@@ -1,8 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
+import { DATA_FORMAT } from '../../shared/constants';
 import { findLedgerFault, type LedgerOnDisk, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
 import { appendDocuments, type DataFile, type Document, openAppendOnlyFile } from './dataFile';
-import { ioError, newerFormatError, StorageError } from './errors';
+import { ioError, newerFormatError, requireFormat, StorageError } from './errors';
 import { backUpAndTruncate, exists, syncFolder, writeDurably } from './files';
 import { createMark, type MarkOptions, markPaths, readMark } from './highWaterMark';
 import { salvage, scan } from './line';
@@ -34,7 +35,8 @@ export async function readLedger(file: string) {
 }
 
 function parseRecords(file: string, documents: readonly Document[]): LedgerRecord[] {
-  return documents.map(({ record }) => {
+  return documents.map(({ version, record }) => {
+    requireFormat(file, version);
     const parsed = ledgerRecordSchema.safeParse(record);
     if (!parsed.success) throw newerFormatError(file);
     return parsed.data;
@@ -85,7 +87,7 @@ export class LedgerFile {
     if (fault !== null) {
       // Make the `lost` record durable before writing a new counter, because a valid counter makes the next start trust the ledger.
       records.push({ t: 'lost' });
-      await appendDocuments(this.data, [{ _id: records.length, record: records.at(-1) }]);
+      await appendDocuments(this.data, [{ _id: records.length, version: DATA_FORMAT, record: records.at(-1) }]);
       notes.push(`the ledger ${file} ${fault.reason}: this kiosk keeps its vote, but no longer sells from the reserve that it had`);
     }
     await writeCounter(await this.ensureCounter(), records.length);
@@ -100,7 +102,7 @@ export class LedgerFile {
     const firstId = this.data.lines + 1;
     await appendDocuments(
       this.data,
-      records.map((record, index) => ({ _id: firstId + index, record })),
+      records.map((record, index) => ({ _id: firstId + index, version: DATA_FORMAT, record })),
     );
     await writeCounter(counterPath, this.data.lines);
   }

@@ -2,10 +2,11 @@ import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { crc32 } from 'node:zlib';
 import { z } from 'zod';
+import { DATA_FORMAT } from '../../shared/constants';
 import { localized } from '../../shared/i18n/messages';
 import { SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from '../log/snapshot';
 import { SNAPSHOT_PART_KINDS } from '../log/values';
-import { newerFormatError, StorageError } from './errors';
+import { newerFormatError, requireFormat, StorageError } from './errors';
 import { FOLDER_MODE, nullIfMissing, syncFolder, writeDurably } from './files';
 import { encodeLines, scan } from './line';
 
@@ -64,7 +65,7 @@ export class SnapshotFolder {
       parts.push(existingPart ?? (await this.writePart(snapshot.slot, index, part)));
     }
     const manifest: Manifest = { slot: snapshot.slot, hash: snapshot.hash, parts };
-    await writeDurably(this.manifestFile(snapshot.slot), encodeLines([JSON.stringify({ _id: 1, m: manifest })]));
+    await writeDurably(this.manifestFile(snapshot.slot), encodeLines([JSON.stringify({ _id: 1, version: DATA_FORMAT, m: manifest })]));
     for (const [index, part] of snapshot.parts.entries()) this.storedParts.set(part.bytes, parts[index]!);
     await this.removeUnused(manifest);
   }
@@ -89,7 +90,9 @@ export class SnapshotFolder {
     const file = path.join(this.folder, name);
     const { payloads, tail } = scan(await readFile(file));
     if (tail !== 'whole' || payloads[0] === undefined) throw damagedError(file);
-    const parsed = manifestSchema.safeParse((JSON.parse(payloads[0]) as { m?: unknown }).m);
+    const { version, m } = JSON.parse(payloads[0]) as { version?: unknown; m?: unknown };
+    requireFormat(file, version);
+    const parsed = manifestSchema.safeParse(m);
     if (!parsed.success) throw newerFormatError(file);
     if (this.manifestFile(parsed.data.slot) !== file) throw damagedError(file);
     return parsed.data;

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { chmod, readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { compareBallots, type Incarnation, type Slot, ZERO_BALLOT } from '../../shared/ballot';
+import { DATA_FORMAT } from '../../shared/constants';
 import type { FileOperation } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { canonicalJson } from '../hash';
@@ -15,11 +16,11 @@ import { Archive } from './archive';
 import { appendDocuments, type DataFile, type Document, openAppendOnlyFile } from './dataFile';
 import { ioError, StorageError } from './errors';
 import { exists, FOLDER_MODE, makeFolder, syncFolder, writeDurably } from './files';
+import { MARKER_FILE, requireFolderFormat } from './format';
 import { ignoreFolderInGit } from './gitignore';
 import { HighWaterMark, hasSalesMarker, type MarkOptions, type MarkReading, writeSalesMarker } from './highWaterMark';
 import {
   checkOwner,
-  JOURNAL_VERSION,
   type JournalOwner,
   JournalReader,
   JournalSummary,
@@ -36,10 +37,9 @@ import { SnapshotFolder } from './snapshots';
 /** A new segment is started when either limit is reached. Segments must be small, because NeDB keeps the newest one in memory. */
 const SEGMENT_RECORDS_MAX = 5_000;
 const SEGMENT_BYTES_MAX = 2 * 1024 * 1024;
-const MARKER_FILE = 'journal.exists';
 /** The files and folders that a kiosk creates in its data folder, as gitignore patterns. */
 const DATA_FOLDER_ENTRIES =
-  'journal-0* journal.* ledger.db* archive snapshot aside logs endpoint client.sock printing tickets exports window window.db* window.json actions.json fences.json'.split(
+  'journal-0* journal.* ledger.db* archive snapshot aside logs endpoint client.sock printing tickets exports window window.db* actions.json fences.json'.split(
     ' ',
   );
 const INCARNATION_BYTES = 8;
@@ -198,7 +198,7 @@ export class Store {
   private async rotate(firstNeeded = this.journal.segments[0]!.number, records: readonly JournalRecord[] = []): Promise<void> {
     const number = this.journal.segments.at(-1)!.number + 1;
     const header: SegmentHeader = {
-      version: JOURNAL_VERSION,
+      version: DATA_FORMAT,
       kiosk: this.options.kiosk,
       uid: this.options.uid,
       incarnation: this.incarnation,
@@ -231,6 +231,7 @@ export class Store {
     let lock: Lock | null = null;
     try {
       await makeFolder(folder, FOLDER_MODE);
+      await requireFolderFormat(folder);
       await syncFolder(path.dirname(folder));
       if (process.platform !== 'win32') await chmod(folder, FOLDER_MODE);
       lock = await lockFolder(folder);
@@ -391,7 +392,7 @@ async function beginIncarnation(
   const incarnation = randomBytes(INCARNATION_BYTES).toString('hex');
   await lock.add(incarnation);
   const header: SegmentHeader = {
-    version: JOURNAL_VERSION,
+    version: DATA_FORMAT,
     kiosk: options.kiosk,
     uid: options.uid,
     incarnation,
@@ -445,7 +446,10 @@ interface Marker {
 async function writeMarker({ kiosk, uid, folder }: StoreOptions, incarnation: Incarnation): Promise<void> {
   const file = path.join(folder, MARKER_FILE);
   const anchor = await ensureAnchor(file);
-  await writeDurably(file, (createdAt) => `${JSON.stringify({ kiosk, uid, incarnation, made: createdAt, anchor })}\n`);
+  await writeDurably(
+    file,
+    (createdAt) => `${JSON.stringify({ version: DATA_FORMAT, kiosk, uid, incarnation, made: createdAt, anchor })}\n`,
+  );
 }
 
 /** Reads `MARKER_FILE`, or returns null for a new folder. @throws StorageError if it is damaged or belongs to another kiosk or site */

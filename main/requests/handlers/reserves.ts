@@ -8,6 +8,7 @@ import type { ReserveSale } from '../../../shared/domain/reserves';
 import { messageFields } from '../../../shared/i18n/messages';
 import { listFolder, listMountPoints, mediaFolders } from '../../operator/drives';
 import { readLedger } from '../../storage';
+import { StorageError } from '../../storage/errors';
 import { LEDGER_FILE } from '../../storage/ledgerFile';
 import { deriveReserveId, Ledger } from '../../tickets';
 import type { Submitter } from '../outbox';
@@ -36,7 +37,8 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
   const { requestId, clerk, approver } = base;
   const { engine, files } = deps;
   const refuse = refusalFactory(op, requestId);
-  const contents = await readLedgerIfRegularFile(file).catch(() => null);
+  const contents = await readLedgerIfRegularFile(file).catch((error: unknown) => (error instanceof StorageError ? error : null));
+  if (contents instanceof StorageError) return refuse('bad_request', { message: contents.message, said: contents.said });
   const ledger = new Ledger(() => engine.tickets, contents?.records ?? []);
   const header = contents?.records.find((record) => record.t === 'begun');
   // The ledger's header must name this site. If the header is damaged, accept the ledger if it has a sale from one of this site's reserves.
