@@ -60,10 +60,14 @@ async function attemptsAfter(backups: AutomaticBackups, ms: number): Promise<boo
 
 describe('an automatic backup', () => {
   it('is made when a target is chosen, after a closed shift, daily, and after the kiosk was off', async () => {
-    const pretend = (async () => ({ made: { ok: true, value: { file: `${Date.now()}`, at: Date.now() } }, removed: [] })) as JobRunner;
+    const pretend = (async () => ({
+      made: { ok: true, value: { file: `${Date.now()}`, at: Date.now() } },
+      removed: [],
+      isOnOwnDisk: false,
+    })) as JobRunner;
     expect(await attemptsAfter(start(pretend), DAY_MS)).toBe(false);
     const backups = await startOnStick(pretend);
-    expect(backups.state).toEqual({ target: tempPath('stick'), lastGoodAt: Date.now(), error: null, isRunning: false });
+    expect(backups.state).toEqual({ target: tempPath('stick'), isOnOwnDisk: false, lastGoodAt: Date.now(), error: null, isRunning: false });
     expect(await attemptsAfter(backups, HOUR_MS)).toBe(false);
     closedShifts = 1;
     expect(await attemptsAfter(backups, 1)).toBe(true);

@@ -2,6 +2,7 @@ import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
+import { DATA_FORMAT } from '../../shared/constants';
 import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { cli, failure } from '../cli/testing/run';
@@ -35,6 +36,16 @@ describe('a backup', () => {
       status: 0,
       stdout: expect.stringContaining('signed by the site'),
     });
+  });
+
+  it.each([
+    [DATA_FORMAT - 1, 'older version'],
+    [DATA_FORMAT + 1, 'newer version'],
+  ])('of format %i is neither audited nor restored', async (format, message) => {
+    await writeFile(tempPath('backup'), gzipSync(`${JSON.stringify({ export: 'quorum-kiosk', format })}\n`));
+    expect((await cli('audit', tempPath('backup'), '--site', siteFile)).stderr).toContain(message);
+    expect(await restore('backup', '--nothing-since')).toMatchObject(failure(message));
+    expect((await readdir(tempPath())).sort()).toEqual(['backup', 'site']);
   });
 
   it('is refused for another site’s folder and for one that is no kiosk’s, and never restored into a folder with data', async () => {

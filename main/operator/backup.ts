@@ -9,7 +9,7 @@ import { readArchive, SnapshotFolder } from '../storage';
 import { APP_VERSION } from '../version';
 import { HistoryError, mayOverwriteWithBackup, writeBackupFile } from './backupFile';
 import { readOfflineSales } from './offlineSales';
-import { readOwner } from './source';
+import { checkFolderFormat, readOwner } from './source';
 
 export interface WrittenBackup {
   /** The last slot in the backup, and its hash. */
@@ -37,6 +37,8 @@ export async function writeBackup(
     return toFailure(
       `the data folder ${data} belongs to kiosk ${owner.kiosk} of the site with uid ${owner.uid}: --site FILE and --data DIR have to be of the same kiosk`,
     );
+  const failure = await checkFolderFormat(data);
+  if (failure !== null) return failure;
   const offlineSales = await readOfflineSales(data, uid);
   const notWritten = (why: string) => ({
     ...toFailure(localized('backup_failed', why)),

@@ -2,9 +2,9 @@ import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 import { tryParseJson } from '../json';
-import type { Result } from '../site/load';
+import { type Failure, type Result, toFailure } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
-import { ioError } from '../storage/errors';
+import { StorageError } from '../storage/errors';
 import { exists } from '../storage/files';
 import { MARKER_FILE, requireFolderFormat } from '../storage/format';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
@@ -37,8 +37,8 @@ export async function openSource(name: string, code: string | null = null): Prom
     const { header, entries } = backup.value;
     return { ok: true, value: { name, uid: header.uid, kiosk: header.kiosk, header, snapshot: null, entries } };
   }
-  const error = await requireFolderFormat(name).catch((cause: unknown) => ioError('load', name, cause));
-  if (error !== undefined) return createOpenFailure(error.message, error.said);
+  const failure = await checkFolderFormat(name);
+  if (failure !== null) return failure;
   const owner = await readOwner(name);
   if (owner === null)
     return createOpenFailure(
@@ -57,6 +57,14 @@ export async function openSource(name: string, code: string | null = null): Prom
 export async function openSourceWithSiteCode(name: string, code: string | null, siteCode: string | null): Promise<Result<HistorySource>> {
   const source = await openSource(name, code ?? siteCode);
   return source.ok || code !== null ? source : openSource(name);
+}
+
+/** Returns a failure if a data folder has another version's format. Any other fault is left to the code that reads the folder. */
+export function checkFolderFormat(data: string): Promise<Failure | null> {
+  return requireFolderFormat(data).then(
+    () => null,
+    (error: unknown) => (error instanceof StorageError ? toFailure(error.said) : null),
+  );
 }
 
 /** Returns the site and kiosk that own a data folder, or null if the path is not a data folder. */

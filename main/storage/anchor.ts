@@ -1,19 +1,11 @@
 import { stat } from 'node:fs/promises';
-import { birthTime, exists, writeDurably } from './files';
+import { exists, writeDurably } from './files';
 
 /**
  * This module detects whether a data file is a copy. Each such file has an anchor, which is an empty file next to it. The anchor is never
  * modified, so its inode number and timestamps are stable, and the data file records them. Copying the two files creates a new anchor,
  * which no longer matches the recorded values.
  */
-
-/** The fields that a file stores so that a copy of it can be detected. */
-export interface Origin {
-  /** The anchor's fingerprint, from `ensureAnchor`. Missing in files written by earlier versions. */
-  readonly anchor?: unknown;
-  /** The file's creation time, from `birthTime`. */
-  readonly made?: unknown;
-}
 
 /** Creates a file's anchor if it is missing, and returns the anchor's fingerprint, to be stored in the file. @throws the system's error */
 export async function ensureAnchor(file: string): Promise<string> {
@@ -22,14 +14,10 @@ export async function ensureAnchor(file: string): Promise<string> {
   return anchorFingerprint(anchor);
 }
 
-/** Reports whether a file is a copy. The result is `unknown` only for a file written by an earlier version. @throws the system's error */
-export async function checkOrigin(file: string, recorded: Origin): Promise<'original' | 'copy' | 'unknown'> {
-  if (recorded.anchor === undefined) {
-    if (recorded.made !== (await birthTime(file))) return 'copy';
-    return process.platform === 'linux' && recorded.made !== '0' ? 'original' : 'unknown';
-  }
+/** Reports whether a file is the original, and not a copy. `recorded` is the fingerprint stored in it. @throws the system's error */
+export async function isOriginalFile(file: string, recorded: unknown): Promise<boolean> {
   const anchor = anchorFile(file);
-  return (await exists(anchor)) && recorded.anchor === (await anchorFingerprint(anchor)) ? 'original' : 'copy';
+  return (await exists(anchor)) && recorded === (await anchorFingerprint(anchor));
 }
 
 function anchorFile(file: string): string {

@@ -54,17 +54,8 @@ export async function syncFolder(folder: string): Promise<void> {
   await withHandle(folder, 'r', (handle) => handle.sync());
 }
 
-/**
- * Returns a file's creation time in nanoseconds, or `unknown` on Windows. Older versions use it to detect a copied file. This version uses
- * anchors instead (see `anchor.ts`), but still records the time so that a kiosk can be downgraded.
- */
-export async function birthTime(file: string | FileHandle): Promise<string> {
-  if (process.platform === 'win32') return 'unknown';
-  return String((await (typeof file === 'string' ? stat(file, { bigint: true }) : file.stat({ bigint: true }))).birthtimeNs);
-}
-
-/** The contents of a new file: text (written as UTF-8), bytes, a stream, or a function that builds the text from the file's `birthTime`. */
-export type FileContents = string | Uint8Array | AsyncIterable<Uint8Array> | ((createdAt: string) => string);
+/** The contents of a new file: text (written as UTF-8), bytes, or a stream. */
+export type FileContents = string | Uint8Array | AsyncIterable<Uint8Array>;
 
 /** The writes in flight, each with the time when it began, from `performance.now()`. */
 const writesInFlight = new Set<{ readonly file: string; readonly startedAt: number }>();
@@ -94,8 +85,8 @@ export async function writeDurably(file: string, contents: FileContents, mode = 
 async function replaceFile(file: string, contents: FileContents, mode: number): Promise<void> {
   const temporaryFile = `${file}${TEMP_SUFFIX}`;
   const writeContents = async (handle: FileHandle) => {
-    const data = typeof contents === 'function' ? contents(await birthTime(handle)) : contents;
-    for await (const chunk of typeof data === 'string' || ArrayBuffer.isView(data) ? [data] : data) await handle.writeFile(chunk);
+    for await (const chunk of typeof contents === 'string' || ArrayBuffer.isView(contents) ? [contents] : contents)
+      await handle.writeFile(chunk);
     await handle.sync();
   };
   // Remove a leftover temporary file first, because it may be a symbolic link or readable by others.

@@ -2,7 +2,7 @@ import { constants } from 'node:fs';
 import { type FileHandle, open, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Incarnation } from '../../shared/ballot';
-import { checkOrigin, ensureAnchor } from './anchor';
+import { ensureAnchor, isOriginalFile } from './anchor';
 import { ioError } from './errors';
 import { createDurably, FILE_MODE, FOLDER_MODE, makeFolder } from './files';
 
@@ -133,7 +133,7 @@ export function createMark<T>(options: MarkOptions, name: string, create: (file:
 async function readMarkFile(file: string): Promise<MarkReading> {
   const [, last, state, anchor] = /^(\d+) (running|stopped)\n(.*)\n/.exec((await readMark(file)) ?? '') ?? [];
   if (last === undefined) return { lastRecordId: 0, isOriginal: false, isFinal: false };
-  return { lastRecordId: Number(last), isOriginal: (await checkOrigin(file, { anchor })) === 'original', isFinal: state === 'stopped' };
+  return { lastRecordId: Number(last), isOriginal: await isOriginalFile(file, anchor), isFinal: state === 'stopped' };
 }
 
 async function openMarkFile(file: string, lastId: number): Promise<FileHandle> {

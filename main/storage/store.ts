@@ -11,7 +11,7 @@ import type { JournalRecord, PersistedState } from '../log/journal';
 import type { LedgerRecord } from '../log/ledger';
 import type { Snapshot } from '../log/snapshot';
 import { commandsIn } from '../log/values';
-import { checkOrigin, ensureAnchor, type Origin } from './anchor';
+import { ensureAnchor, isOriginalFile } from './anchor';
 import { Archive } from './archive';
 import { appendDocuments, type DataFile, type Document, openAppendOnlyFile } from './dataFile';
 import { ioError, StorageError } from './errors';
@@ -276,7 +276,7 @@ function nullIfDamaged(error: unknown): null {
   return null;
 }
 
-/** Reports whether the journal records any chosen entry. To be safe, it returns true if the journal is damaged or too new. */
+/** Reports whether the journal records any chosen entry. To be safe, it returns true if the journal is damaged or unreadable for this version. */
 async function hasChosenEntries(options: StoreOptions): Promise<boolean> {
   const reader = new JournalReader(options, []);
   try {
@@ -331,14 +331,11 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
   const markReading = await HighWaterMark.read(options, header.incarnation);
   checkNotOutdated(options, marker, markReading, lastId);
   const ledgerFile = new LedgerFile(options, header.incarnation);
-  const ledger = await ledgerFile.load(
-    { isOriginal: marker !== null && marker.origin !== 'copy', isJournalCurrent: markReading.isOriginal },
-    notes,
-  );
+  const ledger = await ledgerFile.load({ isOriginal: marker?.isOriginal === true, isJournalCurrent: markReading.isOriginal }, notes);
   const archive = await Archive.open(folder);
   const learnRecords = await findEntriesOnlyInArchive(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
   // Write the marker file only after the journal is durable, because the next start treats a marker without a journal as data loss.
-  if (marker?.origin !== 'original' || !marker.hasAnchor) await writeMarker(options, header.incarnation);
+  if (!marker?.isOriginal) await writeMarker(options, header.incarnation);
   const highWaterMark = await HighWaterMark.open(options, header.incarnation, lastId);
   const store = new Store(
     options,
@@ -435,8 +432,8 @@ function allocatesTickets(record: JournalRecord): boolean {
 }
 
 interface Marker {
-  readonly origin: Awaited<ReturnType<typeof checkOrigin>>;
-  readonly hasAnchor: boolean;
+  /** False if the folder is a copy. */
+  readonly isOriginal: boolean;
 }
 
 /**
@@ -446,20 +443,17 @@ interface Marker {
 async function writeMarker({ kiosk, uid, folder }: StoreOptions, incarnation: Incarnation): Promise<void> {
   const file = path.join(folder, MARKER_FILE);
   const anchor = await ensureAnchor(file);
-  await writeDurably(
-    file,
-    (createdAt) => `${JSON.stringify({ version: DATA_FORMAT, kiosk, uid, incarnation, made: createdAt, anchor })}\n`,
-  );
+  await writeDurably(file, `${JSON.stringify({ version: DATA_FORMAT, kiosk, uid, incarnation, anchor })}\n`);
 }
 
 /** Reads `MARKER_FILE`, or returns null for a new folder. @throws StorageError if it is damaged or belongs to another kiosk or site */
 async function readMarker(options: StoreOptions): Promise<Marker | null> {
   const file = path.join(options.folder, MARKER_FILE);
   if (!(await exists(file))) return null;
-  const contents = tryParseJson(await readFile(file, 'utf8')) as ({ kiosk?: unknown; uid?: unknown } & Origin) | undefined;
+  const contents = tryParseJson(await readFile(file, 'utf8')) as { kiosk?: unknown; uid?: unknown; anchor?: unknown } | undefined;
   if (contents === undefined) throw new StorageError('damaged', `the file ${file} is damaged`);
   checkOwner(options, Number(contents.kiosk), String(contents.uid));
-  return { origin: await checkOrigin(file, contents), hasAnchor: contents.anchor !== undefined };
+  return { isOriginal: await isOriginalFile(file, contents.anchor) };
 }
 
 /**
@@ -475,7 +469,7 @@ function checkNotOutdated({ folder }: StoreOptions, marker: Marker | null, markR
     );
   // The marker file is written right after the journal's first record. A folder without a marker can therefore be the original only if its
   // journal has exactly one record.
-  const isOriginal = marker === null ? lastId === 1 : marker.origin === 'original';
+  const isOriginal = marker === null ? lastId === 1 : marker.isOriginal;
   if (!isOriginal && !(markReading.isOriginal && markReading.isFinal))
     throw new StorageError('damaged', `the data folder ${folder} is a copy, for example from a backup`);
 }

@@ -10,7 +10,7 @@ import { formatFingerprint } from '../../site/keys';
 import { readFreeSpace } from '../../status/diskSpace';
 import { isAccessibleToOthers } from '../../storage/files';
 import { readOfflineSales } from '../offlineSales';
-import { readOwner } from '../source';
+import { checkFolderFormat, readOwner } from '../source';
 
 export function goodCheck(name: string, what: string): Check {
   return { name, state: 'good', what, remedy: null };
@@ -75,6 +75,8 @@ export async function checkDataFolder(data: string, uid: string, kiosk: number):
   if (accessError !== null) return badCheck(name, `${data} can't be written by this user`, userRemedy);
   if (isAccessibleToOthers(stats))
     return warningCheck(name, `${data} can be opened by others on this machine`, `chmod 700 ${data}; the kiosk does so when it starts`);
+  const failure = await checkFolderFormat(data);
+  if (failure !== null) return badCheck(name, failure.message);
   const owner = await readOwner(data);
   if (owner !== null && (owner.uid !== uid || owner.kiosk !== kiosk))
     return badCheck(

@@ -11,6 +11,7 @@ import { findFreePorts } from '../../../scripts/ports.mjs';
 import type { PrinterState, PrinterView } from '../../../shared/api/printing';
 import type { Response } from '../../../shared/api/responses';
 import type { KioskService } from '../../../shared/api/service';
+import { DATA_FORMAT } from '../../../shared/constants';
 import type { Check } from '../../../shared/domain/findings';
 import type { SiteFile } from '../../../shared/domain/site';
 import { tempPath } from '../../../shared/testing/folder';
@@ -114,7 +115,7 @@ describe('the doctor', () => {
     expect(await examine()).toMatchObject({ keys: check('bad', '', 'chmod 600'), 'data folder': check('warning', '', 'chmod 700') });
     await writeKeyring(folder, 1, { ...EMPTY_KEYRING, stolen: [1] });
     await chmod(data, 0o700);
-    await writeFile(path.join(data, 'journal.exists'), JSON.stringify({ kiosk: 2, uid: site.uid }));
+    await writeFile(path.join(data, 'journal.exists'), JSON.stringify({ version: DATA_FORMAT, kiosk: 2, uid: site.uid }));
     expect(await examine()).toMatchObject({ keys: check('bad', 'marked as stolen'), 'data folder': check('bad', 'belongs to kiosk 2') });
     await writeFile(file, await readFile(keysFile(folder, 2)));
     expect(await examine()).toMatchObject({ keys: check('bad', 'not those that the site file pins') });
