@@ -73,7 +73,7 @@ export class AutomaticBackups {
 
   constructor(private readonly deps: AutomaticBackupsDeps) {
     this.file = backupRecordFile(deps.siteFile, deps.kiosk);
-    this.record = readBackupRecord(this.file);
+    this.record = readBackupRecord(this.file, deps.log);
   }
 
   get state(): BackupState {

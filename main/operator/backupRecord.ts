@@ -40,10 +40,12 @@ export function backupRecordFile(siteFile: string, kiosk: KioskId): string {
 }
 
 /** Reads a `BackupRecord`. If the file is missing or damaged, it returns a record without a target, and the window then asks for one. */
-export function readBackupRecord(file: string): BackupRecord {
+export function readBackupRecord(file: string, log?: (line: string) => void): BackupRecord {
   try {
     return recordSchema.parse(tryParseJson(readFileSync(file, 'utf8')));
-  } catch {
+  } catch (error) {
+    const { code = 'damaged' } = error as NodeJS.ErrnoException;
+    if (code !== 'ENOENT') log?.(`${file} can't be read (${code}), so no backups are made until a target is chosen`);
     return { target: null, isOnOwnDisk: false, good: [], closedShifts: null };
   }
 }

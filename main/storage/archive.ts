@@ -95,13 +95,16 @@ export class Archive {
   /** The newest slot when the archive was opened. */
   private lastSlotAtOpen: Slot = 0;
 
-  private constructor(dataFolder: string) {
+  private constructor(
+    dataFolder: string,
+    private readonly log: (line: string) => void,
+  ) {
     this.folder = path.join(dataFolder, ARCHIVE_FOLDER);
   }
 
   /** Opens or creates the archive in a data folder, and seals a file that an earlier run left open. @throws the system's error */
-  static async open(dataFolder: string): Promise<Archive> {
-    const archive = new Archive(dataFolder);
+  static async open(dataFolder: string, log: (line: string) => void = () => {}): Promise<Archive> {
+    const archive = new Archive(dataFolder, log);
     await mkdir(archive.folder, { recursive: true, mode: FOLDER_MODE });
     // Sync the folder, because directory entries that a killed process created may not be durable yet.
     await syncFolder(archive.folder);
@@ -251,9 +254,15 @@ export class Archive {
     const filePath = path.join(this.folder, sealedFileName(file));
     const cached = this.cache.get(filePath);
     if (cached !== undefined) return cached;
-    const entries = decodeEntries(await readFile(filePath).catch(emptyIfLost), file.first);
+    // Try twice, because the error may be temporary, and no peer may have these entries.
+    const bytes = await readFile(filePath).catch((error: unknown) => {
+      this.log(ioError('load', filePath, error).message);
+      return readFile(filePath).catch(emptyIfLost);
+    });
+    const entries = decodeEntries(bytes, file.first);
     if (entries.length !== file.last - file.first + 1) {
       this.sealedFiles = this.sealedFiles.filter((other) => other !== file);
+      this.log(`${filePath} is damaged or missing; its entries will be fetched from another kiosk`);
       await rename(filePath, `${filePath}.damaged`).catch(nullIfMissing);
       return null;
     }

@@ -59,7 +59,7 @@ class Kiosk {
     return open((line) => this.messages.push(line)).catch(this.report);
   }
 
-  /** Starts, votes for a sale, writes to the ledger, takes a snapshot if `slot` is 2, and stops. */
+  /** Starts, votes for a sale, uses the ledger and the archive, takes a snapshot if `slot` is 2, and stops. */
   async run(slot: number): Promise<void> {
     const store = await this.start();
     if (store === undefined) return;
@@ -71,8 +71,10 @@ class Kiosk {
       // After `ended`, the ledger itself has no objection to a copy.
       await store.appendToLedger([{ t: 'ended' }]);
       this.ledger.push({ t: 'ended' });
+      const { archive } = store;
+      await archive.append([{ slot: archive.last + 1, ballot: ballot(1), value: { kind: 'no-op' }, results: [], hash: HASH }]);
+      expect(await archive.read(1, 1)).toHaveLength(1);
       if (slot !== 2) return;
-      await store.archive.append([{ slot: 1, ballot: ballot(1), value: { kind: 'no-op' }, results: [], hash: HASH }]);
       await store.saveSnapshot({ slot: 1, hash: HASH, parts: [{ kind: 'head', bytes: Buffer.from('head') }] });
       await store.checkpoint([]);
     };

@@ -16,7 +16,7 @@ export interface MarkOptions {
   readonly folder: string;
   /** The folder for the marks. It must not be backed up and restored together with the data folder. */
   readonly marksFolder: string;
-  /** Receives a line for each failed write that the kiosk works around. */
+  /** Receives a line for each disk error that the kiosk works around. */
   readonly log?: (line: string) => void;
 }
 

@@ -332,7 +332,7 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
   checkNotOutdated(options, marker, markReading, lastId);
   const ledgerFile = new LedgerFile(options, header.incarnation);
   const ledger = await ledgerFile.load({ isOriginal: marker?.isOriginal === true, isJournalCurrent: markReading.isOriginal }, notes);
-  const archive = await Archive.open(folder);
+  const archive = await Archive.open(folder, options.log);
   const learnRecords = await findEntriesOnlyInArchive(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
   // Write the marker file only after the journal is durable, because the next start treats a marker without a journal as data loss.
   if (!marker?.isOriginal) await writeMarker(options, header.incarnation);
@@ -401,7 +401,7 @@ async function beginIncarnation(
   };
   const snapshots = new SnapshotFolder(options.folder);
   await snapshots.load();
-  const archive = await Archive.open(options.folder);
+  const archive = await Archive.open(options.folder, options.log);
   const segment = await createSegment(options, 1, [{ _id: 1, h: header }]);
   await writeMarker(options, incarnation);
   const highWaterMark = await HighWaterMark.open(options, incarnation, 1);
