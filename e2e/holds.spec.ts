@@ -1,6 +1,8 @@
+import path from 'node:path';
+import { FakeClock, findClockLibrary } from './harness/clock';
 import { expect, test } from './harness/cluster';
 import { execute } from './helpers/api';
-import { eventTile, goToScreen, openKioskWithShift, press } from './helpers/clerk';
+import { createManager, eventTile, goToScreen, openKioskWithShift, press } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
 
 test.use({ site: ['--event', 'match=5:1200'] });
@@ -49,4 +51,33 @@ test('held tickets are sold to whoever they are held for', async ({ soloSite }) 
   await auditScreen(page, 'released');
   await goToScreen(page, 'Sell');
   await expect(eventTile(page, 'match')).toContainText('2');
+});
+
+test('a hold whose tickets were sold while the clocks were wrong is listed until it is released', async ({ cluster }) => {
+  const clockLibrary = findClockLibrary();
+  test.skip(clockLibrary === null, 'needs libfaketime');
+  const clock = await FakeClock.create(clockLibrary!, path.join(cluster.folder, 'clock'));
+  for (const id of [2, 3]) cluster.launch(id, { env: clock.environment });
+  const { page } = await cluster.open(1);
+  await cluster.waitUntilSelling(1);
+  await createManager(page, 'Maria', '4711');
+  const until = new Date(Date.now() + 3_600_000).toISOString();
+  expect(await cluster.ask(1, { op: 'hold', action: { kind: 'make', event: 'match', n: 4, for: 'Smith', until } })).toMatchObject({
+    ok: true,
+  });
+  await goToScreen(page, 'Holds');
+  const row = page.locator('.hold', { hasText: 'Smith' });
+  await expect(row).toBeVisible();
+
+  await clock.setOffset(86_400);
+  await expect(page.getByText(/the clocks disagree/i)).toBeVisible();
+  await expect(row).toBeHidden({ timeout: 60_000 });
+  expect(await cluster.ask(1, { op: 'buy', items: [{ n: 3 }] })).toMatchObject({ ok: true });
+  await clock.setOffset(0);
+  await expect(row).toContainText('No longer held', { timeout: 60_000 });
+  await expect(row.getByRole('button', { name: 'Sell to Smith' })).toBeDisabled();
+  await expect(page.getByText(/lapsed while a clock was wrong.*see Holds/)).toBeVisible();
+  await auditScreen(page, 'lost-hold');
+  await press(row, 'Release hold for Smith');
+  await expect(page.getByText(/lapsed while a clock was wrong/)).toHaveCount(0);
 });

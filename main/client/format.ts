@@ -26,6 +26,8 @@ function* formatShow(response: ShowResponse, currency: string): Generator<string
   yield show.formatResponse(response);
   for (const { id: event, holds = [] } of response.state.events)
     for (const { id, n, until, for: person } of holds) yield `held  ${id}  ${n} of ${event} until ${until} for ${person}`;
+  for (const { id: event, lostHolds = [] } of response.state.events)
+    for (const { id, n, for: person } of lostHolds) yield `lost  ${id}  ${n} of ${event} for ${person}: it lapsed while a clock was wrong`;
   for (const reserve of response.state.reserves ?? []) yield formatReserve(reserve);
   for (const alarm of response.state.alarms ?? []) yield `alarm: ${alarm}`;
   for (const entry of response.log) yield formatLogEntry(entry, currency);
@@ -46,7 +48,7 @@ export function formatLogEntry(entry: LogEntryView, currency: string): string {
     case 'configuration':
       return `${prefix}  ${commands}, members ${members}${entry.inForce === undefined ? '' : `, in force from slot ${entry.inForce}`}`;
     case 'batch':
-      return `${prefix}  ${commands || `${'time'.padEnd(ORIGIN_WIDTH)}  sales or a hold ended`}`;
+      return `${prefix}  ${commands || `${'time'.padEnd(ORIGIN_WIDTH)}  sales or a hold ended, or a wrong time was corrected`}`;
     case 'version':
       return `${prefix}  version   commands of version ${entry.version ?? '?'} may follow`;
     case 'recovery': {

@@ -133,7 +133,7 @@ export class Borrower {
       unreported[0] === undefined ? heldReserves.find((item) => this.mayReturnUnsold(item))?.id : deriveReserveId(unreported[0].sale);
     if (reserve === undefined) return null;
     const reserveSales = unreported.filter(({ sale }) => deriveReserveId(sale) === reserve);
-    const sales = reserveSales.slice(0, MAX_SALES_PER_SETTLE);
+    const sales = reserveSales.slice(0, MAX_SALES_PER_SETTLE).map((sale) => this.writer.withCorrectTime(sale));
     const isLast = sales.length === reserveSales.length && heldReserves.some((item) => item.id === reserve && this.mayReturnUnsold(item));
     return { op: 'settle', reserve, incarnation: this.deps.config.self.incarnation, sales, last: isLast };
   }

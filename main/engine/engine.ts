@@ -278,7 +278,7 @@ export class Engine {
         else this.guard.onPeerLogStatus(event.from, event.status);
         return;
       case 'last-command-time':
-        this.guard.lastCommandAt ??= event.at;
+        this.guard.ownCommandAt ??= event.at;
         return;
       case 'message': {
         const { type, from, message } = event;

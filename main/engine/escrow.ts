@@ -137,6 +137,7 @@ export class Escrow {
       this.recalls.onWithdrawn(event.requestId);
     }
     if (event.type === 'tick') this.saveCommitIndexAfterSale();
+    if (event.type === 'slept') this.writer.onSlept();
     if (event.type === 'stopping') this.borrower.isStopping = true;
     if (event.type === 'ledger-appended') this.writer.onAppended();
     this.isUpkeepDue ||= event.type === 'tick' || event.type === 'ledger-appended';

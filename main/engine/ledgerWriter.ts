@@ -1,6 +1,9 @@
+import { doClocksAgree } from '../../shared/clocks';
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
+import type { ReserveSale } from '../../shared/domain/reserves';
 import type { LedgerRecord } from '../log/ledger';
+import type { Millis } from '../paxos';
 import type { Ledger } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { PendingRequests } from './pendingRequests';
@@ -9,6 +12,8 @@ import type { PendingRequests } from './pendingRequests';
 export class LedgerWriter {
   /** The number of ledger records that are on disk. */
   durableCount: number;
+  /** When each sale since startup was made, on the monotonic clock. */
+  private readonly soldAt = new Map<string, Millis>();
   private writingCount = 0;
   private queuedRecords: LedgerRecord[] = [];
   private responses: { readonly command: Command; readonly result: CommandResult; readonly after: number }[] = [];
@@ -25,6 +30,21 @@ export class LedgerWriter {
     if (this.ledger.length === 0 && record.t !== 'begun') this.write({ t: 'begun', uid: this.deps.config.uid });
     this.ledger.add(record);
     this.queuedRecords.push(record);
+    if (record.t === 'sale') this.soldAt.set(record.sale.sale, this.deps.now());
+  }
+
+  /** Returns a sale for reporting. If it is known how long ago the sale was made, a wrong time is replaced by one that fits the site's. */
+  withCorrectTime(sale: ReserveSale): ReserveSale {
+    const soldAt = this.soldAt.get(sale.sale);
+    if (soldAt === undefined) return sale;
+    const at = Math.max(0, Math.round(this.deps.replica.clusterTime - (this.deps.now() - soldAt)));
+    // The clock may have been so far behind that the sale got the log's last time, which is from before the outage.
+    return sale.wrongClock || !doClocksAgree(at, sale.at) ? { ...sale, at, wrongClock: true } : sale;
+  }
+
+  /** Forgets when the sales were made, because the monotonic clock may have stopped while the machine slept. */
+  onSlept(): void {
+    this.soldAt.clear();
   }
 
   /** Responds to a command once everything written so far is durable. */

@@ -1,8 +1,9 @@
+import { doClocksAgree } from '../../shared/clocks';
 import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { CancelCommand } from '../../shared/commands/cancel';
 import type { RequestId } from '../../shared/domain/ids';
-import type { LocalReserveView, Reserve } from '../../shared/domain/reserves';
+import type { LocalReserveView, Reserve, ReserveSale } from '../../shared/domain/reserves';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import type { Millis } from '../paxos';
 import { deriveSubject, formatSaleId, type Ledger, type Refused, refuse } from '../tickets';
@@ -253,7 +254,12 @@ export class OfflineHandler {
     if ('ok' in record) return false;
     // If the request was already sent to the leader, it may still produce a second sale in the log. Setting `gaveUp` makes the log cancel
     // that sale when this offline sale is reported.
-    this.finish(command, this.recalls.isInFlight(requestId) ? { ...record, sale: { ...record.sale, gaveUp: true } } : record);
+    const sale: ReserveSale = {
+      ...record.sale,
+      ...(this.recalls.isInFlight(requestId) ? { gaveUp: true } : {}),
+      ...(doClocksAgree(this.deps.config.clock(), record.sale.at) ? {} : { wrongClock: true }),
+    };
+    this.finish(command, { ...record, sale });
     return true;
   }
 

@@ -13,15 +13,21 @@ const EPOCH = 1_000 * HOUR;
 
 /** Creates the guard of kiosk 1, which has just started with the given fences and can't reach any peer. */
 function startGuard(savedFences: FencesByKind, members: readonly number[], memberships: readonly object[] = []) {
-  const clock = { now: 0 };
+  const clock = { now: 0, errorMs: 0 };
   const disputedBy: number[] = [];
   const view = { generation: 1, recovery: '', commitIndex: 5, peers: [], members, disputedBy, canPropose: false, diskDelayMs: 0 };
   const inputs: Input[] = [];
   const effects: Effect[] = [];
   const deps = {
-    config: { self: { kiosk: 1 }, clock: () => EPOCH + clock.now },
+    config: { self: { kiosk: 1 } },
     rules: ENGINE_RULES,
-    replica: { view: () => view, findRemovalSlot: () => null },
+    replica: {
+      view: () => view,
+      findRemovalSlot: () => null,
+      get clusterTime() {
+        return EPOCH + clock.now + clock.errorMs;
+      },
+    },
     tickets: () => ({ memberships, isMember: () => true }),
     now: () => clock.now,
     enqueueInput: (input: Input) => inputs.push(input),
@@ -95,4 +101,15 @@ it.each([
   clock.now += OTHER_LOG_TTL_MS;
   guard.tick();
   expect(inputs.at(-1)).toEqual({ type: 'suspend', on: isFinal });
+});
+
+it('a wrong clock never makes an old command look new', () => {
+  const { guard, clock } = startGuard({}, [1, 2, 3]);
+  guard.ownCommandAt = EPOCH - 2 * HOUR;
+  clock.errorMs = -24 * HOUR;
+  expect(guard.logStatus(clock.now).soldMs).toBeNull();
+  clock.errorMs = 24 * HOUR;
+  guard.onLinked({ ...guard.logStatus(clock.now), soldMs: HOUR });
+  clock.errorMs = 0;
+  expect([guard.logStatus(clock.now).soldMs, guard.lastCommandAt]).toEqual([HOUR, EPOCH - HOUR]);
 });

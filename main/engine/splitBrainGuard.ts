@@ -1,4 +1,5 @@
 import type { Incarnation } from '../../shared/ballot';
+import { isClearlyAfter } from '../../shared/clocks';
 import { formatClockTime } from '../../shared/domain/day';
 import type { FenceKind } from '../../shared/domain/fences';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
@@ -23,13 +24,15 @@ const REEVALUATE_INTERVAL_MS = 100;
  * - The disk is not responding.
  * - A `blocker` event has given a reason not to sell.
  *
- * All times are on the monotonic clock, except `lastCommandAt`.
+ * All times are on the monotonic clock, except `lastCommandAt` and `ownCommandAt`.
  */
 export class SplitBrainGuard {
   /** Why this kiosk must not sell, apart from network problems; null if there is no reason. The engine also sets it if the kiosk fails. */
   problem: LocalizedMessage | null = null;
-  /** The time of the newest command found at startup or reported in a peer's handshake, in ms since 1970; null if unknown. */
-  lastCommandAt: number | null;
+  /** The time of the newest command found at startup, in ms since 1970; null if unknown. */
+  ownCommandAt: number | null;
+  /** When the newest command that a peer reported in a handshake was made; null if there is none. */
+  private peerCommandAt: Millis | null = null;
   private readonly otherLogs = new OtherLogs();
   /** Whether the replica is suspended, because the site sells from another log. */
   private isSuspended = false;
@@ -55,7 +58,16 @@ export class SplitBrainGuard {
     private readonly fences: Fences,
     journal: readonly JournalRecord[],
   ) {
-    this.lastCommandAt = findLastCommandTime(journal);
+    this.ownCommandAt = findLastCommandTime(journal);
+  }
+
+  /** The time of the newest command found at startup or reported in a peer's handshake, in ms since 1970; null if unknown. */
+  get lastCommandAt(): number | null {
+    const { replica, now } = this.deps;
+    return findLatest(
+      this.ownCommandAt,
+      this.peerCommandAt === null ? null : Math.round(replica.clusterTime - (now() - this.peerCommandAt)),
+    );
   }
 
   /** Whether this kiosk may sell from its reserve, which requires that it has no `problem` and no fence. */
@@ -108,11 +120,11 @@ export class SplitBrainGuard {
 
   /** Updates `sellingSince` and `lastCommandAt` from a linked peer's handshake. The peer has the same log, and may have seen more of it. */
   onLinked({ generation, openMs, soldMs }: LogStatus): void {
-    const { replica, config, now } = this.deps;
+    const { replica, now } = this.deps;
     if (generation !== replica.view(now()).generation) return;
     if (openMs !== null && this.problem === null && !this.isSuspended)
       this.sellingSince = Math.min(this.sellingSince ?? Number.POSITIVE_INFINITY, now() - openMs);
-    if (soldMs !== null) this.lastCommandAt = Math.max(this.lastCommandAt ?? 0, config.clock() - soldMs);
+    if (soldMs !== null) this.peerCommandAt = findLatest(this.peerCommandAt, now() - soldMs);
   }
 
   /**
@@ -180,10 +192,14 @@ export class SplitBrainGuard {
   }
 
   private buildLocalLog(now: Millis): LocalLog {
-    const { config, tickets } = this.deps;
+    const { config, tickets, replica } = this.deps;
+    const { ownCommandAt } = this;
+    const { clusterTime } = replica;
     const { memberships } = tickets();
     // The wall clock can be changed at any time, so times are converted to the monotonic clock before they are compared.
-    const toMonotonic = (at: number) => now - Math.max(0, config.clock() - at);
+    const toMonotonic = (at: number) => now - Math.max(0, clusterTime - at);
+    // Without the time, or with a command that is dated in the future, the command's age is unknown. It must not look like a new one.
+    const isAgeKnown = ownCommandAt !== null && !isClearlyAfter(ownCommandAt, clusterTime) && !replica.view(now).lacksTime;
     const recoveredAt = (incarnation: Incarnation, at: number) => {
       const seenAt = this.seenAt.get(incarnation) ?? now;
       this.seenAt.set(incarnation, seenAt);
@@ -192,7 +208,7 @@ export class SplitBrainGuard {
     return {
       kiosk: config.self.kiosk,
       sellingSince: this.sellingSince,
-      lastCommandAt: this.lastCommandAt === null ? null : toMonotonic(this.lastCommandAt),
+      lastCommandAt: findLatest(isAgeKnown ? toMonotonic(ownCommandAt) : null, this.peerCommandAt),
       recoveries: memberships.flatMap(({ kind, members, at = 0 }, index) => {
         if (kind !== 'recovery') return [];
         const { incarnation } = members[0]!;
@@ -208,6 +224,10 @@ export class SplitBrainGuard {
  */
 export function chooseRecoveryTime(lastCommandAt: number | null, now: number): number {
   return lastCommandAt === null || lastCommandAt < now ? now : lastCommandAt + MIN_SELLING_MS;
+}
+
+function findLatest(a: number | null, b: number | null): number | null {
+  return a === null || b === null ? (a ?? b) : Math.max(a, b);
 }
 
 /** Returns the time of the newest command in the journal; null if there is none since the last snapshot. */

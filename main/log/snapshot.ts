@@ -45,9 +45,11 @@ const poolSchema = z.strictObject({
     /** The ticket categories, oldest first. A removed category stays in the list as `retired`, because old sales refer to it by index. */
     categories: z.array(categorySchema.extend({ retired: z.literal(true).optional() })).min(1),
   }),
+  /** False if a manager has closed or cancelled the event. Whether its sales have ended follows from the log's time. */
   open: z.boolean(),
-  /** `ended` if sales were closed automatically; `reopened` if a manager then reopened them. */
-  past: z.enum(['ended', 'reopened']).optional(),
+  reopened: z.literal(true).optional(),
+  /** Present if a manager opened the event at the log's time `at`, after its sales had ended at `end`. `salesEnd` is its setting then. */
+  reopening: z.strictObject({ at: z.int().min(0), end: z.int(), salesEnd: z.string().optional() }).optional(),
   cancelled: z.literal(true).optional(),
   /** The ranges of unsold ticket numbers. */
   free: rangesSchema,
@@ -60,6 +62,7 @@ const poolSchema = z.strictObject({
   /** Set if the highest free number is sold first. */
   downward: z.literal(true).optional(),
   holds: z.array(holdSchema).readonly().optional(),
+  lapsedHolds: z.array(holdSchema).readonly().optional(),
   /** The number of tickets that are lent to open reserves. */
   lent: countSchema,
   /** Present while the kiosks are being asked to return their reserves for this event. */

@@ -41,7 +41,9 @@ export function filterUnreported(tickets: Tickets, sales: readonly ReserveSale[]
 
 /** Returns the batches of import commands that add the unreported sales to the log. */
 export function planImports(tickets: Tickets, sales: readonly ReserveSale[]): readonly Value[] {
-  const { applied: issued, now: at } = tickets;
+  const issued = tickets.applied;
+  // The sales were made after the log's last entry. The log would take them for misdated if its time stood still.
+  const at = sales.reduce((latest, sale) => Math.max(latest, Math.min(sale.at, Date.now())), tickets.now);
   const commands = filterUnreported(tickets, sales).map(
     (sale, index) =>
       ({ op: 'import', requestId: `restore-${issued}:${index + 1}`, kiosk: sale.kiosk, clerk: 'operator', issued, at, sale }) as const,

@@ -1,4 +1,5 @@
 import type { KioskId, Slot } from '../../shared/ballot';
+import { isClearlyAfter } from '../../shared/clocks';
 import type { CatchUp } from './catchUp';
 import { type ChangeQueue, planChange } from './changes';
 import { isSameIdentity } from './configurations';
@@ -380,7 +381,9 @@ export class WorkQueue implements WorkSource, ChangeQueue {
       commands.push(command);
     }
     const now = this.election.clusterTime.now;
-    return commands.length > 0 || this.needsEmptyBatch(now) ? { kind: 'batch', at: now, commands } : null;
+    const setsTimeBack = isClearlyAfter(this.core.config.logTime(), now);
+    if (commands.length === 0 && !this.needsEmptyBatch(now, setsTimeBack)) return null;
+    return { kind: 'batch', at: now, ...(setsTimeBack ? { setsTimeBack } : {}), commands };
   }
 
   read(id: RequestId, from: KioskId): void {
@@ -433,12 +436,12 @@ export class WorkQueue implements WorkSource, ChangeQueue {
   }
 
   /**
-   * Reports whether the leader should propose an empty batch to advance the log's time. This is the case if the application's deadline has
-   * passed and no other batch is in flight.
+   * Reports whether the leader should propose an empty batch to set the log's time. This is the case if that time is wrong or the
+   * application's deadline has passed, and no other batch is in flight.
    */
-  private needsEmptyBatch(now: number): boolean {
-    const deadline = this.core.config.nextDeadline();
-    return deadline !== null && now >= deadline && this.leadership?.isProposingKind('batch') !== true;
+  private needsEmptyBatch(now: number, setsTimeBack: boolean): boolean {
+    const isDue = setsTimeBack || now >= (this.core.config.nextDeadline() ?? Number.POSITIVE_INFINITY);
+    return isDue && this.leadership?.isProposingKind('batch') !== true;
   }
 
   private nextChange(): ReturnType<typeof planChange> {

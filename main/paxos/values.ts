@@ -106,11 +106,13 @@ export interface Recovery {
   readonly at: number;
 }
 
-/** Commands that share one slot, to be applied in order. A batch without commands only advances the log's time. */
+/** Commands that share one slot, to be applied in order. A batch without commands only sets the log's time. */
 interface Batch<A extends App> {
   readonly kind: 'batch';
   /** The cluster time at which the leader proposed the batch, in milliseconds since 1970. */
   readonly at: number;
+  /** Set if the leader found the log's time ahead of the cluster time. Only such a batch moves the log's time back. */
+  readonly setsTimeBack?: true | undefined;
   readonly commands: readonly A['command'][];
 }
 
@@ -181,7 +183,12 @@ export interface AppSchemas<A extends App> {
 export function createValueSchema<A extends App>(app: AppSchemas<A>): z.ZodType<Value<A>> {
   return z.discriminatedUnion('kind', [
     app.bootstrap,
-    z.strictObject({ kind: z.literal('batch'), at: z.int().min(0), commands: z.array(app.command) }),
+    z.strictObject({
+      kind: z.literal('batch'),
+      at: z.int().min(0),
+      setsTimeBack: z.literal(true).optional(),
+      commands: z.array(app.command),
+    }),
     z.strictObject({ kind: z.literal('configuration'), command: app.changeCommand, members: z.array(app.member).min(1).max(MEMBERS_MAX) }),
     app.recovery,
     z.strictObject({ kind: z.literal('version'), version: z.int().min(1) }),

@@ -88,7 +88,7 @@ describe('an X report on paper', () => {
     const printed: string[] = [];
     const deps = {
       kiosk: {
-        service: { view: () => ({ kiosk: { id: 2 }, reserve: null }) },
+        service: { view: () => ({ kiosk: { id: 2 }, reserve: null, clockOffMs: 0 }) },
         session: { view: () => session, clerk: session.clerk },
         reports: { shifts: () => [makeReport()], shiftReport: makeReport },
       },

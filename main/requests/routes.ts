@@ -15,6 +15,7 @@ import { CALENDAR_TIMEOUT_MS } from '../../shared/calendar/entry';
 import { gateQuerySchema } from '../../shared/commands/admit';
 import { backupTargetSchema } from '../../shared/commands/backups';
 import { ticketsSchema } from '../../shared/commands/fields';
+import type { Hold } from '../../shared/domain/events';
 import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
 import { chooseSheetSize, PAPER_TYPES, type SheetFormat } from '../../shared/domain/paper';
 import { toBlindReport } from '../../shared/domain/shifts';
@@ -193,7 +194,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     if (report === null) throw appError('no_permission');
     const [view, context] = [service.view(), getPrintDeps()];
     const unreportedSales = (view.reserve?.unreported ?? []).flatMap((id) => service.sale(id) ?? []);
-    const slip = layOutShiftReport(report, { printedAt: Date.now(), view, unreportedSales }, context);
+    const slip = layOutShiftReport(report, { printedAt: Date.now() - view.clockOffMs, view, unreportedSales }, context);
     return queue.addReport({ shift: number, z: report.closed?.z ?? null }, slip, clerk);
   };
   const findSale = (id: string) => {
@@ -437,11 +438,16 @@ export function createReceiptPrinterRoutes(drivers: Drivers, changeAccess: Acces
 /** Leaves out what the current session may not see: customers' names, the open shift, and pending requests. */
 function redact(view: KioskView): KioskView {
   const { session, events, pending } = view;
+  const hideName = (hold: Hold) => ({ ...hold, for: '' });
   return {
     ...view,
     events: hasAccess(session, ['sell'])
       ? events
-      : events.map((event) => (event.holds ? { ...event, holds: event.holds.map((hold) => ({ ...hold, for: '' })) } : event)),
+      : events.map(({ holds, lostHolds, ...event }) => ({
+          ...event,
+          ...(holds && { holds: holds.map(hideName) }),
+          ...(lostHolds && { lostHolds: lostHolds.map(hideName) }),
+        })),
     session: hasAccess(session, 'clerk') ? session : { ...session, shift: null },
     pending: hasAccess(session, ['kiosks']) ? pending : [],
   };

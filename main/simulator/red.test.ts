@@ -4,10 +4,12 @@ import type { EngineRules } from '../engine';
 import type { JournalRecord } from '../log/journal';
 import { BOOTSTRAP_RECORD, FIRST_LOG_ID, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from '../paxos/cluster.fixtures';
 import { ballot, batch } from '../paxos/fixtures';
+import type { Tickets } from '../tickets';
 import { type RunOptions, runRandomSimulation } from './run';
 import { sellDuringDispute } from './scenarios/dispute';
 import { loseCounter } from './scenarios/lostCounter';
 import { addStolenKiosk, delayOwnAddition } from './scenarios/roster';
+import { jumpAndReturn, YEAR_MS } from './scenarios/wrongClocks';
 
 /** The maximum number of seeds that are tried for each red variant. A red variant is a deliberate bug that the simulator must catch. */
 const MAX_SEEDS = 400;
@@ -241,7 +243,7 @@ const RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'sells after the end, and never ends a hold',
-    variant: { corrupt: ({ inventory }) => Object.assign(inventory, { advance: () => {} }) },
+    variant: { corrupt: ({ inventory }) => Object.assign(inventory, { setTime: () => {} }) },
     faults: { otherRequestChance: 1 },
     caughtBy: new RegExp(`should be refused as closed|${HOLD_IGNORED.source}`),
   },
@@ -475,6 +477,27 @@ describe('red variants', () => {
 
   it('prints originals from a ledger that may lack claims: caught by the scenario', () => {
     expect(() => loseCounter(1, 'old', { rules: { mayActAsOwner: () => true } })).toThrow(/two originals/);
+  });
+
+  /** Returns a variant that lets `change` alter the pools before the log's time is set back. */
+  const onSetBack = (change: (pool: Tickets['inventory']['pools'][number]) => void) => ({
+    corrupt: (tickets: Tickets) => {
+      const setTime = tickets.inventory.setTime.bind(tickets.inventory);
+      tickets.inventory.setTime = (now) => {
+        if (now < tickets.now) tickets.inventory.pools.forEach(change);
+        setTime(now);
+      };
+    },
+  });
+
+  it.each<[string, Parameters<typeof onSetBack>[0]]>([
+    ['keeps sales ended after the time is set back', (pool) => pool.haveSalesEnded && pool.close()],
+    ['lets the time undo a manual close', (pool) => Object.assign(pool, { isOpen: true })],
+    ['forgets the holds that lapsed', ({ holds }) => Object.assign(holds, { lapsed: [] })],
+    ['returns a hold whose tickets are sold', (pool) => pool.holds.restore(0, Number.POSITIVE_INFINITY)],
+  ])('%s: caught by the scenario', (_name, change) => {
+    expect(jumpAndReturn(1, { variant: onSetBack(() => {}) }, 3, YEAR_MS)).toBe(true);
+    expect(() => jumpAndReturn(1, { variant: onSetBack(change) }, 3, YEAR_MS)).toThrow(/after the clocks were corrected/);
   });
 
   it('adds a stolen kiosk: caught by the scenario', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { buy, event } from '../tickets/fixtures';
+import { buy, event, setTime } from '../tickets/fixtures';
 import { TestBoxOffice } from '../tickets/testing/office';
 import { listMissingReserveWarnings, listReserveAlarms } from './reserveViews';
 
@@ -49,4 +49,23 @@ it('warns of events that get no reserve: those with quotas only, and the last on
     office.execute({ op: 'event', action: { kind: 'create', event: newEvent } });
   }
   expect(listMissingReserveWarnings(office.tickets)).toMatchObject([{ code: 'reserve_quotas' }, { values: [999, 'Day 9, Day 7, Day 8'] }]);
+});
+
+it('shows an alarm for a day of true time, whether it was raised before a clock was wrong or meanwhile', () => {
+  const DAY_MS = 86_400_000;
+  const { tickets } = new TestBoxOffice();
+  const start = tickets.now;
+  const raise = (number: number) =>
+    tickets.reserves.alarms.push({
+      at: tickets.now,
+      note: { kind: 'admitted_invalid', event: 'match', sale: '4.1', number, scan: { kiosk: 1, at: 0 } },
+    });
+  raise(1);
+  setTime(tickets, start + 365 * DAY_MS);
+  raise(2);
+  const counts = [0, DAY_MS - 1, DAY_MS].map((ms) => {
+    setTime(tickets, start + ms);
+    return listReserveAlarms(tickets, []).length;
+  });
+  expect(counts).toEqual([2, 2, 0]);
 });

@@ -5,7 +5,7 @@ import type { ReconciliationNote, ReserveView } from '../../shared/domain/reserv
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import type { Driver } from '../kiosk/driver';
-import { ALARM_DURATION_MS, listReserveNumbers, type Tickets } from '../tickets';
+import { listReserveNumbers, type Tickets } from '../tickets';
 
 /** Returns the non-empty reserves, ordered by kiosk. A reserve is `lost` if its holder has left the site or has lost its data. */
 export function listReserves(driver: Driver): readonly ReserveView[] {
@@ -33,7 +33,7 @@ function getIncidentTime({ note, at }: Tickets['reserves']['alarms'][number]): n
 export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]): readonly LocalizedMessage[] {
   return [
     ...tickets.reserves.alarms
-      .filter(({ note, at }) => isUnresolved(tickets, note, at))
+      .filter((alarm) => isUnresolved(tickets, alarm.note, tickets.reserves.isRecent(alarm, tickets.now)))
       .sort((a, b) => getIncidentTime(a) - getIncidentTime(b))
       .map(({ note }) => ('scan' in note ? { ...note, event: tickets.inventory.get(note.event)?.spec.name ?? note.event } : note))
       .map((note) => describeReconciliationNote(note, tickets.venueSettings?.timeZone)),
@@ -59,10 +59,15 @@ export function listMissingReserveWarnings({ inventory, reserves, memberships, n
   ];
 }
 
-function isUnresolved(tickets: Tickets, note: ReconciliationNote, raisedAt: number): boolean {
+/** Returns a warning if holds were lost to a wrong clock, and otherwise null. */
+export function findLostHoldsWarning({ inventory, now }: Tickets): LocalizedMessage | null {
+  const pools = inventory.pools.filter(({ holds }) => holds.listLost(now).length > 0);
+  return pools.length === 0 ? null : localized('holds_lost', pools.map(({ spec }) => spec.name).join(', '));
+}
+
+function isUnresolved(tickets: Tickets, note: ReconciliationNote, isRecent: boolean): boolean {
   const { now, inventory } = tickets;
-  if ('scan' in note) return true;
-  const isRecent = now - raisedAt < ALARM_DURATION_MS;
+  if ('scan' in note) return isRecent;
   const sales = () => [note.sale, ...('other' in note ? [note.other] : [])].map((id) => tickets.sale(id));
   if (note.kind === 'event_lost') return isRecent && sales().includes(null);
   if (note.kind !== 'sold_twice') return isRecent && sales().every((sale) => sale?.status === 'live');

@@ -15,7 +15,7 @@ import { findStalledWrite } from '../storage/files';
 import { APP_VERSION } from '../version';
 import { findClockWarning } from './clockWarning';
 import { DiskSpace, readFreeSpace } from './diskSpace';
-import { listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
+import { findLostHoldsWarning, listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
 import { buildClusterView } from './view';
 import { FOLLOW_UP_VIEW_MS, type ViewFeed } from './viewFeed';
 
@@ -183,6 +183,7 @@ export class Status {
       stalledFile === null ? null : localized('write_stalled', stalledFile),
       this.requests.outbox.warning,
       this.findClockWarning(),
+      findLostHoldsWarning(engine.tickets),
       checkVenueSettings(files.site, engine.tickets.venueSettings),
     ].filter((warning) => warning !== null);
   }

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { EventAction } from '../../shared/commands/event';
-import { applyOne, bootstrapSite, buy, event, recovery } from './fixtures';
+import { applyOne, bootstrapSite, buy, event, recovery, setTime } from './fixtures';
 import { Tickets } from './tickets';
 
 const MATCH = { ...event('match', 100), starts: '2026-12-18T19:00:00-08:00' };
@@ -13,11 +13,6 @@ let tickets: Tickets;
 beforeEach(() => {
   tickets = bootstrapSite(NEXT_EVENT, MATCH, event('parking', 100));
 });
-
-/** Applies an entry that has no commands, and only advances the log's time. */
-function advanceTo(now: number): void {
-  tickets.apply(tickets.applied + 1, { kind: 'batch', at: now, commands: [] });
-}
 
 const change = (at: number, action: EventAction) => applyOne(tickets, { op: 'event', at, action });
 const sell = (at: number, items: string, fields = {}) => applyOne(tickets, { ...buy(`r${tickets.applied + 1}`, items, { at }), ...fields });
@@ -33,7 +28,7 @@ describe('sales end by themselves', () => {
 
   it('without a sale, by an entry that only tells the time', () => {
     expect(tickets.deadline).toBe(MATCH_END);
-    advanceTo(MATCH_END);
+    setTime(tickets, MATCH_END);
     expect(tickets.events()[1]).toMatchObject({ open: false, ended: true });
     expect(tickets.deadline).toBe(toTime('30T22:00:00'));
     const copy = new Tickets(tickets.snapshot());
@@ -41,7 +36,7 @@ describe('sales end by themselves', () => {
   });
 
   it('not again after a manager has reopened them', () => {
-    advanceTo(MATCH_END);
+    setTime(tickets, MATCH_END);
     expect(change(MATCH_END + 1, { kind: 'open', event: 'match' })).toMatchObject({ ok: true });
     expect(canSell(toTime('19T12:00:00'))).toBe(true);
     change(toTime('19T12:00:00'), { kind: 'change', event: 'match', ends: '2026-12-18T23:00:00-08:00' });
@@ -67,7 +62,7 @@ describe('sales end by themselves', () => {
   });
 
   it('later if the event is postponed', () => {
-    advanceTo(MATCH_END);
+    setTime(tickets, MATCH_END);
     change(MATCH_END, { kind: 'change', event: 'match', starts: '2026-12-20T19:00:00-08:00' });
     expect(canSell(MATCH_END)).toBe(true);
     expect(canSell(toTime('20T22:00:00'))).toBe(false);
@@ -90,7 +85,7 @@ describe('held tickets', () => {
     expect(sellHeld('18:29', '1 match')).toMatchObject({ ok: true });
     expect(tickets.events()[0]).toMatchObject({ sold: 1, remaining: 6, holds: [{ id: '2.1', n: 3, for: 'Smith', until: UNTIL }] });
     expect(tickets.deadline).toBe(Date.parse(UNTIL));
-    advanceTo(Date.parse(UNTIL));
+    setTime(tickets, Date.parse(UNTIL));
     expect(tickets.events()[0]).toMatchObject({ sold: 1, remaining: 9 });
     expect(tickets.deadline).toBe(MATCH_END);
     expect(sellHeld('18:31', '1 match')).toMatchObject({ reason: 'unknown_hold' });
@@ -104,8 +99,59 @@ describe('held tickets', () => {
   });
 });
 
-it("the log's time never goes back, and a sale gets that time instead of its kiosk's", () => {
-  advanceTo(DURING_MATCH);
+describe('after a clock was a year ahead', () => {
+  const [NOW, WRONG] = [toTime('18T17:00:00'), toTime('18T17:00:00') + 365 * 86_400_000];
+  const hold = (n: number, name: string) =>
+    applyOne(tickets, {
+      op: 'hold',
+      at: NOW,
+      action: { kind: 'make', event: 'parking', n, for: name, until: '2026-12-18T18:30:00-08:00' },
+    });
+
+  it('sales resume, also of an event created meanwhile, but not if a manager closed or cancelled the event', () => {
+    change(NOW, { kind: 'close', event: 'parking' });
+    change(WRONG, { kind: 'create', event: { ...NEXT_EVENT, id: 'new' } });
+    change(WRONG, { kind: 'cancel', event: 'next' });
+    expect(tickets.events().map(({ open }) => open)).toEqual([false, false, false, false]);
+    setTime(tickets, NOW);
+    expect(['next', 'match', 'parking', 'new'].map((id) => canSell(NOW, id))).toEqual([false, true, false, true]);
+    expect(tickets.deadline).toBe(MATCH_END);
+  });
+
+  it('an event that a manager reopened meanwhile still ends on time', () => {
+    change(WRONG, { kind: 'open', event: 'match' });
+    setTime(tickets, NOW);
+    expect([tickets.deadline, canSell(DURING_MATCH), canSell(MATCH_END)]).toEqual([MATCH_END, true, false]);
+  });
+
+  it('a hold returns if its tickets are free, and is otherwise listed until it is released or would have expired', () => {
+    for (const [n, name] of [
+      [50, 'Smith'],
+      [30, 'Jones'],
+      [10, 'Brown'],
+      [10, 'Miller'],
+    ] as const)
+      hold(n, name);
+    expect(sell(WRONG, '35 parking')).toMatchObject({ ok: true });
+    setTime(tickets, NOW);
+    const holds = [{ for: 'Smith' }, { for: 'Brown' }];
+    expect(tickets.events()[2]).toMatchObject({ remaining: 5, holds, lostHolds: [{ for: 'Jones' }, { for: 'Miller' }] });
+    expect(sell(NOW, '1 parking', { hold: '3.1' })).toMatchObject({ reason: 'unknown_hold' });
+    expect(applyOne(tickets, { op: 'hold', at: NOW, action: { kind: 'release', hold: '3.1' } })).toMatchObject({ ok: true, remaining: 5 });
+    expect(tickets.events()[2]).toMatchObject({ holds, lostHolds: [{ for: 'Miller' }] });
+    setTime(tickets, tickets.deadline!);
+    expect(tickets.events()[2]).not.toHaveProperty('lostHolds');
+  });
+
+  it("a sale from that time can't be undone without a manager", () => {
+    sell(WRONG, '1 parking');
+    setTime(tickets, NOW);
+    expect(applyOne(tickets, { op: 'void', at: NOW, clerk: 'operator', sale: '2.1', undo: true })).toMatchObject({ reason: 'too_late' });
+  });
+});
+
+it("the log's time goes back only if a leader sets it back, and a sale gets that time instead of its kiosk's", () => {
+  setTime(tickets, DURING_MATCH);
   sell(DURING_MATCH - 60_000, '1 match');
   expect(tickets.sale('3.1')?.at).toBe(DURING_MATCH);
 });

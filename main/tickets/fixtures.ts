@@ -69,6 +69,11 @@ export function batch(...commands: Command[]): Value {
   return { kind: 'batch', at: Math.max(...commands.map(({ at }) => at)), commands };
 }
 
+/** Sets the log's time, forward or back, with an empty batch in the next slot. */
+export function setTime(tickets: Tickets, at: number): void {
+  tickets.apply(tickets.applied + 1, { kind: 'batch', at, ...(at < tickets.now ? { setsTimeBack: true } : {}), commands: [] });
+}
+
 /** A command in which the fields that all commands have are optional. */
 export type PartialCommand<C = Command> = C extends unknown ? Omit<C, keyof Origin | 'requestId'> & Origin & { requestId?: string } : never;
 

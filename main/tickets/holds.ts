@@ -1,12 +1,24 @@
 import type { Hold } from '../../shared/domain/events';
 import { parseTime } from '../../shared/domain/eventTimes';
 
-/** The tickets of one event that are held for customers. A hold is only a count: numbers are assigned when the tickets are sold. */
+/** How many holds an event may have. As many lapsed holds are remembered. */
+export const MAX_HOLDS = 200;
+
+/**
+ * The tickets of one event that are held for customers. A hold is only a count: numbers are assigned when the tickets are sold.
+ *
+ * A hold may lapse only because a clock is wrong. When the log's time is set back, such a hold returns if its tickets are still free, and is
+ * *lost* otherwise. All times are the log's, in ms since 1970.
+ */
 export class Holds {
   private readonly byId: Map<string, Hold>;
   private heldTotal: number;
 
-  constructor(holds: readonly Hold[] = []) {
+  /** @param lapsed the holds that ran out most recently, in the order in which they did */
+  constructor(
+    holds: readonly Hold[] = [],
+    public lapsed: readonly Hold[] = [],
+  ) {
     this.byId = new Map(holds.map((hold) => [hold.id, hold]));
     this.heldTotal = holds.reduce((total, { n }) => total + n, 0);
   }
@@ -20,9 +32,14 @@ export class Holds {
     return this.heldTotal;
   }
 
-  /** When the next hold expires, in ms since 1970, or `Infinity` if there are no holds. */
-  get deadline(): number {
-    return Math.min(...this.all.map(({ until }) => parseTime(until)));
+  /** Returns when the next hold, or lost hold, expires, or `Infinity` if there is none. */
+  findDeadline(now: number): number {
+    return Math.min(...[...this.all, ...this.listLost(now)].map(({ until }) => parseTime(until)));
+  }
+
+  /** Returns the holds that have lapsed although their time has not come. */
+  listLost(now: number): readonly Hold[] {
+    return this.lapsed.filter(({ until }) => now < parseTime(until));
   }
 
   find(id: string): Hold | undefined {
@@ -42,8 +59,35 @@ export class Holds {
     this.heldTotal -= takenCount;
   }
 
-  /** Removes the holds that have expired at `now`, the log's time in ms since 1970. */
-  expire(now: number): void {
-    for (const hold of this.all) if (now >= parseTime(hold.until)) this.take(hold);
+  /** Ends a hold, or a lost hold, for good. */
+  release(hold: Hold): void {
+    if (this.byId.has(hold.id)) this.take(hold);
+    else this.lapsed = this.lapsed.filter(({ id }) => id !== hold.id);
   }
+
+  /** Lets the holds lapse that have expired at `now`. */
+  expire(now: number): void {
+    const expired = this.all.filter(({ until }) => now >= parseTime(until));
+    for (const hold of expired) this.take(hold);
+    if (expired.length > 0) this.lapsed = [...this.lapsed, ...expired].slice(-MAX_HOLDS);
+  }
+
+  /** Brings back the holds that lapsed too early, oldest first, as far as `available` tickets suffice. */
+  restore(now: number, available: number): void {
+    const limit = this.heldTotal + available;
+    for (const hold of this.listLost(now).toSorted(compareAge)) {
+      if (this.heldTotal + hold.n > limit || this.byId.size >= MAX_HOLDS) continue;
+      this.release(hold);
+      this.add(hold);
+    }
+    const sorted = this.all.toSorted(compareAge);
+    this.byId.clear();
+    for (const hold of sorted) this.byId.set(hold.id, hold);
+  }
+}
+
+/** Orders holds by the slot and the position of the commands that made them. */
+function compareAge(a: Hold, b: Hold): number {
+  const [[slotA, indexA], [slotB, indexB]] = [a.id.split('.'), b.id.split('.')];
+  return Number(slotA) - Number(slotB) || Number(indexA) - Number(indexB);
 }

@@ -5,7 +5,7 @@ export { checkTheftReport } from './commands/roster';
 export { chainHash, INITIAL_HASH } from './hashChain';
 export { deriveSubject, Ledger } from './ledger';
 export { type Refused, refuse, unknownEventMessage } from './refusals';
-export { ALARM_DURATION_MS, deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from './reserves';
+export { deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from './reserves';
 export type { Reversal } from './reversals';
 export { SaleMatcher, type SaleReportFields } from './saleRow';
 export { formatSaleId, needsPrinting } from './sales';

@@ -55,9 +55,13 @@ export class Pool {
   holds = new Holds();
   /** The number of ticket holders who are currently inside the venue. */
   insideCount = 0;
-  /** Whether the event is on sale. */
-  isOnSale = true;
-  private salesEndState: PoolState['past'];
+  /** False if a manager has closed or cancelled the event. The time never changes this. */
+  private isOpen = true;
+  /** Whether a manager opened the event after it was over, so that its sales do not end by themselves. */
+  private isReopened = false;
+  private reopening: PoolState['reopening'];
+  /** The log's time, in ms since 1970. `Inventory` keeps it up to date. */
+  now = 0;
   /** Whether the event was cancelled. A cancelled event never goes on sale again. */
   isCancelled = false;
 
@@ -168,43 +172,56 @@ export class Pool {
     return Math.min(this.highestNumber, first === 1 ? count + 1 : 1);
   }
 
-  /** Whether sales were closed automatically at their scheduled end. */
+  get isOnSale(): boolean {
+    return this.isOpen && !this.haveSalesEnded;
+  }
+
+  /** Whether sales have reached their scheduled end. This is derived from the log's time, so they resume if that is set back. */
   get haveSalesEnded(): boolean {
-    return this.salesEndState === 'ended';
+    return this.isOpen && !this.isReopened && this.isPastSalesEnd;
   }
 
   /** When sales will end automatically, in ms since 1970. Null if the event is not on sale or no end is scheduled. */
   get salesEndTime(): number | null {
-    return this.isOnSale && this.salesEndState === undefined ? getSalesEndTime(this.spec) : null;
+    return this.isOnSale && !this.isReopened ? getSalesEndTime(this.spec) : null;
   }
 
   /** The pool's next deadline (the end of sales, of a hold or of a recall), in ms since 1970, or `Infinity` if there is none. */
   get deadline(): number {
-    return Math.min(this.salesEndTime ?? Number.POSITIVE_INFINITY, this.holds.deadline, this.recallDeadline);
+    const ends = [this.salesEndTime, this.reopening?.end].filter((end) => end != null).filter((end) => end > this.now);
+    return Math.min(...ends, this.holds.findDeadline(this.now), this.recallDeadline);
   }
 
-  /** Handles expired deadlines, which may end a recall, release holds and close sales. `now` is the log's time. */
-  advance(now: number): void {
-    if (now >= this.recallDeadline) this.activeRecall = null;
+  /** Moves to the log's new time, which may end a recall, and may let holds lapse or return. */
+  setTime(now: number): void {
+    const { reopening, now: before } = this;
+    this.now = now;
+    if (now < before || now >= this.recallDeadline) this.activeRecall = null;
     this.holds.expire(now);
-    if (this.salesEndTime === null || now < this.salesEndTime) return;
-    this.isOnSale = false;
-    this.salesEndState = 'ended';
+    if (now < before) this.holds.restore(now, this.available);
+    // If the time was set back after the event was reopened, and now passes the end of sales for real, the reopening was only the answer
+    // to a wrong clock. The end then applies again.
+    if (reopening === undefined || before >= reopening.end || now < reopening.end || now >= reopening.at) return;
+    if (reopening.salesEnd !== undefined) this.spec = { ...this.spec, salesEnd: reopening.salesEnd };
+    this.isReopened = false;
+    this.reopening = undefined;
   }
 
   /**
    * Reopens sales. If the scheduled end of sales has passed, sales continue until the event is over. If the event itself is already over,
-   * they continue until somebody closes them. `now` is the log's time.
+   * they continue until somebody closes them.
    */
-  reopen(now: number): void {
-    this.isOnSale = true;
-    if (this.isPastSalesEnd(now) && !isOver(this.spec, now)) this.spec = { ...this.spec, salesEnd: undefined };
-    this.salesEndState = this.isPastSalesEnd(now) ? 'reopened' : undefined;
+  reopen(): void {
+    const { spec, now, isPastSalesEnd } = this;
+    this.isOpen = true;
+    if (isPastSalesEnd) this.reopening = { end: getSalesEndTime(spec)!, salesEnd: spec.salesEnd, ...this.reopening, at: now };
+    if (isPastSalesEnd && !isOver(spec, now)) this.spec = { ...spec, salesEnd: undefined };
+    this.isReopened = this.isPastSalesEnd;
   }
 
   close(): void {
-    this.isOnSale = false;
-    this.salesEndState = undefined;
+    this.isOpen = false;
+    this.isReopened = false;
   }
 
   /** Cancels the event permanently and releases its holds. */
@@ -214,17 +231,17 @@ export class Pool {
     this.holds = new Holds();
   }
 
-  /** Changes the event's times; null removes a time. A past event goes back on sale if it is postponed. `now` is the log's time. */
-  setTimes(times: EventTimesPatch, now: number): void {
+  /** Changes the event's times; null removes a time. A past event goes back on sale if it is postponed. */
+  setTimes(times: EventTimesPatch): void {
     const retained = Object.entries({ ...this.spec, ...times }).filter(([, value]) => value !== null && value !== undefined);
     this.spec = Object.fromEntries(retained) as unknown as PoolSpec;
-    if (this.salesEndState === 'reopened' && !this.isPastSalesEnd(now)) this.salesEndState = undefined;
-    if (this.haveSalesEnded && !this.isPastSalesEnd(now)) this.reopen(now);
+    this.isReopened &&= this.isPastSalesEnd;
+    this.reopening = undefined;
   }
 
-  private isPastSalesEnd(now: number): boolean {
+  private get isPastSalesEnd(): boolean {
     const end = getSalesEndTime(this.spec);
-    return end !== null && now >= end;
+    return end !== null && this.now >= end;
   }
 
   /** Changes the capacity. Lowering it removes the highest free numbers, and throws InvariantError if too few are free. */
@@ -367,6 +384,7 @@ export class Pool {
   /** Returns the event's state as screens and clients see it. */
   view(): EventState {
     const { heldBack, lent } = this;
+    const lostHolds = this.holds.listLost(this.now);
     return {
       ...this.spec,
       categories: this.spec.categories.flatMap((category, index) => {
@@ -378,9 +396,10 @@ export class Pool {
       open: this.isOnSale,
       ...(this.insideCount > 0 ? { inside: this.insideCount } : {}),
       ...(this.haveSalesEnded ? { ended: true } : {}),
-      ...(this.salesEndState === 'reopened' ? { reopened: true } : {}),
+      ...(this.isReopened ? { reopened: true } : {}),
       ...(this.isCancelled ? { cancelled: true } : {}),
       ...(this.holds.ticketCount > 0 ? { holds: this.holds.all } : {}),
+      ...(lostHolds.length > 0 ? { lostHolds } : {}),
       ...(lent > 0 ? { lent } : {}),
       ...(heldBack > 0 ? { heldBack } : {}),
       ...(this.sellsHighestFirst ? { downward: true } : {}),
@@ -391,8 +410,9 @@ export class Pool {
   state(): PoolState {
     return {
       spec: this.spec,
-      open: this.isOnSale,
-      ...(this.salesEndState === undefined ? {} : { past: this.salesEndState }),
+      open: this.isOpen,
+      ...(this.isReopened ? { reopened: true } : {}),
+      ...(this.reopening === undefined ? {} : { reopening: this.reopening }),
       ...(this.isCancelled ? { cancelled: true } : {}),
       free: this.freeRanges,
       taken: this.spec.categories.map((_, index) => this.soldByCategory[index] ?? 0),
@@ -404,13 +424,15 @@ export class Pool {
       ...(this.heldBack > 0 ? { heldBack: this.heldBack } : {}),
       ...(this.sellsHighestFirst ? { downward: true } : {}),
       ...(this.holds.ticketCount > 0 ? { holds: this.holds.all } : {}),
+      ...(this.holds.lapsed.length > 0 ? { lapsedHolds: this.holds.lapsed } : {}),
     };
   }
 
-  static restore({ spec, open, past, cancelled, free, taken, inside = 0, heldBack = 0, downward, holds, ...reserves }: PoolState): Pool {
+  static restore({ spec, open, cancelled, free, taken, inside = 0, heldBack = 0, downward, holds, ...rest }: PoolState): Pool {
     const pool = new Pool(spec);
-    pool.isOnSale = open;
-    pool.salesEndState = past;
+    pool.isOpen = open;
+    pool.isReopened = rest.reopened === true;
+    pool.reopening = rest.reopening;
     pool.isCancelled = cancelled === true;
     pool.freeRanges = [...free];
     pool.soldByCategory = [...taken];
@@ -418,11 +440,11 @@ export class Pool {
     pool.insideCount = inside;
     pool.heldBack = heldBack;
     pool.sellsHighestFirst = downward === true;
-    pool.holds = new Holds(holds);
-    pool.lent = reserves.lent ?? 0;
-    pool.activeRecall = reserves.recalled ?? null;
-    pool.removedRanges = [...(reserves.gaps ?? [])];
-    pool.numbersSoldTwice = [...(reserves.soldTwice ?? [])];
+    pool.holds = new Holds(holds, rest.lapsedHolds);
+    pool.lent = rest.lent ?? 0;
+    pool.activeRecall = rest.recalled ?? null;
+    pool.removedRanges = [...(rest.gaps ?? [])];
+    pool.numbersSoldTwice = [...(rest.soldTwice ?? [])];
     return pool;
   }
 
@@ -502,8 +524,13 @@ export class Inventory {
   private readonly byId: Map<string, Pool>;
   private nextDeadline = Number.POSITIVE_INFINITY;
 
-  constructor(pools: readonly Pool[] = []) {
+  /** @param now the log's time */
+  constructor(
+    pools: readonly Pool[] = [],
+    private now = 0,
+  ) {
     this.pools = [...pools];
+    for (const pool of pools) pool.now = now;
     this.byId = new Map(pools.map((pool) => [pool.spec.id, pool]));
     this.updateDeadline();
   }
@@ -530,6 +557,7 @@ export class Inventory {
   }
 
   add(pool: Pool): void {
+    pool.now = this.now;
     this.pools.push(pool);
     this.byId.set(pool.spec.id, pool);
     this.updateDeadline();
@@ -554,10 +582,10 @@ export class Inventory {
     );
   }
 
-  /** Returns a hold and its pool, or null if the hold has ended. */
-  findHold(id: string): { readonly pool: Pool; readonly hold: Hold } | null {
+  /** Returns a hold and its pool, or null if the hold has ended. With `orLost`, it also finds a hold that could not return. */
+  findHold(id: string, orLost = false): { readonly pool: Pool; readonly hold: Hold } | null {
     for (const pool of this.pools) {
-      const hold = pool.holds.find(id);
+      const hold = pool.holds.find(id) ?? (orLost ? pool.holds.listLost(this.now).find((lost) => lost.id === id) : undefined);
       if (hold !== undefined) return { pool, hold };
     }
     return null;
@@ -573,10 +601,14 @@ export class Inventory {
     this.nextDeadline = Math.min(...this.pools.map(({ deadline }) => deadline));
   }
 
-  /** Handles every pool's expired deadlines. `now` is the log's time. */
-  advance(now: number): void {
-    if (now < this.nextDeadline) return;
-    for (const pool of this.pools) pool.advance(now);
-    this.updateDeadline();
+  /** Moves every pool to the log's new time, forward or back. */
+  setTime(now: number): void {
+    const isUneventful = now >= this.now && now < this.nextDeadline;
+    this.now = now;
+    for (const pool of this.pools) {
+      if (isUneventful) pool.now = now;
+      else pool.setTime(now);
+    }
+    if (!isUneventful) this.updateDeadline();
   }
 }

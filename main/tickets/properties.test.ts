@@ -6,11 +6,11 @@ import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { commandsIn, type Value, valueSchema } from '../log/values';
 import { NO_OP } from '../paxos';
 import { Random } from '../simulator/random';
-import { batch, bootstrap, event, fakeEnrolment, PIN } from './fixtures';
+import { batch, bootstrap, event, fakeEnrolment, PIN, setTime } from './fixtures';
 import { Tickets } from './index';
 import { listTickets, Model } from './testing/model';
 
-const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);
+const SEEDS = Array.from({ length: 130 }, (_, seed) => seed);
 const SLOT_COUNT = 60;
 const EVENTS = [event('match', 30), { ...event('gala', 7), reentry: true }, event('solo', 1)];
 
@@ -52,7 +52,7 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     target !== null && random.chance(0.95) ? random.pick(listTickets(target.items)) : { event: 'match', number: 9 };
   const someTickets = Array.from({ length: random.int(1, 2) }, pickTicket);
   const pages = random.chance(0.25) ? { tickets: [], receipt: true } : { tickets: someTickets };
-  const hold = pick('1.1', ...tickets.events().flatMap(({ holds = [] }) => holds.map(({ id }) => id)));
+  const hold = pick('1.1', ...tickets.events().flatMap(({ holds = [], lostHolds = [] }) => [...holds, ...lostHolds].map(({ id }) => id)));
   const shift = Math.max(1, tickets.shifts.lastShiftNumber + pick(-1, 0, 0, 0, 0, 0, 1));
   const cash = tickets.shifts.view(shift)?.expected ?? 0;
   const items = Array.from({ length: pick(1, 1, 2, 3) }, () => ({
@@ -165,11 +165,14 @@ function drawLog(seed: number) {
   let value: Value = { ...bootstrap(...EVENTS), locality: { ...VENUE_SETTINGS, currency: random.pick(['USD', 'CHF']) } };
   for (let slot = 1; slot <= SLOT_COUNT; slot += 1) {
     entries.push({ slot, value, results: tickets.apply(slot, value), hash: tickets.hash });
-    const at = Math.max(0, tickets.now + random.pick([-1, 0, 0, 0, 1, 30_000, 60_000]));
+    // The time jumps ahead now and then, and is set back by a little or by a lot.
+    const stepMs = random.chance(0.2) ? random.pick([600_000, -600_000, -90_000]) : random.pick([-1, 0, 0, 0, 1, 30_000, 60_000]);
+    const at = Math.max(0, tickets.now + stepMs);
+    const setsTimeBack = stepMs < -1 ? { setsTimeBack: true as const } : {};
     const count = random.int(0, 4);
     for (let drawn = 0; drawn < count; drawn += 1) commands.push(drawCommand(random, tickets, commands, at));
     const rosterCommands = rosterRandom.chance(0.2) ? [drawRosterCommand(rosterRandom)] : [];
-    value = count === 0 ? NO_OP : { kind: 'batch', at, commands: [...commands.slice(-count), ...rosterCommands] };
+    value = count === 0 ? NO_OP : { kind: 'batch', at, ...setsTimeBack, commands: [...commands.slice(-count), ...rosterCommands] };
   }
   return { seed, tickets, entries };
 }
@@ -194,6 +197,7 @@ it('random logs reach every outcome', () => {
   const reachedOutcomes = new Set(results.map((result) => `${result.op} ${result.ok ? 'ok' : result.said.code}`));
   const expectedOutcomes = Object.entries(OUTCOMES).flatMap(([op, codes]) => codes.split(/\s+/).map((code) => `${op} ${code}`));
   expect(expectedOutcomes.filter((outcome) => !reachedOutcomes.has(outcome))).toEqual([]);
+  expect(LOGS.some(({ tickets }) => tickets.events().some(({ lostHolds }) => lostHolds))).toBe(true);
 });
 
 it('a log gives the results, the sales and the ticket counts that the model predicts', () => {
@@ -211,8 +215,26 @@ it('a log gives the results, the sales and the ticket counts that the model pred
       capacity: pool.capacity,
       sold: pool.sold.size,
       remaining: pool.available(),
+      open: pool.isOnSale(tickets.now),
     }));
     expect(tickets.events(), `seed ${seed}`).toMatchObject(counts);
+  }
+});
+
+it('a time that is wrong for a while, in either direction, leaves the state as it was', () => {
+  for (const { seed, entries } of LOGS.slice(0, 30)) {
+    const tickets = new Tickets();
+    for (const { slot, value } of entries) {
+      tickets.apply(slot, value);
+      // What an earlier wrong time has left behind gets another chance: a lost hold may return, and a needless reopening may end.
+      const hasTraces = tickets.inventory.pools.some((pool) => pool.view().lostHolds || (pool.state().reopening?.at ?? 0) > tickets.now);
+      if ((slot + seed) % 5 !== 0 || hasTraces) continue;
+      for (const errorMs of [365 * 86_400_000, 120_000, -120_000, -tickets.now]) {
+        const copy = new Tickets(tickets.snapshot());
+        for (const at of [Math.max(0, tickets.now + errorMs), tickets.now]) setTime(copy, at);
+        expect([copy.events(), copy.deadline], `seed ${seed}, slot ${slot}`).toEqual([tickets.events(), tickets.deadline]);
+      }
+    }
   }
 });
 

@@ -238,14 +238,15 @@ describe('a report', () => {
     expect(new TestBoxOffice().execute({ ...print, requestId: 'same', offline: 'same' })).toMatchObject({ reason: 'unknown_sale' });
   });
 
-  it('of a refused scan raises an alarm, which is deleted after a day', () => {
+  it('of a refused scan raises an alarm, which is deleted after a day unless it is among the newest 200', () => {
     const office = new TestBoxOffice();
-    office.execute({ op: 'admit', action: 'in', sale: '1.1', event: 'match', number: 1, gate: 'match', offline: 'scan' });
+    for (let number = 1; number <= 203; number += 1)
+      office.execute({ op: 'admit', action: 'in', sale: '1.1', event: 'match', number, gate: 'match', offline: `scan${number}` });
     const countAlarmsAt = (at: number) => {
       office.apply({ kind: 'batch', at, commands: [] });
       return office.tickets.reserves.alarms.length;
     };
-    expect([86_399_999, 86_400_000].map(countAlarmsAt)).toEqual([1, 0]);
+    expect([86_399_999, 86_400_000].map(countAlarmsAt)).toEqual([203, 200]);
   });
 
   it('of a claim waits for its sale, also if the log has lost the event', () => {

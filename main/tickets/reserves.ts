@@ -8,7 +8,9 @@ import type { Inventory, Pool } from './pool';
 /** How long a kiosk is banned from borrowing a reserve once its removal has begun. */
 const REMOVAL_BAN_MS = 60_000;
 /** How long an unresolved alarm is shown. An alarm about a ticket that was sold twice stays at least until the event is over. */
-export const ALARM_DURATION_MS = 24 * 60 * 60 * 1_000;
+const ALARM_DURATION_MS = 24 * 60 * 60 * 1_000;
+/** So many of the newest alarms are kept even if they have expired, because the log's time may be set back. */
+const KEPT_ALARMS = 200;
 /**
  * How many sale ids are set aside for each reserve. This is more than the number of commands in a batch, so the id of an offline sale can't
  * collide with that of an online sale.
@@ -69,10 +71,23 @@ export class Reserves {
     return this.current.alarms;
   }
 
-  /** Deletes gate alarms that are older than ALARM_DURATION_MS. `now` is the log's time. */
-  advance(now: number): void {
-    const isExpired = ({ note, at }: ReservesState['alarms'][number]) => 'scan' in note && now - at >= ALARM_DURATION_MS;
-    if (this.alarms.some(isExpired)) this.current.alarms = this.alarms.filter((alarm) => !isExpired(alarm));
+  /** Moves from the log's time `before` to `now`, which may be earlier. */
+  setTime(now: number, before: number): void {
+    if (now < before) {
+      for (const borrower of this.current.borrowers) borrower.leavingUntil = Math.max(0, borrower.leavingUntil - (before - now));
+      if (this.alarms.length > 0) this.current.setBackTo = now;
+    }
+    const surplus = this.alarms.length - KEPT_ALARMS;
+    if (surplus > 0)
+      this.current.alarms = this.alarms.filter((alarm, index) => index >= surplus || !('scan' in alarm.note) || this.isRecent(alarm, now));
+  }
+
+  /**
+   * Reports whether an alarm was raised within ALARM_DURATION_MS before `now`, the log's time. An alarm that is dated in the future counts
+   * from when the time was set back.
+   */
+  isRecent({ at }: ReservesState['alarms'][number], now: number): boolean {
+    return now - (at <= now ? at : (this.current.setBackTo ?? now)) < ALARM_DURATION_MS;
   }
 
   /** Returns the state to store in a snapshot, or null if the site has never used reserves. */

@@ -1,5 +1,6 @@
 import type { SaleView } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
+import { isClearlyAfter } from '../../shared/clocks';
 import { type Command, findLoggedDefinition } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
@@ -142,7 +143,10 @@ export class Tickets implements State {
     this.version = header.version;
     this.settings = header.locality;
     this.membership = [...header.membership];
-    this.inventory = new Inventory(header.pools.map((state) => Pool.restore(state)));
+    this.inventory = new Inventory(
+      header.pools.map((state) => Pool.restore(state)),
+      header.time,
+    );
     this.clerks = new Map(header.clerks.map((record) => [record.id, record]));
     this.shifts = new Shifts(header.openShifts, header.lastShift, this.tables.shifts, new Map(header.reportedSince));
     this.reserves = new Reserves(this.inventory, header.reserves);
@@ -230,7 +234,7 @@ export class Tickets implements State {
     return this.slot;
   }
 
-  /** The log's time, in ms since 1970. It is the latest timestamp of any applied batch or recovery. */
+  /** The log's time, in ms since 1970. It is the latest timestamp of any batch or recovery since a leader last set it back. */
   get now(): number {
     return this.time;
   }
@@ -263,7 +267,8 @@ export class Tickets implements State {
     invariant(slot === this.slot + 1, `slot ${slot} is applied after slot ${this.slot}`);
     this.slot = slot;
     this.recentResults.expire(slot);
-    if (value.kind === 'batch' || value.kind === 'recovery') this.advance(value.at);
+    if (value.kind === 'batch' && value.setsTimeBack) this.setTime(value.at);
+    else if (value.kind === 'batch' || value.kind === 'recovery') this.setTime(Math.max(this.time, value.at));
     const results = this.execute(slot, value);
     this.chain.add(slot, value, results);
     return results;
@@ -432,14 +437,15 @@ export class Tickets implements State {
   }
 
   /**
-   * Applies a command that a kiosk executed offline and is now reporting. The command keeps its original time.
+   * Applies a command that a kiosk executed offline and is now reporting. The command keeps its original time, unless that has not come yet.
    *
    * The kiosk may also have sent the client's original request before it went offline. Whichever of the two reaches the log first takes
    * effect, and the other gets the same result. However, if the original request was refused, the report is still applied.
    */
   private applyReport(report: Command, request: Command, slot: Slot, index: number): CommandResult {
     const storedResult = this.findEarlierResult(request);
-    const result = storedResult?.ok ? { ...storedResult, duplicate: true as const } : findHandler(report).apply(this, report, slot, index);
+    const dated = isClearlyAfter(report.at, this.time) ? { ...report, at: this.time } : report;
+    const result = storedResult?.ok ? { ...storedResult, duplicate: true as const } : findHandler(report).apply(this, dated, slot, index);
     if (storedResult === null && request.requestId !== report.requestId) this.storeResult(request, result);
     this.storeResult(report, result);
     return result;
@@ -478,11 +484,11 @@ export class Tickets implements State {
     return findHandler(command).apply(this, { ...command, at: this.time }, slot, index);
   }
 
-  /** Advances the log's time and handles the deadlines that have passed. The time never goes back, even if a leader's clock is behind. */
-  private advance(now: number): void {
-    this.time = Math.max(this.time, now);
-    this.inventory.advance(this.time);
-    this.reserves.advance(this.time);
+  /** Sets the log's time, forward or back. Whatever the time causes must be undone when it goes back, because a clock can be wrong. */
+  private setTime(now: number): void {
+    this.inventory.setTime(now);
+    this.reserves.setTime(now, this.time);
+    this.time = now;
   }
 
   private isExpired(command: Command): boolean {

@@ -16,7 +16,8 @@ const PRIORITY: Readonly<Record<ReconciliationNote['kind'], number>> = {
   clerk_disabled: 7,
   shift_closed: 8,
   price_changed: 9,
-  replaced: 10,
+  clock_wrong: 10,
+  replaced: 11,
 };
 
 /** Whether a note reports a conflict that somebody must look into, such as a ticket that was sold twice. */

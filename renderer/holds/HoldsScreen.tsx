@@ -35,6 +35,8 @@ interface HoldListItem {
   readonly hold: Hold;
   /** True if the clerk has just released the hold. Its row stays until the clerk leaves the screen, so that the release can be undone. */
   readonly isReleased: boolean;
+  /** True if the hold lapsed while a clock was wrong, and its tickets were taken. The clerk can only release it, which removes its row. */
+  readonly isLost: boolean;
 }
 
 /** Lists the holds, grouped by event with the next event first. Within an event, they are sorted by customer name. */
@@ -51,7 +53,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
   const release = async (row: HoldListItem) => {
     setLatestId(row.hold.id);
     const response = await run({ op: 'hold', action: { kind: 'release', hold: row.hold.id } });
-    if (response?.ok && response.op === 'hold')
+    if (response?.ok && response.op === 'hold' && !row.isLost)
       setReleased((old) => [...old, { ...row, hold: { ...row.hold, n: response.n }, isReleased: true }]);
   };
   const undo = async (row: HoldListItem) => {
@@ -64,7 +66,9 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
   };
 
   const allRows = view.events
-    .flatMap(({ id, holds = [] }) => holds.map((hold): HoldListItem => ({ event: id, hold, isReleased: false })))
+    .flatMap(({ id, holds = [], lostHolds = [] }) =>
+      [...holds, ...lostHolds].map((hold): HoldListItem => ({ event: id, hold, isReleased: false, isLost: lostHolds.includes(hold) })),
+    )
     .filter(({ hold }) => !released.some((other) => other.hold.id === hold.id))
     .concat(released);
   const rows = allRows
@@ -113,7 +117,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
                     error={row.hold.id === latestId ? error : null}
                     onRelease={() => void release(row)}
                     onUndo={() => void undo(row)}
-                    onSell={event.open ? () => onSell(event, row.hold) : undefined}
+                    onSell={event.open && !row.isLost ? () => onSell(event, row.hold) : undefined}
                   />
                 ))}
               </ul>
@@ -133,14 +137,14 @@ interface HoldRowProps extends HoldListItem {
   readonly error: DisplayError | null;
   readonly onRelease: () => void;
   readonly onUndo: () => void;
-  /** Undefined while the event is not on sale. */
+  /** Undefined while the event is not on sale, and for a lost hold. */
   readonly onSell: (() => void) | undefined;
 }
 
 /**
  * The row for one hold. Its buttons ignore the second tap of a double tap, because the first tap may move another button under the finger.
  */
-function HoldRow({ hold, isReleased, timeZone, now, error, onRelease, onUndo, onSell }: HoldRowProps) {
+function HoldRow({ hold, isReleased, isLost, timeZone, now, error, onRelease, onUndo, onSell }: HoldRowProps) {
   const texts = messages.holds;
   const until = parseTime(hold.until);
   return (
@@ -161,8 +165,8 @@ function HoldRow({ hold, isReleased, timeZone, now, error, onRelease, onUndo, on
           {isReleased ? (
             texts.released
           ) : (
-            <span className={until - now < EXPIRES_SOON_MS ? 'open-warning' : undefined}>
-              {texts.until(formatShortDateTime(until, timeZone, now))}
+            <span className={isLost || until - now < EXPIRES_SOON_MS ? 'open-warning' : undefined}>
+              {isLost ? texts.lost : texts.until(formatShortDateTime(until, timeZone, now))}
             </span>
           )}
         </span>

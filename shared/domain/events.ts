@@ -34,6 +34,8 @@ export interface EventState extends Omit<EventSpec, 'categories'> {
   readonly cancelled?: true;
   /** The event's holds, oldest first. Omitted if there are none. Held tickets do not count toward `remaining`. */
   readonly holds?: readonly Hold[];
+  /** The holds that lapsed while a clock was wrong, and whose tickets were taken before it was corrected. Omitted if there are none. */
+  readonly lostHolds?: readonly Hold[];
   /** Set if a manager reopened the event after it was over. Its sales then no longer end automatically. */
   readonly reopened?: true;
   /** How many of the remaining tickets are lent to kiosks as reserves. Omitted if zero. */

@@ -56,6 +56,8 @@ export const reserveSaleSchema = z.strictObject({
   clerk: clerkSchema,
   /** The time of the sale, in ms since 1970, as estimated by the selling kiosk. */
   at: z.int().min(0),
+  /** Set if the kiosk knows that its clock was wrong at the sale, so that `at` comes from another source. */
+  wrongClock: z.literal(true).optional(),
   shift: shiftNumberSchema.nullable(),
   secret: saleSecretSchema,
   payment: z.strictObject({ kind: z.enum(PAYMENT_KINDS), given: centsSchema, change: centsSchema, rounding: z.int() }),
@@ -102,7 +104,7 @@ const reconciliationNoteSchema = z.discriminatedUnion('kind', [
    * the kiosk had abandoned, and it is now cancelled.
    */
   z.strictObject({ kind: z.enum(['repeated', 'replaced']), sale, other: sale }),
-  z.strictObject({ kind: z.enum(['request_cancelled', 'price_changed', 'shift_closed', 'clerk_disabled']), sale }),
+  z.strictObject({ kind: z.enum(['request_cancelled', 'price_changed', 'shift_closed', 'clerk_disabled', 'clock_wrong']), sale }),
   /** `event_lost` means that the event was lost in a recovery, so the sale can't be recorded. */
   z.strictObject({ kind: z.enum(['event_cancelled', 'event_closed', 'event_lost', 'quota_exceeded']), sale, event: nameIdSchema }),
   /** The sale's tickets were written off, and have since been held for customers, or removed by lowering the capacity. */
@@ -125,6 +127,8 @@ export const reservesSchema = z.strictObject({
   borrowers: z.array(z.strictObject({ kiosk: kioskIdSchema, newest: reserveIdSchema, leavingUntil: z.int().min(0) })),
   /** The notes that need a manager's attention. `at` is the log time at which the alarm was raised. */
   alarms: z.array(z.strictObject({ note: reconciliationNoteSchema, at: z.int().min(0) })),
+  /** The time to which the log was last set back. */
+  setBackTo: z.int().min(0).optional(),
 });
 export type ReservesState = z.infer<typeof reservesSchema>;
 

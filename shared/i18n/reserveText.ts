@@ -32,6 +32,8 @@ export function describeReconciliationNote(note: ReconciliationNote, timeZone = 
       return localized('note_capacity_raised', note.sale, note.event);
     case 'clerk_disabled':
       return localized('note_clerk_disabled', note.sale);
+    case 'clock_wrong':
+      return localized('note_clock_wrong', note.sale);
     case 'admitted_twice': {
       const [first, second] = note.scan.at < note.otherScan.at ? [note.scan, note.otherScan] : [note.otherScan, note.scan];
       return localized('note_admitted_twice', note.number, note.event, note.sale, first.kiosk, zoned(first), second.kiosk, zoned(second));

@@ -77,7 +77,7 @@ it.each([
     config: { self: {} },
     problem: null,
     siteTime: 0,
-    tickets: { events: () => [], applied: LAST_SLOT, hash: '', reserves: { all: [], alarms: [] } },
+    tickets: { events: () => [], applied: LAST_SLOT, hash: '', inventory: new Inventory(), reserves: { all: [], alarms: [] } },
     reads: { ageSeconds: () => 0 },
   };
   const deps = {

@@ -32,7 +32,7 @@ export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequ
     return refuse('bad_request', messageFields('recover_asks', site, eventsToAsk, unreachableKiosks));
   }
   const withheldRanges = deps.engine.tickets.inventory.computeHoldBackLimits(heldBack);
-  const at = chooseRecoveryTime(deps.engine.guard.lastCommandAt, Date.now());
+  const at = chooseRecoveryTime(deps.engine.guard.lastCommandAt, deps.engine.siteTime);
   deps.driver.dispatch({ type: 'recover', at, ...(withheldRanges.length === 0 ? {} : { heldBack: withheldRanges }) });
   const { generation } = deps.driver.view();
   deps.log(`RECOVERY: generation ${generation} of the site begins at kiosk ${deps.self.id}`);

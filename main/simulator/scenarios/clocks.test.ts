@@ -1,12 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { EPOCH_MS } from '../kiosk';
-import { awaitConvergence, awaitResult, execute, openSite, SEEDS, waitUntil } from './harness';
-
-const HOUR_MS = 60 * 60 * 1_000;
+import { awaitConvergence, awaitResult, execute, leaderFirst, openSite, SEEDS, sell, waitUntil } from './harness';
+import { fromNow, HOUR_MS, jumpAndReturn, sellOfflineWithWrongClock, YEAR_MS } from './wrongClocks';
 
 describe.each(SEEDS)('clocks, seed %i', (seed) => {
-  const siteHours = (site: ReturnType<typeof openSite>) => Math.round((site.kiosk(1).tickets.now - EPOCH_MS) / HOUR_MS);
-
   it('a leader with a wrong clock keeps leading if no other kiosk reaches a majority', () => {
     const site = openSite(seed, { kiosks: 5 });
     for (const kiosk of [4, 5]) awaitResult(site, site.changeMembership(1, 'add', kiosk));
@@ -21,19 +18,6 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
     expect(site.leader()).toBe(leader);
   });
 
-  it.each([13, -13])('a kiosk that is off by %i hours neither leads nor sets the time', (hours) => {
-    const site = openSite(seed);
-    const skewedKiosk = site.leader()!;
-    const salesEnd = new Date(EPOCH_MS + 5 * HOUR_MS).toISOString();
-    execute(site, 1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } });
-    site.kiosk(skewedKiosk).wallClockErrorMs = hours * HOUR_MS;
-    waitUntil(site, () => site.leader() !== null && site.leader() !== skewedKiosk, 10_000);
-    const result = awaitResult(site, site.buy(skewedKiosk, 1));
-    expect(result).toMatchObject({ ok: true });
-    awaitConvergence(site);
-    expect(siteHours(site)).toBe(0);
-  });
-
   it('sales end at the agreed time, without a sale', () => {
     const site = openSite(seed);
     for (const kiosk of [1, 2, 3]) site.kiosk(kiosk).wallClockErrorMs = kiosk === 2 ? 5 * HOUR_MS : 0;
@@ -46,4 +30,80 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
     waitUntil(site, () => [1, 2, 3].every(isClosed), 20_000);
     expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: false, reason: 'closed' });
   });
+});
+
+describe.each([-70 * YEAR_MS, -10 * YEAR_MS, -YEAR_MS, -13 * HOUR_MS, 13 * HOUR_MS, 10 * YEAR_MS, 100 * YEAR_MS])(
+  'a clock that is off by %i ms',
+  (errorMs) => {
+    const isPossible = errorMs >= -YEAR_MS && errorMs <= 10 * YEAR_MS;
+    const seed = 1 + (Math.abs(errorMs / HOUR_MS) % 7);
+
+    it.each(['leader', 'follower', 'power cut'])('neither leads nor stops the only other kiosk that runs: %s', (fault) => {
+      const site = openSite(seed);
+      execute(site, 1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd: fromNow(site, HOUR_MS) } });
+      awaitConvergence(site);
+      const [leader, follower, dead] = leaderFirst(site);
+      const [wrong, healthy] = fault === 'leader' ? [leader, follower] : [follower, leader];
+      site.crash(dead);
+      site.kiosk(wrong).wallClockErrorMs = errorMs;
+      if (fault === 'power cut') {
+        for (const id of [wrong, healthy]) site.crash(id);
+        for (const id of [wrong, healthy]) site.start(id);
+      }
+      for (const id of [healthy, wrong, healthy, healthy]) {
+        site.run(3_000);
+        expect(awaitResult(site, site.buy(id, 1), 1_500)).toMatchObject({ ok: true });
+        expect(Math.abs(site.kiosk(id).tickets.now - EPOCH_MS - site.now)).toBeLessThan(5_000);
+      }
+      expect(site.leader()).toBe(healthy);
+      expect(site.view(healthy).clockDispute?.wrong).toEqual(isPossible ? [] : [wrong]);
+    });
+
+    it.each([
+      [1, 1],
+      [3, 2],
+      [5, 2],
+      [5, 5],
+    ])('does no lasting harm to %i members if %i have it for a while', (initialMembers, wrongCount) => {
+      expect(jumpAndReturn(seed, { initialMembers }, wrongCount, errorMs)).toBe(isPossible && 2 * wrongCount > initialMembers);
+    });
+
+    // A kiosk that starts alone with an impossible clock sells nothing.
+    const restarts = isPossible ? ([[], ['before'], ['before', 'after']] as const) : ([[]] as const);
+    it.each(restarts.map((when) => [when]))('does not date an offline sale, with restarts %j', (when) => {
+      sellOfflineWithWrongClock(seed, errorMs, when);
+    });
+  },
+);
+
+it('four seconds of a wrong clock at every kiosk change nothing', () => {
+  expect(jumpAndReturn(1, { keep: 10 }, 3, YEAR_MS, 4_000)).toBe(false);
+});
+
+it('the reserves are lent again after a wrong clock had ended all sales', () => {
+  const site = openSite(1, { keep: 10 });
+  execute(site, 1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd: fromNow(site, HOUR_MS) } });
+  for (const [errorMs, reserveCount] of [
+    [YEAR_MS, 0],
+    [0, 3],
+  ] as const) {
+    for (const kiosk of site.kiosks.values()) kiosk.wallClockErrorMs = errorMs;
+    waitUntil(site, () => site.kiosk(1).tickets.reserves.open.length === reserveCount);
+    site.run(1_000);
+  }
+  site.isolate(3, true);
+  sell(site, 3);
+});
+
+it('four months of break pass without a question', () => {
+  const site = openSite(1);
+  execute(site, 1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd: fromNow(site, HOUR_MS) } });
+  awaitConvergence(site);
+  for (const id of [1, 2, 3]) site.crash(id);
+  for (const id of [1, 2, 3]) {
+    site.kiosk(id).wallClockErrorMs = YEAR_MS / 3;
+    site.start(id);
+  }
+  waitUntil(site, () => site.kiosk(1).tickets.events()[0]!.ended === true, 3_000);
+  expect([1, 2, 3].map((id) => site.view(id).clockDispute)).toEqual([null, null, null]);
 });

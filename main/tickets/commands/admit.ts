@@ -144,7 +144,7 @@ function checkScan<L extends AdmissionState>(state: State, ticket: FoundTicket<L
   if (action === 'undo' && reversalRefusal !== null) return reversalRefusal;
   if (lastAdmission?.presence !== 'in') return refuse('admit', 'not_inside', 'not_inside', number, event);
   if (action === 'out' || manager === true) return ticket;
-  if (at - lastAdmission.admission.at > UNDO_WINDOW_MS) return refuse('admit', 'too_late', 'undo_late');
+  if (Math.abs(at - lastAdmission.admission.at) > UNDO_WINDOW_MS) return refuse('admit', 'too_late', 'undo_late');
   // Clerks may undo only their own scans. Otherwise a clerk could mark a friend's used ticket as unused, and then refund it.
   return lastAdmission.admission.clerk === clerk ? ticket : refuse('admit', 'too_late', 'undo_other', lastAdmission.admission.clerk);
 }

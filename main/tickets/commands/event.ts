@@ -16,7 +16,7 @@ export const event: CommandHandler<EventCommand> = {
   fingerprint: ({ action }) => [action],
 
   apply(state, command, slot) {
-    const { inventory, now } = state;
+    const { inventory } = state;
     const { action } = command;
     const imported = findEventWithSameUid(inventory.pools, action);
     if (imported !== undefined) return refuse('event', 'not_allowed', 'event_imported', imported.spec.name);
@@ -38,13 +38,13 @@ export const event: CommandHandler<EventCommand> = {
         break;
       case 'open':
         if (pool.isCancelled) return refuse('event', 'not_allowed', 'event_cancelled', pool.spec.name);
-        pool.reopen(now);
+        pool.reopen();
         break;
       case 'close':
         pool.close();
         break;
       case 'change': {
-        const refusal = checkCapacity(state, command, pool, action.capacity) ?? applyChange(pool, action, now);
+        const refusal = checkCapacity(state, command, pool, action.capacity) ?? applyChange(pool, action);
         if (refusal !== null) return refusal;
         break;
       }
@@ -69,7 +69,7 @@ function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity
 }
 
 /** Changes an event atomically. Returns null on success, or a refusal if any of the changes is not allowed. */
-function applyChange(pool: Pool, action: EventChange, now: number): CommandResult | null {
+function applyChange(pool: Pool, action: EventChange): CommandResult | null {
   const { name, starts, ends, salesEnd, capacity, categories, prices = [], quotas = [], idChecks } = action;
   const duplicate = findDuplicateId(categories ?? []);
   if (duplicate !== null) return refuse('event', 'not_allowed', 'category_twice', duplicate);
@@ -93,7 +93,7 @@ function applyChange(pool: Pool, action: EventChange, now: number): CommandResul
   if (name !== undefined) pool.configure({ name });
   if (action.uid !== undefined) pool.configure({ uid: action.uid });
   const allDay = starts === undefined ? {} : { allDay: starts === null ? null : (action.allDay ?? null) };
-  if (times.length > 0) pool.setTimes({ ...Object.fromEntries(times), ...allDay }, now);
+  if (times.length > 0) pool.setTimes({ ...Object.fromEntries(times), ...allDay });
   if (action.reentry !== undefined) pool.configure({ reentry: action.reentry });
   if (action.keep !== undefined) pool.setReserveLimit(action.keep);
   if (capacity !== undefined) pool.resize(capacity);

@@ -1,10 +1,9 @@
 import type { HoldCommand } from '../../../shared/commands/hold';
 import { parseTime } from '../../../shared/domain/eventTimes';
+import { MAX_HOLDS } from '../holds';
 import { checkOnSale, refuse, refuseUnknownEvent, refuseUnknownHold } from '../refusals';
 import type { CommandHandler } from './handler';
 import { checkAvailability, recallIfNeeded } from './recall';
-
-const MAX_HOLDS = 200;
 
 /** Sets tickets aside for a customer until a deadline, or releases them. */
 export const hold: CommandHandler<HoldCommand> = {
@@ -15,10 +14,10 @@ export const hold: CommandHandler<HoldCommand> = {
     const { inventory, now } = state;
     const { action } = command;
     if (action.kind === 'release') {
-      const match = inventory.findHold(action.hold);
+      const match = inventory.findHold(action.hold, true);
       if (match === null) return refuseUnknownHold('hold', action.hold);
       const { pool, hold: releasedHold } = match;
-      pool.holds.take(releasedHold);
+      pool.holds.release(releasedHold);
       inventory.updateDeadline();
       const { id, n, until } = releasedHold;
       return { ok: true, op: 'hold', hold: id, event: pool.spec.id, n, until, remaining: pool.remaining, slot };

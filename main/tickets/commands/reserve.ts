@@ -1,4 +1,5 @@
 import type { Slot } from '../../../shared/ballot';
+import { isClearlyAfter } from '../../../shared/clocks';
 import type { ImportCommand } from '../../../shared/commands/import';
 import type { LendCommand } from '../../../shared/commands/lend';
 import type { OfflineSalesReport, SettleCommand } from '../../../shared/commands/settle';
@@ -92,7 +93,7 @@ export const importSale: CommandHandler<ImportCommand> = {
 };
 
 /**
- * Records an offline sale with its original time, clerk, shift and prices. Does nothing if the sale is already recorded.
+ * Records an offline sale with its original clerk, shift and prices, and its time unless that has not come yet. Does nothing if the sale is already recorded.
  * @param own whether the selling kiosk owns the sale. If not, its tickets count as printed
  */
 function recordOfflineSale(state: State, offlineSale: ReserveSale, own: boolean, slot: Slot, index: number): OfflineSalesReport {
@@ -132,8 +133,10 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, own: boolean,
   // number may have been reused since.
   const drawer = offlineSale.shift === null ? null : shifts.view(offlineSale.shift);
   const shift = drawer?.kiosk === offlineSale.kiosk && drawer.clerk === offlineSale.clerk ? offlineSale.shift : null;
+  const at = isClearlyAfter(offlineSale.at, state.now) ? state.now : offlineSale.at;
+  if (offlineSale.wrongClock || at !== offlineSale.at) notes.push({ kind: 'clock_wrong', sale: recordedId });
   const sale = sales.addReported(
-    { ...offlineSale, offlineId: recordedId, requestId, slot, index, shift, items, own },
+    { ...offlineSale, at, offlineId: recordedId, requestId, slot, index, shift, items, own },
     offlineSale.confirmed,
   );
   const total = computeTotal(sale);

@@ -72,7 +72,7 @@ export const voidSale: CommandHandler<VoidCommand> = {
     const sale = findLiveSale(state, command);
     if ('ok' in sale) return sale;
     const { clerk, kiosk, at } = command;
-    if (command.undo === true && (sale.clerk !== clerk || sale.kiosk !== kiosk || at - sale.at > UNDO_WINDOW_MS))
+    if (command.undo === true && (sale.clerk !== clerk || sale.kiosk !== kiosk || Math.abs(at - sale.at) > UNDO_WINDOW_MS))
       return refuse('void', 'too_late', 'void_late');
     const ticketIndexes = findValidTickets(sale, command);
     if ('ok' in ticketIndexes) return ticketIndexes;

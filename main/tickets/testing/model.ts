@@ -81,8 +81,8 @@ export class Model {
   readonly sales = new Map<string, ModelSale>();
   /** The incarnation of each member. */
   members: Pick<ReadonlyMap<number, string>, 'get' | 'size'> = new Map();
-  /** The scans that an offline gate accepted but the log refused, each as "kiosk sale event number". They are kept for a day. */
-  conflicts: { readonly scan: string; readonly until: number }[] = [];
+  /** The scans that an offline gate accepted but the log refused, each as "kiosk sale event number". */
+  readonly conflicts: string[] = [];
   readonly stolen = new Set<number>();
   /** The kiosks that are enrolled and may still add themselves. */
   readonly joining = new Set<number>();
@@ -141,10 +141,10 @@ export class Model {
       for (const event of value.events) this.events.set(event.id, new ModelEvent(event));
     }
     if (value.kind === 'batch' || value.kind === 'recovery') {
-      this.now = Math.max(this.now, value.at);
-      this.conflicts = this.conflicts.filter(({ until }) => this.now < until);
+      const before = this.now;
+      this.now = value.kind === 'batch' && value.setsTimeBack ? value.at : Math.max(before, value.at);
       for (const event of this.events.values()) {
-        event.advance(this.now);
+        event.setTime(this.now, before);
         if (value.kind === 'recovery') event.sellsDownward = !event.sellsDownward;
       }
     }
@@ -266,7 +266,7 @@ export class Model {
     for (const item of items) {
       const event = this.events.get(item.event);
       if (event === undefined) return refuse('unknown_event');
-      if (event.status !== 'open') return refuse('closed');
+      if (!event.isOnSale(this.now)) return refuse('closed');
       if (!event.categories.has(item.category)) return refuse('unknown_category');
       quantities.set(event, (quantities.get(event) ?? 0) + item.n);
     }
@@ -325,15 +325,16 @@ export class Model {
 
   private hold({ action, without }: CommandOf<'hold'>): ExpectedResult {
     if (action.kind === 'release') {
-      const event = [...this.events.values()].find(({ holds }) => holds.has(action.hold));
+      const findHold = ({ holds, lapsed }: ModelEvent) => holds.get(action.hold) ?? lapsed.get(action.hold);
+      const event = [...this.events.values()].find((other) => this.now < (findHold(other)?.until ?? 0));
       if (event === undefined) return refuse('unknown_hold');
-      const { n } = event.holds.get(action.hold)!;
-      event.holds.delete(action.hold);
+      const { n } = findHold(event)!;
+      for (const holds of [event.holds, event.lapsed]) holds.delete(action.hold);
       return this.succeed({ hold: action.hold, n, remaining: this.remaining(event) });
     }
     const event = this.events.get(action.event);
     if (event === undefined) return refuse('unknown_event');
-    if (event.status !== 'open') return refuse('closed');
+    if (!event.isOnSale(this.now)) return refuse('closed');
     const remaining = event.available() + this.countLent(event, without);
     if (action.n > remaining) return { ...refuseShortage(remaining), remaining };
     const until = Date.parse(action.until);
@@ -451,10 +452,11 @@ export class Model {
 
   /** Applies a scan that a gate has decided offline. An admission that the log refuses counts as a conflict until the gate undoes it. */
   private reportScan(command: CommandOf<'admit'>): ExpectedResult {
-    const { action, kiosk, sale, event, number, at } = command;
+    const { action, kiosk, sale, event, number } = command;
+    const at = command.at > this.now + 60_000 ? this.now : command.at;
     const ticket = `${sale} ${event} ${number}`;
     const last = this.admissions.get(ticket);
-    const conflictIndex = this.conflicts.findLastIndex(({ scan }) => scan === `${kiosk} ${ticket}`);
+    const conflictIndex = this.conflicts.lastIndexOf(`${kiosk} ${ticket}`);
     if (action === 'undo' && conflictIndex !== -1 && last?.kiosk !== kiosk) {
       this.conflicts.splice(conflictIndex, 1);
       return refuse('not_inside');
@@ -463,7 +465,7 @@ export class Model {
     const isUnknown = last !== undefined && last.kiosk !== kiosk && last.slot > command.issued;
     if (action !== 'in' && isUnknown) return refuse('not_inside');
     const result = this.admit(command, at, isUnknown && at < (last.leftAt ?? 0));
-    if (action === 'in' && !result.ok) this.conflicts.push({ scan: `${kiosk} ${ticket}`, until: this.now + 86_400_000 });
+    if (action === 'in' && !result.ok) this.conflicts.push(`${kiosk} ${ticket}`);
     return result;
   }
 
@@ -491,7 +493,7 @@ export class Model {
     } else {
       if (action === 'out' && !reentry) return refuse('not_allowed');
       if (!last?.inside) return refuse('not_inside');
-      if (action === 'undo' && !manager && (at - last.at > UNDO_WINDOW_MS || last.clerk !== clerk)) return refuse('too_late');
+      if (action === 'undo' && !manager && (Math.abs(at - last.at) > UNDO_WINDOW_MS || last.clerk !== clerk)) return refuse('too_late');
       if (action === 'out') last.leftAt = at;
       if (action === 'out' || last.isReentry) last.inside = false;
       else this.admissions.delete(key);

@@ -14,8 +14,8 @@ interface ModelCategory {
 /** One event in the reference model (`model.ts`). Each of its ticket numbers is sold, lent or free. */
 export class ModelEvent {
   capacity: number;
-  /** The status is `ended` if sales stopped because their time was up. */
-  status: 'open' | 'closed' | 'ended' | 'cancelled' = 'open';
+  /** What managers have decided. An open event is on sale until `salesEnd`. */
+  status: 'open' | 'closed' | 'cancelled' = 'open';
   /** When sales end, in ms since 1970. */
   salesEnd: number;
   reentry: boolean;
@@ -23,6 +23,10 @@ export class ModelEvent {
   sellsDownward = false;
   readonly categories: ReadonlyMap<string, ModelCategory>;
   readonly holds = new Map<string, { n: number; readonly until: number }>();
+  /** The holds that have run out. They may return if the time is set back. */
+  readonly lapsed = new Map<string, { n: number; readonly until: number }>();
+  /** The end of sales that a manager lifted by opening the event, and when that was. */
+  private lifted: { readonly salesEnd: number; readonly at: number } | null = null;
   /** Maps each sold ticket number to the id of its sale. */
   readonly sold = new Map<number, string>();
   /** Maps each lent ticket number to the id of its reserve. This includes numbers that stay held back after their reserve has ended. */
@@ -97,19 +101,32 @@ export class ModelEvent {
     this.lowest = Math.min(this.lowest, number);
   }
 
-  /** Ends the holds and the sales that are due at `now`, in ms since 1970. */
-  advance(now: number): void {
-    for (const [id, { until }] of this.holds) if (now >= until) this.holds.delete(id);
-    if (this.status === 'open' && now >= this.salesEnd) this.status = 'ended';
+  isOnSale(now: number): boolean {
+    return this.status === 'open' && now < this.salesEnd;
+  }
+
+  /** Moves from the time `before` to `now`, which may be earlier. Both are in ms since 1970. */
+  setTime(now: number, before: number): void {
+    const move = (id: string, from: ModelEvent['holds'], to: ModelEvent['holds']) => to.set(id, from.get(id)!) && from.delete(id);
+    for (const [id, { until }] of this.holds) if (now >= until) move(id, this.holds, this.lapsed);
+    const oldestFirst = now < before ? [...this.lapsed].sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })) : [];
+    for (const [id, { n, until }] of oldestFirst) if (now < until && n <= this.available()) move(id, this.lapsed, this.holds);
+    const { lifted } = this;
+    if (lifted === null || !(before < lifted.salesEnd && lifted.salesEnd <= now && now < lifted.at)) return;
+    this.salesEnd = lifted.salesEnd;
+    this.lifted = null;
   }
 
   /** Applies a manager's action. Returns the reason if it is refused, and otherwise null. */
   manage(action: Exclude<EventAction, { kind: 'create' }>, now: number): AppliedRefusalReason | null {
-    if (action.kind === 'change') return this.change(action, now);
+    if (action.kind === 'change') return this.change(action);
     if (this.status === 'cancelled') return action.kind === 'open' ? 'not_allowed' : null;
     this.status = ({ open: 'open', close: 'closed', cancel: 'cancelled' } as const)[action.kind];
-    if (action.kind === 'cancel') this.holds.clear();
-    if (action.kind === 'open' && now >= this.salesEnd) this.salesEnd = Infinity;
+    if (action.kind === 'cancel') for (const holds of [this.holds, this.lapsed]) holds.clear();
+    if (action.kind === 'open' && now >= this.salesEnd) {
+      this.lifted = { salesEnd: this.salesEnd, at: now };
+      this.salesEnd = Infinity;
+    }
     return null;
   }
 
@@ -130,7 +147,7 @@ export class ModelEvent {
     this.lowest = 1;
   }
 
-  private change(action: Extract<EventAction, { kind: 'change' }>, now: number): AppliedRefusalReason | null {
+  private change(action: Extract<EventAction, { kind: 'change' }>): AppliedRefusalReason | null {
     const { capacity = this.capacity, reentry = this.reentry, prices = [], quotas = [], idChecks, salesEnd } = action;
     if ([...prices, ...quotas].some(({ category }) => !this.categories.has(category))) return 'unknown_category';
     if (idChecks?.some((id) => !this.categories.has(id))) return 'unknown_category';
@@ -140,7 +157,7 @@ export class ModelEvent {
     for (const { category, price } of prices) this.categories.get(category)!.price = price;
     for (const { category, quota } of quotas) this.categories.get(category)!.quota = quota ?? Infinity;
     if (salesEnd !== undefined) this.salesEnd = salesEnd === null ? Infinity : Date.parse(salesEnd);
-    if (this.status === 'ended' && now < this.salesEnd) this.status = 'open';
+    if (salesEnd !== undefined) this.lifted = null;
     return null;
   }
 }

@@ -154,6 +154,8 @@ export const errors: Catalogue['errors'] = {
   holds_short: (event, missing) =>
     `${event} ist überbucht: die Reservierungen übersteigen die unverkauften Tickets um ${missing}; geben Sie eine Reservierung frei, erstatten Sie Tickets oder erhöhen Sie die Kapazität`,
   note_clerk_disabled: (sale) => `der Zugang, mit dem Verkauf ${sale} gemacht wurde, wurde inzwischen gesperrt; der Verkauf ist gültig`,
+  note_clock_wrong: (sale) =>
+    `bei Verkauf ${sale} ging die Uhr des Kiosks falsch, deshalb ist seine Zeit geschätzt; der Verkauf ist gültig`,
   note_admitted_twice: (number, event, sale, first, firstAt, second, secondAt) =>
     `Ticket ${number} für ${event} (Verkauf ${sale}) wurde zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${formatTime(firstAt)} und an Kiosk ${second} um ${formatTime(secondAt)}`,
   note_admitted_invalid: (number, event, sale, kiosk, at) =>
@@ -447,6 +449,8 @@ export const errors: Catalogue['errors'] = {
     `die Uhren weichen voneinander ab (Kiosk ${times}), und für den Standort gilt ${siteTime}; bitte mit Ihrer Uhr vergleichen und jede falsche stellen`,
   clock_before_log: (time, logTime) =>
     `die Uhr dieses Rechners zeigt ${time}, aber die Zeit des Standorts war schon ${logTime}; bitte mit Ihrer Uhr vergleichen`,
+  holds_lost: (events) =>
+    `Reservierungen für ${events} sind verfallen, während eine Uhr falsch ging, und ihre Tickets wurden vergeben; siehe „Reserviert“, und bitte die Kunden benachrichtigen`,
   site_file_differs: (file, site) =>
     `die Standortdatei dieses Kiosks enthält ${file}, aber für den Standort gilt ${site}: die Datei durch die des Standorts ersetzen`,
 

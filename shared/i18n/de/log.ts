@@ -60,7 +60,7 @@ export const log: Catalogue['log'] = {
   slotCount: (n) => `${n} Einträge`,
   bootstrap: (members, events) => `Standort eröffnet von Kiosken ${members} mit ${events}`,
   noOp: 'Planmäßig übersprungen: Wechsel der Mitglieder oder des Hauptkiosks',
-  time: 'Zeitablauf: Verkaufsschluss oder Ende einer Reservierung',
+  time: 'Zeit: Verkaufsschluss, Ende einer Reservierung oder Korrektur einer falschen Zeit',
   configuration: (change, members, from) => `${change}: Mitglieder ${members}, in Kraft ab Eintrag ${from}`,
   noOps: (from, to) => `Nr. ${from} bis ${to} planmäßig übersprungen: Wechsel der Mitglieder oder des Hauptkiosks`,
   recovery: (generation, members) =>

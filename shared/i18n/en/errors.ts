@@ -172,6 +172,7 @@ export const errors = {
   holds_short: (event: string, missing: number) =>
     `${event} is overbooked: its holds exceed the unsold tickets by ${missing}; release a hold, refund tickets or raise the capacity`,
   note_clerk_disabled: (sale: string) => `the clerk of sale ${sale} was disabled meanwhile; the sale is valid`,
+  note_clock_wrong: (sale: string) => `the kiosk's clock was wrong at sale ${sale}, so its time was estimated; the sale is valid`,
   note_admitted_twice: (
     number: number,
     event: string,
@@ -458,6 +459,8 @@ export const errors = {
     `the clocks disagree (kiosk ${times}), and the site goes by ${siteTime}; compare them with your watch, and correct any that is wrong`,
   clock_before_log: (time: string, logTime: string) =>
     `this machine's clock says ${time}, but the site's time was already ${logTime}; compare the clock with your watch`,
+  holds_lost: (events: string) =>
+    `holds for ${events} lapsed while a clock was wrong, and their tickets were taken; see Holds, and tell the customers`,
   site_file_differs: (file: string, site: string) =>
     `this kiosk's site file says ${file}, but the site uses ${site}: replace the file with the site's`,
 

@@ -61,7 +61,7 @@ export const log = {
   bootstrap: (members: string, events: string) => `Site opened by kiosks ${members} with ${events}`,
   noOps: (from: number, to: number) => `Slots ${from} to ${to} were skipped on purpose while the members or the leader changed`,
   noOp: 'Skipped on purpose while the members or the leader changed',
-  time: 'Time: sales or a hold ended',
+  time: 'Time: sales or a hold ended, or a wrong time was corrected',
   configuration: (change: string, members: string, from: number) => `${change}: members ${members}, in force from slot ${from}`,
   recovery: (generation: number, members: string) =>
     `Recovery: generation ${generation} of the site begins with kiosk ${members} alone. Sales it never received from other kiosks are not counted`,
