@@ -15,6 +15,7 @@ import { fakeEnrolment } from '../tickets/fixtures';
 import { Checker } from './checker';
 import { type Faults, NO_FAULTS } from './faults';
 import { CRASH_POINTS, type CrashPoint, type InjectedBugs, LEDGER_CRASH_POINTS, SimulatedKiosk, type World } from './kiosk';
+import { Lines } from './lines';
 import { Random } from './random';
 import { Scheduler } from './schedule';
 import { formatForTrace } from './trace';
@@ -25,6 +26,8 @@ const LINK_DETECTION_MS = { min: 1, max: 20 };
 /** How long a kiosk takes to notice, from missing heartbeats, that a link has failed silently. */
 const SILENCE_TIMEOUT_MS = { min: 2_000, max: 3_000 };
 const REDIAL_MS = 2_000;
+/** How long it takes to replace a connection that is stuck behind a packet that never arrives. */
+const UNBLOCK_MS = 1_000;
 const SNAPSHOT_EVERY = 100;
 const KEPT_SLOTS = 20;
 /** The crash points that are rarely reached. The others are reached so often that their crash probability is scaled by COMMON_WEIGHT. */
@@ -69,6 +72,8 @@ export interface ClientRequest {
   result: CommandResult | null;
   /** Why the client's last attempt ended without a result. */
   failure?: Exclude<Outcome['kind'], 'applied'>;
+  /** When the client last got a response. */
+  respondedAt?: number;
   /** Whether the client tries again after an attempt without a result, as the clerk's user interface does. */
   retries: boolean;
 }
@@ -83,6 +88,7 @@ export interface ClientRead {
 /** A simulated site: kiosks, network and clients, all driven by one seed. */
 export class Site implements World {
   readonly random: Random;
+  readonly lines: Lines;
   readonly checker = new Checker();
   readonly kiosks = new Map<KioskId, SimulatedKiosk>();
   readonly messageCounts = new Map<string, number>();
@@ -110,6 +116,7 @@ export class Site implements World {
   private readonly requests = new Map<number, ClientRequest>();
   private readonly reads = new Map<string, ClientRead>();
   private readonly diskDelays = new Map<KioskId, number>();
+  private readonly diskHangsUntil = new Map<KioskId, number>();
   /** For each link, the time at which it will have finished transmitting the messages that were sent so far. */
   private readonly linkFreeAt = new Map<LinkKey, number>();
   private redeliveries: (() => void)[] | null = null;
@@ -119,6 +126,7 @@ export class Site implements World {
 
   constructor(private readonly options: SiteOptions) {
     this.random = new Random(options.seed);
+    this.lines = new Lines(this.random);
     this.faults = options.faults ?? NO_FAULTS;
     const kioskCount = options.kiosks ?? options.initialMembers;
     for (let id = 1; id <= kioskCount; id += 1) this.kiosks.set(id, this.createKiosk(id));
@@ -225,6 +233,12 @@ export class Site implements World {
   slowDisk(id: KioskId, ms: number): void {
     this.log(id, `disk becomes ${ms} ms slower`);
     this.diskDelays.set(id, ms);
+  }
+
+  /** Makes the kiosk's disk complete no new sync for `ms`. */
+  hangDisk(id: KioskId, ms: number): void {
+    this.log(id, `disk hangs for ${ms} ms`);
+    this.diskHangsUntil.set(id, this.now + ms);
   }
 
   /**
@@ -424,6 +438,7 @@ export class Site implements World {
     this.requests.delete(handle);
     this.log(kiosk.id, `response to ${request.command.requestId}: ${outcome.kind}`);
     this.checker.onResponse(kiosk, request.command, outcome);
+    request.respondedAt = this.now;
     if (outcome.kind === 'applied') request.result = outcome.result;
     else {
       request.failure = outcome.kind;
@@ -483,7 +498,8 @@ export class Site implements World {
   }
 
   syncMs({ id }: SimulatedKiosk): number {
-    return this.random.int(this.faults.syncMin, this.faults.syncMax) + (this.diskDelays.get(id) ?? 0);
+    const hangMs = Math.max(0, (this.diskHangsUntil.get(id) ?? 0) - this.now);
+    return this.random.int(this.faults.syncMin, this.faults.syncMax) + (this.diskDelays.get(id) ?? 0) + hangMs;
   }
 
   /** Reports whether a kiosk has a link to one that has the whole history. */
@@ -537,10 +553,19 @@ export class Site implements World {
     for (let copy = 0; copy < copyCount; copy += 1) {
       if (random.chance(faults.loss) || this.cuts.has(linkKey(from.id, to))) continue;
       const extraDelayMs = random.chance(faults.lateChance) ? random.int(0, faults.lateMax) : 0;
-      const { deserialize, bytes } = serialize(message, faults);
+      const hasBadLine = this.lines.affects(from.id, to);
+      const { deserialize, bytes } = serialize(message, hasBadLine || faults.bandwidth > 0);
       const delayMs = random.int(faults.delayMin, faults.delayMax) + extraDelayMs + this.transferMs(linkKey(from.id, to), bytes);
-      this.schedule.after(delayMs, () => this.deliver(from.id, to, identity, deserialize()));
+      const arrivesAt = hasBadLine ? this.lines.transmit(from.id, to, bytes, this.now + delayMs) : this.now + delayMs;
+      if (arrivesAt === null) this.block(from.id, to);
+      else this.schedule.after(arrivesAt - this.now, () => this.deliver(from.id, to, identity, deserialize()));
     }
+  }
+
+  /** Drops all messages in one direction, until the kiosks have replaced the connection. */
+  private block(from: KioskId, to: KioskId): void {
+    this.cuts.add(linkKey(from, to));
+    this.schedule.after(UNBLOCK_MS, () => this.cuts.delete(linkKey(from, to)));
   }
 
   /** Returns how long a message takes to cross a link of limited bandwidth, including the wait behind earlier messages. */
@@ -609,10 +634,10 @@ export class Site implements World {
 
 /**
  * Copies a message by way of JSON, so that sender and receiver share nothing. Most messages are heartbeats, so to save time those are
- * copied only in runs with limited bandwidth, where their size matters.
+ * copied only where their size matters.
  */
-function serialize(message: Message, { bandwidth }: Faults): { readonly deserialize: () => Message; readonly bytes: number } {
-  if (bandwidth === 0 && (message.t === 'ping' || message.t === 'pong')) return { deserialize: () => message, bytes: 0 };
+function serialize(message: Message, needsSize: boolean): { readonly deserialize: () => Message; readonly bytes: number } {
+  if (!needsSize && (message.t === 'ping' || message.t === 'pong')) return { deserialize: () => message, bytes: 0 };
   if (message.t === 'snapshot-page') {
     const { bytes, ...rest } = message;
     const copy = bytes.slice();

@@ -1,0 +1,195 @@
+/**
+ * The liveness rule for gray failures, checked while the faults stay on, as in TigerBeetle's liveness mode. From GRACE_MS after the faults
+ * began, at every healthy kiosk:
+ * 1. If a healthy majority can talk, a sale, a print claim and a scan each take at most RESPONSE_MS, and go through the log.
+ * 2. Otherwise they take no longer from the reserve. Without a reserve, the kiosk refuses or says "unknown" by then.
+ * 3. The status says which of these is true, and names the sick kiosks.
+ */
+import type { KioskId } from '../../shared/ballot';
+import type { CommandBody } from '../engine';
+import { endGrayFaults, fillLog, GRAY_FAULTS, type GrayFault, type GrayFaultName } from './grayFaults';
+import { checkIdle } from './idle';
+import { Random } from './random';
+import { type ClientRequest, Site, type SiteOptions } from './site';
+import { assertRule } from './violation';
+
+const GRACE_MS = 3_000;
+const RESPONSE_MS = 1_500;
+/** A request at a follower takes two round trips, and an election up to this many. */
+const ELECTION_ROUND_TRIPS = 6;
+const FAULT_MS = 14_000;
+/** The default timeout of the command-line client. */
+const CLIENT_TIMEOUT_MS = 5_000;
+const CUSTOMER_INTERVAL_MS = { min: 200, max: 2_500 };
+const RESERVE_SIZE = 60;
+
+/** One combination of faults. The first fault hits the leader or a follower, and the second one hits another follower. */
+export interface Cell {
+  readonly members: number;
+  readonly reserves: boolean;
+  readonly atLeader: boolean;
+  readonly faults: readonly GrayFaultName[];
+}
+
+/** Every fault and every pair of faults, with three and five members, with and without reserves. */
+export const CELLS: readonly Cell[] = listCells();
+
+function listCells(): Cell[] {
+  const names = Object.keys(GRAY_FAULTS) as GrayFaultName[];
+  const placements = names.flatMap((first, index) => [
+    ...[[], ...names.map((second) => [second])].map((rest) => ({ atLeader: true, faults: [first, ...rest] })),
+    ...[[], ...names.slice(index).map((second) => [second])].map((rest) => ({ atLeader: false, faults: [first, ...rest] })),
+  ]);
+  return [3, 5].flatMap((members) => [true, false].flatMap((reserves) => placements.map((rest) => ({ members, reserves, ...rest }))));
+}
+
+/** Returns the cell that a seed runs. Consecutive seeds run all cells in turn. */
+export function pickCell(seed: number): Cell {
+  return CELLS[seed % CELLS.length]!;
+}
+
+export function describeCell({ members, reserves, atLeader, faults }: Cell): string {
+  const places = faults.map((name, index) => `${index === 0 && atLeader ? 'leader' : 'follower'}: ${name}`);
+  return `${members} members, ${reserves ? 'with' : 'no'} reserves; ${places.join('; ')}`;
+}
+
+/**
+ * Runs one cell. The seed decides which kiosk leads, which followers are sick, and when customers come.
+ * @returns the site, after the faults have ended and it has come to rest
+ * @throws Violation at the first broken rule
+ */
+export function runGray(seed: number, cell = pickCell(seed), options: Pick<SiteOptions, 'trace' | 'rules'> = {}): Site {
+  const random = new Random(seed ^ 0x96a7);
+  const keep = cell.reserves ? { keep: RESERVE_SIZE } : {};
+  const site = new Site({
+    ...options,
+    ...keep,
+    seed,
+    initialMembers: cell.members,
+    capacity: 10_000,
+    batchesInFlight: 2,
+    snapshotEvery: random.pick([100, 4_096]),
+    keptSlots: 512,
+  });
+  const ids = [...site.kiosks.keys()];
+  site.changeMembership(site.awaitLeader(), 'leader', random.pick(ids));
+  checkIdle(site, 1_500);
+  const sick = placeFaults(site, random, cell);
+  const healthy = ids.filter((id) => !sick.has(id));
+  const preparing = [...sick].filter(([, fault]) => fault.prepare !== undefined);
+  for (const [id, fault] of preparing) fault.prepare!(site, id);
+  if (preparing.length > 0 && preparing.length < cell.members / 2) fillLog(site, healthy[0]!);
+  site.run(random.int(0, 2_000));
+
+  const run = new GrayRun(site, cell, sick);
+  for (const [id, fault] of sick) {
+    site.log(id, 'becomes sick');
+    fault.start(site, id, FAULT_MS);
+  }
+  // In some runs nobody comes until the rule applies, so that the first customer is the one to find the fault.
+  const quietMs = random.pick([0, 0, GRACE_MS]);
+  for (const id of random.chance(0.5) ? ids : healthy) run.sendCustomers(id, random, quietMs);
+  site.runUntil(() => run.check(), FAULT_MS);
+
+  endGrayFaults(site);
+  checkRecovery(site, healthy, sick);
+  return site;
+}
+
+function placeFaults(site: Site, random: Random, { atLeader, faults }: Cell): ReadonlyMap<KioskId, GrayFault> {
+  const leader = site.awaitLeader();
+  const sick = new Map<KioskId, GrayFault>();
+  for (const name of faults) {
+    const followers = [...site.kiosks.keys()].filter((id) => id !== leader && !sick.has(id));
+    sick.set(atLeader && sick.size === 0 ? leader : random.pick(followers), GRAY_FAULTS[name]);
+  }
+  return sick;
+}
+
+/** Checks that the site sells through its log again, reports all offline work, and then stops writing. */
+function checkRecovery(site: Site, healthy: readonly KioskId[], sick: ReadonlyMap<KioskId, GrayFault>): void {
+  // Without a majority of its members' data, a site waits for the operator's `recover`.
+  if ([...sick.values()].filter(({ shownAs }) => shownAs.includes('lost')).length > site.kiosks.size / 2) return;
+  site.run(GRACE_MS);
+  checkIdle(site);
+  for (const id of healthy) {
+    const sale = site.buy(id);
+    site.runUntil(() => sale.result !== null, RESPONSE_MS);
+    assertRule(sale.result?.ok === true && !isFromLedger(sale), 'online again', `kiosk ${id} responds ${JSON.stringify(sale.result)}`);
+    const { ledger } = site.kiosk(id).engine!.escrow;
+    assertRule(ledger.unreportedSales().length + ledger.unreportedCommands().length === 0, 'reported once', `kiosk ${id} has not reported`);
+  }
+}
+
+function isFromLedger({ result }: ClientRequest): boolean {
+  return result !== null && ('unreported' in result || 'offline' in result);
+}
+
+/** The customers of one run, and the checks of what they get. */
+class GrayRun {
+  private readonly waiting = new Set<{ readonly request: ClientRequest; readonly at: number }>();
+  private readonly checkedFrom: number;
+  private readonly responseMs: number;
+  private readonly end: number;
+  /** Whether a healthy majority exists, and whether no majority can vote in time. If neither is true, the kiosk may work either way. */
+  private readonly mustBeOnline: boolean;
+  private readonly mustBeOffline: boolean;
+
+  constructor(
+    private readonly site: Site,
+    private readonly cell: Cell,
+    private readonly sick: ReadonlyMap<KioskId, GrayFault>,
+  ) {
+    const faults = [...sick.values()];
+    this.mustBeOnline = faults.filter(({ votes }) => votes !== 'yes').length < cell.members / 2;
+    this.mustBeOffline = faults.filter(({ votes }) => votes === 'no').length > cell.members / 2;
+    // If the majority depends on a link that is steadily slow, the kiosk stays online and its round trips are added.
+    const roundTripMs = this.mustBeOnline ? 0 : Math.max(...faults.map((fault) => fault.roundTripMs ?? 0));
+    this.checkedFrom = site.now + GRACE_MS + ELECTION_ROUND_TRIPS * roundTripMs;
+    this.responseMs = RESPONSE_MS + 2 * roundTripMs;
+    this.end = site.now + FAULT_MS - this.responseMs;
+    site.drawTimeout = () => CLIENT_TIMEOUT_MS;
+  }
+
+  sendCustomers(kiosk: KioskId, random: Random, afterMs: number): void {
+    this.site.runLater(afterMs + random.int(CUSTOMER_INTERVAL_MS.min, CUSTOMER_INTERVAL_MS.max), () => {
+      this.submit(kiosk, { op: 'buy', items: [{ event: 'demo', category: 'adult', n: 1 }] });
+      this.sendCustomers(kiosk, random, 0);
+    });
+  }
+
+  /** Checks the responses and the status. It always returns false, so that the site runs on. */
+  check(): false {
+    const { site } = this;
+    for (const waiter of this.waiting) {
+      const { request, at } = waiter;
+      const { kiosk, op, requestId } = request.command;
+      const isChecked = at >= this.checkedFrom && !this.sick.has(kiosk);
+      const tookMs = (request.respondedAt ?? site.now) - at;
+      const what = `${op} ${requestId} at kiosk ${kiosk}`;
+      if (isChecked) assertRule(tookMs <= this.responseMs, 'served in time', `${what} takes more than ${this.responseMs} ms`);
+      if (request.respondedAt === undefined) continue;
+      this.waiting.delete(waiter);
+      if (isChecked && (this.mustBeOnline || this.cell.reserves))
+        assertRule(request.result?.ok === true, 'served', `${what} gets ${JSON.stringify(request.result ?? request.failure)}`);
+      if (isChecked && this.mustBeOnline) assertRule(!isFromLedger(request), 'stays online', `${what} is served offline`);
+      this.continueCustomer(request);
+    }
+    return false;
+  }
+
+  /** Prints the ticket of a successful sale, and then scans it. */
+  private continueCustomer({ command, result }: ClientRequest): void {
+    if (result?.ok !== true) return;
+    const { kiosk } = command;
+    if (result.op === 'buy')
+      this.submit(kiosk, { op: 'print', sale: result.sale, tickets: [{ event: 'demo', number: result.items[0]!.tickets[0]! }] });
+    if (command.op === 'print') this.submit(kiosk, { op: 'admit', action: 'in', sale: command.sale, ...command.tickets![0]!, gate: 'demo', secret: 1 });
+  }
+
+  private submit(kiosk: KioskId, body: CommandBody): void {
+    if (this.site.now >= this.end) return;
+    const at = this.site.now;
+    this.waiting.add({ request: this.site.submit(kiosk, body.op === 'buy' ? { ...body, secret: 1 } : body), at });
+  }
+}
