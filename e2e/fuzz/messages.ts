@@ -18,7 +18,7 @@ const STATUS = {
   firstSlot: 1,
   clock: 0,
   wrongClock: false,
-  slow: false,
+  behind: false,
   quietMs: 0,
 };
 const MEMBER = { kiosk: 2, incarnation: '0123456789abcdef', name: 'Two', host: '127.0.0.1', port: 7402, priority: 0 };

@@ -136,7 +136,10 @@ export type StopReason =
 export interface EngineDeps {
   readonly config: EngineConfig;
   readonly rules: EngineRules;
-  readonly replica: Pick<Replica<Shop>, 'canPropose' | 'isElecting' | 'clusterTime' | 'view' | 'isPending' | 'findRemovalSlot'>;
+  readonly replica: Pick<
+    Replica<Shop>,
+    'canPropose' | 'isStalled' | 'isElecting' | 'clusterTime' | 'view' | 'isPending' | 'findRemovalSlot'
+  >;
   /** Returns the ticket state machine. Do not cache the result, because installing a snapshot replaces the object. */
   readonly tickets: () => Tickets;
   readonly now: () => Millis;

@@ -210,9 +210,9 @@ export class Engine {
     return this.guard.problem;
   }
 
-  /** Whether this kiosk is allowed to sell and can reach a leader that accepts commands. */
+  /** Whether this kiosk is allowed to sell, reaches a leader, and sees the log make progress. */
   get isOnline(): boolean {
-    return this.problem === null && this.replica.canPropose;
+    return this.problem === null && this.replica.canPropose && !this.replica.isStalled;
   }
 
   /** The time until the next tick. The interval is longer while the site is idle. */
@@ -332,7 +332,7 @@ export class Engine {
     }
     if (isTick) {
       guard.tick();
-      requests.tick(guard.problem === null && (replica.canPropose || replica.isElecting), this.escrow.isSellingOffline);
+      requests.tick({ hasProblem: guard.problem !== null, isStalled: replica.isStalled, isElecting: replica.isElecting });
       this.reads.tick(this.isOnline);
       this.reconciler.tick();
     }
@@ -417,7 +417,7 @@ export class Engine {
    * so would never catch up.
    */
   private stopIfOutdated(message: Message): void {
-    if (message.t !== 'ping' && message.t !== 'pong') return;
+    if ((message.t !== 'ping' && message.t !== 'pong') || message.status === undefined) return;
     const { version } = message.status;
     if (version > this.config.supports) this.stop({ kind: 'too_old', version });
   }

@@ -5,7 +5,6 @@ import type { CancelCommand } from '../../shared/commands/cancel';
 import type { RequestId } from '../../shared/domain/ids';
 import type { LocalReserveView, Reserve, ReserveSale } from '../../shared/domain/reserves';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
-import type { Millis } from '../paxos';
 import { deriveSubject, formatSaleId, type Ledger, type Refused, refuse } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
@@ -15,29 +14,14 @@ import type { Recalls } from './recalls';
 import type { SplitBrainGuard } from './splitBrainGuard';
 
 /**
- * A request is served offline once it has waited this long, or once the kiosk has had no leader for this long. This is shorter than
- * NO_MAJORITY_MS, so the request is served before it would be refused.
- */
-const OFFLINE_AFTER_MS = 500;
-/** While an election is in progress, a kiosk waits up to this long for a new leader before it works offline. */
-const ELECTION_WAIT_MS = 1_000;
-
-interface TimedCommand<C = Command> {
-  readonly command: C;
-  readonly since: Millis;
-}
-
-/**
- * Serves clients from the ledger while no leader is reachable: it sells from the reserve, prints this kiosk's sales, admits at the gate,
+ * Serves clients from the ledger while the log is stalled: it sells from the reserve, prints this kiosk's sales, admits at the gate,
  * and opens shifts. Even if the kiosk wrongly believes that it is offline, no ticket is sold twice or printed twice as an original.
  */
 export class OfflineHandler {
-  /** Commands that were proposed to the replica and have no result yet. They are served offline if no leader responds in time. */
-  private readonly proposed = new Map<RequestId, TimedCommand<BuyCommand | OfflineCommand>>();
+  /** Commands that were proposed to the replica and have no result yet. They are served offline if the log stalls. */
+  private readonly proposed = new Map<RequestId, BuyCommand | OfflineCommand>();
   /** The commands that are withheld from the replica, because they depend on offline work in the ledger or on an earlier scan. */
-  private deferred: TimedCommand[] = [];
-  /** When a leader was last reachable. Null until the first tick initializes it. */
-  private leaderSeenAt: Millis | null = null;
+  private deferred: Command[] = [];
   private readonly ledger: Ledger;
   /** Requests that were already pending at startup. They may have been answered before the restart, so they are never sold offline. */
   private readonly requestsPendingAtStartup: ReadonlySet<RequestId>;
@@ -65,7 +49,9 @@ export class OfflineHandler {
 
   /** Whether this kiosk is offline and has a reserve, so that it serves buys from the reserve. */
   get isSellingOffline(): boolean {
-    return this.shouldWorkOffline && this.reserve !== null;
+    const { canPropose, isElecting, isStalled } = this.deps.replica;
+    // A kiosk that has lost its majority says so at once, although a sale still waits until the log counts as stalled.
+    return (isStalled || !(canPropose || isElecting)) && this.guard.maySellOffline && this.reserve !== null;
   }
 
   /** How many tickets of each event in the reserve can be sold offline. */
@@ -120,20 +106,22 @@ export class OfflineHandler {
     }
   }
 
-  /** Tracks a client's command. Returns true if it is deferred, and so must not be passed to the replica yet. */
+  /** Tracks a client's command. Returns true if it is deferred or served offline, and so must not be passed to the replica. */
   intercept(command: Command): boolean {
     if ('offline' in command) return false;
-    const since = this.deps.now();
-    const isDeferred = this.mustWaitForOtherScan(command) || (this.ledger.length > 0 && this.dependsOnLedger(command));
-    if (isDeferred) this.deferred.push({ command, since });
-    else if ((command.op === 'buy' || isOfflineCommand(command)) && !this.proposed.has(command.requestId))
-      this.proposed.set(command.requestId, { command, since });
-    return isDeferred;
+    if (this.mustWaitForOtherScan(command) || (this.ledger.length > 0 && this.dependsOnLedger(command))) {
+      this.deferred.push(command);
+      return true;
+    }
+    if ((command.op !== 'buy' && !isOfflineCommand(command)) || this.proposed.has(command.requestId)) return false;
+    if (this.serveIfStalled(command)) return true;
+    this.proposed.set(command.requestId, command);
+    return false;
   }
 
   onWithdrawn(id: RequestId): void {
     this.proposed.delete(id);
-    this.deferred = this.deferred.filter(({ command }) => command.requestId !== id);
+    this.deferred = this.deferred.filter(({ requestId }) => requestId !== id);
   }
 
   onResult(id: RequestId): void {
@@ -142,35 +130,20 @@ export class OfflineHandler {
 
   /** Forgets the commands whose results are in the installed snapshot. */
   onSnapshotInstalled(): void {
-    for (const [id, { command }] of this.proposed) if (this.deps.tickets().findKnownResult(command) !== null) this.proposed.delete(id);
+    for (const [id, command] of this.proposed) if (this.deps.tickets().findKnownResult(command) !== null) this.proposed.delete(id);
   }
 
-  /** Retries the deferred commands, and serves commands offline if they have waited too long for a leader. It runs after every step. */
+  /** Retries the deferred commands, and serves commands offline if the log is stalled. It runs after every step. */
   tick(): void {
-    const { replica, now } = this.deps;
-    const { canPropose } = replica;
-    this.leaderSeenAt ??= now();
-    if (canPropose) {
-      this.leaderSeenAt = now();
-    } else if (this.fences.isFenced && this.reserve !== null) {
+    const { replica } = this.deps;
+    if (!replica.canPropose && this.fences.isFenced && this.reserve !== null) {
       // As a second safeguard, a fenced kiosk (one that is barred from selling) also closes its reserve in the ledger. A lost fence file
       // would go unnoticed, but a lost ledger record is detected.
       this.writer.write({ t: 'closed', reserve: this.reserve.id });
     }
-    for (const timedCommand of this.deferred.splice(0)) if (!this.retryDeferred(timedCommand)) this.deferred.push(timedCommand);
-    if (canPropose) return;
-    for (const [id, timedCommand] of this.proposed) if (this.serveIfDue(timedCommand)) this.proposed.delete(id);
-  }
-
-  /** Whether this kiosk should work offline: no leader is reachable, no election is about to produce one, and offline sales are allowed. */
-  private get shouldWorkOffline(): boolean {
-    const { replica } = this.deps;
-    if (replica.canPropose || (replica.isElecting && this.leaderlessMs < ELECTION_WAIT_MS)) return false;
-    return this.guard.maySellOffline;
-  }
-
-  private get leaderlessMs(): Millis {
-    return this.leaderSeenAt === null ? 0 : this.deps.now() - this.leaderSeenAt;
+    for (const command of this.deferred.splice(0)) if (!this.retryDeferred(command)) this.deferred.push(command);
+    if (this.proposed.size === 0 || !replica.isStalled) return;
+    for (const [id, command] of this.proposed) if (this.serveIfStalled(command)) this.proposed.delete(id);
   }
 
   /** This kiosk's best estimate of the site's time, in ms since 1970. */
@@ -192,7 +165,7 @@ export class OfflineHandler {
   private mustWaitForOtherScan(scan: Command): boolean {
     if (scan.op !== 'admit') return false;
     const { rules, tickets } = this.deps;
-    const isOtherScan = ({ command }: TimedCommand) =>
+    const isOtherScan = (command: Command) =>
       command.op === 'admit' &&
       command.requestId !== scan.requestId &&
       deriveSubject(command) === deriveSubject(scan) &&
@@ -219,25 +192,20 @@ export class OfflineHandler {
   }
 
   /** Serves a deferred command from the ledger, or passes it on to the replica. Returns false if the command has to keep waiting. */
-  private retryDeferred(timedCommand: TimedCommand): boolean {
-    const { command, since } = timedCommand;
+  private retryDeferred(command: Command): boolean {
     const result = this.ledger.findKnownResult(command) ?? (command.op === 'cancel' ? this.findCancelRefusal(command) : null);
     if (result !== null) this.writer.respond(command, result);
     else if (this.mustWaitForOtherScan(command)) return false;
     else if (isOfflineCommand(command) && this.ledger.mustExecuteLocally(command)) this.execute(command);
-    else if (this.mustWaitForReport(command)) return command.op === 'buy' && this.serveIfDue({ command, since });
+    else if (this.mustWaitForReport(command)) return command.op === 'buy' && this.serveIfStalled(command);
     else this.deps.submit({ type: 'propose', command: this.withLedgerFields(command) });
     return true;
   }
 
-  /** Serves a command offline if it has waited long enough. Returns false if the command must keep waiting for a leader. */
-  private serveIfDue({ command, since }: TimedCommand<BuyCommand | OfflineCommand>): boolean {
-    const { tickets, now } = this.deps;
-    // If the ledger has an unreported command for the same ticket, sale or cash drawer, serve this command at once. Otherwise a leader
-    // could come back during the wait, and the log could apply the two commands in the wrong order.
-    const isDue =
-      Math.max(this.leaderlessMs, now() - since) >= OFFLINE_AFTER_MS || (command.op !== 'buy' && this.ledger.mustExecuteLocally(command));
-    if (!isDue || !this.shouldWorkOffline) return false;
+  /** Serves a command offline if the log is stalled and offline work is allowed. Returns false if the command must wait for the log. */
+  private serveIfStalled(command: BuyCommand | OfflineCommand): boolean {
+    const { tickets, replica } = this.deps;
+    if (!replica.isStalled || !this.guard.maySellOffline) return false;
     // There is nothing left to do if the log already has a result, for example because the request was cancelled.
     if (tickets().findKnownResult(command) !== null) return true;
     if (command.op === 'buy') return this.sell(command);

@@ -7,8 +7,10 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { isSameAttempt, type Millis } from '../paxos';
 import type { EngineDeps, Outcome, RequestEvent } from './effects';
 
-/** While there is no leader, a request that has not been sent is refused after this long. The docs promise a response within 1 s. */
+/** While the log is stalled, a request that has not been sent is refused after this long. The docs promise a response within 1 s. */
 export const NO_MAJORITY_MS = 900;
+/** While the log is stalled, any other request ends after this long, so that the clerk knows within 1.5 s where it stands. */
+const STALLED_REQUEST_MS = 1_300;
 
 interface PendingRequest {
   readonly handle: number;
@@ -165,24 +167,24 @@ export class PendingRequests {
     }
   }
 
-  /**
-   * Ends the requests that have waited too long.
-   * @param expectsLeader true if this kiosk is allowed to sell, and a leader is reachable or an election is in progress
-   * @param offline whether this kiosk is selling from its reserve
-   */
-  tick(expectsLeader: boolean, offline: boolean): void {
+  /** Ends the requests that have waited too long. `hasProblem` means that this kiosk must not sell; `Replica` describes the others. */
+  tick({ hasProblem, isStalled, isElecting }: Readonly<Record<'hasProblem' | 'isStalled' | 'isElecting', boolean>>): void {
     const now = this.deps.now();
+    const isBlocked = hasProblem || isStalled;
     for (const request of this.all()) {
       const { command, startedAt, deadlineAt } = request;
       const isLate = now >= deadlineAt;
-      const isCutOff = !expectsLeader && now - startedAt >= NO_MAJORITY_MS;
-      if (!isLate && !isCutOff) continue;
+      if (!isLate && !isBlocked) continue;
+      const waitedMs = now - startedAt;
       // Do not refuse a request to add a kiosk: the leader may be holding it until the new kiosk has caught up.
-      const isWaitingAddition = expectsLeader && isAddMember(command);
-      if (this.mayRefuse(command) && !isWaitingAddition) this.giveUp(request, { kind: 'no_majority' });
-      // While the kiosk is offline, time out early, so that the printer and the clerk can move on to the next customer. Only buys and
-      // membership changes wait until their deadline.
-      else if (isLate || (offline && command.op !== 'buy' && command.op !== 'change')) this.giveUp(request, { kind: 'timeout' });
+      if (this.mayRefuse(command) && (isBlocked || !isAddMember(command))) {
+        if (isLate || waitedMs >= (isElecting && !hasProblem ? STALLED_REQUEST_MS : NO_MAJORITY_MS))
+          this.giveUp(request, { kind: 'no_majority' });
+        continue;
+      }
+      // No customer waits for a membership change, and a request that the ledger has served waits only for this kiosk's own disk.
+      const endsEarly = isStalled && command.op !== 'change' && !this.results.wasServedOffline(command.requestId);
+      if (isLate || (endsEarly && waitedMs >= STALLED_REQUEST_MS)) this.giveUp(request, { kind: 'timeout' });
     }
   }
 

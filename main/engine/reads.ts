@@ -14,9 +14,14 @@ interface Read {
 /**
  * Linearizable reads by the read-index method (Ongaro's dissertation, section 6.4). A read is confirmed once this kiosk has applied
  * the log up to the commit index that the leader had after the read began.
+ *
+ * The kiosk asks the leader for one index at a time, on behalf of all reads that are waiting. A burst of reads therefore costs two
+ * heartbeat rounds, and not one each.
  */
 export class Reads {
   private readonly pendingReads = new Map<RequestId, Read>();
+  /** The request for an index that is in flight, and the reads that had begun when it was made. Later reads must not use its index. */
+  private query: { readonly id: RequestId; readonly reads: ReadonlyMap<RequestId, Read> } | null = null;
   /** When this kiosk was last known to be up to date. Null until the first tick initializes it. */
   private upToDateAt: Millis | null = null;
 
@@ -24,12 +29,14 @@ export class Reads {
 
   start({ id, timeoutMs }: ReadEvent): void {
     this.pendingReads.set(id, { startedAt: this.deps.now(), timeoutMs, index: null });
-    this.deps.enqueueInput({ type: 'read', id });
+    this.startQuery();
   }
 
   onReadIndex(id: RequestId, index: Slot): void {
-    const read = this.pendingReads.get(id);
-    if (read !== undefined) read.index = index;
+    if (this.query?.id !== id) return;
+    for (const read of this.query.reads.values()) read.index = index;
+    this.query = null;
+    this.startQuery();
   }
 
   onApplied(appliedSlot: Slot): void {
@@ -46,10 +53,12 @@ export class Reads {
     const now = this.deps.now();
     if (online || this.upToDateAt === null) this.upToDateAt = now;
     for (const [id, { startedAt, timeoutMs }] of this.pendingReads) {
-      if (now - startedAt < (online ? timeoutMs : Math.min(timeoutMs, NO_MAJORITY_MS))) continue;
-      this.deps.enqueueInput({ type: 'withdraw-read', id });
-      this.respond(id, false);
+      if (now - startedAt >= (online ? timeoutMs : Math.min(timeoutMs, NO_MAJORITY_MS))) this.respond(id, false);
     }
+    if (this.query === null || [...this.query.reads.keys()].some((id) => this.pendingReads.has(id))) return;
+    this.deps.enqueueInput({ type: 'withdraw-read', id: this.query.id });
+    this.query = null;
+    this.startQuery();
   }
 
   /** Ends all reads as unconfirmed, because the kiosk has halted. */
@@ -60,6 +69,16 @@ export class Reads {
   /** Returns how long ago this kiosk was last known to be up to date, in whole seconds. */
   ageSeconds(now: Millis): number {
     return Math.max(0, Math.floor((now - (this.upToDateAt ?? now)) / 1_000));
+  }
+
+  /** Asks for an index for the reads that have none, unless a query is in flight. The query takes the id of its first read. */
+  private startQuery(): void {
+    if (this.query !== null) return;
+    const reads = new Map([...this.pendingReads].filter(([, { index }]) => index === null));
+    const [id] = reads.keys();
+    if (id === undefined) return;
+    this.query = { id, reads };
+    this.deps.enqueueInput({ type: 'read', id });
   }
 
   private respond(id: RequestId, confirmed: boolean): void {

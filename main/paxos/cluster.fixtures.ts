@@ -169,7 +169,7 @@ export const IDLE_STATUS: PeerStatus = {
   applied: 1,
   version: 1,
   firstSlot: 1,
-  slow: false,
+  behind: false,
   quietMs: 0,
 };
 

@@ -3,12 +3,13 @@ import { type Ballot, compareBallots, isSameBallot, type KioskId, type Slot } fr
 import { invariant } from '../../shared/invariant';
 import type { ReplicaConfig } from './config';
 import { Configurations, isMember, type LogId, toMembershipEntry, type VoterKey } from './configurations';
+import { Health } from './health';
 import type { Amnesia, Envelope, LogStart, Lsn, Ready, StateHash, WriteRequest } from './io';
 import type { JournalRecord, ObservedVote } from './journal';
 import type { Message } from './messages';
 import { ObservedVotes } from './observedVotes';
 import type { Rules } from './rules';
-import { type Millis, SLOW_DISK_MS } from './timing';
+import type { Millis } from './timing';
 import { type Bootstrap, type Command, type Entry, isSameValue, type Member, type RequestId, type Snapshot, type Value } from './values';
 
 /** The part of a replica's state that survives a restart. `Core` describes the fields. */
@@ -28,6 +29,7 @@ export interface DurableState {
  */
 export class Core {
   readonly out = new Output();
+  readonly health = new Health();
   readonly log: Log;
   /** The monotonic time of the current step. */
   now: Millis = 0;
@@ -93,7 +95,7 @@ export class Core {
 
   write(record: JournalRecord): Lsn {
     if (record.t === 'accept') this.commitIndexInLastVote = record.chosen;
-    return this.out.write(record, this.now);
+    return this.out.write(record);
   }
 
   /** Promises a ballot and journals the promise. Any message that depends on the promise must be sent with `sendAfterWrites`. */
@@ -163,11 +165,6 @@ export class Core {
   /** Reports whether a command can be dropped from `pending`, because the application has its result or will propose it again by itself. */
   isSettled(command: Command): boolean {
     return this.config.isAutomatic(command) || this.config.hasResult(command);
-  }
-
-  /** Whether a journal write has been pending for longer than SLOW_DISK_MS. If so, another node should lead. */
-  get hasSlowDisk(): boolean {
-    return this.out.diskDelayMs(this.now) > SLOW_DISK_MS;
   }
 
   /** Whether this incarnation was a member and no longer is. */
@@ -318,11 +315,6 @@ export class Output {
   private snapshot: Snapshot | null = null;
   private amnesia: Amnesia | null = null;
   private divergence: StateHash | null = null;
-  /**
-   * The writes that are not yet on disk, oldest first, each with the time at which it was issued. Writes issued at the same time are merged
-   * into one item, which has the highest `lsn` among them.
-   */
-  private readonly unsyncedWrites: { lsn: Lsn; readonly at: Millis }[] = [];
   private newestLsn: Lsn = 0;
   private durableLsn: Lsn = 0;
 
@@ -335,15 +327,7 @@ export class Output {
   }
 
   setDurable(lsn: Lsn): void {
-    if (lsn <= this.durableLsn) return;
-    this.durableLsn = lsn;
-    while (this.unsyncedWrites.length > 0 && this.unsyncedWrites[0]!.lsn <= lsn) this.unsyncedWrites.shift();
-  }
-
-  /** Returns how long the oldest unsynced record has been waiting, or 0 if there is none. */
-  diskDelayMs(now: Millis): Millis {
-    const [oldest] = this.unsyncedWrites;
-    return oldest === undefined ? 0 : now - oldest.at;
+    this.durableLsn = Math.max(this.durableLsn, lsn);
   }
 
   /** Defers a record until the next write or the next tick, which saves a sync. No message may depend on it. */
@@ -351,18 +335,15 @@ export class Output {
     this.deferredRecords.push(record);
   }
 
-  writeDeferred(now: Millis): void {
+  writeDeferred(): void {
     const records = this.deferredRecords;
     this.deferredRecords = [];
-    for (const record of records) this.write(record, now);
+    for (const record of records) this.write(record);
   }
 
-  write(record: JournalRecord, now: Millis): Lsn {
-    if (this.deferredRecords.length > 0) this.writeDeferred(now);
+  write(record: JournalRecord): Lsn {
+    if (this.deferredRecords.length > 0) this.writeDeferred();
     this.newestLsn += 1;
-    const newest = this.unsyncedWrites.at(-1);
-    if (newest?.at === now) newest.lsn = this.newestLsn;
-    else this.unsyncedWrites.push({ lsn: this.newestLsn, at: now });
     this.writes.push({ lsn: this.newestLsn, record });
     return this.newestLsn;
   }

@@ -1,11 +1,13 @@
 import { type Ballot, compareBallots, isSameBallot, type KioskId } from '../../shared/ballot';
 import { ClusterTime } from './clusterTime';
-import { isSameIdentity, type VoterKey, voterKey } from './configurations';
+import { isMember, isSameIdentity, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
+import { compareFitness, type Fitness } from './fitness';
 import type { Peer } from './io';
 import type { PeerStatus } from './messages';
 import { RoundTrip } from './roundTrip';
 import {
+  ALPHA,
   CAMPAIGN_BACKOFF_MAX_MS,
   CAMPAIGN_BACKOFF_MS,
   CAMPAIGN_STAGGER_MS,
@@ -18,11 +20,17 @@ import {
   PINGS_IN_FLIGHT_MAX,
   REACHABILITY_TIMEOUT_INTERVALS,
   ROUND_TRIP_MAX_MS,
+  SLOW_DISK_MS,
   STALL_THRESHOLD_TICKS,
   TICK_MS,
   TIMEOUT_EXTENSIONS_MAX,
 } from './timing';
 import type { Identity, Member } from './values';
+
+/** The delay that a suspended node reports. It stands for "never". */
+const SUSPENDED_DELAY_MS: Millis = 60_000;
+/** A node reports no delay below this, which keeps its heartbeats short. */
+const DELAY_MIN_MS: Millis = 10;
 
 /** What this node knows about a connected peer. */
 export interface Neighbour {
@@ -49,6 +57,8 @@ export interface Neighbour {
 export interface LeadershipClaim {
   readonly claims: boolean;
   readonly serves: boolean;
+  /** How long the leader's next slot has been waiting for its votes if that is too long, and otherwise 0. */
+  readonly overdueMs: Millis;
 }
 
 /**
@@ -167,6 +177,10 @@ export class Election {
     return this.lastActivityAt !== null && this.core.now - this.lastActivityAt > IDLE_AFTER_MS;
   }
 
+  get tickMs(): Millis {
+    return this.isIdle ? IDLE_TICK_MS : TICK_MS;
+  }
+
   private get heartbeatMs(): Millis {
     return this.isIdle ? IDLE_HEARTBEAT_MS : HEARTBEAT_MS;
   }
@@ -214,12 +228,48 @@ export class Election {
     return 2 * neighbour.roundTrip.timeoutMs + REACHABILITY_TIMEOUT_INTERVALS * this.heartbeatIntervalMs(neighbour);
   }
 
-  /** Returns an estimated upper bound on a peer's response time. Without an argument, it returns the bound for the slowest peer. */
-  estimateRoundTripMs(kiosk?: KioskId): Millis {
-    const neighbours = kiosk === undefined ? this.neighbours.values() : [this.neighbours.get(kiosk)];
-    let longestMs = 0;
-    for (const neighbour of neighbours) if (neighbour !== undefined) longestMs = Math.max(longestMs, neighbour.roundTrip.timeoutMs);
-    return longestMs;
+  /** Returns an estimated upper bound on a peer's response time, or 0 if there is no estimate. */
+  estimateRoundTripMs(kiosk: KioskId): Millis {
+    return this.neighbours.get(kiosk)?.roundTrip.timeoutMs ?? 0;
+  }
+
+  /** Returns an estimated upper bound on the time in which a majority responds with votes. A slow minority does not raise it. */
+  estimateVotesMs(): Millis {
+    return this.measureMajority((neighbour) => neighbour.roundTrip.timeoutMs + getVoteMs(neighbour), this.ownVoteMs);
+  }
+
+  /** How long the leader's majority takes to vote, not counting the network. It is 0 unless a member that the leader needs is slow. */
+  get leaderVoteMs(): Millis {
+    return this.claim().claims ? this.measureMajority(getVoteMs, this.ownVoteMs) : (this.servingNeighbour()?.status?.voteMs ?? 0);
+  }
+
+  private get ownVoteMs(): Millis {
+    const { diskMs } = this.core.health;
+    return diskMs > SLOW_DISK_MS ? diskMs : 0;
+  }
+
+  /** The round-trip time that the slowest link to a member always takes; see `RoundTrip.baseMs`. */
+  get baseRoundTripMs(): Millis {
+    return Math.max(0, ...this.reachableMembers().map(({ roundTrip }) => roundTrip.baseMs));
+  }
+
+  /**
+   * Returns the smallest time within which a majority of the members lies, given each peer's time and this node's own. If this node reaches
+   * no majority, it returns the longest time among the members that it reaches.
+   */
+  private measureMajority(measure: (neighbour: Neighbour) => Millis, ownMs: Millis = 0): Millis {
+    const times = [...(this.core.isVoter ? [ownMs] : []), ...this.reachableMembers().map(measure)].sort((a, b) => a - b);
+    return times[this.core.voters.length >> 1] ?? times.at(-1) ?? 0;
+  }
+
+  /** Returns a link's average round-trip time, or the time for which a response has been due if that is longer. */
+  private measureLinkMs(neighbour: Neighbour): Millis {
+    return Math.max(neighbour.roundTrip.averageMs, this.core.now - neighbour.reachedAt - this.heartbeatIntervalMs(neighbour) - this.tickMs);
+  }
+
+  private reachableMembers(): readonly Neighbour[] {
+    const { voters } = this.core;
+    return this.allNeighbours().filter((neighbour) => this.isReachable(neighbour) && isMember(voters, neighbour.peer));
   }
 
   /** Returns the nodes that this one reaches, including itself. */
@@ -274,10 +324,11 @@ export class Election {
 
   status(): PeerStatus {
     const { claims, serves } = this.claim();
+    const voteMs = claims ? Math.round(this.leaderVoteMs) : 0;
     return {
       promised: this.core.promised,
       claims,
-      serves,
+      serves: claims ? serves : this.servingNeighbour() !== null,
       quietMs: Math.round(this.core.now - (this.lastActivityAt ?? this.core.now)),
       connected: this.reachesMajority(),
       content: this.hasHealthyLeader(),
@@ -285,10 +336,10 @@ export class Election {
       applied: this.core.applied,
       version: this.core.config.logVersion(),
       firstSlot: this.core.firstSlot,
-      slow: this.core.hasSlowDisk,
       clock: this.core.config.clock(),
       confirmedTime: this.clusterTime.confirmedTime,
-      wrongClock: this.clusterTime.isLocalClockWrong,
+      ...this.fitness(),
+      ...(voteMs === 0 ? {} : { voteMs }),
       reaches: this.reachableNeighbours().map(({ peer }) => peer.kiosk),
       ...(this.stateHash === undefined ? {} : { hash: this.stateHash }),
     };
@@ -303,18 +354,18 @@ export class Election {
     this.roundStartedAt = this.core.now;
     this.rounds.set(this.round, { at: this.core.now, stalledMs: this.stalledMs });
     for (const [round, { at }] of this.rounds) if (this.core.now - at > ROUND_TRIP_MAX_MS) this.rounds.delete(round);
-    const status = this.status();
+    const ping = { t: 'ping', round: this.round, ...(isRoutine ? {} : { status: this.status() }) } as const;
     for (const [kiosk, neighbour] of this.neighbours) {
       if (isRoutine && this.core.now - neighbour.pingedAt < this.heartbeatIntervalMs(neighbour)) continue;
       neighbour.pingedAt = this.core.now;
-      this.core.out.send(kiosk, { t: 'ping', round: this.round, status });
+      this.core.out.send(kiosk, ping);
     }
     return this.round;
   }
 
-  onPing(from: Identity, round: number, status: PeerStatus): void {
+  onPing(from: Identity, round: number, status: PeerStatus | undefined): void {
     if (this.findLinkedNeighbour(from) === undefined) return;
-    this.updateStatus(from, status);
+    if (status !== undefined) this.updateStatus(from, status);
     this.core.out.send(from.kiosk, { t: 'pong', round, status: this.status() });
   }
 
@@ -384,7 +435,7 @@ export class Election {
     const { now } = this.core;
     const previousTickAt = this.lastTickAt;
     this.lastTickAt = now;
-    const tickMs = this.isIdle ? IDLE_TICK_MS : TICK_MS;
+    const { tickMs } = this;
     if (now - previousTickAt <= STALL_THRESHOLD_TICKS * tickMs) return;
     this.stalledMs += now - previousTickAt - tickMs;
     for (const neighbour of this.neighbours.values()) {
@@ -413,7 +464,8 @@ export class Election {
       this.leaderlessSince = this.core.now;
       this.leaderlessRound = this.startRound();
     }
-    if (!this.reachesMajority() || (this.core.hasSlowDisk && this.core.voters.length > 1)) return false;
+    if (!this.reachesMajority()) return false;
+    const roundTripMs = this.measureMajority(({ roundTrip }) => roundTrip.timeoutMs);
     const responders: Neighbour[] = [];
     let awaitedCount = 0;
     for (const neighbour of this.neighbours.values()) {
@@ -422,28 +474,45 @@ export class Election {
     }
     // Give the peers that still seem alive a moment to respond to `leaderlessRound`. Responses to earlier rounds don't count, because they
     // may date from before the leader was lost.
-    if (awaitedCount > 0 && this.core.now - this.leaderlessSince < Math.max(HEARTBEAT_MS, this.estimateRoundTripMs())) return false;
+    if (awaitedCount > 0 && this.core.now - this.leaderlessSince < Math.max(HEARTBEAT_MS, roundTripMs)) return false;
     const reachableResponders = responders.filter((neighbour) => this.isReachable(neighbour));
     if (reachableResponders.some((neighbour) => neighbour.status?.content === true)) return false;
     const voters = new Set([voterKey(this.core.config.self), ...reachableResponders.map((neighbour) => voterKey(neighbour.peer))]);
     if (!this.core.rules.isQuorum(this.core.voters, voters)) return false;
-    return (
-      this.core.now - this.leaderlessSince >=
-      this.computeRank(reachableResponders) * Math.max(CAMPAIGN_STAGGER_MS, this.estimateRoundTripMs())
-    );
+    const self = { peer: this.core.config.self, status: this.fitness() };
+    const rank = this.listCandidates(reachableResponders).filter((other) => compareCandidates(other, self) < 0).length;
+    return this.core.now - this.leaderlessSince >= rank * Math.max(CAMPAIGN_STAGGER_MS, roundTripMs);
   }
 
-  /**
-   * Counts the peers that should campaign before this node. Nodes with a correct clock go first, then higher priorities, then lower ids.
-   */
-  private computeRank(reachableResponders: readonly Neighbour[]): number {
-    const { self } = this.core.config;
-    const { isLocalClockWrong } = this.clusterTime;
-    return reachableResponders.filter(({ peer, status }) => {
-      if (status?.connected !== true || status.slow || !this.core.voters.some((member) => isSameIdentity(member, peer))) return false;
-      if (status.wrongClock !== isLocalClockWrong) return isLocalClockWrong;
-      return peer.priority > self.priority || (peer.priority === self.priority && peer.kiosk < self.kiosk);
-    }).length;
+  /** Returns the peer that should lead if this node does not, or undefined if no peer could. */
+  findSuccessor(): Candidate | undefined {
+    return this.listCandidates(this.reachableNeighbours()).sort(compareCandidates)[0];
+  }
+
+  /** Returns those of the neighbours that could lead, because they are members and reach a majority. */
+  private listCandidates(neighbours: readonly Neighbour[]): Candidate[] {
+    return neighbours.flatMap(({ peer, status }) => (status?.connected && isMember(this.core.voters, peer) ? [{ peer, status }] : []));
+  }
+
+  /** Returns how well this node can lead. */
+  fitness(): Fitness {
+    const { health, log, isSuspended } = this.core;
+    const { claims, overdueMs } = this.claim();
+    const [delay] = (
+      [
+        { cause: 'suspended', ms: isSuspended ? SUSPENDED_DELAY_MS : 0 },
+        { cause: 'disk', ms: this.ownVoteMs },
+        { cause: 'processor', ms: health.pauseMs },
+        { cause: 'link', ms: this.measureMajority((neighbour) => this.measureLinkMs(neighbour)) },
+        // If no member admits to being slow and the votes are missing all the same, the fault may be this leader's.
+        { cause: 'votes', ms: claims && overdueMs > 0 && this.leaderVoteMs === 0 ? overdueMs : 0 },
+      ] as const
+    ).toSorted((a, b) => b.ms - a.ms);
+    return {
+      behind: this.allNeighbours().some(({ status }) => status !== null && status.chosen > log.commitIndex + ALPHA),
+      wrongClock: this.clusterTime.isLocalClockWrong,
+      ...(delay!.ms < DELAY_MIN_MS ? {} : { delay: { cause: delay!.cause, ms: Math.round(delay!.ms) } }),
+    };
   }
 
   onCampaignStarted(): void {
@@ -479,4 +548,21 @@ export class Election {
     this.onActivity(this.core.now - status.quietMs - neighbour.roundTrip.timeoutMs);
     this.core.observeBallot(status.promised);
   }
+}
+
+/** A member that could lead. */
+export interface Candidate {
+  readonly peer: Member;
+  readonly status: Fitness;
+}
+
+/** Orders candidates by fitness, then by the highest priority, then by the lowest id. */
+function compareCandidates(a: Candidate, b: Candidate): number {
+  return compareFitness(a.status, b.status) || b.peer.priority - a.peer.priority || a.peer.kiosk - b.peer.kiosk;
+}
+
+/** Returns how long a peer says that it takes to vote, or 0 if it reports nothing unusual. */
+function getVoteMs({ status }: Neighbour): Millis {
+  const delay = status?.delay;
+  return delay?.cause === 'disk' || delay?.cause === 'suspended' ? delay.ms : 0;
 }

@@ -6,7 +6,7 @@ import type { Election } from './election';
 import type { Lsn } from './io';
 import { entryBytes, type Message, type MessageOf } from './messages';
 import type { PromiseState } from './rules';
-import { ALPHA, CAMPAIGN_TIMEOUT_MS, HAND_OVER_TIMEOUT_MS, type Millis, RESEND_MS } from './timing';
+import { ALPHA, BATCH_WAIT_MS, CAMPAIGN_TIMEOUT_MS, HAND_OVER_TIMEOUT_MS, type Millis, RESEND_MAX_MS, RESEND_MS } from './timing';
 import { commandsIn, type Entry, type Identity, type Member, NO_OP, type Value } from './values';
 
 /** Supplies new values to the leader. `next` returns null if there is nothing to propose. */
@@ -34,6 +34,7 @@ interface InFlight {
   readonly acks: Set<VoterKey>;
   /** The sequence number of the leader's own `accept` record. The leader's vote counts once that record is on disk. */
   readonly ownLsn: Lsn;
+  readonly proposedAt: Millis;
   sentAt: Millis;
 }
 
@@ -59,6 +60,7 @@ export class Leadership {
   private readonly inFlight = new Map<Slot, InFlight>();
   private nextSlot: Slot;
   private prepareSentAt: Millis;
+  private lastProposedAt: Millis = Number.NEGATIVE_INFINITY;
   /** The slot of the newest configuration whose members have been sent a Prepare. */
   private preparedConfigurationSlot: Slot;
   /** Caches the last list of members for which `hasPromiseQuorum` returned true. */
@@ -218,7 +220,7 @@ export class Leadership {
   /** Resends overdue Prepares and Accepts, and schedules a Commit for the peers that have not been told the commit index. */
   tick(): void {
     const { now } = this.core;
-    const resendMs = Math.max(RESEND_MS, this.election.estimateRoundTripMs());
+    const resendMs = Math.max(RESEND_MS, this.election.estimateVotesMs());
     if (now - this.prepareSentAt >= resendMs) this.sendPrepares();
     // Schedule a Commit for each peer that has not yet been sent the commit index as of the previous tick. This is rarely needed under
     // load, because every Accept carries the commit index.
@@ -226,7 +228,8 @@ export class Leadership {
       if ((this.sentCommitIndexes.get(peer.kiosk) ?? 0) < this.commitIndexAtTick) this.commitRecipients.add(peer.kiosk);
     this.commitIndexAtTick = this.core.log.commitIndex;
     for (const [slot, proposal] of this.inFlight) {
-      if (now - proposal.sentAt < resendMs) continue;
+      // Back off, because the votes may be late only because the link is congested.
+      if (now - proposal.sentAt < Math.max(resendMs, Math.min(RESEND_MAX_MS, proposal.sentAt - proposal.proposedAt))) continue;
       proposal.sentAt = now;
       for (const member of this.core.electorate(slot)) {
         if (!proposal.acks.has(voterKey(member))) this.sendAccepts([member.kiosk], [{ slot, value: proposal.value }]);
@@ -236,7 +239,10 @@ export class Leadership {
 
   /** Whether the campaign has taken too long, and should be retried with a higher ballot. */
   get hasTimedOut(): boolean {
-    return !this.serving && this.core.now - this.startedAt >= CAMPAIGN_TIMEOUT_MS + 4 * this.election.estimateRoundTripMs();
+    return (
+      !this.serving &&
+      this.core.now - this.startedAt >= CAMPAIGN_TIMEOUT_MS + 4 * (this.election.estimateVotesMs() + this.core.health.diskMs)
+    );
   }
 
   /**
@@ -350,10 +356,14 @@ export class Leadership {
 
   /**
    * Reports whether so many batches are in flight that new commands should wait and share a later batch. Proposing more batches would cost
-   * more messages without being faster, because they would all wait for the same disks.
+   * more messages without being faster, because they would all wait for the same disks. That is no longer true if the votes are slow: a
+   * command that waited for them would then need twice as long.
    */
   private isPipelineFull(slot: Slot): boolean {
-    return slot - 1 - Math.max(this.core.log.commitIndex, this.lastAdoptedSlot) >= this.core.config.batchesInFlight;
+    const { log, config, now } = this.core;
+    return (
+      slot - 1 - Math.max(log.commitIndex, this.lastAdoptedSlot) >= config.batchesInFlight && now - this.lastProposedAt < BATCH_WAIT_MS
+    );
   }
 
   private propose(slot: Slot, value: Value): void {
@@ -361,7 +371,8 @@ export class Leadership {
     invariant(isSameBallot(core.promised, ballot), `a leader proposes in ${ballot.round} after it promised ${core.promised.round}`);
     core.log.put(slot, ballot, value);
     const ownLsn = core.write({ t: 'accept', slot, ballot, value, chosen: core.log.commitIndex });
-    this.inFlight.set(slot, { value, acks: new Set(), ownLsn, sentAt: core.now });
+    this.inFlight.set(slot, { value, acks: new Set(), ownLsn, proposedAt: core.now, sentAt: core.now });
+    this.lastProposedAt = core.now;
     for (const { requestId } of commandsIn(value)) core.out.markInFlight(requestId);
   }
 
@@ -373,6 +384,9 @@ export class Leadership {
     if (!this.core.rules.isQuorum(this.core.electorate(slot), proposal.acks)) return;
     this.inFlight.delete(slot);
     this.core.log.markChosen(slot);
+    // Announce a slow slot to everybody at once, because the followers that accepted it may be about to consider the log stalled.
+    if (this.core.now - proposal.proposedAt > RESEND_MS)
+      for (const { peer } of this.election.allNeighbours()) this.commitRecipients.add(peer.kiosk);
   }
 
   private skipChosenSlots(): void {
@@ -418,7 +432,7 @@ export class Leadership {
       this.barrierLsn = this.core.write({ t: 'chosen', slot: commitIndex });
       this.core.savedCommitIndex = commitIndex;
     }
-    if (this.core.now - this.barrierSentAt < Math.max(RESEND_MS, this.election.estimateRoundTripMs())) return;
+    if (this.core.now - this.barrierSentAt < Math.max(RESEND_MS, this.election.estimateVotesMs())) return;
     this.barrierSentAt = this.core.now;
     for (const member of newest.members) {
       if (!this.barrierAcks.has(voterKey(member))) this.sendToMember(member, { t: 'hold', ballot: this.ballot, slot: commitIndex });

@@ -21,7 +21,7 @@ const statusSchema = z.object({
   promised: ballotSchema,
   /** Whether the node is the leader or a candidate in the `promised` ballot. */
   claims: z.boolean(),
-  /** Whether the node is the leader and accepts new commands. */
+  /** Whether the node passes new commands into the log: it is the leader and accepts them, or it reaches such a leader directly. */
   serves: z.boolean(),
   /** Whether the node reaches a majority of the members, counting itself ("quorum-connected" in Omni-Paxos). */
   connected: z.boolean(),
@@ -36,8 +36,15 @@ const statusSchema = z.object({
   version: z.int().min(0),
   /** The oldest slot in the node's archive of applied entries. */
   firstSlot: slotSchema,
-  /** Whether the node's disk is too slow for it to lead. */
-  slow: z.boolean(),
+  /** Whether the node's commit index is more than a window behind a peer's. */
+  behind: z.boolean(),
+  /**
+   * What delays the node most, and by how long: its disk, its links to a majority, its processor, or its slots that get no votes. A
+   * suspended node does not vote at all.
+   */
+  delay: z.strictObject({ cause: z.enum(['disk', 'link', 'processor', 'votes', 'suspended']), ms: z.int().min(0) }).optional(),
+  /** If the node leads and needs a slow or suspended member for its majority, how long that member takes to vote. */
+  voteMs: z.int().min(0).optional(),
   /** The node's wall clock, in milliseconds since 1970. It may show any time. */
   clock: z.int(),
   /** The time that a majority has confirmed, carried forward by the node; see `ClusterTime`. It is omitted if the node knows none. */
@@ -59,8 +66,8 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
   const value = createValueSchema(app);
   const entries = z.array(z.strictObject({ slot: slotSchema, ballot: ballotSchema, value }));
   return z.discriminatedUnion('t', [
-    /** Starts a heartbeat round. */
-    z.object({ t: z.literal('ping'), round: z.int().min(0), status: statusSchema }),
+    /** Starts a heartbeat round. A routine ping has no status, because the peer gets that in response to its own pings. */
+    z.object({ t: z.literal('ping'), round: z.int().min(0), status: statusSchema.optional() }),
     /** The response to a ping, which proves that the link works in both directions. */
     z.object({ t: z.literal('pong'), round: z.int().min(0), status: statusSchema }),
     /** Phase 1a, for all slots from `from` on. */

@@ -8,16 +8,18 @@ import { isMember, type MembershipEntry } from './configurations';
 import { Core } from './core';
 import { DivergenceCheck } from './divergence';
 import { Election } from './election';
+import { compareFitness } from './fitness';
 import type { Input, LogStart, Peer, Ready } from './io';
 import type { JournalRecord, ObservedVote, PersistedState } from './journal';
 import { Leadership } from './leadership';
 import type { Message, MessageOf, PeerStatus } from './messages';
+import { ProgressMonitor } from './progress';
 import { forceRecovery, recordUnacknowledged } from './recovery';
 import { replayJournal } from './replay';
 import { Routing, WorkQueue } from './routing';
 import { RULES, type Rules } from './rules';
 import { SnapshotExchange } from './snapshots';
-import { IDLE_TICK_MS, type Millis, SAVE_VOTES_INTERVAL_MS, TICK_MS } from './timing';
+import { type Millis, SAVE_VOTES_INTERVAL_MS, UNFIT_LEADER_MS } from './timing';
 import { type App, commandsIn, type Entry, type Identity, type RequestId, type Snapshot } from './values';
 import { buildView, type ReplicaView } from './view';
 
@@ -40,6 +42,7 @@ export class Replica<A extends App = App> {
   private readonly catchUp: CatchUp;
   private readonly bootstrapper: Bootstrapper;
   private readonly workQueue: WorkQueue;
+  private readonly progress: ProgressMonitor;
   private readonly routing: Routing;
   private readonly divergence: DivergenceCheck;
   private readonly snapshots: SnapshotExchange;
@@ -49,6 +52,8 @@ export class Replica<A extends App = App> {
   /** The last slot that `takeReady` has returned. */
   private lastTakenSlot: Slot = 0;
   private hadHealthyLeader = false;
+  /** Since when another member has been fitter to lead than this leader, or null if none is. */
+  private unfitSince: Millis | null = null;
   private votesSavedAt: Millis = Number.NEGATIVE_INFINITY;
 
   /**
@@ -74,14 +79,16 @@ export class Replica<A extends App = App> {
     this.election = new Election(this.core, () => ({
       claims: this.leadership !== null,
       serves: this.leadership?.isServing === true && !this.core.leaving,
+      overdueMs: this.leadership === null ? 0 : this.progress.overdueMs,
     }));
+    this.progress = new ProgressMonitor(this.core, this.election);
     this.acceptor = new Acceptor(this.core);
     this.snapshots = new SnapshotExchange(this.core, this.election);
     if (snapshot !== null) this.snapshots.offer(snapshot);
     this.catchUp = new CatchUp(this.core, this.election, this.snapshots);
     this.bootstrapper = new Bootstrapper(this.core, this.election);
     this.workQueue = new WorkQueue(this.core, this.election);
-    this.routing = new Routing(this.core, this.election, this.catchUp, this.workQueue);
+    this.routing = new Routing(this.core, this.election, this.catchUp, this.workQueue, this.progress);
     this.divergence = new DivergenceCheck(this.core, this.election);
   }
 
@@ -93,8 +100,16 @@ export class Replica<A extends App = App> {
   step(now: Millis, ...inputs: readonly Input<A>[]): void {
     invariant(now >= this.core.now, `time went back from ${this.core.now} to ${now}`);
     this.core.now = now;
+    const { health, out } = this.core;
+    health.onStep(
+      now,
+      this.tickMs,
+      inputs.some(({ type }) => type === 'tick'),
+    );
     for (const input of inputs) this.handle(input as Input);
     this.advance();
+    this.progress.update(this.canPropose, this.routing.oldestCommand);
+    if (!out.isDurable(out.lastLsn)) health.onWriteStarted();
   }
 
   /** Returns the work that has accumulated since the last call. Call it again if it returned committed entries, as there may be more. */
@@ -106,6 +121,7 @@ export class Replica<A extends App = App> {
       invariant(stored !== undefined, `chosen slot ${this.lastTakenSlot} is not held`);
       committed.push({ slot: this.lastTakenSlot, ballot: stored.ballot, value: stored.value });
       for (const command of commandsIn(stored.value)) {
+        this.progress.committedCount += 1;
         this.routing.onCommitted(command.requestId);
         this.workQueue.onCommitted(command);
         // Stop resending the request that this command cancels. That request's outcome is final, even if the cancellation failed.
@@ -128,7 +144,7 @@ export class Replica<A extends App = App> {
 
   /** The interval at which the replica needs `tick` inputs. It is longer while the cluster is idle. */
   get tickMs(): Millis {
-    return this.election.isIdle ? IDLE_TICK_MS : TICK_MS;
+    return this.election.tickMs;
   }
 
   /** Returns an estimated upper bound on the round-trip time of a small message to a peer, or 0 if there is no estimate yet. */
@@ -146,9 +162,14 @@ export class Replica<A extends App = App> {
     return this.election.clusterTime.now;
   }
 
-  /** Whether a command that is proposed now can be expected to commit: this node has caught up and has a route to a serving leader. */
+  /** Whether this node has caught up and has a route to a serving leader. The log may be stalled all the same. */
   get canPropose(): boolean {
     return this.isReady && this.routing.reachesLeader;
+  }
+
+  /** Whether a command that is proposed now can't be expected to commit in time, for whatever reason; see `ProgressMonitor`. */
+  get isStalled(): boolean {
+    return this.progress.isStalled;
   }
 
   /** Whether an election is expected to succeed soon: this node reaches no leader, but it does reach a majority. */
@@ -161,8 +182,8 @@ export class Replica<A extends App = App> {
   }
 
   view(now: Millis): ReplicaView<A> {
-    const { core, election, bootstrapper, catchUp, leadership, canPropose } = this;
-    return buildView({ core, election, bootstrapper, catchUp, leadership }, canPropose, now) as ReplicaView<A>;
+    const { core, election, bootstrapper, catchUp, leadership, canPropose, isStalled } = this;
+    return buildView({ core, election, bootstrapper, catchUp, leadership }, { canPropose, isStalled }, now) as ReplicaView<A>;
   }
 
   private handle(input: Input): void {
@@ -196,6 +217,7 @@ export class Replica<A extends App = App> {
         return;
       case 'durable':
         this.core.out.setDurable(input.lsn);
+        this.core.health.onWriteEnded();
         return;
       case 'applied':
         this.onApplied(input.slot, input.hash);
@@ -238,7 +260,7 @@ export class Replica<A extends App = App> {
     switch (message.t) {
       case 'ping':
         this.election.onPing(from, message.round, message.status);
-        this.onStatus(from, message.status);
+        if (message.status !== undefined) this.onStatus(from, message.status);
         return;
       case 'pong':
         if (this.election.onPong(from, message.round, message.status)) this.onStatus(from, message.status);
@@ -341,8 +363,10 @@ export class Replica<A extends App = App> {
   }
 
   private tick(): void {
-    this.core.out.writeDeferred(this.core.now);
+    this.core.out.writeDeferred();
+    if (this.core.health.isProbeDue) this.core.write({ t: 'chosen', slot: this.core.savedCommitIndex });
     this.election.tick();
+    this.unfitSince = this.hasFitterSuccessor() ? (this.unfitSince ?? this.core.now) : null;
     this.leadership?.tick();
     this.catchUp.tick();
     this.snapshots.tick();
@@ -440,52 +464,20 @@ export class Replica<A extends App = App> {
     if (leadership === null) return false;
     // A leader that has lost its majority steps down, as with CheckQuorum in etcd/raft. So does a candidate that has timed out.
     if (!this.election.reachesMajority() || leadership.hasTimedOut) return false;
-    if (leadership.isRemovalComplete || ((core.leaving || this.shouldYield()) && leadership.isIdle)) {
-      const successor = this.findSuccessor();
-      if (successor !== undefined) leadership.sendHandOver(successor.kiosk);
+    const isUnfit = this.unfitSince !== null && core.now - this.unfitSince >= UNFIT_LEADER_MS;
+    // An unfit leader does not wait for its slots, because it may be the reason why they are not chosen. Its successor finishes them.
+    if (isUnfit || leadership.isRemovalComplete || (core.leaving && leadership.isIdle)) {
+      const successor = this.election.findSuccessor();
+      if (successor !== undefined) leadership.sendHandOver(successor.peer.kiosk);
       return false;
     }
     return true;
   }
 
-  /**
-   * Returns the peer that should lead next. Reachable members are ranked by these criteria, in order: reaches a majority, has a correct
-   * clock, highest commit index, highest priority, lowest id.
-   */
-  private findSuccessor(): Peer | undefined {
-    return this.election
-      .allNeighbours()
-      .filter(
-        (neighbour) => isMember(this.core.voters, neighbour.peer) && this.election.isReachable(neighbour) && neighbour.status !== null,
-      )
-      .sort(
-        (a, b) =>
-          Number(b.status!.connected) - Number(a.status!.connected) ||
-          Number(a.status!.wrongClock) - Number(b.status!.wrongClock) ||
-          b.status!.chosen - a.status!.chosen ||
-          b.peer.priority - a.peer.priority ||
-          a.peer.kiosk - b.peer.kiosk,
-      )[0]?.peer;
-  }
-
-  /**
-   * Reports whether this leader should hand over because it has a slow disk or a wrong clock. It hands over only to a member that reports
-   * no such problem of its own, so that leadership does not bounce between nodes that disagree about whose clock is wrong. That member must
-   * also reach a majority. Otherwise it could not take over, and this node would be re-elected and yield again forever.
-   */
-  private shouldYield(): boolean {
-    const { core, election } = this;
-    if (!core.hasSlowDisk && !election.clusterTime.isLocalClockWrong) return false;
-    return election
-      .allNeighbours()
-      .some(
-        (other) =>
-          election.isReachable(other) &&
-          isMember(core.voters, other.peer) &&
-          other.status?.connected === true &&
-          !other.status.slow &&
-          (core.hasSlowDisk || !other.status.wrongClock),
-      );
+  /** Reports whether this node leads or campaigns, although another member is fitter to lead; see `compareFitness`. */
+  private hasFitterSuccessor(): boolean {
+    const successor = this.leadership === null ? undefined : this.election.findSuccessor();
+    return successor !== undefined && compareFitness(successor.status, this.election.fitness()) < 0;
   }
 
   private onConnected(peer: Peer): void {
@@ -559,6 +551,7 @@ export class Replica<A extends App = App> {
     if (this.leadership === null) return;
     if (!this.election.reachesMajority()) recordUnacknowledged(this.core);
     this.leadership = null;
+    this.unfitSince = null;
     this.workQueue.setLeadership(null);
     this.election.broadcastStatus();
   }

@@ -1,4 +1,7 @@
-import { type Millis, ROUND_TRIP_MAX_MS, SLOW_LINK_GAP_COUNT } from './timing';
+import { type Millis, ROUND_TRIP_MAX_MS, SLOW_LINK_GAP_COUNT, SLOW_LINK_MEMORY_MS, SLOW_LINK_MS } from './timing';
+
+/** How many of the latest responses `baseMs` considers. */
+const BASE_SAMPLES = 16;
 
 interface Estimate {
   /** The smoothed round-trip time. */
@@ -14,6 +17,10 @@ interface Estimate {
  * counting them would inflate the timeouts and delay the next election. They are therefore ignored, unless the outages keep recurring.
  */
 export class RoundTrip {
+  /** A moving average of all response times, including the late ones. It is high on a link that loses packets. */
+  averageMs: Millis = 0;
+  private readonly samples: Millis[] = [];
+  private slowAt: Millis = Number.NEGATIVE_INFINITY;
   private estimate: Estimate | null = null;
   private respondedAt: Millis = Number.NEGATIVE_INFINITY;
   /** When the last gap ended. A gap is a long period in which the peer did not respond. */
@@ -26,6 +33,16 @@ export class RoundTrip {
   /** An estimated upper bound on the round-trip time, like TCP's retransmission timeout. It is 0 before the first response. */
   get timeoutMs(): Millis {
     return this.estimate === null ? 0 : Math.min(ROUND_TRIP_MAX_MS, this.estimate.ms + 4 * this.estimate.deviationMs);
+  }
+
+  /** The shortest of the latest response times. It is high only on a link that is always slow, and not on one that loses packets. */
+  get baseMs(): Millis {
+    return this.samples.length === 0 ? 0 : Math.min(...this.samples);
+  }
+
+  /** Reports whether the link has recently been slow or has lost packets. */
+  isSlow(now: Millis): boolean {
+    return now - this.slowAt < SLOW_LINK_MEMORY_MS;
   }
 
   /**
@@ -42,6 +59,9 @@ export class RoundTrip {
     }
     this.respondedAt = now;
     const ms = Math.max(0, now - startedAt - stalledMs);
+    if (this.samples.push(ms) > BASE_SAMPLES) this.samples.shift();
+    this.averageMs += (ms - this.averageMs) / 8;
+    if (this.averageMs > SLOW_LINK_MS) this.slowAt = now;
     const wasHeldUp = this.estimateBeforeGap !== null && startedAt <= this.gapEndedAt;
     const isLate = wasHeldUp && ms > gapMs;
     if (!isLate) this.gapCount = 0;

@@ -8,6 +8,7 @@ import type { Election } from './election';
 import type { Lsn } from './io';
 import type { Leadership, WorkSource } from './leadership';
 import type { MessageOf } from './messages';
+import type { Mark, ProgressMonitor } from './progress';
 import {
   BATCH_BYTES_MAX,
   BATCH_COMMANDS_MAX,
@@ -38,6 +39,7 @@ const RELAYED_READS_MAX = 1_000;
 
 interface QueuedCommand {
   readonly command: Command;
+  readonly submitted: Mark;
   sentAt: Millis;
   /** How long after `sentAt` the command is sent again. */
   retryMs: Millis;
@@ -66,6 +68,7 @@ export class Routing {
     private readonly election: Election,
     private readonly catchUp: CatchUp,
     private readonly work: WorkQueue,
+    private readonly progress: ProgressMonitor,
   ) {
     this.rebuildPending();
     // Resend only cancellations and requests to add a member. Any other pending command waits until its client proposes it again.
@@ -100,7 +103,7 @@ export class Routing {
   }
 
   private add(command: Command, inFlight: boolean): void {
-    const queued: QueuedCommand = { command, ...UNSENT, inFlight };
+    const queued: QueuedCommand = { command, submitted: this.progress.mark(), ...UNSENT, inFlight };
     this.commands.set(command.requestId, queued);
     this.unsent.push(queued);
   }
@@ -137,11 +140,11 @@ export class Routing {
    * log by its id.
    */
   private journalPending(command: Command): void {
-    const { pending, out, now } = this.core;
+    const { pending, out } = this.core;
     if (pending.has(command.requestId)) return;
     pending.set(command.requestId, command);
     const record = { t: 'pending', command } as const;
-    if (this.resumesAfterRestart(command)) out.write(record, now);
+    if (this.resumesAfterRestart(command)) out.write(record);
     else out.writeLater(record);
   }
 
@@ -153,6 +156,12 @@ export class Routing {
   /** Whether this node is the serving leader, or reaches it directly or through one other node. */
   get reachesLeader(): boolean {
     return this.work.isAccepting || this.nextHop() !== null;
+  }
+
+  /** When the oldest uncommitted command was submitted. Membership changes don't count, because the leader may hold them back. */
+  get oldestCommand(): Mark | null {
+    for (const { command, submitted } of this.commands.values()) if (!isMembershipChange(command)) return submitted;
+    return null;
   }
 
   onForward(message: MessageOf<'forward'>): void {
@@ -210,11 +219,11 @@ export class Routing {
   /** Returns the commands that are new or whose retry is due, and marks them as sent. */
   private takeDueCommands(): readonly QueuedCommand[] {
     const { now } = this.core;
-    // A node that is far behind does not send new commands, because it would not see their results for a long time. An unsent command can
-    // still be withdrawn, and the client can then be told that it had no effect.
-    const isBehind = this.catchUp.lag > 0;
+    // A node sends no new commands while it is far behind or a slot is overdue, because it would not see their results for a long time. An
+    // unsent command can still be withdrawn, and the client can then be told that it had no effect.
+    const isBlocked = this.catchUp.lag > 0 || this.progress.overdueMs > 0;
     const maySend = (queued: QueuedCommand) =>
-      (!isBehind || queued.inFlight || this.resumesAfterRestart(queued.command)) && this.ensureJournaled(queued);
+      (!isBlocked || queued.inFlight || this.resumesAfterRestart(queued.command)) && this.ensureJournaled(queued);
     const unsentCommands = this.unsent.filter((queued) => this.commands.get(queued.command.requestId) === queued);
     const dueCommands = unsentCommands.filter(maySend);
     this.unsent = unsentCommands.filter(({ lsn }) => lsn !== undefined && !this.core.out.isDurable(lsn));
@@ -227,10 +236,10 @@ export class Routing {
 
   /** Journals a command before it is sent, if the application requires that. Returns false until the record is on disk. */
   private ensureJournaled(queued: QueuedCommand): boolean {
-    const { config, out, now } = this.core;
+    const { config, out } = this.core;
     if (queued.lsn === undefined && config.mustJournalBeforeSending(queued.command)) {
       this.markInFlight(queued);
-      out.writeDeferred(now);
+      out.writeDeferred();
       queued.lsn = out.lastLsn;
     }
     return queued.lsn === undefined || out.isDurable(queued.lsn);
@@ -252,8 +261,8 @@ export class Routing {
   }
 
   /**
-   * Returns the node to forward commands to: the serving leader if it is directly reachable, or else a peer that has a healthy leader and
-   * can relay them. Returns null if there is no such node, or if this node has been removed.
+   * Returns the node to forward commands to: the serving leader if it is directly reachable, or else a peer that reaches it and can
+   * relay them. Returns null if there is no such node, or if this node has been removed.
    */
   private nextHop(): KioskId | null {
     if (this.core.isRemoved) return null;
@@ -261,7 +270,7 @@ export class Routing {
     if (leader !== null) return leader;
     for (const neighbour of this.election.allNeighbours()) {
       const { status } = neighbour;
-      if (status?.content === true && !status.claims && this.election.isReachable(neighbour)) return neighbour.peer.kiosk;
+      if (status?.serves === true && !status.claims && this.election.isReachable(neighbour)) return neighbour.peer.kiosk;
     }
     return null;
   }

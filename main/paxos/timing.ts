@@ -24,7 +24,7 @@ export const IDLE_HEARTBEAT_MS: Millis = 750;
 /** After this long without activity the cluster is idle, and slows down to save power and traffic. */
 export const IDLE_AFTER_MS: Millis = 60_000;
 /** The maximum number of unanswered pings to one peer. To stay within this limit, a peer on a slow link is pinged less often. */
-export const PINGS_IN_FLIGHT_MAX = 8;
+export const PINGS_IN_FLIGHT_MAX = 4;
 /**
  * The reachability timeout, in heartbeat intervals. A peer counts as unreachable if it has not responded for this many intervals plus twice
  * its usual response time. The timeout is long enough to allow for retransmitted packets.
@@ -42,7 +42,7 @@ export const ROUND_TRIP_MAX_MS: Millis = 5_000;
  * Until then, each gap is treated as an outage and ignored; see `RoundTrip`.
  */
 export const SLOW_LINK_GAP_COUNT = 3;
-/** If two ticks are more than this many intervals apart, this node assumes that it has stalled, and excuses its peers' silence. */
+/** If two ticks are more than this many intervals apart, this node assumes that it was paused, and excuses its peers' silence. */
 export const STALL_THRESHOLD_TICKS = 2;
 /**
  * How many times in a row this node may extend a peer's timeout to make up for its own stalls. Without a limit, a node that keeps stalling
@@ -53,6 +53,8 @@ export const TIMEOUT_EXTENSIONS_MAX = 3;
 export const CAMPAIGN_STAGGER_MS: Millis = 100;
 /** A Prepare, an Accept or a barrier is resent after this long without a response. */
 export const RESEND_MS: Millis = 150;
+/** The interval between resends of an Accept doubles, up to this. */
+export const RESEND_MAX_MS: Millis = 1_000;
 /** The smallest chunk size in a bulk transfer; see `ChunkSizer`. */
 export const CHUNK_BYTES_MIN = 16 * 1024;
 /** The target time for transferring one chunk. */
@@ -68,8 +70,32 @@ export const SNAPSHOT_RETENTION_MS: Millis = 10 * 60_000;
 export const SNAPSHOT_RETRY_MS: Millis = 10_000;
 /** The interval at which the votes observed from peers are journaled. */
 export const SAVE_VOTES_INTERVAL_MS: Millis = 1_000;
-/** A leader hands leadership over to another member if a journal write takes longer than this. */
-export const SLOW_DISK_MS: Millis = 1_000;
+/**
+ * The log is stalled if a node has waited this long for any commit; see `ProgressMonitor`. On a slow disk a command waits for two writes, its own
+ * and the one before it, so this is half of the 1.5 s within which a customer is served.
+ */
+export const STALL_MS: Millis = 750;
+/** The log is also stalled if a node's own command has waited for TRICKLE_MS, and fewer than TRICKLE_COMMANDS were committed meanwhile. */
+export const TRICKLE_MS: Millis = 1_300;
+export const TRICKLE_COMMANDS = 64;
+/** How many round trips are added to STALL_MS and TRICKLE_MS. A command from a follower needs two, and the rest allows for jitter. */
+export const STALL_ROUND_TRIPS = 2.5;
+/** A disk counts as slow if a journal write takes longer than this. */
+export const SLOW_DISK_MS: Millis = 500;
+/** A disk that is slow time after time is measured again after it has been idle for this long. */
+export const PROBE_PAUSE_MS: Millis = 1_000;
+/** No disk is expected to take longer than this for a write, however long the previous one took. */
+export const USUAL_WRITE_MAX_MS: Millis = 5_000;
+/** One node is clearly slower than another if its delay exceeds SLOW_MS plus SLOWER_FACTOR times the other's; see `compareFitness`. */
+export const SLOW_MS: Millis = 120;
+export const SLOWER_FACTOR = 4;
+/** A leader hands over once another member has been fitter for this long. */
+export const UNFIT_LEADER_MS: Millis = 500;
+/** A link is reported as slow if its average round trip exceeds SLOW_LINK_MS, and for SLOW_LINK_MEMORY_MS afterwards. */
+export const SLOW_LINK_MS: Millis = 250;
+export const SLOW_LINK_MEMORY_MS: Millis = 10_000;
+/** While the pipeline is full, new commands wait at most this long to share a batch. */
+export const BATCH_WAIT_MS: Millis = 50;
 /** A leader abandons a transfer of leadership if the target has not taken over within this time plus twice the usual response time. */
 export const HAND_OVER_TIMEOUT_MS: Millis = 300;
 /** A campaign fails if phase 1 does not complete within this time plus four times the usual response time. */

@@ -4,10 +4,17 @@ import type { CatchUp } from './catchUp';
 import type { ClockDispute } from './clusterTime';
 import type { Core } from './core';
 import type { Election } from './election';
+import type { Fitness } from './fitness';
 import type { Leadership } from './leadership';
 import type { Progress } from './snapshots';
-import type { Millis } from './timing';
+import { type Millis, SLOW_MS } from './timing';
 import type { App, Member } from './values';
+
+export interface Fault {
+  readonly kiosk: KioskId;
+  /** A `silent` member responds to nobody that this node reaches. `link` means that this node's link to it is slow or loses packets. */
+  readonly kind: 'silent' | 'suspended' | 'disk' | 'processor' | 'link' | 'behind';
+}
 
 export interface ReplicaView<A extends App = App> {
   /** A `learner` receives the log but does not vote. A `candidate` is a member without a healthy leader, whether or not it campaigns. */
@@ -17,6 +24,10 @@ export interface ReplicaView<A extends App = App> {
   /** The leader that this node follows (possibly itself), or null if there is none. */
   readonly leader: KioskId | null;
   readonly canPropose: boolean;
+  /** Whether the log makes no progress in time; see `ProgressMonitor`. */
+  readonly isStalled: boolean;
+  /** What is wrong with each member that is dead or half broken, including this node. */
+  readonly faults: readonly Fault[];
   /** Whether this node can reach a majority of the members, counting itself. */
   readonly reachesMajority: boolean;
   readonly connectedPeers: readonly KioskId[];
@@ -35,7 +46,7 @@ export interface ReplicaView<A extends App = App> {
   readonly removedFrom: Slot | null;
   /** Whether this node has lost its data, and the configuration still lists its old incarnation. It can vote again after `readmit`. */
   readonly lostData: boolean;
-  /** How long the oldest unsynced journal record has been waiting. */
+  /** How much longer the journal write in progress has taken than the previous one. */
   readonly diskDelayMs: Millis;
   /** How far the local clock is ahead of the cluster time (negative if behind), or 0 if the difference is within tolerance. */
   readonly clockOffMs: Millis;
@@ -74,14 +85,15 @@ export interface ReplicaComponents {
   readonly leadership: Leadership | null;
 }
 
-export function buildView(deps: ReplicaComponents, canPropose: boolean, now: Millis): ReplicaView {
+export function buildView(deps: ReplicaComponents, progress: Pick<ReplicaView, 'canPropose' | 'isStalled'>, now: Millis): ReplicaView {
   const { core, election, bootstrapper, catchUp, leadership } = deps;
   const { newest } = core.log.configurations;
   return {
     role: determineRole(deps),
     ballot: core.promised,
     leader: leadership !== null ? core.config.self.kiosk : findLeader(deps),
-    canPropose,
+    ...progress,
+    faults: listFaults(deps),
     reachesMajority: election.reachesMajority(),
     connectedPeers: election.allNeighbours().map(({ peer }) => peer.kiosk),
     commitIndex: core.log.commitIndex,
@@ -96,7 +108,7 @@ export function buildView(deps: ReplicaComponents, canPropose: boolean, now: Mil
     clockOffMs: election.clusterTime.skewMs,
     clockDispute: election.clusterTime.dispute,
     lacksTime: !election.clusterTime.isKnown,
-    diskDelayMs: core.out.diskDelayMs(now),
+    diskDelayMs: core.health.diskDelayMs,
     catchUpProgress: catchUp.progress,
     pending: [...core.pending.values()],
     bootstrap: bootstrapper.status,
@@ -111,6 +123,27 @@ export function buildView(deps: ReplicaComponents, canPropose: boolean, now: Mil
       reaches: neighbour.status?.reaches ?? null,
     })),
   };
+}
+
+function listFaults({ core, election }: ReplicaComponents): readonly Fault[] {
+  const reachable = election.allNeighbours().filter((neighbour) => election.isReachable(neighbour));
+  const findKind = (kiosk: KioskId): Fault['kind'] | null => {
+    if (kiosk === core.config.self.kiosk) return findReportedFault(election.fitness());
+    const neighbour = election.neighbour(kiosk);
+    const linkFault = neighbour?.roundTrip.isSlow(core.now) ? 'link' : null;
+    if (neighbour?.status != null && reachable.includes(neighbour)) return findReportedFault(neighbour.status) ?? linkFault;
+    return linkFault ?? (reachable.some(({ status }) => status?.reaches?.includes(kiosk)) ? null : 'silent');
+  };
+  return core.voters.flatMap(({ kiosk }) => {
+    const kind = findKind(kiosk);
+    return kind === null ? [] : [{ kiosk, kind }];
+  });
+}
+
+/** A node's delay on its links or votes is left out, because the cause may lie with the other end. */
+function findReportedFault({ delay, behind }: Fitness): Fault['kind'] | null {
+  if (delay !== undefined && delay.ms > SLOW_MS && delay.cause !== 'link' && delay.cause !== 'votes') return delay.cause;
+  return behind ? 'behind' : null;
 }
 
 function findLeader({ core, election }: ReplicaComponents): KioskId | null {

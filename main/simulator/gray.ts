@@ -109,7 +109,7 @@ function placeFaults(site: Site, random: Random, { atLeader, faults }: Cell): Re
 /** Checks that the site sells through its log again, reports all offline work, and then stops writing. */
 function checkRecovery(site: Site, healthy: readonly KioskId[], sick: ReadonlyMap<KioskId, GrayFault>): void {
   // Without a majority of its members' data, a site waits for the operator's `recover`.
-  if ([...sick.values()].filter(({ shownAs }) => shownAs.includes('lost')).length > site.kiosks.size / 2) return;
+  if ([...sick.values()].filter((fault) => fault === GRAY_FAULTS['has lost its data']).length > site.kiosks.size / 2) return;
   site.run(GRACE_MS);
   checkIdle(site);
   for (const id of healthy) {
@@ -131,6 +131,7 @@ class GrayRun {
   private readonly checkedFrom: number;
   private readonly responseMs: number;
   private readonly end: number;
+  private firstSaleAt = Number.POSITIVE_INFINITY;
   /** Whether a healthy majority exists, and whether no majority can vote in time. If neither is true, the kiosk may work either way. */
   private readonly mustBeOnline: boolean;
   private readonly mustBeOffline: boolean;
@@ -175,7 +176,23 @@ class GrayRun {
       if (isChecked && this.mustBeOnline) assertRule(!isFromLedger(request), 'stays online', `${what} is served offline`);
       this.continueCustomer(request);
     }
+    if (site.now >= this.checkedFrom && site.now < this.end)
+      for (const id of site.kiosks.keys()) if (!this.sick.has(id)) this.checkStatus(id);
     return false;
+  }
+
+  private checkStatus(id: KioskId): void {
+    const { faults, isStalled } = this.site.view(id);
+    if (this.mustBeOnline) assertRule(!isStalled, 'true status', `kiosk ${id} says that it is offline`);
+    for (const { kiosk, kind } of faults) assertRule(this.sick.has(kiosk), 'true status', `kiosk ${id} blames kiosk ${kiosk}: ${kind}`);
+    // Nobody can know of a disk's fault before something is written to that disk.
+    if (this.site.now < this.firstSaleAt + GRACE_MS) return;
+    if (this.mustBeOffline) assertRule(isStalled, 'true status', `kiosk ${id} says that it is online`);
+    for (const [kiosk, { shownAs }] of this.sick) {
+      const kind = faults.find((fault) => fault.kiosk === kiosk)?.kind;
+      const isNamed = shownAs.length === 0 || (kind !== undefined && shownAs.includes(kind));
+      assertRule(isNamed, 'true status', `kiosk ${id} says of kiosk ${kiosk}: ${kind ?? 'nothing'}`);
+    }
   }
 
   /** Prints the ticket of a successful sale, and then scans it. */
@@ -184,12 +201,14 @@ class GrayRun {
     const { kiosk } = command;
     if (result.op === 'buy')
       this.submit(kiosk, { op: 'print', sale: result.sale, tickets: [{ event: 'demo', number: result.items[0]!.tickets[0]! }] });
-    if (command.op === 'print') this.submit(kiosk, { op: 'admit', action: 'in', sale: command.sale, ...command.tickets![0]!, gate: 'demo', secret: 1 });
+    if (command.op === 'print')
+      this.submit(kiosk, { op: 'admit', action: 'in', sale: command.sale, ...command.tickets![0]!, gate: 'demo', secret: 1 });
   }
 
   private submit(kiosk: KioskId, body: CommandBody): void {
     if (this.site.now >= this.end) return;
     const at = this.site.now;
+    if (!this.sick.has(kiosk)) this.firstSaleAt = Math.min(this.firstSaleAt, at);
     this.waiting.add({ request: this.site.submit(kiosk, body.op === 'buy' ? { ...body, secret: 1 } : body), at });
   }
 }

@@ -1,5 +1,6 @@
 import type { KioskId } from '../../shared/ballot';
 import { localized } from '../../shared/i18n/messages';
+import type { Fault } from '../paxos';
 import type { Line } from './lines';
 import type { Site } from './site';
 
@@ -12,7 +13,7 @@ export interface GrayFault {
   /** Whether the kiosk's votes still arrive at once, arrive late, or never arrive in time. */
   readonly votes: 'yes' | 'late' | 'no';
   /** What a healthy kiosk's status may say is wrong. It is empty if the fault need not show. */
-  readonly shownAs: readonly string[];
+  readonly shownAs: readonly Fault['kind'][];
   /** The round-trip time that the fault adds to the kiosk's links, if it does so steadily. */
   readonly roundTripMs?: number;
   /** Runs before any fault of the run begins. */
@@ -31,7 +32,7 @@ export const GRAY_FAULTS = {
 
   '30 % loss': badLine({ loss: 0.3 }, 'late', []),
   '56 kbit/s': badLine({ bytesPerMs: 7 }, 'late', []),
-  '600 ms each way': { ...badLine({ delayMs: 600 }, 'late', ['link']), roundTripMs: 1_200 },
+  '600 ms each way': { ...badLine({ delayMs: 600 }, 'late', ['link', 'silent']), roundTripMs: 1_200 },
   'MTU black hole': badLine({ bytesMax: 1_200 }, 'late', []),
   'hears nothing': cutLinks((site, kiosk, other) => site.cutOneWay(other, kiosk)),
   'is not heard': cutLinks((site, kiosk, other) => site.cutOneWay(kiosk, other)),
@@ -55,7 +56,7 @@ export const GRAY_FAULTS = {
   },
   'has lost its data': {
     votes: 'no',
-    shownAs: ['lost'],
+    shownAs: [],
     start: (site, kiosk) => {
       site.crash(kiosk);
       site.wipe(kiosk, true);

@@ -648,7 +648,7 @@ function serialize(message: Message, needsSize: boolean): { readonly deserialize
 }
 
 function withOtherHash(message: Message): Message {
-  if ((message.t !== 'ping' && message.t !== 'pong') || message.status.hash === undefined) return message;
+  if ((message.t !== 'ping' && message.t !== 'pong') || message.status?.hash === undefined) return message;
   return { ...message, status: { ...message.status, hash: { ...message.status.hash, hash: 'other' } } };
 }
 

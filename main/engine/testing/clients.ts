@@ -23,7 +23,7 @@ export function makeRequests({ soldOffline = false } = {}) {
   /** Advances the clock to `now`, and lets the requests time out. */
   const tickAt = (now: number, { expectsLeader = true } = {}) => {
     fakeEngine.now = now;
-    requests.tick(expectsLeader, false);
+    requests.tick({ hasProblem: false, isStalled: !expectsLeader, isElecting: false });
   };
   /** Applies a command in a slot, where it gets this result. */
   const apply = (command: Command, result: CommandResult, slot: number, { isConfiguration = false } = {}) => {

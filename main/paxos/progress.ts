@@ -1,0 +1,86 @@
+import { isSameBallot, type Slot } from '../../shared/ballot';
+import type { Core } from './core';
+import type { Election } from './election';
+import { BATCH_WAIT_MS, type Millis, STALL_MS, STALL_ROUND_TRIPS, TRICKLE_COMMANDS, TRICKLE_MS } from './timing';
+
+/** A moment, as a reading of `Health.runningMs` and of `ProgressMonitor.committedCount`. */
+export interface Mark {
+  readonly at: Millis;
+  readonly committedCount: number;
+}
+
+/**
+ * Decides whether the log makes progress, as far as this node can see. Heartbeats can't tell: a peer may answer every ping and never vote.
+ *
+ * The node waits for the log while it has no route to a leader, and while a slot or one of its own commands is uncommitted. The log is
+ * stalled if meanwhile it commits nothing, or only a trickle. Everybody's commands count, so a long queue is not a stall. Safety never
+ * depends on the verdict.
+ */
+export class ProgressMonitor {
+  /** How many commands have been committed since this node started. */
+  committedCount = 0;
+  /** Since when this node has waited without seeing a commit, as a reading of `Health.runningMs`. Null while it does not wait. */
+  private waitingSince: Millis | null = null;
+  private oldestCommand: Mark | null = null;
+  private commitIndex: Slot;
+
+  constructor(
+    private readonly core: Core,
+    private readonly election: Election,
+  ) {
+    this.commitIndex = core.log.commitIndex;
+  }
+
+  mark(): Mark {
+    return { at: this.core.health.runningMs, committedCount: this.committedCount };
+  }
+
+  /** Call this at the end of every step. `oldestCommand` says when this node's oldest uncommitted command was submitted. */
+  update(canPropose: boolean, oldestCommand: Mark | null): void {
+    const { log, health } = this.core;
+    const hasAdvanced = log.commitIndex > this.commitIndex;
+    this.commitIndex = log.commitIndex;
+    this.oldestCommand = oldestCommand;
+    if (canPropose && oldestCommand === null && !this.awaitsSlot) this.waitingSince = null;
+    else if (this.waitingSince === null || (canPropose && hasAdvanced)) this.waitingSince = health.runningMs;
+  }
+
+  /**
+   * Whether a new command can't be expected to commit in time. If the leader already knows that its majority is too slow, there is no need
+   * to wait and find out again with every command.
+   */
+  get isStalled(): boolean {
+    const { leaderVoteMs } = this.election;
+    // A disk that is slow but within STALL_MS delays a command by two writes at most, and that is still in time.
+    const trickleMs = Math.max(TRICKLE_MS, 2 * (leaderVoteMs + BATCH_WAIT_MS));
+    return this.exceeds(Math.max(this.waitMs, leaderVoteMs), STALL_MS) || this.exceeds(this.trickleWaitMs, trickleMs);
+  }
+
+  /** How long the next slot has been waiting for its votes if that is too long, and otherwise 0. */
+  get overdueMs(): Millis {
+    return this.exceeds(this.waitMs, STALL_MS) && this.awaitsSlot ? this.waitMs : 0;
+  }
+
+  private get waitMs(): Millis {
+    return this.waitingSince === null ? 0 : this.core.health.runningMs - this.waitingSince;
+  }
+
+  /** How long this node's oldest command has waited, or 0 if the log has been busy with others meanwhile. */
+  private get trickleWaitMs(): Millis {
+    const { oldestCommand, committedCount } = this;
+    if (oldestCommand === null || committedCount - oldestCommand.committedCount >= TRICKLE_COMMANDS) return 0;
+    return this.core.health.runningMs - oldestCommand.at;
+  }
+
+  /** An entry of an earlier ballot does not count, because the current leader may not know of it. */
+  private get awaitsSlot(): boolean {
+    const { log, promised } = this.core;
+    const next = log.get(log.commitIndex + 1);
+    return next !== undefined && isSameBallot(next.ballot, promised);
+  }
+
+  /** Links that are always slow extend a limit. So does this node's own disk, because working offline would be no faster on it. */
+  private exceeds(ms: Millis, limitMs: Millis): boolean {
+    return ms > limitMs && ms > limitMs + STALL_ROUND_TRIPS * this.election.baseRoundTripMs + 2 * this.core.health.diskMs;
+  }
+}
