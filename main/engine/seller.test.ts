@@ -63,7 +63,7 @@ describe('an offline kiosk', () => {
     rig.wait(300);
     rig.replica.canPropose = false;
     print('second');
-    rig.wait(200);
+    rig.wait(500);
     rig.sync();
     expect(rig.results).toMatchObject([{ copies: [0] }, { copies: [1] }]);
   });

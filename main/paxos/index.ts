@@ -33,4 +33,4 @@ export {
   type SnapshotPart,
   type Value,
 } from './values';
-export type { Fault, ReplicaView } from './view';
+export type { ReplicaView } from './view';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
-import { FIRST_LOG_ID, peer, TestCluster, TestReplica } from './cluster.fixtures';
+import { FIRST_LOG_ID, IDLE_STATUS, peer, TestCluster, TestReplica } from './cluster.fixtures';
 import { batch, buy, cancel, PAGE_BYTES } from './fixtures';
 import type { JournalRecord } from './journal';
 import type { Command } from './values';
@@ -43,7 +43,7 @@ describe('a replica', () => {
     leader.step({ type: 'slept' });
     expect(leader.view).toMatchObject({ role: 'candidate', canPropose: false, reachesMajority: false, leader: null });
     // Responses to the heartbeats that the leader sent before it slept still arrive, but no longer prove that it reaches a majority.
-    for (const { to, message } of sentBefore) if (message.t === 'ping') leader.receive(to, { ...message, t: 'pong' });
+    for (const { to, message } of sentBefore) if (message.t === 'ping') leader.receive(to, { ...message, t: 'pong', status: IDLE_STATUS });
     expect(leader.view).toMatchObject({ canPropose: false, reachesMajority: false });
     sell(leader, 'awake');
     cluster.run(500);
@@ -55,7 +55,7 @@ describe('a replica', () => {
     const node = new TestCluster([1, 2]).node(1);
     const [ping] = node.sentMessages('ping');
     node.tick(10_000);
-    node.receive(2, { ...ping!, t: 'pong' });
+    node.receive(2, { ...ping!, t: 'pong', status: IDLE_STATUS });
     expect(node.replica.estimateRoundTripMs(2)).toBe(0);
   });
 
@@ -68,7 +68,7 @@ describe('a replica', () => {
       wait(200);
       const ping = node.sentMessages('ping').at(-1)!;
       wait(round % 2 === 0 ? 25 : 300);
-      node.receive(2, { ...ping, t: 'pong' });
+      node.receive(2, { ...ping, t: 'pong', status: IDLE_STATUS });
     }
     expect(node.replica.estimateRoundTripMs(2)).toBeGreaterThan(300);
   });

@@ -1,7 +1,12 @@
 import { type Millis, ROUND_TRIP_MAX_MS, SLOW_LINK_GAP_COUNT, SLOW_LINK_MEMORY_MS, SLOW_LINK_MS } from './timing';
 
-/** How many of the latest responses `baseMs` considers. */
-const BASE_SAMPLES = 16;
+/** `baseMs` is the minimum of the responses in this time. */
+const BASE_WINDOW_MS: Millis = 20_000;
+/** If this many responses in a row differ by less than STEADY_FACTOR, the link's speed has changed, and `baseMs` forgets earlier ones. */
+const STEADY_SAMPLES = 8;
+const STEADY_FACTOR = 1.1;
+/** Of the responses that arrive within this time, as after a lost packet, only the fastest counts. */
+const BURST_MS: Millis = 100;
 
 interface Estimate {
   /** The smoothed round-trip time. */
@@ -19,7 +24,9 @@ interface Estimate {
 export class RoundTrip {
   /** A moving average of all response times, including the late ones. It is high on a link that loses packets. */
   averageMs: Millis = 0;
-  private readonly samples: Millis[] = [];
+  /** The shortest recent response time. It is high only on a link that is always slow, and not on one that is lossy or congested. */
+  baseMs: Millis = 0;
+  private samples: { readonly at: Millis; ms: Millis }[] = [];
   private slowAt: Millis = Number.NEGATIVE_INFINITY;
   private estimate: Estimate | null = null;
   private respondedAt: Millis = Number.NEGATIVE_INFINITY;
@@ -33,11 +40,6 @@ export class RoundTrip {
   /** An estimated upper bound on the round-trip time, like TCP's retransmission timeout. It is 0 before the first response. */
   get timeoutMs(): Millis {
     return this.estimate === null ? 0 : Math.min(ROUND_TRIP_MAX_MS, this.estimate.ms + 4 * this.estimate.deviationMs);
-  }
-
-  /** The shortest of the latest response times. It is high only on a link that is always slow, and not on one that loses packets. */
-  get baseMs(): Millis {
-    return this.samples.length === 0 ? 0 : Math.min(...this.samples);
   }
 
   /** Reports whether the link has recently been slow or has lost packets. */
@@ -59,7 +61,7 @@ export class RoundTrip {
     }
     this.respondedAt = now;
     const ms = Math.max(0, now - startedAt - stalledMs);
-    if (this.samples.push(ms) > BASE_SAMPLES) this.samples.shift();
+    this.updateBase(now, ms);
     this.averageMs += (ms - this.averageMs) / 8;
     if (this.averageMs > SLOW_LINK_MS) this.slowAt = now;
     const wasHeldUp = this.estimateBeforeGap !== null && startedAt <= this.gapEndedAt;
@@ -69,6 +71,16 @@ export class RoundTrip {
     else if (this.gapCount < SLOW_LINK_GAP_COUNT) return;
     // If the same gap delayed several responses, use only the newest for the estimate, because it was delayed the least.
     this.estimate = smooth(wasHeldUp ? this.estimateBeforeGap : this.estimate, ms);
+  }
+
+  private updateBase(now: Millis, ms: Millis): void {
+    const last = this.samples.at(-1);
+    if (last !== undefined && now - last.at < BURST_MS) last.ms = Math.min(last.ms, ms);
+    else this.samples.push({ at: now, ms });
+    const latest = this.samples.slice(-STEADY_SAMPLES).map((sample) => sample.ms);
+    const isSteady = Math.max(...latest) < STEADY_FACTOR * Math.min(...latest);
+    this.samples = this.samples.slice(isSteady ? -STEADY_SAMPLES : 0).filter(({ at }) => now - at < BASE_WINDOW_MS);
+    this.baseMs = Math.min(...this.samples.map((sample) => sample.ms));
   }
 }
 

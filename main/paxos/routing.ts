@@ -60,8 +60,8 @@ export class Routing {
   private readonly reads = new Map<RequestId, Pick<QueuedCommand, 'sentAt' | 'retryMs'>>();
   /** Maps each relayed read to the node that is waiting for its read index. */
   private readonly relayedReads = new Map<RequestId, KioskId>();
-  /** The node to which commands were last sent. When it changes, everything is resent at once. */
-  private target: KioskId | null = null;
+  /** The node to which commands were last sent, with its ballot and role. When any of them changes, everything is resent at once. */
+  private route = '';
 
   constructor(
     private readonly core: Core,
@@ -199,8 +199,10 @@ export class Routing {
     if (this.commands.size === 0 && this.reads.size === 0) return;
     const self = this.core.config.self.kiosk;
     const target = this.work.isAccepting ? self : this.nextHop();
-    if (target !== this.target) {
-      this.target = target;
+    const status = target === null ? null : this.election.neighbour(target)?.status;
+    const route = `${target} ${status?.promised.round} ${status?.claims}`;
+    if (route !== this.route) {
+      this.route = route;
       this.unsent = [...this.commands.values()];
       for (const queued of [...this.unsent, ...this.reads.values()]) Object.assign(queued, UNSENT);
     }

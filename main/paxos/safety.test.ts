@@ -114,8 +114,9 @@ describe('choosing values, message by message', () => {
     expect(node.applied.at(-1)?.value).toEqual(batch('chosen'));
     expect(node.view.role).not.toBe('leader');
     const commitIndexes = [...node.sentMessages('commit'), ...node.sentMessages('accept')].map(({ chosen }) => chosen);
-    const leaderPings = node.sentMessages('ping').filter(({ status }) => status.claims && status.promised.round === myBallot.round);
-    expect([...commitIndexes, ...leaderPings.map(({ status }) => status.chosen)]).not.toContain(2);
+    const statuses = node.sentMessages('ping').flatMap(({ status }) => status ?? []);
+    const leaderStatuses = statuses.filter(({ claims, promised }) => claims && promised.round === myBallot.round);
+    expect([...commitIndexes, ...leaderStatuses.map(({ chosen }) => chosen)]).not.toContain(2);
   });
 
   it('S6: a leader that installs a snapshot steps down: a snapshot does not say in which ballots its slots were chosen', () => {
@@ -222,8 +223,8 @@ describe('choosing values, message by message', () => {
     const node = new TestReplica(1);
     const myBallot = node.becomeLeader();
     node.step({ type: 'read', id: 'stale' });
-    const { status, round } = node.sentMessages('ping').at(-1)!;
-    node.receive(2, { t: 'pong', round: round + 1_000, status: { ...status, claims: false, serves: false } });
+    const { round } = node.sentMessages('ping').at(-1)!;
+    node.receive(2, { t: 'pong', round: round + 1_000, status: { ...IDLE_STATUS, promised: myBallot } });
     expect(node.reads).toEqual([]);
     node.answerPings(myBallot);
     expect(node.reads).toEqual(['stale']);
@@ -284,8 +285,8 @@ describe('a leader', () => {
     const node = new TestReplica(1);
     const myBallot = node.becomeLeader();
     node.step({ type: 'connected', peer: peer(9) });
-    const { round, status } = node.sentMessages('ping').at(-1)!;
-    const higherStatus = { ...status, promised: ballot(50, 9), claims: false, serves: false };
+    const { round } = node.sentMessages('ping').at(-1)!;
+    const higherStatus = { ...IDLE_STATUS, promised: ballot(50, 9) };
     node.receive(9, { t: 'reject', ballot: myBallot, promised: ballot(50, 9) });
     node.receive(9, { t: 'ping', round: 1, status: higherStatus });
     node.receive(9, { t: 'pong', round, status: higherStatus });

@@ -15,7 +15,7 @@ import { assertRule } from './violation';
 
 const GRACE_MS = 3_000;
 const RESPONSE_MS = 1_500;
-/** A request at a follower takes two round trips, and an election up to this many. */
+/** It takes up to this many round trips to measure a link that has become slow, and to elect a leader over it. */
 const ELECTION_ROUND_TRIPS = 6;
 const FAULT_MS = 14_000;
 /** The default timeout of the command-line client. */
@@ -55,14 +55,13 @@ export function describeCell({ members, reserves, atLeader, faults }: Cell): str
 
 /**
  * Runs one cell. The seed decides which kiosk leads, which followers are sick, and when customers come.
- * @returns the site, after the faults have ended and it has come to rest
  * @throws Violation at the first broken rule
  */
-export function runGray(seed: number, cell = pickCell(seed), options: Pick<SiteOptions, 'trace' | 'rules'> = {}): Site {
+export function runGray(seed: number, cell = pickCell(seed), trace?: SiteOptions['trace']): void {
   const random = new Random(seed ^ 0x96a7);
   const keep = cell.reserves ? { keep: RESERVE_SIZE } : {};
   const site = new Site({
-    ...options,
+    trace,
     ...keep,
     seed,
     initialMembers: cell.members,
@@ -93,7 +92,6 @@ export function runGray(seed: number, cell = pickCell(seed), options: Pick<SiteO
 
   endGrayFaults(site);
   checkRecovery(site, healthy, sick);
-  return site;
 }
 
 function placeFaults(site: Site, random: Random, { atLeader, faults }: Cell): ReadonlyMap<KioskId, GrayFault> {

@@ -1,6 +1,6 @@
 import type { KioskId } from '../../shared/ballot';
+import type { FaultKind } from '../../shared/domain/faults';
 import { localized } from '../../shared/i18n/messages';
-import type { Fault } from '../paxos';
 import type { Line } from './lines';
 import type { Site } from './site';
 
@@ -13,7 +13,7 @@ export interface GrayFault {
   /** Whether the kiosk's votes still arrive at once, arrive late, or never arrive in time. */
   readonly votes: 'yes' | 'late' | 'no';
   /** What a healthy kiosk's status may say is wrong. It is empty if the fault need not show. */
-  readonly shownAs: readonly Fault['kind'][];
+  readonly shownAs: readonly FaultKind[];
   /** The round-trip time that the fault adds to the kiosk's links, if it does so steadily. */
   readonly roundTripMs?: number;
   /** Runs before any fault of the run begins. */
@@ -31,7 +31,7 @@ export const GRAY_FAULTS = {
   'disk is full': { votes: 'no', shownAs: ['silent'], start: (site, kiosk) => site.failDisk(kiosk) },
 
   '30 % loss': badLine({ loss: 0.3 }, 'late', []),
-  '56 kbit/s': badLine({ bytesPerMs: 7 }, 'late', []),
+  '56 kbit/s': { ...badLine({ bytesPerMs: 7 }, 'late', []), roundTripMs: 130 },
   '600 ms each way': { ...badLine({ delayMs: 600 }, 'late', ['link', 'silent']), roundTripMs: 1_200 },
   'MTU black hole': badLine({ bytesMax: 1_200 }, 'late', []),
   'hears nothing': cutLinks((site, kiosk, other) => site.cutOneWay(other, kiosk)),

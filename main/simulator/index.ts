@@ -1,5 +1,6 @@
 import { createProgram, runProgram, UsageError } from '../cli/command';
 import { createIntegerParser } from '../cli/options';
+import { CELLS, describeCell, pickCell, runGray } from './gray';
 import { runRandomSimulation } from './run';
 import { shrink } from './shrink';
 
@@ -12,6 +13,7 @@ interface Options {
   readonly runs?: number;
   readonly minutes?: number;
   readonly reserves?: true;
+  readonly gray?: true;
   readonly trace?: true;
   readonly shrink?: true;
 }
@@ -65,6 +67,26 @@ function simulate(options: Options): number {
   return 0;
 }
 
+/** Runs one cell after the other, by default each once. It goes on after a failure, in order to count the cells that fail. */
+function simulateGray({ seed: firstSeed, runs, minutes }: Options): number {
+  const isSingleRun = firstSeed !== undefined && runs === undefined && minutes === undefined;
+  const start = firstSeed ?? Math.floor(Math.random() * 2 ** 40);
+  const end = start + (isSingleRun ? 1 : (runs ?? (minutes === undefined ? CELLS.length : Number.POSITIVE_INFINITY)));
+  const deadline = performance.now() + (minutes ?? Number.POSITIVE_INFINITY) * 60_000;
+  const print = (line: string) => process.stdout.write(`${line}\n`);
+  let [seed, failureCount] = [start, 0];
+  for (; seed < end && performance.now() < deadline; seed += 1) {
+    try {
+      runGray(seed, pickCell(seed), isSingleRun ? print : undefined);
+    } catch (error) {
+      failureCount += 1;
+      print(`${describeCell(pickCell(seed))}: ${(error as Error).message}\nreplay: npm run simulate -- --gray --seed ${seed}`);
+    }
+  }
+  print(`${seed - start} runs from seed ${start}, of ${CELLS.length} cells: ${failureCount} broke a rule`);
+  return failureCount === 0 ? 0 : 1;
+}
+
 function pickSiteSize(seed: number): number {
   return [3, 5, 4, 3, 1, 5, 2, 7][seed % 8]!;
 }
@@ -83,10 +105,11 @@ const program = createProgram('npm run simulate --')
   )
   .option('--minutes <n>', 'run random seeds for this long', createIntegerParser('--minutes', 0))
   .option('--reserves', 'the kiosks keep reserves, and sell from them while they are cut off')
+  .option('--gray', 'combine faults that stay on, and check that healthy kiosks serve their customers meanwhile (default: every combination)')
   .option('--trace', 'print the trace of every run')
   .option('--shrink', "with a failing --seed: leave out each kind of fault that isn't needed to break the same rule, and print the rest")
   .action((options: Options) => {
-    process.exitCode = simulate(options);
+    process.exitCode = options.gray ? simulateGray(options) : simulate(options);
   });
 
 void runProgram(program);

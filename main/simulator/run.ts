@@ -10,6 +10,7 @@ import { randomBuy, randomRequest } from './requests';
 import { addOfflineCustomer, checkManyEvents, checkReserves, cutPowerAfterSettles, injectReserveFaults, RESERVE_SIZES } from './reserveRun';
 import { checkRoster } from './rosterRun';
 import { type ClientRequest, Site } from './site';
+import { assertRule } from './violation';
 
 /** The simulated duration of the phase with faults, and the time that the site is given to converge afterwards. */
 const SAFETY_MS = 15_000;
@@ -104,6 +105,7 @@ export function runRandomSimulation(options: RunOptions): RunResult {
   if (options.reserves && survivors.length >= 3 && random.chance(0.1)) checkFlapping(site, random, random.pick(FLAP_PATTERNS), FLAPPING_MS);
   if (random.chance(0.15)) recover(site, random, ids, survivors);
   checkIdle(site);
+  for (const id of survivors) checkOnline(site, id);
   if (options.reserves) checkManyEvents(site, random);
   if (random.chance(0.5)) checkRoster(site, random, faults);
   return {
@@ -243,6 +245,11 @@ function recover(site: Site, random: Random, ids: readonly number[], survivors: 
       throw new Error(`liveness: kiosk ${id} was not added to the recovered site`);
   }
   checkSellsEverywhere(site, ids);
+}
+
+function checkOnline(site: Site, id: number): void {
+  const { canPropose, isStalled } = site.view(id);
+  assertRule(!canPropose || !isStalled, 'liveness', `kiosk ${id} of an idle site takes the log for stalled`);
 }
 
 function checkSellsEverywhere(site: Site, ids: readonly number[]): void {

@@ -1,6 +1,7 @@
 import type { PrinterSummary } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
+import type { Fault } from '../../shared/domain/faults';
 import { type KioskSpec, pickVenueSettings, type VenueSettings } from '../../shared/domain/site';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { DISK_STALL_MS, type Engine } from '../engine';
@@ -67,7 +68,7 @@ export class Status {
   onStep(): void {
     const { engine, feed } = this.deps;
     if (engine.canPropose) this.startingUntil = 0;
-    const mode = engine.canPropose ? 'online' : engine.escrow.isSellingOffline ? 'offline' : 'waiting';
+    const mode = engine.isOnline ? 'online' : engine.escrow.isSellingOffline ? 'offline' : 'waiting';
     if (mode === this.mode) feed.scheduleUpdate();
     else {
       this.announce();
@@ -192,6 +193,10 @@ export class Status {
 /** Returns the site's currency, time zone and place: from the log, or from the site file until this kiosk has the log. */
 export function getVenueSettings({ engine, files }: Pick<StatusDeps, 'engine' | 'files'>): VenueSettings {
   return engine.tickets.venueSettings ?? pickVenueSettings(files.site);
+}
+
+export function describeFault({ kiosk, kind }: Fault): LocalizedMessage {
+  return localized('fault', kiosk, kind);
 }
 
 /** Returns a warning if the site file and the log disagree on currency, time zone or place, and otherwise null. */

@@ -80,7 +80,7 @@ export function classifyConnection(
 ): ConnectionState {
   const { replica, self, problem, isStarting, reportedRemovedFrom } = sources;
   if (problem !== null) return 'cut_off';
-  if (replica.canPropose && replica.role !== 'removed') return 'selling';
+  if (replica.canPropose && !replica.isStalled && replica.role !== 'removed') return 'selling';
   // A removal or a disagreement among the initial members is shown immediately, even during startup.
   const isCertain = replica.role === 'removed' || reportedRemovedFrom !== null || replica.bootstrap?.kind === 'disagreement';
   if (isStarting && !isCertain) return 'starting';
@@ -90,14 +90,17 @@ export function classifyConnection(
 
 function explainNotSelling({ replica, problem, reportedRemovedFrom, linkError }: ViewSources, reached: readonly number[]): NotSelling {
   if (problem !== null) return { kind: 'problem', said: problem };
-  const isCutOff = !replica.reachesMajority && replica.bootstrap?.kind !== 'disagreement';
+  const isCutOff = !replica.reachesMajority && !replica.canPropose && replica.bootstrap?.kind !== 'disagreement';
   if (linkError !== null && isCutOff) return { kind: 'linkError', said: linkError };
   const removedFrom = reportedRemovedFrom ?? replica.removedFrom;
   // Check for removal before bootstrap. Otherwise a new machine with a removed kiosk's id would claim to be waiting for the site to open.
   if (removedFrom !== null && replica.bootstrap?.kind !== 'disagreement') return { kind: 'removed', slot: removedFrom };
   if (replica.bootstrap !== null) return replica.bootstrap;
   if (replica.catchUpProgress !== null) return { kind: 'fetching', have: replica.catchUpProgress.done, of: replica.catchUpProgress.total };
-  return { kind: replica.reachesMajority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
+  const { faults, canPropose, reachesMajority, isStalled } = replica;
+  // An election that a half-broken member holds up counts as a stall, because the member is what the operator has to know about.
+  if (canPropose || (isStalled && reachesMajority && faults.some(({ kind }) => kind !== 'silent'))) return { kind: 'stalled', faults };
+  return { kind: reachesMajority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
 }
 
 function listKiosks({ replica, addresses, keyring, roster, reports, msSinceHeard, self }: ViewSources): readonly KioskSummary[] {
@@ -124,6 +127,7 @@ function listKiosks({ replica, addresses, keyring, roster, reports, msSinceHeard
         ? replica.peers.filter(({ isReachable }) => isReachable).map((other) => other.kiosk)
         : (reachedPeer?.reaches ?? null),
       report: reports.get(kiosk),
+      fault: replica.faults.find((fault) => fault.kiosk === kiosk)?.kind ?? null,
       enrolment: by === null ? null : { by, clerk, at },
       enrolledKiosks: listEnrolledBy([kiosk], keyring, addresses, self.id),
       isJoining: roster.isJoining(kiosk) && keyring.trustLevel(kiosk) === 'pinned',

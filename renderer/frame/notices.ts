@@ -150,12 +150,9 @@ function createOfflineNotice(view: KioskView): Notice {
   const { working, workingText, usedUp, usedUpText } = messages.reserve;
   const [title, text] = countLocalStock(view) > 0 ? [working, workingText] : [usedUp, usedUpText];
   // Prefer a specific message about why the kiosk is offline, because the operator may be able to fix the cause.
-  return {
-    id: 'offline',
-    kind: 'waiting',
-    title,
-    text: view.notSellingCause !== null && 'said' in view.notSellingCause ? messages.formatMessage(view.notSellingCause.said) : text,
-  };
+  const cause = view.notSellingCause;
+  const isSpecific = cause !== null && ('said' in cause || cause.kind === 'stalled');
+  return { id: 'offline', kind: 'waiting', title, text: isSpecific ? messages.notSelling(cause, view.kiosk.id) : text };
 }
 
 /** Returns a notice about sales that can't be printed now. While offline, a kiosk can print only the sales that it makes offline. */

@@ -1,4 +1,4 @@
-import { Crown, Link2, Link2Off, Plus, Printer, ScrollText } from 'lucide-react';
+import { Crown, Link2, Link2Off, Plus, Printer, ScrollText, Snail } from 'lucide-react';
 import { isPrinterUsable, type PrinterSummary } from '../../shared/api/printing';
 import type { KioskSummary } from '../../shared/api/service';
 import { isMember, isOnline } from '../../shared/readiness/members';
@@ -137,6 +137,12 @@ function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'succ
         <li className={kiosk.lag > 0 ? 'kiosk-card-warning' : ''}>
           <ScrollText aria-hidden="true" />
           {messages.kiosks.lag(kiosk.lag)}
+        </li>
+      )}
+      {(kiosk.fault === 'disk' || kiosk.fault === 'link' || kiosk.fault === 'processor') && (
+        <li className="kiosk-card-warning">
+          <Snail aria-hidden="true" />
+          {messages.ready.slow[kiosk.fault].what}
         </li>
       )}
       <PrinterStatus kiosk={kiosk} />

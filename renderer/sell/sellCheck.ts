@@ -71,8 +71,9 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
   if (sale.kind === 'selling' || sale.kind === 'checking') return sale.kind;
   if (sale.kind === 'cancelling') return 'checking';
   const status = sellingStatus(view);
-  // Selling stays enabled during a leader election, because the sale just waits for the new leader.
-  if (status !== 'selling' && status !== 'offline' && view.notSellingCause?.kind !== 'electing') return status;
+  // Selling stays enabled during a leader election and while the others are slow, because the sale may still succeed.
+  const maySucceed = view.notSellingCause?.kind === 'electing' || view.notSellingCause?.kind === 'stalled';
+  if (status !== 'selling' && status !== 'offline' && !maySucceed) return status;
   // Until the first clerk is set up, anybody may sell, and no shift is needed.
   if (session.state !== 'set_up') {
     if (session.clerk?.permissions.includes('sell') !== true) return 'not_permitted';

@@ -2,7 +2,7 @@ import type { CommandView } from './log';
 import type { ProgressResponse, Response } from './responses';
 
 /** An action counts as delayed if the clerk has not seen its outcome within this time. */
-export const DELAY_THRESHOLD_MS = 2_000;
+export const DELAY_THRESHOLD_MS = 1_300;
 
 /** A clerk's state-changing request whose outcome the clerk has not seen yet. */
 export interface ActionView {

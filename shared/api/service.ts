@@ -4,6 +4,7 @@ import type { BackupState } from '../commands/backups';
 import type { AppliedRefusalReason } from '../commands/results';
 import type { Role } from '../commands/status';
 import type { EventState } from '../domain/events';
+import type { FaultKind } from '../domain/faults';
 import type { PaymentDetails } from '../domain/payment';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
 import type { ReplacementView, SoldItem } from '../domain/sales';
@@ -47,6 +48,8 @@ export interface KioskSummary {
   readonly reachablePeers: readonly KioskId[] | null;
   /** The kiosk's latest status report, which is kept after it disconnects. It is null if none has arrived since the local kiosk started. */
   readonly report: KioskReport | null;
+  /** What is wrong with the kiosk, or null if it works well or is no member. */
+  readonly fault: FaultKind | null;
   /** How the kiosk was enrolled, or null if it is the kiosk that created or restored the site. */
   readonly enrolment: {
     /** The kiosk that performed the enrolment. */

@@ -34,7 +34,7 @@ export interface StatusResponse {
   readonly committed: Slot;
   readonly members: readonly KioskId[];
   readonly connected: readonly KioskId[];
-  /** True if this kiosk can reach a majority of the members. */
+  /** True if this kiosk reaches a majority of the members, and they vote in time. */
   readonly majority: boolean;
   readonly pid: number;
   /** For example `node 20.20.2` or `electron 45.4.1`. */
@@ -46,7 +46,7 @@ export interface StatusResponse {
   readonly notSelling: string | null;
   /** Members that have lost their data. They have no vote until they are readmitted with `change readmit`. */
   readonly lost: readonly KioskId[];
-  /** Descriptions of problems that the operator should correct. */
+  /** Descriptions of problems that the operator should correct, including each member that is dead or half broken. */
   readonly warnings: readonly string[];
   /** The reserves according to this kiosk's log; absent if there are none. */
   readonly reserves?: readonly ReserveView[];

@@ -40,7 +40,10 @@ export const KIOSK_CHECKS = {
     if (isClockInDoubt) return badFinding(clock.inDoubt, clock.remedy);
     return site.kiosks.filter(isOnline).length > 1 || clockOffMs !== 0 ? checkClock(clockOffMs, texts) : goodFinding(clock.onlyKiosk);
   }),
-  disk: withReport(({ disk }, _facts, texts) => (disk === null ? null : checkDisk(disk, texts))),
+  disk: withReport(({ disk }, { kiosk }, texts) => {
+    const finding = disk === null ? null : checkDisk(disk, texts);
+    return kiosk.fault === 'disk' && finding?.state !== 'bad' ? { state: 'warning', ...texts.ready.slow.disk } : finding;
+  }),
   printer: withReport(({ printer }, _facts, texts) => checkPrinter(printer, texts)),
   reserve: withReport(checkReserve),
   backup: withReport(checkBackup),
@@ -76,7 +79,10 @@ export function checkPrinter(printer: PrinterSummary | null, { ready, print }: R
 export function checkCanSell({ kiosk, kiosks, notSellingCause }: SiteFacts, { ready: { sales }, notSelling }: ReadinessTexts): Finding {
   const members = kiosks.filter(isMember);
   if (notSellingCause === null) return goodFinding(sales.good(members.filter(isOnline).length, members.length));
-  return badFinding(sales.stopped, 'said' in notSellingCause ? notSelling(notSellingCause, kiosk.id) : sales.remedy);
+  return badFinding(
+    sales.stopped,
+    'said' in notSellingCause || notSellingCause.kind === 'stalled' ? notSelling(notSellingCause, kiosk.id) : sales.remedy,
+  );
 }
 
 /**
@@ -114,7 +120,7 @@ function getBackupAgeMs({ backup, clockOffMs }: KioskReport, now: number): numbe
   return lastGoodAt === null ? null : Math.abs(now + clockOffMs - lastGoodAt);
 }
 
-function checkLinks({ site, kiosk }: KioskFacts, { ready: { links } }: ReadinessTexts): Finding {
+function checkLinks({ site, kiosk }: KioskFacts, { ready: { links, slow } }: ReadinessTexts): Finding {
   if (kiosk.stolen !== null && isMember(kiosk)) return badFinding(links.stolen, links.stolenRemedy);
   if (!isOnline(kiosk))
     return badFinding(
@@ -132,6 +138,7 @@ function checkLinks({ site, kiosk }: KioskFacts, { ready: { links } }: Readiness
   if (running.length === 0) return badFinding(links.none, links.missingRemedy);
   if (!isCaughtUp(kiosk)) return warningFinding(links.behind, links.behindRemedy);
   if (kiosk.report?.isSelling === false && site.notSellingCause === null) return badFinding(links.notSelling, links.notSellingRemedy);
+  if (kiosk.fault === 'link' || kiosk.fault === 'processor') return { state: 'warning', ...slow[kiosk.fault] };
   return goodFinding(links.good(formatIds(running)));
 }
 

@@ -28,6 +28,7 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
       report: report === null ? null : { ...GOOD_REPORT, ...report },
       enrolment: null,
       enrolledKiosks: [],
+      fault: null,
       isJoining: false,
       stolen: null,
       ...differences,

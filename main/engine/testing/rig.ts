@@ -27,6 +27,7 @@ export class EscrowRig {
   readonly replica = {
     canPropose: false,
     isElecting: false,
+    isStalled: false,
     clusterTime: 0,
     isPending: (id: string) => this.proposed.some(({ requestId }) => requestId === id),
     view: () => ({ pending: this.pending, peers: [] }),
@@ -95,8 +96,11 @@ export class EscrowRig {
     return this.step({ type: 'propose', command });
   }
 
+  /** Lets time pass. The log stalls if the kiosk has had no leader and no election for half a second. */
   wait(ms: number): void {
+    const { replica } = this;
     this.now += ms;
+    replica.isStalled = !replica.canPropose && !replica.isElecting && (replica.isStalled || ms >= 500);
     this.step({ type: 'tick' });
   }
 

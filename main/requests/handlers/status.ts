@@ -3,6 +3,7 @@ import { pickVenueSettings } from '../../../shared/domain/site';
 import * as texts from '../../../shared/i18n/en';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { listLocalChecks } from '../../../shared/readiness/readiness';
+import { describeFault } from '../../status/status';
 import type { HandlerDeps } from './handler';
 
 /** Returns this kiosk's local view of its status. It contacts no other kiosk, so it also works without a majority. */
@@ -23,14 +24,14 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     committed: replica.commitIndex,
     members: replica.members.map(({ kiosk }) => kiosk),
     connected: problem === null ? [...replica.connectedPeers].sort((a, b) => a - b) : [],
-    majority: problem === null && replica.reachesMajority,
+    majority: problem === null && replica.reachesMajority && !replica.isStalled,
     pid: process.pid,
     runtime: view.runtime,
     version: view.appVersion,
     problem,
     notSelling: reason,
     lost: kiosks.filter(({ membership }) => membership === 'lost').map(({ id }) => id),
-    warnings: warnings.map(toEnglish),
+    warnings: [...warnings, ...(problem === null ? replica.faults.map(describeFault) : [])].map(toEnglish),
     ...(reserves.length === 0 ? {} : { reserves }),
     ...(reserve === null ? {} : { reserve }),
     ...(request.checks ? { checks: listLocalChecks(view, Date.now() - view.clockOffMs, texts) } : {}),

@@ -43,6 +43,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
   it('S19: a request that left a kiosk before its crash is pending after the restart, until the log answers', () => {
     const site = openSite(seed);
     const [leader, kiosk] = leaderFirst(site);
+    waitUntil(site, () => site.view(kiosk).canPropose);
     site.cutOneWay(leader, kiosk);
     const sale = site.buy(kiosk, 2, 'in-flight');
     site.run(12);

@@ -19,6 +19,7 @@ function kiosk(id: number, fields: Partial<KioskSummary> = {}): KioskSummary {
     membership: 'member',
     isSelf: id === 1,
     commitIndex: 10,
+    fault: null,
     isJoining: false,
     stolen: null,
     ...fields,

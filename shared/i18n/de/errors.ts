@@ -1,5 +1,6 @@
 // The messages that a kiosk sends to people: refusals, errors and warnings.
 
+import type { FaultKind } from '../../domain/faults';
 import { formatPlainAmount } from '../../domain/money';
 import type { Catalogue } from '../catalogue';
 import type { ZonedTime } from '../en/errors';
@@ -68,6 +69,18 @@ function joinNames(names: readonly string[], more: number): string {
   return more <= 0 ? names.join(', ') : `${names.join(', ')} und ${more} weitere`;
 }
 
+const FAULTS: Record<FaultKind, { readonly what: string; readonly remedy: string }> = {
+  silent: { what: 'antwortet nicht', remedy: 'ihn starten oder sein Netzwerkkabel prüfen' },
+  suspended: { what: 'stimmt nicht mehr mit ab', remedy: 'sein Bildschirm nennt den Grund und was zu tun ist' },
+  disk: { what: 'hat eine Festplatte, die langsam ist oder hängt', remedy: 'das Gerät neu starten, und es ersetzen, wenn es so bleibt' },
+  processor: { what: 'hat einen überlasteten Prozessor', remedy: 'andere Programme auf diesem Gerät schließen' },
+  link: {
+    what: 'hat eine Verbindung zu diesem Kiosk, die langsam ist oder Pakete verliert',
+    remedy: 'Netzwerkkabel oder WLAN beider prüfen',
+  },
+  behind: { what: 'holt den Stand der anderen auf', remedy: 'ihn eingeschaltet lassen' },
+};
+
 export function notSelling(cause: NotSelling, kiosk: number): string {
   switch (cause.kind) {
     case 'problem':
@@ -88,6 +101,11 @@ export function notSelling(cause: NotSelling, kiosk: number): string {
       return `dieser Kiosk erreicht ${cause.reached} von ${cause.members} Mitgliedern, zum Verkaufen ist eine Mehrheit nötig; die anderen starten oder das Netzwerk prüfen`;
     case 'electing':
       return `dieser Kiosk erreicht ${cause.reached} von ${cause.members} Mitgliedern; sie wählen gerade einen Hauptkiosk`;
+    case 'stalled':
+      return [
+        'zu wenige Kioske antworten rechtzeitig',
+        ...cause.faults.map(({ kiosk, kind }) => `Kiosk ${kiosk} ${FAULTS[kind].what}`),
+      ].join('; ');
   }
 }
 
@@ -127,6 +145,7 @@ export const errors: Catalogue['errors'] = {
     `die Kioske halten keinen Vorrat für ${events}, weil jede Kategorie ein Kontingent hat, das ein getrennter Kiosk nicht zählen kann; entfernen Sie eines, um ohne Netz zu verkaufen`,
   reserve_full: (max, events) =>
     `ein Kiosk hält insgesamt höchstens ${max} Tickets, zuerst für die nächsten Veranstaltungen, und daher weniger oder keine für ${events}; verringern Sie die Vorräte`,
+  fault: (kiosk, kind) => `Kiosk ${kiosk} ${FAULTS[kind].what}; ${FAULTS[kind].remedy}`,
   link_missing: (kiosk) =>
     `Kiosk ${kiosk} läuft, hat aber keine Verbindung zu diesem Kiosk, sodass ein weiterer Ausfall den Verkauf stoppen kann; prüfen Sie beide Adressen und Firewalls`,
   ledger_gone: () => 'dieser Kiosk hat einen Vorrat, aber sein Vorratsbuch fehlt: er hat vielleicht Tickets verkauft, die er vergessen hat',

@@ -51,6 +51,11 @@ export const ready: Catalogue['ready'] = {
     notSelling: 'Verbunden, verkauft aber nicht',
     notSellingRemedy: 'Gehen Sie zu diesem Kiosk. Sein Bildschirm nennt den Grund und was zu tun ist.',
   },
+  slow: {
+    disk: { what: 'Langsame Festplatte', remedy: 'Starten Sie dieses Gerät neu. Bleibt die Festplatte langsam, ersetzen Sie den Kiosk.' },
+    link: { what: 'Langsame Verbindung', remedy: 'Prüfen Sie Netzwerkkabel oder WLAN, an jenem Kiosk und an diesem.' },
+    processor: { what: 'Überlastet', remedy: 'Schließen Sie auf diesem Gerät andere Programme.' },
+  },
   version: {
     older: (version, newest) => `${version}, aber ein anderer Kiosk hat ${newest}`,
     remedy: 'Installieren Sie dort die neuere Version, sobald er ausgeschaltet werden darf.',

@@ -1,6 +1,7 @@
 // The English texts of refusals, errors and warnings. Use the functions in `../messages.ts` to create a message. The message types must be
 // declared here because they are recursive: a message's code is a key of `errors`, and some entries of `errors` take a message.
 
+import type { Fault, FaultKind } from '../../domain/faults';
 import { formatPlainAmount } from '../../domain/money';
 
 export type MessageCode = keyof typeof errors;
@@ -31,7 +32,9 @@ export type NotSelling =
   /** The kiosk is downloading a snapshot. `have` is the amount received so far, and `of` is the total. */
   | { readonly kind: 'fetching'; readonly have: number; readonly of: number }
   | { readonly kind: 'no_majority'; readonly reached: number; readonly members: number }
-  | { readonly kind: 'electing'; readonly reached: number; readonly members: number };
+  | { readonly kind: 'electing'; readonly reached: number; readonly members: number }
+  /** The kiosk reaches enough members, but they don't vote in time. */
+  | { readonly kind: 'stalled'; readonly faults: readonly Fault[] };
 
 /** A time in ms since 1970, and the time zone in which to show it. */
 export type ZonedTime = { readonly at: number; readonly timeZone: string };
@@ -112,6 +115,15 @@ const PERMITTED_ACTIONS = {
  * a command, `windowErrors.ts` overrides it for the window. A parameter named `detail` is untranslated text from the operating system, a
  * print spooler or a library.
  */
+const FAULTS: Record<FaultKind, { readonly what: string; readonly remedy: string }> = {
+  silent: { what: 'does not answer', remedy: 'start it, or check its network cable' },
+  suspended: { what: 'has stopped voting', remedy: 'its screen says why, and what to do' },
+  disk: { what: 'has a disk that is slow or hangs', remedy: 'restart that computer, and replace it if this goes on' },
+  processor: { what: 'has an overloaded processor', remedy: 'close other programs on that computer' },
+  link: { what: 'has a link to this kiosk that is slow or loses packets', remedy: 'check the network cables or the Wi-Fi of both' },
+  behind: { what: 'is catching up with the others', remedy: 'leave it on' },
+};
+
 export const errors = {
   // Messages about reserves and offline sales.
   lent: () => 'reserves have to come back first; the kiosk tries again by itself',
@@ -146,6 +158,7 @@ export const errors = {
     `kiosks keep no reserve of ${events}, because every category has a quota and an offline kiosk can't count it; remove a quota to sell offline`,
   reserve_full: (max: number, events: string) =>
     `a kiosk keeps at most ${max} tickets in all, for the next events first, so it keeps fewer or none of ${events}; lower the numbers to keep`,
+  fault: (kiosk: number, kind: FaultKind) => `kiosk ${kiosk} ${FAULTS[kind].what}; ${FAULTS[kind].remedy}`,
   link_missing: (kiosk: number) =>
     `kiosk ${kiosk} is running, but has no link with this kiosk, so one more failure may stop sales; check both addresses and firewalls`,
   ledger_gone: () => 'this kiosk has a reserve, but its ledger is gone: it may have sold tickets that it has forgotten',
@@ -549,5 +562,7 @@ export function notSelling(why: NotSelling, kiosk: number): string {
       return `this kiosk reaches ${why.reached} of ${why.members} members, but needs a majority to sell; start the others or check the network`;
     case 'electing':
       return `this kiosk reaches ${why.reached} of ${why.members} members; they are electing a leader`;
+    case 'stalled':
+      return ['too few kiosks answer in time', ...why.faults.map(({ kiosk, kind }) => `kiosk ${kiosk} ${FAULTS[kind].what}`)].join('; ');
   }
 }

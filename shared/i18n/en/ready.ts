@@ -50,6 +50,11 @@ export const ready = {
     notSelling: 'Linked, but not selling',
     notSellingRemedy: 'Go to that kiosk. Its screen says why, and what to do.',
   },
+  slow: {
+    disk: { what: 'Slow disk', remedy: 'Restart that computer. If the disk stays slow, replace the kiosk.' },
+    link: { what: 'Slow link', remedy: 'Check the network cables or the Wi-Fi, at that kiosk and at this one.' },
+    processor: { what: 'Overloaded', remedy: 'Close other programs on that computer.' },
+  },
   version: {
     older: (version: string, newest: string) => `${version}, but another kiosk has ${newest}`,
     remedy: 'Install the newer version on it while it can be switched off.',

@@ -1,0 +1,160 @@
+import { describe, expect, it } from 'vitest';
+import { localized } from '../../shared/i18n/messages';
+import { NO_FAULTS } from './faults';
+import { CELLS, type Cell, describeCell, pickCell, runGray } from './gray';
+import { fillLog, type GrayFaultName } from './grayFaults';
+import { checkIdle } from './idle';
+import { awaitResult, leaderFirst, openSite, SEEDS, sell, waitUntil } from './scenarios/harness';
+import { type ClientRequest, Site } from './site';
+
+/** The suite runs every this many-th cell. The number is prime, so the cells differ in every dimension. `--gray` runs them all. */
+const CELL_STRIDE = 47;
+
+describe('while faults last, healthy kiosks serve their customers in time', () => {
+  const withSecond = (fault: GrayFaultName): Cell[] => [
+    { members: 3, reserves: true, atLeader: true, faults: [fault] },
+    { members: 3, reserves: true, atLeader: true, faults: [fault, 'dead'] },
+    { members: 3, reserves: false, atLeader: false, faults: [fault, 'dead'] },
+    { members: 3, reserves: true, atLeader: true, faults: [fault, fault] },
+  ];
+  const commonFaults = ['fsync hangs', 'fsync takes 3 s', 'fsync takes 0.7 s', '30 % loss', '56 kbit/s', 'clock ten years behind'] as const;
+  it.each(commonFaults.flatMap(withSecond).map((cell) => [describeCell(cell), cell] as const))('%s', (_, cell) => void runGray(1, cell));
+
+  const seeds = Array.from({ length: Math.ceil(CELLS.length / CELL_STRIDE) }, (_, index) => index * CELL_STRIDE);
+  it.each(seeds.map((seed) => [seed, describeCell(pickCell(seed))] as const))('seed %i: %s', (seed) => void runGray(seed));
+});
+
+function openSiteWithReserves(seed: number, options: Parameters<typeof openSite>[1] = {}): Site {
+  const site = openSite(seed, { keep: 10, capacity: 10_000, batchesInFlight: 2, ...options });
+  checkIdle(site);
+  return site;
+}
+
+/** Sells at each of the kiosks every `intervalMs`, and returns the requests. */
+function sellFor(site: Site, kiosks: readonly number[], ms: number, intervalMs = 500): ClientRequest[] {
+  const sales: ClientRequest[] = [];
+  for (const end = site.now + ms; site.now < end; site.run(intervalMs)) sales.push(...kiosks.map((kiosk) => site.buy(kiosk)));
+  return sales;
+}
+
+function expectSoldOnline(site: Site, sales: readonly ClientRequest[]): void {
+  waitUntil(site, () => sales.every(({ result }) => result !== null), 60_000);
+  expect(sales.filter(({ result, failure }) => !result!.ok || 'unreported' in result! || failure !== undefined)).toEqual([]);
+}
+
+describe.each(SEEDS.slice(0, 3))('a kiosk whose commands commit stays online, seed %i', (seed) => {
+  it.each([
+    { delayMin: 600, delayMax: 600 },
+    { delayMin: 250, delayMax: 550 },
+  ])('if all links take $delayMin to $delayMax ms each way', (delays) => {
+    const site = openSiteWithReserves(seed);
+    site.faults = { ...NO_FAULTS, ...delays };
+    site.run(25_000);
+    expectSoldOnline(site, sellFor(site, [1, 2, 3], 10_000));
+  });
+
+  it('if its own command waits for seconds in a long queue', () => {
+    const site = openSiteWithReserves(seed, { faults: { ...NO_FAULTS, syncMin: 200, syncMax: 200 }, batchesInFlight: 1 });
+    const [leader, ...followers] = leaderFirst(site);
+    const startedAt = site.now;
+    // The window of slots bounds the throughput, and each command is so large that few fit into a slot.
+    const items = Array.from({ length: 20 }, () => ({ event: 'demo', category: 'adult', n: 1 }));
+    const sales = Array.from({ length: 4_000 }, () => site.submit(leader, { op: 'buy', items, hold: 'none' }));
+    const lastSales = followers.map((kiosk) => site.buy(kiosk));
+    expectSoldOnline(site, lastSales);
+    expect(site.now - startedAt).toBeGreaterThan(1_500);
+    expect(sales.filter(({ failure }) => failure !== undefined)).toEqual([]);
+    expect(site.leader()).toBe(leader);
+  });
+
+  it('while it waits for a recall from a kiosk whose disk hangs', () => {
+    const site = openSiteWithReserves(seed, { capacity: 100 });
+    const [, buyer, sick] = leaderFirst(site);
+    site.hangDisk(sick, 60_000);
+    const purchase = site.buy(buyer, 95);
+    waitUntil(site, () => purchase.result !== null || site.view(buyer).isStalled);
+    expect(purchase).toMatchObject({ result: { reason: 'not_enough' } });
+  });
+
+  it('if its majority needs a disk that takes 0.7 s', () => {
+    const site = openSiteWithReserves(seed);
+    const [leader, slow, dead] = leaderFirst(site);
+    site.crash(dead);
+    site.slowDisk(slow, 700);
+    expectSoldOnline(site, sellFor(site, [leader], 10_000, 300));
+  });
+
+  it.each([1, 3])('if all %i disks take 1.5 s from the start', (initialMembers) => {
+    const faults = { ...NO_FAULTS, syncMin: 1_500, syncMax: 1_500 };
+    const site = new Site({ seed, initialMembers, keep: 10, faults });
+    const leader = site.awaitLeader(30_000);
+    site.run(20_000);
+    const { ballot } = site.view(leader);
+    expectSoldOnline(site, sellFor(site, [...site.kiosks.keys()], 10_000));
+    expect(site.view(leader).ballot).toEqual(ballot);
+  });
+});
+
+describe.each(SEEDS.slice(0, 3))('the leadership, seed %i', (seed) => {
+  it.each<[string, (site: Site, kiosk: number) => void]>([
+    ['a disk that takes 0.7 s', (site, kiosk) => site.slowDisk(kiosk, 700)],
+    ['a link that takes 100 ms each way', (site, kiosk) => site.lines.set(kiosk, { delayMs: 100 })],
+    ['a link that loses packets', (site, kiosk) => site.lines.set(kiosk, { loss: 0.3 })],
+  ])('leaves a kiosk with %s, which the others name, and does not come back', (_, makeSick) => {
+    const site = openSite(seed);
+    const [sick, ...others] = leaderFirst(site);
+    makeSick(site, sick);
+    sellFor(site, others, 5_000);
+    const leader = site.leader()!;
+    const { ballot, faults } = site.view(leader);
+    expect(others).toContain(leader);
+    sellFor(site, others, 20_000);
+    expect(site.view(leader).ballot).toEqual(ballot);
+    expect(faults.filter(({ kiosk }) => kiosk !== sick)).toEqual([]);
+  });
+
+  it('stays after one slow write, and the disk is not blamed for long', () => {
+    const site = openSite(seed);
+    const [leader] = leaderFirst(site);
+    checkIdle(site);
+    site.hangDisk(leader, 800);
+    sell(site, leader);
+    checkIdle(site);
+    expect(site.view(leader)).toMatchObject({ role: 'leader', faults: [] });
+  });
+
+  it('does not go to a kiosk that is far behind, even if it has the lowest id', () => {
+    const site = openSite(seed, { keptSlots: 1_000 });
+    awaitResult(site, site.changeMembership(1, 'leader', 2));
+    site.crash(1);
+    fillLog(site, 2);
+    site.lines.set(1, { bytesPerMs: 125 });
+    site.start(1);
+    site.run(100);
+    site.crash(2);
+    expect(awaitResult(site, site.buy(3), 700)).toMatchObject({ ok: true });
+    expect(site.leader()).toBe(3);
+  });
+});
+
+it('a thousand reads at once cost a few heartbeat rounds', () => {
+  const site = openSite(1);
+  checkIdle(site);
+  const pingCount = site.messageCounts.get('ping')!;
+  const reads = Array.from({ length: 1_000 }, (_, index) => site.read(1 + (index % 3)));
+  site.run(50);
+  expect(reads.filter(({ confirmed }) => !confirmed)).toEqual([]);
+  expect(site.messageCounts.get('ping')! - pingCount).toBeLessThan(30);
+});
+
+it('a kiosk that must not sell does not go offline when the log stalls', () => {
+  const site = openSiteWithReserves(1);
+  const [leader, sick, dead] = leaderFirst(site);
+  site.crash(dead);
+  site.hangDisk(sick, 60_000);
+  expect(sell(site, leader)).toMatchObject({ unreported: true });
+  site.kiosk(leader).input({ type: 'fence', kind: 'revoked', cause: { reason: localized('stopped') } });
+  const sale = site.buy(leader);
+  site.run(10_000);
+  expect(sale).toMatchObject({ result: null, failure: 'no_majority' });
+});
