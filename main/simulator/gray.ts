@@ -61,7 +61,7 @@ export function runGray(seed: number, cell = pickCell(seed), trace?: SiteOptions
   const random = new Random(seed ^ 0x96a7);
   const keep = cell.reserves ? { keep: RESERVE_SIZE } : {};
   const site = new Site({
-    trace,
+    ...(trace && { trace }),
     ...keep,
     seed,
     initialMembers: cell.members,

@@ -108,7 +108,9 @@ export class Status {
 
   /** Logs new warnings, and refreshes the elapsed times on the screen. Call it regularly. */
   tick(): void {
-    const warnings = this.listWarnings();
+    // A kiosk that is switched off is no news, and every start would log one.
+    const faults = this.deps.driver.view().faults.filter(({ kind }) => kind !== 'silent');
+    const warnings = [...this.listWarnings(), ...faults.map(describeFault)];
     // A warning about clocks shows times, and so changes every minute.
     const identify = (warning: LocalizedMessage) => (warning.code.startsWith('clock') ? warning.code : toEnglish(warning));
     for (const warning of warnings) if (!this.loggedWarnings.includes(identify(warning))) this.deps.log(`warning: ${toEnglish(warning)}`);
