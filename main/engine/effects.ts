@@ -138,7 +138,7 @@ export interface EngineDeps {
   readonly rules: EngineRules;
   readonly replica: Pick<
     Replica<Shop>,
-    'canPropose' | 'isStalled' | 'isElecting' | 'clusterTime' | 'view' | 'isPending' | 'findRemovalSlot'
+    'canPropose' | 'isOnline' | 'isStalled' | 'isElecting' | 'clusterTime' | 'view' | 'isPending' | 'findRemovalSlot'
   >;
   /** Returns the ticket state machine. Do not cache the result, because installing a snapshot replaces the object. */
   readonly tickets: () => Tickets;

@@ -68,6 +68,7 @@ export class Engine {
   private stopped = false;
   /** Once this is set, all requests and reads fail at once. It implies `stopped`. */
   private halted = false;
+  private wasStalled = false;
   private now: Millis = 0;
   /** The batch that is being appended to the journal, or null if no write is in progress. */
   private activeBatch: WriteBatch | null = null;
@@ -212,7 +213,7 @@ export class Engine {
 
   /** Whether this kiosk is allowed to sell, reaches a leader, and sees the log make progress. */
   get isOnline(): boolean {
-    return this.problem === null && this.replica.canPropose && !this.replica.isStalled;
+    return this.problem === null && this.replica.isOnline;
   }
 
   /** The time until the next tick. The interval is longer while the site is idle. */
@@ -308,6 +309,9 @@ export class Engine {
     this.drain(checkpoint);
     if (!this.stopped && this.escrow.isLedgerLost) this.stop({ kind: 'amnesia', why: localized('ledger_gone') });
     if (this.stopped) return;
+    // The guard has the last word before the kiosk goes offline.
+    if (this.replica.isStalled && !this.wasStalled) this.guard.reevaluate();
+    this.wasStalled = this.replica.isStalled;
     this.escrow.tick();
     if (this.inputs.length > 0) this.advance(false);
   }
@@ -320,7 +324,7 @@ export class Engine {
    */
   private afterStep(isTick: boolean): void {
     const { replica, guard, requests } = this;
-    if (replica.canPropose) {
+    if (replica.isOnline) {
       guard.onSelling();
       this.fences.lift();
     }

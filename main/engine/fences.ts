@@ -65,7 +65,7 @@ export class Fences {
     if (!isKnown || previous?.liftedAt !== undefined) this.save(kind, fence);
   }
 
-  /** Lifts the fences whose cause is gone. Call it only while this kiosk can reach a leader that accepts commands. */
+  /** Lifts the fences whose cause is gone. Call it only while this kiosk is online: a leader whose log is stalled proves nothing. */
   lift(): void {
     for (const [kind, fence] of Object.entries(this.fencesByKind) as [FenceKind, Fence][]) {
       if (fence.liftedAt !== undefined || !this.isMember) continue;

@@ -49,9 +49,9 @@ export class OfflineHandler {
 
   /** Whether this kiosk is offline and has a reserve, so that it serves buys from the reserve. */
   get isSellingOffline(): boolean {
-    const { canPropose, isElecting, isStalled } = this.deps.replica;
+    const { isOnline, isElecting, isStalled } = this.deps.replica;
     // A kiosk that has lost its majority says so at once, although a sale still waits until the log counts as stalled.
-    return (isStalled || !(canPropose || isElecting)) && this.guard.maySellOffline && this.reserve !== null;
+    return (isStalled || !(isOnline || isElecting)) && this.guard.maySellOffline && this.reserve !== null;
   }
 
   /** How many tickets of each event in the reserve can be sold offline. */
@@ -136,7 +136,7 @@ export class OfflineHandler {
   /** Retries the deferred commands, and serves commands offline if the log is stalled. It runs after every step. */
   tick(): void {
     const { replica } = this.deps;
-    if (!replica.canPropose && this.fences.isFenced && this.reserve !== null) {
+    if (!replica.isOnline && this.fences.isFenced && this.reserve !== null) {
       // As a second safeguard, a fenced kiosk (one that is barred from selling) also closes its reserve in the ledger. A lost fence file
       // would go unnoticed, but a lost ledger record is detected.
       this.writer.write({ t: 'closed', reserve: this.reserve.id });
@@ -273,9 +273,9 @@ export class OfflineHandler {
     const offlineSale = ledger.findByRequest(target);
     const loggedSale =
       offlineSale === undefined ? deps.tickets().sales.findByRequest(target) : deps.tickets().sales.findReported(offlineSale);
-    // A cancel finds its sale in the log by request id. That fails for an offline sale in two cases: the sale is not in the log yet and no
-    // leader is reachable, or the sale was logged under a different request id.
-    if (offlineSale !== undefined && (loggedSale === null ? !deps.replica.canPropose : loggedSale.requestId !== target))
+    // A cancel finds its sale in the log by request id. That fails for an offline sale in two cases: the sale is not in the log yet and this
+    // kiosk is offline, or the sale was logged under a different request id.
+    if (offlineSale !== undefined && (loggedSale === null ? !deps.replica.isOnline : loggedSale.requestId !== target))
       return refuse('cancel', 'not_allowed', 'sold_alone', offlineSale.sale);
     const id = offlineSale?.sale ?? (loggedSale === null ? '' : formatSaleId(loggedSale));
     const marks = ledger.findPrintState(id);

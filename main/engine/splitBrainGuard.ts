@@ -41,7 +41,7 @@ export class SplitBrainGuard {
    * other log a chance to reconnect.
    */
   private suspendedUntil: Millis = 0;
-  private leaderReachedAt: Millis = 0;
+  private onlineAt: Millis = 0;
   private evaluatedAt: Millis = 0;
   private isLeaving = false;
   private blocker: LocalizedMessage | null = null;
@@ -78,7 +78,7 @@ export class SplitBrainGuard {
   /** Makes the initial decision on whether this kiosk may sell. Call it before the replica's first step. */
   start(): void {
     const now = this.deps.now();
-    this.leaderReachedAt = now;
+    this.onlineAt = now;
     if (this.fences.reasonFor('other_log') !== null) this.suspendedUntil = now + OTHER_LOG_TTL_MS;
     this.reevaluate();
   }
@@ -151,18 +151,19 @@ export class SplitBrainGuard {
     const now = this.deps.now();
     const previousProblem = this.problem;
     const localLog = this.buildLocalLog(now);
-    const { disputedBy, canPropose, diskDelayMs, lacksTime, members } = replica.view(now);
+    const { disputedBy, diskDelayMs, lacksTime, members } = replica.view(now);
+    const { isOnline } = replica;
     this.evaluatedAt = now;
-    if (canPropose) this.leaderReachedAt = now;
+    if (isOnline) this.onlineAt = now;
     const otherLogReason = this.findSavedSuspensionReason(members.length) ?? this.otherLogs.findReasonToStop(localLog, now);
-    const newerLogReason = this.raiseFence('newer_generation', canPropose ? null : this.otherLogs.findNewerLog(localLog, now));
+    const newerLogReason = this.raiseFence('newer_generation', isOnline ? null : this.otherLogs.findNewerLog(localLog, now));
     this.problem =
       this.raiseFence('other_log', otherLogReason) ??
       this.raiseFence('states_differ', rules.isDisputed(disputedBy) ? localized('states_differ', kiosk, disputedBy) : null) ??
       this.blocker ??
       (lacksTime ? localized('not_valid_now', kiosk, formatClockTime(config.clock(), config.venueSettings.timeZone)) : null) ??
       (diskDelayMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null) ??
-      (now - this.leaderReachedAt > OTHER_LOG_TTL_MS ? newerLogReason : null);
+      (now - this.onlineAt > OTHER_LOG_TTL_MS ? newerLogReason : null);
     if (otherLogReason !== null) this.sellingSince = null;
     if (this.isSuspended !== (otherLogReason !== null)) {
       this.isSuspended = otherLogReason !== null;

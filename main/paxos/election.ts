@@ -240,7 +240,9 @@ export class Election {
 
   /** How long the leader's majority takes to vote, not counting the network. It is 0 unless a member that the leader needs is slow. */
   get leaderVoteMs(): Millis {
-    return this.claim().claims ? this.measureMajority(getVoteMs, this.ownVoteMs) : (this.servingNeighbour()?.status?.voteMs ?? 0);
+    if (!this.claim().claims) return this.servingNeighbour()?.status?.voteMs ?? 0;
+    // This runs in every step, so skip the sorting in the usual case that no peer is slow. This node's own disk then makes no difference.
+    return this.allNeighbours().some((neighbour) => getVoteMs(neighbour) > 0) ? this.measureMajority(getVoteMs, this.ownVoteMs) : 0;
   }
 
   private get ownVoteMs(): Millis {
@@ -411,14 +413,16 @@ export class Election {
    * Records that the sender of a Prepare or an Accept claims the promised ballot, as leader or candidate. Otherwise this node might start
    * an election before the sender's next heartbeat arrives.
    */
-  onClaim(from: Identity): void {
+  onClaim(from: Identity, type: 'prepare' | 'accept'): void {
     const neighbour = this.findLinkedNeighbour(from);
     if (neighbour?.status == null) return;
     neighbour.heardAt = this.core.now;
     const { status } = neighbour;
     const { promised } = this.core;
-    if (status.claims && status.connected && isSameBallot(status.promised, promised)) return;
-    neighbour.status = { ...status, promised, claims: true, connected: true };
+    const isKnown = status.claims && isSameBallot(status.promised, promised);
+    const serves = type === 'accept' || (isKnown && status.serves);
+    if (!isKnown || !status.connected || serves !== status.serves)
+      neighbour.status = { ...status, promised, claims: true, serves, connected: true };
   }
 
   tick(): void {

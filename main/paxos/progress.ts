@@ -17,11 +17,12 @@ export interface Mark {
  * depends on the verdict.
  */
 export class ProgressMonitor {
+  /** Whether a new command can't be expected to commit in time. */
+  isStalled = false;
   /** How many commands have been committed since this node started. */
   committedCount = 0;
   /** Since when this node has waited without seeing a commit, as a reading of `Health.runningMs`. Null while it does not wait. */
   private waitingSince: Millis | null = null;
-  private oldestCommand: Mark | null = null;
   private commitIndex: Slot;
 
   constructor(
@@ -40,20 +41,18 @@ export class ProgressMonitor {
     const { log, health } = this.core;
     const hasAdvanced = log.commitIndex > this.commitIndex;
     this.commitIndex = log.commitIndex;
-    this.oldestCommand = oldestCommand;
     if (canPropose && oldestCommand === null && !this.awaitsSlot) this.waitingSince = null;
     else if (this.waitingSince === null || (canPropose && hasAdvanced)) this.waitingSince = health.runningMs;
-  }
 
-  /**
-   * Whether a new command can't be expected to commit in time. If the leader already knows that its majority is too slow, there is no need
-   * to wait and find out again with every command.
-   */
-  get isStalled(): boolean {
+    // If the leader knows that its majority is too slow, there is no need to wait and find out again with every command.
     const { leaderVoteMs } = this.election;
+    const isStuck = this.exceeds(Math.max(this.waitMs, leaderVoteMs), STALL_MS);
     // A disk that is slow but within STALL_MS delays a command by two writes at most, and that is still in time.
-    const trickleMs = Math.max(TRICKLE_MS, 2 * (leaderVoteMs + BATCH_WAIT_MS));
-    return this.exceeds(Math.max(this.waitMs, leaderVoteMs), STALL_MS) || this.exceeds(this.trickleWaitMs, trickleMs);
+    const isTrickling =
+      oldestCommand !== null &&
+      this.committedCount - oldestCommand.committedCount < TRICKLE_COMMANDS &&
+      this.exceeds(health.runningMs - oldestCommand.at, Math.max(TRICKLE_MS, 2 * (leaderVoteMs + BATCH_WAIT_MS)));
+    this.isStalled = isStuck || isTrickling;
   }
 
   /** How long the next slot has been waiting for its votes if that is too long, and otherwise 0. */
@@ -63,13 +62,6 @@ export class ProgressMonitor {
 
   private get waitMs(): Millis {
     return this.waitingSince === null ? 0 : this.core.health.runningMs - this.waitingSince;
-  }
-
-  /** How long this node's oldest command has waited, or 0 if the log has been busy with others meanwhile. */
-  private get trickleWaitMs(): Millis {
-    const { oldestCommand, committedCount } = this;
-    if (oldestCommand === null || committedCount - oldestCommand.committedCount >= TRICKLE_COMMANDS) return 0;
-    return this.core.health.runningMs - oldestCommand.at;
   }
 
   /** An entry of an earlier ballot does not count, because the current leader may not know of it. */

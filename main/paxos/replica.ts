@@ -172,6 +172,11 @@ export class Replica<A extends App = App> {
     return this.progress.isStalled;
   }
 
+  /** Whether this node has a route to a leader, and the log is not stalled. */
+  get isOnline(): boolean {
+    return !this.isStalled && this.canPropose;
+  }
+
   /** Whether an election is expected to succeed soon: this node reaches no leader, but it does reach a majority. */
   get isElecting(): boolean {
     return this.isReady && !this.routing.reachesLeader && this.election.reachesMajority();
@@ -404,7 +409,7 @@ export class Replica<A extends App = App> {
     // A node does not vote until it knows which cluster it belongs to.
     if (!this.core.isBootstrapped) return;
     if (this.leadership?.hasBallotBelow(message.ballot)) this.stepDown();
-    if (this.acceptor.onPrepare(from, message)) this.election.onClaim(from);
+    if (this.acceptor.onPrepare(from, message)) this.election.onClaim(from, message.t);
   }
 
   private onPromise(from: Identity, message: MessageOf<'promise'>): void {
@@ -420,7 +425,7 @@ export class Replica<A extends App = App> {
     }
     if (this.leadership?.hasBallotBelow(message.ballot)) this.stepDown();
     if (!this.acceptor.onAccept(from, message)) return;
-    this.election.onClaim(from);
+    this.election.onClaim(from, message.t);
     this.onCommit(from, message.ballot, message.chosen);
   }
 

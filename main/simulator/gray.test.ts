@@ -59,7 +59,7 @@ describe.each(SEEDS.slice(0, 3))('a kiosk whose commands commit stays online, se
     const startedAt = site.now;
     // The window of slots bounds the throughput, and each command is so large that few fit into a slot.
     const items = Array.from({ length: 20 }, () => ({ event: 'demo', category: 'adult', n: 1 }));
-    const sales = Array.from({ length: 4_000 }, () => site.submit(leader, { op: 'buy', items, hold: 'none' }));
+    const sales = Array.from({ length: 4_000 }, () => site.submit(leader, { op: 'buy', items, hold: '1.1' }));
     const lastSales = followers.map((kiosk) => site.buy(kiosk));
     expectSoldOnline(site, lastSales);
     expect(site.now - startedAt).toBeGreaterThan(1_500);

@@ -105,7 +105,10 @@ const program = createProgram('npm run simulate --')
   )
   .option('--minutes <n>', 'run random seeds for this long', createIntegerParser('--minutes', 0))
   .option('--reserves', 'the kiosks keep reserves, and sell from them while they are cut off')
-  .option('--gray', 'combine faults that stay on, and check that healthy kiosks serve their customers meanwhile (default: every combination)')
+  .option(
+    '--gray',
+    'combine faults that stay on, and check that healthy kiosks serve their customers meanwhile (default: every combination)',
+  )
   .option('--trace', 'print the trace of every run')
   .option('--shrink', "with a failing --seed: leave out each kind of fault that isn't needed to break the same rule, and print the rest")
   .action((options: Options) => {

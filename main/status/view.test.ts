@@ -80,6 +80,7 @@ describe('the list of kiosks', () => {
         canPropose: true,
         leader: 2,
         reachesMajority: true,
+        faults: [],
         ballot: ZERO_BALLOT,
         members: [1, 2, 3].map(member),
         areMembersEffective: true,

@@ -28,6 +28,9 @@ export class EscrowRig {
     canPropose: false,
     isElecting: false,
     isStalled: false,
+    get isOnline() {
+      return this.canPropose && !this.isStalled;
+    },
     clusterTime: 0,
     isPending: (id: string) => this.proposed.some(({ requestId }) => requestId === id),
     view: () => ({ pending: this.pending, peers: [] }),
