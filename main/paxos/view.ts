@@ -1,5 +1,4 @@
 import type { Ballot, Incarnation, KioskId, Slot } from '../../shared/ballot';
-import type { Fault } from '../../shared/domain/faults';
 import type { Bootstrapper, BootstrapStatus } from './bootstrap';
 import type { CatchUp } from './catchUp';
 import type { ClockDispute } from './clusterTime';
@@ -10,6 +9,13 @@ import type { Leadership } from './leadership';
 import type { Progress } from './snapshots';
 import { type Millis, SLOW_MS } from './timing';
 import type { App, Member } from './values';
+
+/** What is wrong with a member, as this node sees it. */
+interface Fault {
+  readonly kiosk: KioskId;
+  /** A `silent` member responds to nobody that this node reaches. `link` means that this node's link to it is slow or loses packets. */
+  readonly kind: 'silent' | 'suspended' | 'disk' | 'processor' | 'link' | 'behind';
+}
 
 export interface ReplicaView<A extends App = App> {
   /** A `learner` receives the log but does not vote. A `candidate` is a member without a healthy leader, whether or not it campaigns. */
