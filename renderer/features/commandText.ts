@@ -100,7 +100,7 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   'write-off': {
     formatCommand: ({ reserve, change }) =>
       change === 'stolen' ? messages.commands.writeOffStolen(reserve) : messages.commands.writeOff(reserve),
-    formatResult: ({ freed, heldBack }, site) => describeUnsoldTickets(freed, heldBack, site) || doneText(),
+    formatResult: ({ freed, heldBack }, site) => describeUnsoldNumbers(freed, heldBack, site) || doneText(),
   },
 };
 
@@ -151,7 +151,7 @@ function formatReserve(items: readonly TicketNumbers[], site: SiteContext): stri
 }
 
 /** Describes a reserve's unsold ticket numbers: which were freed and which were held back. */
-function describeUnsoldTickets(freed: readonly TicketNumbers[], heldBack: readonly TicketNumbers[], site: SiteContext): string {
+function describeUnsoldNumbers(freed: readonly TicketNumbers[], heldBack: readonly TicketNumbers[], site: SiteContext): string {
   return joinParts(
     freed.length > 0 && messages.commands.freed(formatReserve(freed, site)),
     heldBack.length > 0 && messages.commands.heldBack(formatReserve(heldBack, site)),
@@ -164,7 +164,7 @@ function describeOfflineSalesReport(
 ): string {
   return joinParts(
     sales.length === 1 ? messages.commands.saleReported(sales[0]!.sale) : messages.commands.salesReported(sales.length),
-    describeUnsoldTickets(freed, [], site),
+    describeUnsoldNumbers(freed, [], site),
     ...notes.map((note) => messages.formatMessage(describeReconciliationNote(note))),
   );
 }
