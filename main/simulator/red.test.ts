@@ -415,7 +415,7 @@ const RESERVE_RED_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets a theft',
-    firstSeed: 238,
+    firstSeed: 297,
     variant: { corrupt: ({ roster }) => Object.assign(roster, { isStolen: () => false }) },
     caughtBy: /stolen: |should be refused as not_allowed/,
   },

@@ -76,6 +76,8 @@ export async function runOfficeDay(site: Site, kiosk: number, dayName: string): 
   await send({ op: 'print', sale: splitSale.sale, tickets: ticketsOf(splitSale) });
   await send({ op: 'confirm', sale: splitSale.sale, tickets: ticketsOf(splitSale), missing: [0, 0, 0] });
 
+  await send({ op: 'replace', sale: splitSale.sale, tickets: ticketsOf(splitSale).slice(1) });
+
   const code = await ticketCodeAt(cashSale, 0);
   for (const action of ['', '--undo', '', '--out', '']) await run(`admit ${code} --event ${gala} ${action}`);
   await run(`admit ${await ticketCodeAt(cardSale, 0)} --event ${gala}`);
