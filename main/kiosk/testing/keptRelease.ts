@@ -9,6 +9,9 @@ import type { RefundsResponse } from '../../../shared/commands/refunds';
 import { highWaterMarkFolder } from '../../site/folders';
 import { ensureAnchor } from '../../storage/anchor';
 import { writeDurably } from '../../storage/files';
+import { MARKER_FILE } from '../../storage/format';
+import { markPaths } from '../../storage/highWaterMark';
+import { LEDGER_FILE, readLedger } from '../../storage/ledgerFile';
 import { APP_VERSION } from '../../version';
 
 /** The folder with the data that earlier releases wrote and the last release's program. `releases/README.md` explains how they are made. */
@@ -16,7 +19,6 @@ import { APP_VERSION } from '../../version';
 export const RELEASES_FOLDER = path.join(import.meta.dirname, 'releases');
 const PROGRAM = 'cli.js.br';
 const DATA_FILE_PATTERN = /^data-(.+)\.json\.br$/;
-const MARKER = 'journal.exists';
 const KIOSKS = [1, 2, 3];
 
 /** Versions of the releases, newest first. */
@@ -71,17 +73,23 @@ export async function unpackReleaseData(releases: string, version: string, folde
   for (const [name, text] of Object.entries(files)) {
     const file = path.join(folder, name);
     await mkdir(path.dirname(file), { recursive: true });
-    if (path.basename(file) === MARKER) await rewriteMarker(file, JSON.parse(text));
-    else if (!file.endsWith('.anchor')) await writeFile(file, text, 'latin1');
+    if (!file.endsWith('.anchor')) await writeFile(file, text, 'latin1');
   }
+  for (const name of Object.keys(files)) if (path.basename(name) === MARKER_FILE) await adopt(path.join(folder, path.dirname(name)));
   return rest;
 }
 
-/** Rewrites a folder's marker and deletes its high-water marks, so that the store does not reject the folder as a copy. */
-async function rewriteMarker(file: string, owner: { readonly incarnation: string }): Promise<void> {
-  const anchor = await ensureAnchor(file);
-  await writeDurably(file, JSON.stringify({ ...owner, anchor }));
-  for (const name of [owner.incarnation, `ledger-${owner.incarnation}`]) await rm(path.join(highWaterMarkFolder(), name), { force: true });
+/** Gives a data folder a new anchor and a new counter for its ledger, so that the store does not reject the folder as a copy. */
+async function adopt(folder: string): Promise<void> {
+  const file = path.join(folder, MARKER_FILE);
+  const owner: { readonly incarnation: string } = JSON.parse(await readFile(file, 'utf8'));
+  await writeDurably(file, JSON.stringify({ ...owner, anchor: await ensureAnchor(file) }));
+  const options = { folder, marksFolder: highWaterMarkFolder() };
+  const counterName = `ledger-${owner.incarnation}`;
+  for (const name of [owner.incarnation, counterName]) await rm(markPaths(options, name)[0], { force: true });
+  const [, counter] = markPaths(options, counterName);
+  await mkdir(path.dirname(counter), { recursive: true });
+  await writeFile(counter, `${(await readLedger(path.join(folder, LEDGER_FILE))).records.length}\n`);
 }
 
 /** Creates a site with the data of a release. */
