@@ -288,3 +288,8 @@ it.each<[readonly number[], readonly string[]]>([
   const complaints = checkClocks(clocks, 'UTC').filter(({ state }) => state !== 'good');
   expect(complaints).toMatchObject(names.map((name) => ({ name, what: expect.stringMatching(/says 20..-01-01 00:00/) })));
 });
+
+it('blames no clock while the running kiosk doubts the majority', () => {
+  const clocks = [2027, 2028, 2028].map((year, index) => ({ kiosk: index + 1, time: Date.UTC(year, 0) }));
+  expect(checkClocks(clocks, 'UTC', true)).toMatchObject([{ name: 'clocks', state: 'bad' }]);
+});

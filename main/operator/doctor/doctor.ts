@@ -1,5 +1,6 @@
 import path from 'node:path';
 import type { Check } from '../../../shared/domain/findings';
+import * as texts from '../../../shared/i18n/en';
 import { dataFolder } from '../../site/folders';
 import { loadKeys } from '../../site/keyFiles';
 import { findKiosk, loadSite } from '../../site/load';
@@ -42,7 +43,8 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
     }
   }
   const clocks = [...clockOffsets].map(([id, offsetMs]) => ({ kiosk: id, time: Date.now() + offsetMs }));
-  checks.push(...checkClocks(clocks, site.value.timeZone));
+  const isInDoubt = status?.checks?.some(({ what }) => what === texts.ready.clock.inDoubt);
+  checks.push(...checkClocks(clocks, site.value.timeZone, isInDoubt));
   checks.push(...(await checkPrinters()), ...(await checkFonts(site.value)));
   // Add the checks that the running kiosk reports about itself. Skip clock, disk and sales, which were checked more precisely above.
   for (const check of status?.checks ?? [])
