@@ -61,7 +61,7 @@ export const SAMPLES: readonly Message[] = [
     at: 0,
     bytes: new Uint8Array(4),
   },
-  { t: 'forward', commands: [COMMAND], hops: 0 },
+  { t: 'forward', commands: [COMMAND], applied: 1, hops: 0 },
   { t: 'read', id: 'r', hops: 0 },
   { t: 'read-index', id: 'r', index: 4 },
   { t: 'sign', founding: { kind: 'founding', uid: 'uid00000', locality: VENUE_SETTINGS, members: [MEMBER], events: [EVENT], version: 1 } },

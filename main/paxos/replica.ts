@@ -123,7 +123,7 @@ export class Replica<A extends App = App> {
       for (const command of commandsIn(stored.value)) {
         this.progress.committedCount += 1;
         this.routing.onCommitted(command.requestId);
-        this.workQueue.onCommitted(command);
+        this.workQueue.onCommitted(command, this.lastTakenSlot);
         // Stop resending the request that this command cancels. That request's outcome is final, even if the cancellation failed.
         const cancelledId = this.core.config.findCancelledRequest(command);
         if (cancelledId !== null) this.routing.onCommitted(cancelledId);

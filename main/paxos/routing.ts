@@ -166,7 +166,7 @@ export class Routing {
 
   onForward(message: MessageOf<'forward'>): void {
     if (this.work.isAccepting) {
-      for (const command of message.commands) this.work.enqueue(command);
+      for (const command of message.commands) this.work.enqueue(command, message.applied);
       return;
     }
     const leader = this.servingLeader();
@@ -209,7 +209,7 @@ export class Routing {
     if (target === null) return;
     const { now } = this.core;
     const dueCommands = this.takeDueCommands();
-    if (target === self) for (const { command } of dueCommands) this.work.enqueue(command);
+    if (target === self) for (const { command } of dueCommands) this.work.enqueue(command, this.core.applied);
     else this.forward(target, dueCommands);
     for (const [id, queued] of this.reads) {
       if (!markSentIfDue(queued, now)) continue;
@@ -258,7 +258,7 @@ export class Routing {
     for (const queued of dueCommands) this.markInFlight(queued);
     for (let offset = 0; offset < dueCommands.length; offset += FORWARD_COMMANDS_MAX) {
       const commands = dueCommands.slice(offset, offset + FORWARD_COMMANDS_MAX).map(({ command }) => command);
-      this.core.out.send(target, { t: 'forward', commands, hops: 0 });
+      this.core.out.send(target, { t: 'forward', commands, applied: this.core.applied, hops: 0 });
     }
   }
 
@@ -324,8 +324,8 @@ export class WorkQueue implements WorkSource, ChangeQueue {
    * The recently committed requests, in two maps. When `recent` is full, it becomes `older` and a new map is started. This is faster than
    * deleting the oldest entries of one large Map.
    */
-  private recent = new Map<RequestId, Attempt>();
-  private older = new Map<RequestId, Attempt>();
+  private recent = new Map<RequestId, Attempt & { readonly slot: Slot }>();
+  private older = new Map<RequestId, Attempt & { readonly slot: Slot }>();
   private reads: WaitingRead[] = [];
   private leadership: Leadership | null = null;
 
@@ -353,10 +353,13 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     return this.commands.size > 0 || this.changes.size > 0;
   }
 
-  /** Queues a command, unless it is a duplicate of one that is in flight or was recently committed. */
-  enqueue(command: Command): void {
-    const committedAttempt = this.recent.get(command.requestId) ?? this.older.get(command.requestId);
-    if (committedAttempt !== undefined && isSameAttempt(committedAttempt, command)) return;
+  /**
+   * Queues a command, unless it is a duplicate of one that is in flight, or of a committed one that its origin has yet to see.
+   * @param applied the last slot that the origin had applied. If that includes the command, the origin waits for another commit of it
+   */
+  enqueue(command: Command, applied: Slot): void {
+    const committed = this.recent.get(command.requestId) ?? this.older.get(command.requestId);
+    if (committed !== undefined && committed.slot > applied && isSameAttempt(committed, command)) return;
     if (this.leadership?.isProposing(command.requestId)) return;
     if (isMembershipChange(command)) this.changes.set(command.requestId, command);
     else this.commands.set(command.requestId, command);
@@ -367,10 +370,10 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     this.changes.delete(id);
   }
 
-  onCommitted(command: Command): void {
+  onCommitted(command: Command, slot: Slot): void {
     this.commands.delete(command.requestId);
     this.changes.delete(command.requestId);
-    this.recent.set(command.requestId, { kiosk: command.kiosk, issued: command.issued, at: command.at });
+    this.recent.set(command.requestId, { kiosk: command.kiosk, issued: command.issued, at: command.at, slot });
     if (this.recent.size < RECENT_REQUESTS_MAX) return;
     this.older = this.recent;
     this.recent = new Map();
