@@ -92,7 +92,7 @@ export const SLOWER_FACTOR = 4;
 /** A leader hands over once another member has been fitter for this long. */
 export const UNFIT_LEADER_MS: Millis = 500;
 /** A link is reported as slow if its average round trip exceeds SLOW_LINK_MS, and for SLOW_LINK_MEMORY_MS afterwards. */
-export const SLOW_LINK_MS: Millis = 250;
+export const SLOW_LINK_MS: Millis = 80;
 export const SLOW_LINK_MEMORY_MS: Millis = 10_000;
 /** While the pipeline is full, new commands wait at most this long to share a batch. */
 export const BATCH_WAIT_MS: Millis = 50;

@@ -129,11 +129,13 @@ export function buildView(deps: ReplicaComponents, progress: Pick<ReplicaView, '
 function listFaults({ core, election }: ReplicaComponents): readonly Fault[] {
   const reachable = election.allNeighbours().filter((neighbour) => election.isReachable(neighbour));
   const findKind = (kiosk: KioskId): Fault['kind'] | null => {
-    if (kiosk === core.config.self.kiosk) return findReportedFault(election.fitness());
+    if (kiosk === core.config.self.kiosk) return findReportedFault(election.fitness(), false);
     const neighbour = election.neighbour(kiosk);
-    const linkFault = neighbour?.roundTrip.isSlow(core.now) ? 'link' : null;
-    if (neighbour?.status != null && reachable.includes(neighbour)) return findReportedFault(neighbour.status) ?? linkFault;
-    return linkFault ?? (reachable.some(({ status }) => status?.reaches?.includes(kiosk)) ? null : 'silent');
+    const isLinkSlow = neighbour?.roundTrip.isSlow(core.now) === true;
+    if (neighbour?.status != null && reachable.includes(neighbour)) return findReportedFault(neighbour.status, isLinkSlow);
+    if (isLinkSlow) return 'link';
+    if (!reachable.some(({ status }) => status?.reaches?.includes(kiosk))) return 'silent';
+    return election.isSilent(kiosk) ? 'link' : null;
   };
   return core.voters.flatMap(({ kiosk }) => {
     const kind = findKind(kiosk);
@@ -142,9 +144,9 @@ function listFaults({ core, election }: ReplicaComponents): readonly Fault[] {
 }
 
 /** A node's delay on its links or votes is left out, because the cause may lie with the other end. */
-function findReportedFault({ delay, behind }: Fitness): Fault['kind'] | null {
+function findReportedFault({ delay, behind }: Fitness, isLinkSlow: boolean): Fault['kind'] | null {
   if (delay !== undefined && delay.ms > SLOW_MS && delay.cause !== 'link' && delay.cause !== 'votes') return delay.cause;
-  return behind ? 'behind' : null;
+  return isLinkSlow ? 'link' : behind ? 'behind' : null;
 }
 
 function findLeader({ core, election }: ReplicaComponents): KioskId | null {

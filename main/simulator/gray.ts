@@ -18,6 +18,7 @@ const RESPONSE_MS = 1_500;
 /** It takes up to this many round trips to measure a link that has become slow, and to elect a leader over it. */
 const ELECTION_ROUND_TRIPS = 6;
 const FAULT_MS = 14_000;
+const LAST_CHECK_MS = 100;
 /** The default timeout of the command-line client. */
 const CLIENT_TIMEOUT_MS = 5_000;
 const CUSTOMER_INTERVAL_MS = { min: 200, max: 2_500 };
@@ -107,7 +108,7 @@ function placeFaults(site: Site, random: Random, { atLeader, faults }: Cell): Re
 /** Checks that the site sells through its log again, reports all offline work, and then stops writing. */
 function checkRecovery(site: Site, healthy: readonly KioskId[], sick: ReadonlyMap<KioskId, GrayFault>): void {
   // Without a majority of its members' data, a site waits for the operator's `recover`.
-  if ([...sick.values()].filter((fault) => fault === GRAY_FAULTS['has lost its data']).length > site.kiosks.size / 2) return;
+  if ([...sick.values()].filter(({ shownAs }) => shownAs.includes('lost')).length > site.kiosks.size / 2) return;
   site.run(GRACE_MS);
   checkIdle(site);
   for (const id of healthy) {
@@ -129,6 +130,7 @@ class GrayRun {
   private readonly checkedFrom: number;
   private readonly responseMs: number;
   private readonly end: number;
+  private readonly namedLinks = new Set<string>();
   private firstSaleAt = Number.POSITIVE_INFINITY;
   /** Whether a healthy majority exists, and whether no majority can vote in time. If neither is true, the kiosk may work either way. */
   private readonly mustBeOnline: boolean;
@@ -180,16 +182,29 @@ class GrayRun {
   }
 
   private checkStatus(id: KioskId): void {
-    const { faults, isStalled } = this.site.view(id);
+    const { site } = this;
+    const { faults, isStalled, clockDispute, peers, members } = site.view(id);
+    const { problem } = site.kiosk(id).engine!;
+    assertRule(problem === null, 'served', `kiosk ${id} refuses to sell: ${problem?.code}`);
     if (this.mustBeOnline) assertRule(!isStalled, 'true status', `kiosk ${id} says that it is offline`);
-    for (const { kiosk, kind } of faults) assertRule(this.sick.has(kiosk), 'true status', `kiosk ${id} blames kiosk ${kiosk}: ${kind}`);
+    for (const kiosk of [...faults.map((fault) => fault.kiosk), ...(clockDispute?.wrong ?? [])])
+      assertRule(this.sick.has(kiosk), 'true status', `kiosk ${id} blames kiosk ${kiosk}`);
     // Nobody can know of a disk's fault before something is written to that disk.
-    if (this.site.now < this.firstSaleAt + GRACE_MS) return;
+    if (site.now < this.firstSaleAt + GRACE_MS) return;
     if (this.mustBeOffline) assertRule(isStalled, 'true status', `kiosk ${id} says that it is online`);
     for (const [kiosk, { shownAs }] of this.sick) {
-      const kind = faults.find((fault) => fault.kiosk === kiosk)?.kind;
-      const isNamed = shownAs.length === 0 || (kind !== undefined && shownAs.includes(kind));
-      assertRule(isNamed, 'true status', `kiosk ${id} says of kiosk ${kiosk}: ${kind ?? 'nothing'}`);
+      const peer = peers.find((other) => other.kiosk === kiosk);
+      const shown = [
+        faults.find((fault) => fault.kiosk === kiosk)?.kind,
+        clockDispute?.clocks.some((clock) => clock.kiosk === kiosk) && 'clock',
+        peer !== undefined && !members.some(({ incarnation }) => incarnation === peer.incarnation) && 'lost',
+      ].filter(Boolean);
+      const isNamed = shownAs.length === 0 || shownAs.some((kind) => shown.includes(kind));
+      // A link that is bad by chance has good moments, so it has to be named only once.
+      const key = `${id} ${kiosk}`;
+      if (isNamed && shownAs.includes('link')) this.namedLinks.add(key);
+      const isDue = !shownAs.includes('link') || (site.now >= this.end - LAST_CHECK_MS && !this.namedLinks.has(key));
+      assertRule(isNamed || !isDue, 'true status', `kiosk ${id} says of kiosk ${kiosk}: ${shown.join(', ') || 'nothing'}`);
     }
   }
 

@@ -8,12 +8,15 @@ const YEAR_MS = 365 * 24 * 60 * 60 * 1_000;
 /** More than a kiosk may be behind and still forward commands. */
 const MISSED_SLOTS = 550;
 
+/** A bad link may lose so many packets in a row that the kiosk seems silent. */
+const BAD_LINK = ['link', 'silent'] as const;
+
 /** A fault of one kiosk that stays on. */
 export interface GrayFault {
   /** Whether the kiosk's votes still arrive at once, arrive late, or never arrive in time. */
   readonly votes: 'yes' | 'late' | 'no';
-  /** What a healthy kiosk's status may say is wrong. It is empty if the fault need not show. */
-  readonly shownAs: readonly FaultKind[];
+  /** What a healthy kiosk's status must say is wrong: one of these. It is empty if the fault passes by itself, or shows only at times. */
+  readonly shownAs: readonly (FaultKind | 'clock' | 'lost')[];
   /** The round-trip time that the fault adds to the kiosk's links, if it does so steadily. */
   readonly roundTripMs?: number;
   /** Runs before any fault of the run begins. */
@@ -30,10 +33,10 @@ export const GRAY_FAULTS = {
   'fsync takes 0.7 s': slowDisk(700, 'late'),
   'disk is full': { votes: 'no', shownAs: ['silent'], start: (site, kiosk) => site.failDisk(kiosk) },
 
-  '30 % loss': badLine({ loss: 0.3 }, 'late', []),
-  '56 kbit/s': { ...badLine({ bytesPerMs: 7 }, 'late', []), roundTripMs: 130 },
-  '600 ms each way': { ...badLine({ delayMs: 600 }, 'late', ['link', 'silent']), roundTripMs: 1_200 },
-  'MTU black hole': badLine({ bytesMax: 1_200 }, 'late', []),
+  '30 % loss': badLine({ loss: 0.3 }, BAD_LINK),
+  '56 kbit/s': { ...badLine({ bytesPerMs: 7 }, BAD_LINK), roundTripMs: 130 },
+  '600 ms each way': { ...badLine({ delayMs: 600 }, BAD_LINK), roundTripMs: 1_200 },
+  'MTU black hole': badLine({ bytesMax: 1_200 }, []),
   'hears nothing': cutLinks((site, kiosk, other) => site.cutOneWay(other, kiosk)),
   'is not heard': cutLinks((site, kiosk, other) => site.cutOneWay(kiosk, other)),
 
@@ -56,7 +59,7 @@ export const GRAY_FAULTS = {
   },
   'has lost its data': {
     votes: 'no',
-    shownAs: [],
+    shownAs: ['lost'],
     start: (site, kiosk) => {
       site.crash(kiosk);
       site.wipe(kiosk, true);
@@ -109,8 +112,8 @@ function slowDisk(ms: number, votes: GrayFault['votes']): GrayFault {
   return { votes, shownAs: ['disk'], start: (site, kiosk) => site.slowDisk(kiosk, ms) };
 }
 
-function badLine(line: Line, votes: GrayFault['votes'], shownAs: GrayFault['shownAs']): GrayFault {
-  return { votes, shownAs, start: (site, kiosk) => site.lines.set(kiosk, line) };
+function badLine(line: Line, shownAs: GrayFault['shownAs']): GrayFault {
+  return { votes: 'late', shownAs, start: (site, kiosk) => site.lines.set(kiosk, line) };
 }
 
 function cutLinks(cut: (site: Site, kiosk: KioskId, other: KioskId) => void): GrayFault {
@@ -121,11 +124,15 @@ function cutLinks(cut: (site: Site, kiosk: KioskId, other: KioskId) => void): Gr
 }
 
 function wrongClock(errorMs: number): GrayFault {
-  return { votes: 'yes', shownAs: [], start: (site, kiosk) => Object.assign(site.kiosk(kiosk), { wallClockErrorMs: errorMs }) };
+  return { votes: 'yes', shownAs: ['clock'], start: (site, kiosk) => Object.assign(site.kiosk(kiosk), { wallClockErrorMs: errorMs }) };
 }
 
 function starved(pauseMs: number, intervalMs: number): GrayFault {
-  return { votes: 'late', shownAs: [], start: (site, kiosk) => repeat(site, intervalMs, () => site.pause(kiosk, pauseMs)) };
+  return {
+    votes: 'late',
+    shownAs: ['processor', ...BAD_LINK],
+    start: (site, kiosk) => repeat(site, intervalMs, () => site.pause(kiosk, pauseMs)),
+  };
 }
 
 function repeat(site: Site, intervalMs: number, act: () => void): void {
