@@ -130,7 +130,7 @@ it.each([
       () => false,
     );
     const { callCount } = disk;
-    await disk.restart(power);
+    await disk.restart(power, 0);
     if (!hasVoted) return callCount;
     await rename(FOLDER, `${FOLDER}.old`);
     await putBack();

@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Incarnation } from '../../shared/ballot';
 import { ensureAnchor, isOriginalFile } from './anchor';
 import { ioError } from './errors';
-import { createDurably, FILE_MODE, FOLDER_MODE, makeFolder } from './files';
+import { createDurably, FILE_MODE, FOLDER_MODE, makeFolder, syncFolder } from './files';
 
 const MARK_DIGITS = 16;
 /** The errors that mean that this user has no such file. Any other error may be temporary, and may hide a mark. */
@@ -142,6 +142,7 @@ async function openMarkFile(file: string, lastId: number): Promise<FileHandle> {
   try {
     await overwrite(handle, text);
     await handle.sync();
+    await syncFolder(path.dirname(file));
     return handle;
   } catch (error) {
     await handle.close();

@@ -119,13 +119,16 @@ export class Disk {
     this.failingCalls = numbers;
   }
 
-  /** Kills the process, with or without a power cut, and prepares the disk for the next one. */
-  async restart(power: 'cut' | 'kept'): Promise<void> {
+  /**
+   * Kills the process, with or without a power cut, and prepares the disk for the next one.
+   * @param survivalChance the probability that a directory change which was not synced survives the power cut; random by default
+   */
+  async restart(power: 'cut' | 'kept', survivalChance?: number): Promise<void> {
     this.isKilled = true;
     // Let the old process run until it blocks in its next call.
     await new Promise(setImmediate);
     this.calls.push(`  power ${power}`);
-    if (power === 'cut') this.losePower();
+    if (power === 'cut') this.losePower(survivalChance);
     this.openFiles.clear();
     this.fault = null;
     this.failingCalls = [];
@@ -133,8 +136,7 @@ export class Disk {
     this.isKilled = false;
   }
 
-  private losePower(): void {
-    const survivalChance = this.random.pick([0, 0.5, 1]);
+  private losePower(survivalChance: number = this.random.pick([0, 0.5, 1])): void {
     for (const changes of this.unsyncedChanges)
       if (this.random.chance(survivalChance)) for (const change of changes) change.folder.sync(change);
     this.unsyncedChanges = [];
