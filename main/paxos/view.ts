@@ -134,7 +134,8 @@ function listFaults({ core, election }: ReplicaComponents): readonly Fault[] {
     const isLinkSlow = neighbour?.roundTrip.isSlow(core.now) === true;
     if (neighbour?.status != null && reachable.includes(neighbour)) return findReportedFault(neighbour.status, isLinkSlow);
     if (isLinkSlow) return 'link';
-    if (!reachable.some(({ status }) => status?.reaches?.includes(kiosk))) return 'silent';
+    // What a slow peer reports may be out of date.
+    if (!reachable.some(({ status, roundTrip }) => !roundTrip.isSlow(core.now) && status?.reaches?.includes(kiosk))) return 'silent';
     return election.isSilent(kiosk) ? 'link' : null;
   };
   return core.voters.flatMap(({ kiosk }) => {
